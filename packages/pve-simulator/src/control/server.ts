@@ -7,6 +7,7 @@ import { UsageError } from '../usage-error.ts'
 import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
 import { dumpWorld } from './dump.ts'
 import { applyEvent } from './events.ts'
+import { setGuestSystem } from './guest-system.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 import { patchWorld } from './patch.ts'
 
@@ -28,6 +29,7 @@ const routes: Readonly<Record<string, Route>> = {
     return { ok: true }
   },
   'POST /event': (simulator, body) => applyEvent(simulator, body),
+  'POST /guest-system': (simulator, body) => setGuestSystem(simulator.world, body),
   'POST /shell': runProgram,
   'GET /requests': (simulator) => simulator.log.report(),
   'POST /requests/reset': (simulator) => {

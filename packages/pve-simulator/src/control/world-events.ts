@@ -407,6 +407,10 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
       stringField(body, 'words') ?? 'E: Sub-process /usr/bin/dpkg returned an error code (1)'
   },
   'packages-upgrade': (world, body) => installUpdates(nodeOf(world, body)),
+  'guest-updates-enable': (world, body) => {
+    const nodes = body.node === undefined ? world.nodes.values() : [nodeOf(world, body)]
+    for (const node of nodes) node.guestUpdates = body.on !== false
+  },
   'guest-set': setGuest,
   'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
   'task-start': startTask,

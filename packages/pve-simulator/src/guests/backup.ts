@@ -168,6 +168,7 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     worker.log(`INFO: started backup task '${seededUuid(hash(file))}'`)
     if (isRunning(guest)) worker.log('INFO: resuming VM again')
   }
+  const { system } = guest
   const size = Math.max(bootDiskBytes(guest), 64 * 1024 ** 2)
   const seconds = size / wish.speed
   for (let second = 3; second < seconds; second += seconds > 180 ? seconds / 60 : 3) {
@@ -193,6 +194,7 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     size: archive,
     vmid: guest.vmid,
     archived: { ...guest.config },
+    system,
     ...(key !== undefined && { encrypted: String(key) }),
     ctime: Math.floor(Date.parse(started) / 1e3),
     ...(wish.notes === undefined ? {} : { notes: fillNotes(wish.notes, guest) }),

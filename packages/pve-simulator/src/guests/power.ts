@@ -14,6 +14,7 @@ export function handleGuestExit(world: World, guest: Guest): void {
   guest.failedWrites = 0
   guest.frozen = false
   guest.busy = false
+  guest.execs.clear()
   Object.assign(guest.counters, { netin: 0, netout: 0, diskread: 0, diskwrite: 0, at: world.now() })
   const stoppedAt = world.now()
   world.scheduler.after(1, () => cleanUp(world, guest, stoppedAt))
@@ -76,6 +77,7 @@ export function isAgentResponsive(world: World, guest: Guest): boolean {
   return (
     guest.agent !== 'dead' &&
     guest.agentDevice &&
+    world.now() >= guest.agentAwayUntil &&
     guest.state === 'running' &&
     guest.behaviour !== 'frozen-qemu' &&
     isBooted(guest, world.now(), world.scheduler.speed)

@@ -13,6 +13,7 @@ import {
   pendingUpdates,
 } from './builders/common.ts'
 import { withNotes } from './builders/home-lab-notes.ts'
+import { withSystem } from './builders/home-lab-systems.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A template as Steward creates it. Its vendor has published a newer build since. */
@@ -144,11 +145,13 @@ export const homeLab: Scenario = () => ({
     homeNode('alder', {
       uptime: 41 * day + 5 * hour,
       updates: pendingUpdates,
+      guestUpdates: true,
     }),
-    homeNode('birch', { uptime: 40 * day + 2 * hour, updates: pendingUpdates }),
+    homeNode('birch', { uptime: 40 * day + 2 * hour, updates: pendingUpdates, guestUpdates: true }),
     homeNode('cedar', {
       uptime: 12 * day + 7 * hour,
       updates: pendingUpdates,
+      guestUpdates: true,
       cpus: 4,
       memory: 24 * gib,
       model: 'Intel(R) N100',
@@ -226,7 +229,7 @@ export const homeLab: Scenario = () => ({
       ],
     }),
   ],
-  guests: guests.map(withNotes),
+  guests: guests.map(withNotes).map(withSystem),
   access: {
     realms: [{ realm: 'sso', comment: 'Home SSO', clientId: 'pve', usernameClaim: 'preferred_username' }],
     users: [{ userid: 'lena@sso', comment: 'Lena' }],

@@ -1,12 +1,13 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
+import { runUpdateScript } from '../guest-system/update-script.ts'
 import { zfsSnapshotListOutput } from '../guests/snapshot-limits.ts'
 import { aptUpdateErrorLines } from '../handlers/apt.ts'
 import { removeMember } from '../handlers/cluster-config.ts'
 import { setServiceState } from '../handlers/node-admin.ts'
 import { rollBackNetwork } from '../handlers/node-network.ts'
-import type { Guest } from '../world/guest.ts'
+import { isRunning, type Guest } from '../world/guest.ts'
 import { isServiceRunning, type Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
 import { isOnNode, pathOf } from '../world/storage.ts'
@@ -65,9 +66,19 @@ interface Change {
 const qm: Program = (world, node, [, vmid]) =>
   changeConfig(world, node, { vmid: Number(vmid), type: 'qemu', against: () => undefined })
 
+/** `pct exec` takes no lock, and ends with the command's status (pve-container: src/PVE/CLI/pct.pm). */
+function execInContainer(world: World, node: Node, vmid: number, command: readonly string[]): ProgramResult {
+  const guest = world.guests.get(vmid)
+  if (guest?.node !== node.name || guest.type !== 'lxc')
+    return dies(`Configuration file 'nodes/${node.name}/lxc/${vmid}.conf' does not exist`)
+  if (!isRunning(guest)) return dies(`container '${vmid}' not running!`)
+  return runUpdateScript(world, guest, command) ?? ok()
+}
+
 /** `pct unlock` fails if there is no lock (pve-guest-common: src/PVE/AbstractConfig.pm, remove_lock). */
-const pct: Program = (world, node, [what, id]) => {
+const pct: Program = (world, node, [what, id, ...rest]) => {
   const vmid = Number(id)
+  if (what === 'exec') return execInContainer(world, node, vmid, rest.slice(1))
   if (what === 'unlock')
     return changeConfig(world, node, {
       vmid,

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { Ceph } from './description-ceph.ts'
 import { nonNegativeNumber, Node, optionValuesSchema, type ReadonlyInferred } from './description-node.ts'
+import { GuestSystem } from './description-system.ts'
 import type { pveVersions } from './pve-versions.ts'
 
 /**
@@ -202,6 +203,7 @@ const Guest = z.strictObject({
   /** The agent's `kernel-release`. */
   kernel: z.string().exactOptional(),
   addresses: z.array(z.string()).exactOptional(),
+  system: GuestSystem.exactOptional(),
 })
 export type GuestDescription = ReadonlyInferred<typeof Guest>
 

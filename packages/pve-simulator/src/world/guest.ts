@@ -1,3 +1,4 @@
+import { makeSystem, type SystemState } from '../guest-system/state.ts'
 import { simulateGuestBoot } from '../guests/identity.ts'
 import { meanLoad } from '../sim/activity.ts'
 import { hash, noise } from '../sim/random.ts'
@@ -15,6 +16,7 @@ export interface Snapshot {
   parent: string | undefined
   snapstate: string | undefined
   readonly config: Config
+  readonly system: SystemState
 }
 
 export interface Guest {
@@ -54,7 +56,11 @@ export interface Guest {
   kernel: string | undefined
   addresses: readonly string[]
   /** Jobs started by `agent/exec`. */
-  execs: Map<number, { until: number; output: string }>
+  execs: Map<number, { until: number; status: number; output: string }>
+  lastExecPid: number
+  /** The agent does not answer until this time, because it restarts. */
+  agentAwayUntil: number
+  system: SystemState
   /** Files in the guest that tests or Steward read. */
   files: Map<string, string>
   /** Whether the process is saving or loading memory, and so does not respond. */
@@ -79,6 +85,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
   const netRate = given.netRate ?? 2000 + noise(seed, 2) * 40_000
   const diskRate = given.diskRate ?? 4000 + noise(seed, 3) * 60_000
   const counted = Math.min(uptime, 40 * 86400)
+  const system = makeSystem(given.system ?? {}, now - uptime * 1e3)
   const guest: Guest = {
     vmid: given.vmid,
     type,
@@ -99,6 +106,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
       parent: one.parent,
       snapstate: one.snapstate,
       config: { ...config },
+      system,
     })),
     parent: given.snapshots?.at(-1)?.name,
     startedAt: now - uptime * 1e3,
@@ -125,6 +133,9 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     kernel: given.kernel,
     addresses: given.addresses ?? [`192.168.1.${20 + (given.vmid % 200)}`],
     execs: new Map(),
+    lastExecPid: 1999,
+    agentAwayUntil: 0,
+    system,
     files: new Map(),
     busy: false,
     frozen: false,

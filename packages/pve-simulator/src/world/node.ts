@@ -149,6 +149,8 @@ export interface Node {
   upgrade: { readonly log: string[]; status: number | undefined; isOver: boolean } | undefined
   /** The error of the next upgrade. */
   upgradeFails: string | undefined
+  /** Whether the dispatcher may run its update script in containers. */
+  guestUpdates: boolean
   /** Whether the node is unable to reach any package repository. */
   isOffline: boolean
   kernel: string
@@ -257,6 +259,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     installed: new Map(),
     upgrade: undefined,
     upgradeFails: undefined,
+    guestUpdates: given.guestUpdates ?? false,
     isOffline: false,
     kernel,
     nextKernel: kernel,

@@ -1,3 +1,4 @@
+import type { SystemState } from '../guest-system/state.ts'
 import type { StorageDescription, StorageKind, VolumeDescription } from './description.ts'
 
 export interface Volume extends VolumeDescription {
@@ -6,6 +7,8 @@ export interface Volume extends VolumeDescription {
   readonly image?: { readonly virtualBytes: number; readonly agent: boolean }
   /** The checksum of an uploaded or downloaded file. */
   readonly sum?: string
+  /** What was inside the guest when this backup was made. */
+  readonly system?: SystemState
 }
 
 export interface Storage {

@@ -120,6 +120,8 @@ export class World {
   readonly keysRemoved = new Set<string>()
   /** Locks of the cluster file system that are held, such as `file-user_cfg`. */
   readonly heldLocks = new Set<string>()
+  /** How often packages were installed in each guest. Tests count on it, so rollbacks and restores leave it. */
+  readonly guestInstallations = new Map<number, number>()
   /** Undefined if Ceph is installed on no node. */
   cephCluster: Ceph | undefined
   /** Simulated faults at distributions' hosts, keyed by a substring of the URL. */

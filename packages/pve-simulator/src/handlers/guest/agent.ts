@@ -1,3 +1,5 @@
+import { distributionOf } from '../../guest-system/distributions.ts'
+import { runUpdateScript } from '../../guest-system/update-script.ts'
 import { runScriptInGuest } from '../../guests/guest-commands.ts'
 import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
@@ -76,8 +78,22 @@ function fsinfo(guest: Guest): readonly Row[] {
     }))
 }
 
+const isWindows = (guest: Guest) => distributionOf(guest).id === 'mswindows'
+
+function linuxRelease(guest: Guest): Row {
+  const { id, name, version } = distributionOf(guest)
+  const codeName = id === 'debian' ? ` (${version === '12' ? 'bookworm' : 'trixie'})` : ''
+  return {
+    id,
+    name,
+    'pretty-name': `${name} ${version}${codeName}`,
+    version: version + codeName,
+    'version-id': version,
+  }
+}
+
 const osinfo = (guest: Guest): Row =>
-  String(guest.config.ostype ?? 'l26').startsWith('win')
+  isWindows(guest)
     ? {
         id: 'mswindows',
         name: 'Microsoft Windows',
@@ -89,11 +105,7 @@ const osinfo = (guest: Guest): Row =>
         machine: 'x86_64',
       }
     : {
-        id: 'debian',
-        name: 'Debian GNU/Linux',
-        'pretty-name': 'Debian GNU/Linux 13 (trixie)',
-        version: '13 (trixie)',
-        'version-id': '13',
+        ...linuxRelease(guest),
         'kernel-release': guest.kernel ?? '6.12.48+deb13-amd64',
         'kernel-version': '#1 SMP PREEMPT_DYNAMIC',
         machine: 'x86_64',
@@ -102,23 +114,41 @@ const osinfo = (guest: Guest): Row =>
 /** Red Hat's agent runs no commands by default. */
 const refuses = (guest: Guest) => guest.agent === 'refuses'
 
+function requireAllowed(guest: Guest, command: string): void {
+  if (refuses(guest)) throw serverError(`Agent error: Command ${command} has been disabled`)
+  if (guest.frozen) throw serverError(`Agent error: Command ${command} has been disabled: the agent is in frozen state`)
+}
+
 async function exec(call: ApiCall): Promise<Row> {
   const guest = await living(call)
-  if (refuses(guest)) throw serverError('Agent error: Command guest-exec has been disabled')
-  runScriptInGuest(call.world, guest, call.text('input-data') ?? '')
-  const pid = 2000 + guest.execs.size
-  guest.execs.set(pid, {
-    until: call.world.now() + call.world.scheduler.span(1),
-    output: `${call.list('command').join(' ')}\n`,
+  requireAllowed(guest, 'guest-exec')
+  const { world } = call
+  const command = call.list('command')
+  if (isWindows(guest) && command[0]?.startsWith('/'))
+    throw serverError(
+      "Agent error: Guest agent command failed, error was 'Failed to execute child process (No such file or directory)'",
+    )
+  const script = call.text('input-data') ?? ''
+  const report = script === '' ? undefined : runUpdateScript(world, guest, command)
+  if (!report) runScriptInGuest(world, guest, script)
+  guest.lastExecPid += 1
+  guest.execs.set(guest.lastExecPid, {
+    until: world.now() + world.scheduler.span(1),
+    ...(report ?? { status: 0, output: `${command.join(' ')}\n` }),
   })
-  return { pid }
+  return { pid: guest.lastExecPid }
 }
 
 async function execStatus(call: ApiCall): Promise<Row> {
   const guest = await living(call)
-  const job = guest.execs.get(call.number('pid') ?? 0)
+  requireAllowed(guest, 'guest-exec-status')
+  const pid = call.number('pid') ?? 0
+  const job = guest.execs.get(pid)
   if (!job) throw serverError(`Agent error: Invalid parameter 'pid'`)
-  return call.world.now() < job.until ? { exited: 0 } : { exited: 1, exitcode: 0, 'out-data': job.output }
+  if (call.world.now() < job.until) return { exited: 0 }
+  // The agent forgets a command once it has reported its end (QEMU: qga/commands.c).
+  guest.execs.delete(pid)
+  return { exited: 1, exitcode: job.status, 'out-data': job.output }
 }
 
 const frozenCount = (guest: Guest, frozen: boolean): number => {
@@ -139,11 +169,13 @@ export const agentHandlers: Handlers = {
   [`POST ${at}/ping`]: asks(() => ({})),
   [`GET ${at}/info`]: asks((guest) => ({
     version: '9.2.0',
-    supported_commands: ['guest-ping', 'guest-exec', 'guest-file-open', 'guest-file-read'].map((name) => ({
-      name,
-      enabled: name === 'guest-ping' || !refuses(guest),
-      'success-response': true,
-    })),
+    supported_commands: ['guest-ping', 'guest-exec', 'guest-exec-status', 'guest-file-open', 'guest-file-read'].map(
+      (name) => ({
+        name,
+        enabled: name === 'guest-ping' || !refuses(guest),
+        'success-response': true,
+      }),
+    ),
   })),
   [`GET ${at}/get-osinfo`]: asks(osinfo),
   [`GET ${at}/get-host-name`]: asks((guest) => ({ 'host-name': nameOf(guest).split('.')[0] })),

@@ -143,6 +143,7 @@ function stub(call: ApiCall, source: Guest, wish: Plan): Guest {
   )
   made.config = config
   made.files = new Map(source.files)
+  made.system = source.system
   return made
 }
 

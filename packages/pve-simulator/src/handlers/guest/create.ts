@@ -126,6 +126,8 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
   guest.config = { ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) }
   guest.config.lock = 'create'
+  // A backup that a scenario describes holds what is in its guest now.
+  guest.system = backup?.system ?? world.guests.get(backup?.vmid ?? 0)?.system ?? guest.system
   if (sourceImageHasAgent(call, config) === false) guest.agent = 'dead'
   requireWritableConfig(world, guest)
   world.guests.set(vmid, guest)

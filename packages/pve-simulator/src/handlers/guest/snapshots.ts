@@ -106,6 +106,7 @@ async function makeSnapshot(call: ApiCall, guest: Guest, worker: TaskWorker, nam
       ...Object.fromEntries(Object.entries(guest.config).filter(([key]) => key !== 'lock' && !isKeptAtRollback(key))),
       ...(withMemory && runningState),
     },
+    system: guest.system,
   }
   guest.snapshots.push(made)
   worker.unlock(guest.flock)
@@ -147,6 +148,8 @@ async function describe(call: ApiCall, guest: Guest, worker: TaskWorker, made: S
       : 'disabled in VM options'
     if (text !== undefined) worker.log(`skipping guest filesystem freeze - ${text}`)
   }
+  guest.frozen = !made.vmstate && guest.type === 'qemu' && isAgentResponsive(call.world, guest)
+  call.world.scheduler.after(1, () => (guest.frozen = false))
   await worker.sleep(1)
   for (const drive of drivesOf(guest.config).filter((one) => !one.cdrom && !one.key.startsWith('unused'))) {
     worker.log(`snapshotting 'drive-${drive.key}' (${drive.volid})`)
@@ -204,6 +207,7 @@ const rollback =
       )
       guest.config = { ...Object.fromEntries(kept), ...snapshot.config }
       for (const key of Object.keys(runningState)) delete guest.config[key]
+      guest.system = snapshot.system
       guest.pending = {}
       guest.pendingDelete.clear()
       guest.parent = name

@@ -151,6 +151,7 @@ function applySnapshots(guest: Guest, fact: GuestFact, world: World): void {
     vmstate: one.vmstate,
     parent: one.parent,
     snapstate: undefined,
+    system: guest.system,
     config: { ...guest.config },
   }))
 }

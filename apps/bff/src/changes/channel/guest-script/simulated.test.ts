@@ -1,0 +1,72 @@
+import { parseGuestHealth, parseInstallState, parseUpdateCount } from '@steward/runbooks'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+
+/** The simulator has its own code for the script's reports, so this compares it with the parsers. */
+let simulator: Simulator
+beforeAll(async () => {
+  simulator = await startSimulator(['--scenario', 'home-lab', '--quiet'])
+})
+afterAll(() => simulator.stop())
+
+const set = (fields: object) => simulator.ask('/guest-system', { vmid: 107, set: fields })
+async function run(...verb: string[]): Promise<string> {
+  const words = ['exec', '107', '--', '/bin/sh', '-s', '--', ...verb]
+  return (await simulator.ask<{ output: string }>('/shell', { node: 'alder', program: 'pct', words })).output
+}
+
+const packages = [
+  { name: 'openssl', from: '3.5.1-r0', to: '3.5.2-r0', security: true, breaks: 'caddy' },
+  { name: 'successor', to: '2.0-r0' },
+]
+
+test.each([
+  ['debian-13', 'apt', true],
+  ['ubuntu', 'apt', true],
+  ['rocky', 'dnf', true],
+  ['opensuse', 'zypper', true],
+  ['alpine', 'apk', null],
+  ['arch', 'pacman', null],
+])('the updates of %s are read', async (os, manager, isSecurity) => {
+  await set({ os, packages, removals: ['predecessor'], held: ['pinned'] })
+  expect(parseUpdateCount(await run('count'))).toMatchObject({
+    manager,
+    packages: [
+      { name: 'openssl', from: '3.5.1-r0', to: '3.5.2-r0', isSecurity },
+      { name: 'successor', from: null, to: '2.0-r0', isSecurity: isSecurity && false },
+    ],
+    removals: ['predecessor'],
+    held: ['pinned'],
+  })
+  expect(parseGuestHealth(await run('health'))?.units?.active).toHaveLength(4)
+})
+
+test.each([
+  [{ refresh: 'fails' }, 'refresh'],
+  [{ refresh: 'repository-changed' }, 'repository-changed'],
+  [{ refresh: 'interrupted' }, 'interrupted'],
+  [{ locked: true }, 'locked'],
+  [{ os: 'home-assistant' }, 'appliance'],
+])('%o is reported as %s', async (fields, reason) => {
+  await set({ os: 'debian-13', locked: false, ...fields })
+  expect(parseUpdateCount(await run('count'))).toMatchObject({ reason })
+})
+
+test('an update that breaks a service takes its port away', async () => {
+  await set({ os: 'debian-13', packages, locked: false, refresh: 'works', containers: [{ name: 'db', healthy: true }] })
+  const count = parseUpdateCount(await run('count'))
+  const id = '0123456789abcdef'
+  expect(parseInstallState(await run('start', id, count.kind === 'counted' ? count.digest : ''))?.state).toBe('running')
+  await simulator.advance(30)
+  expect(parseInstallState(await run('state', id))).toMatchObject({
+    state: 'succeeded',
+    remaining: 0,
+    needsReboot: false,
+  })
+  expect(parseGuestHealth(await run('health'))).toEqual({
+    isBooting: false,
+    units: { active: ['cron.service', 'ssh.service', 'vaultwarden.service'], failed: ['caddy.service'] },
+    ports: [22, 8000],
+    containers: [{ name: 'db', isHealthy: true }],
+  })
+})

@@ -1,0 +1,75 @@
+import type { GuestPackageDescription } from '../world/description-system.ts'
+import { isRunning, type Guest } from '../world/guest.ts'
+import type { World } from '../world/world.ts'
+import { lockWords, planDigest, resultReport } from './reports.ts'
+import type { Installation } from './state.ts'
+
+const lockWaitSec = 600
+const lockRetrySec = 5
+const agentAwaySec = 10
+
+/** Starts the detached installation of the update script, once for each ID. */
+export function startInstallation(world: World, guest: Guest, id: string, digest: string): void {
+  if (guest.system.installations[id]) return
+  const boot = guest.startedAt
+  let installation: Installation = { boot, log: [] }
+  const save = (change: Partial<Installation>) => {
+    installation = { ...installation, ...change }
+    guest.system = { ...guest.system, installations: { ...guest.system.installations, [id]: installation } }
+  }
+  const log = (...lines: string[]) => save({ log: [...installation.log, ...lines] })
+  const end = (state: Parameters<typeof resultReport>[1]) => save({ result: resultReport(guest, state) })
+  /** The installation dies with the guest. */
+  const later = (seconds: number, run: () => void) =>
+    world.scheduler.after(seconds, () => {
+      if (isRunning(guest) && guest.startedAt === boot) run()
+    })
+
+  function begin(waitedSec: number): void {
+    if (guest.system.locked) {
+      if (waitedSec === 0) log('Waiting for another process that holds the lock of the package manager.', lockWords)
+      if (waitedSec >= lockWaitSec) end('locked')
+      else later(lockRetrySec, () => begin(waitedSec + lockRetrySec))
+    } else if (planDigest(guest) === digest) install()
+    else {
+      log('The waiting updates are no longer the ones that were counted.')
+      end('changed')
+    }
+  }
+
+  function install(): void {
+    world.guestInstallations.set(guest.vmid, (world.guestInstallations.get(guest.vmid) ?? 0) + 1)
+    const { packages = [], removals = [], installSeconds = 20, installFails } = guest.system
+    log('Reading package lists...', 'Calculating upgrade...', ...removals.map((name) => `Removing ${name} ...`))
+    for (const [index, one] of packages.entries())
+      later((installSeconds * (index + 1)) / (packages.length + 1), () => {
+        log(`Unpacking ${one.name} (${one.to})${one.from ? ` over (${one.from})` : ''} ...`)
+        if (installFails && index === packages.length - 1)
+          return log(`dpkg: error processing package ${one.name} (--configure):`)
+        log(`Setting up ${one.name} (${one.to}) ...`)
+        setUpPackage(world, guest, one)
+      })
+    later(installSeconds, () => {
+      if (installFails) log('E: Sub-process /usr/bin/dpkg returned an error code (1)')
+      else guest.system = { ...guest.system, removals: [] }
+      end(installFails ? 'failed' : 'succeeded')
+    })
+  }
+
+  save({})
+  later(1, () => begin(0))
+}
+
+function setUpPackage(world: World, guest: Guest, one: GuestPackageDescription): void {
+  const { system, startedAt } = guest
+  const broken = one.breaks === undefined ? [] : [{ name: one.breaks, ...(one.healedByRestart && { boot: startedAt }) }]
+  guest.system = {
+    ...system,
+    packages: (system.packages ?? []).filter(({ name }) => name !== one.name),
+    broken: [...system.broken, ...broken],
+    rebootWantedIn: one.needsReboot ? startedAt : system.rebootWantedIn,
+  }
+  if (!one.restartsAgent) return
+  guest.execs.clear()
+  guest.agentAwayUntil = world.now() + world.scheduler.span(agentAwaySec)
+}

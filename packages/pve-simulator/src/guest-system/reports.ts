@@ -1,0 +1,101 @@
+import { createHash } from 'node:crypto'
+import type { Guest } from '../world/guest.ts'
+import { distributionOf, planSections } from './distributions.ts'
+import { brokenNames, needsReboot } from './state.ts'
+
+/** The reports of Steward's update script (docs/dev/guest-update-script.md), without their first and last line. */
+
+const fact = (name: string, value: string) => `@${name} ${value}\n`
+const section = (name: string, lines: readonly string[]) => `@${name}\n|${lines.join('\n').replaceAll('\n', '\n|')}\n`
+
+export const planDigest = (guest: Guest): string =>
+  createHash('sha256')
+    .update(`${planSections(guest).plan.join('\n')}\n`)
+    .digest('hex')
+
+export const lockWords =
+  'E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 812 (unattended-upgr)'
+
+const refreshFailures = {
+  fails: [
+    'refresh',
+    "E: Failed to fetch http://deb.debian.org/debian/dists/trixie/InRelease  Temporary failure resolving 'deb.debian.org'",
+  ],
+  'repository-changed': [
+    'refresh',
+    "E: Repository 'https://packages.example.org/debian stable InRelease' changed its 'Origin' value from 'Example' to 'Example Inc.'",
+  ],
+  interrupted: [
+    'interrupted',
+    "E: dpkg was interrupted, you must manually run 'dpkg --configure -a' to correct the problem.",
+  ],
+} as const
+
+const rebootFact = (guest: Guest) => fact('reboot', needsReboot(guest) ? 'yes' : 'no')
+
+export function countReport(guest: Guest): string {
+  const { id, name, version, manager } = distributionOf(guest)
+  const { locked, refresh = 'works' } = guest.system
+  const system = section('system', [`NAME="${name}"`, ...(version ? [`VERSION_ID="${version}"`] : []), `ID=${id}`])
+  if (!manager) return system + fact('unsupported', id === 'haos' ? 'appliance' : 'no-package-manager')
+  const failure = locked ? ['locked', lockWords] : refresh === 'works' ? undefined : refreshFailures[refresh]
+  if (failure) return system + fact('failed', failure[0]) + section('words', [failure[1]])
+  return [
+    system,
+    fact('manager', manager),
+    fact('digest', planDigest(guest)),
+    ...Object.entries(planSections(guest)).map(([title, lines]) => section(title, lines)),
+    rebootFact(guest),
+  ].join('')
+}
+
+const usualServices = [{ name: 'ssh', port: 22 }, { name: 'cron' }]
+
+export function healthReport(guest: Guest, isBooting: boolean): string {
+  const { containers, recordsNothing } = guest.system
+  if (recordsNothing) return ''
+  const broken = brokenNames(guest)
+  const described: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
+  const services = isBooting
+    ? []
+    : described.map((one) => ({ ...one, failed: one.failed || broken.includes(one.name) }))
+  const units =
+    distributionOf(guest).id === 'alpine'
+      ? section(
+          'openrc',
+          services.map(({ name, failed }) => ` ${name} [ ${failed ? 'crashed' : 'started'} ]`),
+        )
+      : section(
+          'systemd',
+          services.map(
+            ({ name, failed }) => `Type=simple\nId=${name}.service\nActiveState=${failed ? 'failed' : 'active'}\n`,
+          ),
+        )
+  const ports = services.flatMap(({ port, failed }) =>
+    port && !failed ? [`00000000:${port.toString(16).toUpperCase().padStart(4, '0')}`] : [],
+  )
+  const running = (isBooting || broken.includes('docker') ? [] : (containers ?? []))
+    .filter(({ name }) => !broken.includes(name))
+    .map(
+      ({ name, healthy }) => `/${name} running false ${healthy === undefined ? '' : healthy ? 'healthy' : 'unhealthy'}`,
+    )
+  return [
+    isBooting ? fact('booting', 'yes') : '',
+    units,
+    section('random-ports', ['32768\t60999']),
+    section('ports', ports),
+    containers ? section('docker', running) : '',
+  ].join('')
+}
+
+export const resultReport = (guest: Guest, state: 'succeeded' | 'failed' | 'changed' | 'locked'): string =>
+  fact('state', state) +
+  fact('manager', distributionOf(guest).manager ?? '') +
+  section('plan', planSections(guest).plan) +
+  rebootFact(guest)
+
+export function stateReport(guest: Guest, id: string): string {
+  const installation = guest.system.installations[id]
+  const unfinished = !installation ? 'none' : installation.boot === guest.startedAt ? 'running' : 'cut-off'
+  return (installation?.result ?? fact('state', unfinished)) + section('log', installation?.log ?? [])
+}

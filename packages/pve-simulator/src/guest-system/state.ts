@@ -1,0 +1,35 @@
+import type { GuestSystemDescription } from '../world/description-system.ts'
+
+export interface Installation {
+  /** The start time of the guest when it began. Its process does not survive another start. */
+  readonly boot: number
+  readonly log: readonly string[]
+  /** The lines that the script saves when it ends. */
+  readonly result?: string
+}
+
+/** What is on a guest's disk. It is replaced and never changed, so snapshots and backups only keep a reference. */
+export interface SystemState extends Omit<GuestSystemDescription, 'needsReboot'> {
+  /** Services and containers that an update broke: for good, or only until the start after `boot`. */
+  readonly broken: readonly { readonly name: string; readonly boot?: number }[]
+  /** The start time of the guest when a reboot became necessary. */
+  readonly rebootWantedIn?: number | undefined
+  readonly installations: Readonly<Record<string, Installation>>
+}
+
+export const makeSystem = ({ needsReboot, ...given }: GuestSystemDescription, boot: number): SystemState => ({
+  ...given,
+  broken: [],
+  rebootWantedIn: needsReboot ? boot : undefined,
+  installations: {},
+})
+
+interface Booted {
+  readonly system: SystemState
+  readonly startedAt: number
+}
+
+export const brokenNames = ({ system, startedAt }: Booted): string[] =>
+  system.broken.filter(({ boot }) => boot === undefined || boot === startedAt).map(({ name }) => name)
+
+export const needsReboot = ({ system, startedAt }: Booted): boolean => system.rebootWantedIn === startedAt

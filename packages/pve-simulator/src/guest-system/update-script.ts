@@ -1,0 +1,24 @@
+import { isBooted, type Guest } from '../world/guest.ts'
+import type { World } from '../world/world.ts'
+import { startInstallation } from './install.ts'
+import { countReport, healthReport, stateReport } from './reports.ts'
+
+const framed = (verb: string, report: string) => ({ status: 0, output: `@steward ${verb}\n${report}@end\n` })
+
+/** Answers a command in a guest as Steward's update script does; undefined if it is another command. */
+export function runUpdateScript(
+  world: World,
+  guest: Guest,
+  command: readonly string[],
+): { status: number; output: string } | undefined {
+  if (command.slice(0, 3).join(' ') !== '/bin/sh -s --') return undefined
+  const words = command.slice(3).join(' ')
+  if (words === 'count') return framed('count', countReport(guest))
+  if (words === 'health')
+    return framed('health', healthReport(guest, !isBooted(guest, world.now(), world.scheduler.speed)))
+  if (!/^(?:state [0-9a-f]{16}|start [0-9a-f]{16} [0-9a-f]{64})$/.test(words))
+    return { status: 2, output: 'Usage: count | health | start ID DIGEST | state ID\n' }
+  const [, id = '', digest] = command.slice(3)
+  if (digest !== undefined) startInstallation(world, guest, id, digest)
+  return framed('state', stateReport(guest, id))
+}

@@ -1,0 +1,64 @@
+import { z } from 'zod'
+import { nonNegativeNumber, type ReadonlyInferred } from './description-node.ts'
+
+const Package = z.strictObject({
+  name: z.string(),
+  /** Left out for a package that is not installed yet. */
+  from: z.string().exactOptional(),
+  to: z.string(),
+  security: z.boolean().exactOptional(),
+  /** The service or Docker container that stops working when this version is installed. */
+  breaks: z.string().exactOptional(),
+  /** What it breaks works again after the guest's next start. */
+  healedByRestart: z.boolean().exactOptional(),
+  needsReboot: z.boolean().exactOptional(),
+  /** The guest agent forgets its commands and is away for ten seconds, as when its own package is updated. */
+  restartsAgent: z.boolean().exactOptional(),
+})
+export type GuestPackageDescription = ReadonlyInferred<typeof Package>
+
+/** The operating system inside a guest. By default it is an up-to-date Debian 13, or what `ostype` says. */
+export const GuestSystem = z.strictObject({
+  os: z
+    .enum([
+      'debian-13',
+      'debian-12',
+      'ubuntu',
+      'rocky',
+      'opensuse',
+      'alpine',
+      'arch',
+      'home-assistant',
+      'busybox',
+      'windows',
+    ])
+    .exactOptional(),
+  /** The waiting updates. */
+  packages: z.array(Package).exactOptional(),
+  /** Packages that the update would remove, and those that it leaves at their version. */
+  removals: z.array(z.string()).exactOptional(),
+  held: z.array(z.string()).exactOptional(),
+  /** By default ssh and cron. */
+  services: z
+    .array(
+      z.strictObject({
+        name: z.string(),
+        port: z.int().min(1).max(65_535).exactOptional(),
+        failed: z.boolean().exactOptional(),
+      }),
+    )
+    .exactOptional(),
+  /** Left out if Docker is not installed. A container without `healthy` has no health check. */
+  containers: z.array(z.strictObject({ name: z.string(), healthy: z.boolean().exactOptional() })).exactOptional(),
+  /** Neither services nor ports nor containers can be read. */
+  recordsNothing: z.boolean().exactOptional(),
+  refresh: z.enum(['works', 'fails', 'repository-changed', 'interrupted']).exactOptional(),
+  /** Another process holds the package manager's lock. */
+  locked: z.boolean().exactOptional(),
+  installFails: z.boolean().exactOptional(),
+  /** By default 20. */
+  installSeconds: nonNegativeNumber.exactOptional(),
+  /** An earlier update waits for a reboot. */
+  needsReboot: z.boolean().exactOptional(),
+})
+export type GuestSystemDescription = ReadonlyInferred<typeof GuestSystem>
