@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { backupLimit, backupsToPrune, parseBackupName, parseRetentionRules } from './backups.ts'
+import { backupLimit, backupsToPrune, localBackupTime, parseBackupName, parseRetentionRules } from './backups.ts'
 
 test('a backup’s name contains its guest, on every type of storage', () => {
   const madeAt = Date.UTC(2026, 11, 20, 14, 5, 9) / 1000
@@ -58,4 +58,32 @@ test('a rule for days keeps the last backup of each day, and one for weeks those
   expect(daysOf(backupsToPrune(parseRetentionRules('keep-daily=1,keep-weekly=1'), weeks, noon))).toEqual([
     22, 21, 14, 13,
   ])
+})
+
+const onServer = (time: string) => ({
+  volid: `pbs:backup/vm/101/${time}:00Z`,
+  takenAt: Date.parse(`${time}Z`) / 1000,
+  protected: false,
+})
+
+test.each([
+  ['Etc/UTC', ['2026-12-22T15:00']],
+  ['Asia/Shanghai', ['2026-12-22T17:00']],
+  ['America/Los_Angeles', ['2026-12-22T15:00']],
+  ['No/Where', ['2026-12-22T15:00']],
+])('a Backup Server in %s counts its own days', (timeZone, times) => {
+  const backups = ['2026-12-22T17:00', '2026-12-22T15:00'].map(onServer)
+  expect(backupsToPrune({ 'keep-daily': 7 }, backups, noon, timeZone)).toEqual(
+    times.map((time) => onServer(time).volid),
+  )
+})
+
+test('two backups with the same local time, as summer time ends, are both among the last', () => {
+  const backups = ['2026-10-25T01:30', '2026-10-25T00:30'].map(onServer)
+  expect(backupsToPrune({ 'keep-last': 3 }, backups, noon, 'Europe/Berlin')).toEqual([])
+})
+
+test('only the names of a Backup Server are converted to local time', () => {
+  expect(localBackupTime(onServer('2026-12-23T15:30').volid, 'America/St_Johns')).toBe(noon)
+  expect(localBackupTime(madeOn(23, 12).volid, 'America/St_Johns')).toBe(noon)
 })

@@ -21,6 +21,32 @@ export function parseBackupName(volid: string): BackupName | null {
   return { vmid: Number(groupId), kind: group === 'vm' ? 'qemu' : 'lxc', madeAt: Date.parse(at) / 1000 || 0 }
 }
 
+/**
+ * When a backup was made by the local clock, treated as UTC. A file's name has the node's time, but a Backup Server's
+ * name has UTC, which stays if the time zone is not known.
+ */
+export function localBackupTime(volid: string, timeZone?: string | null): number {
+  const madeAt = parseBackupName(volid)?.madeAt ?? 0
+  return madeAt === 0 || file.test(volid) ? madeAt : madeAt + utcOffsetSec(madeAt, timeZone)
+}
+
+/** Creating a format takes much longer than using it, and a preview converts thousands of times. */
+const offsetFormats = new Map<string, Intl.DateTimeFormat>()
+
+function utcOffsetSec(at: number, timeZone?: string | null): number {
+  if (!timeZone) return 0
+  try {
+    const format =
+      offsetFormats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+    offsetFormats.set(timeZone, format)
+    const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at * 1000)) ?? []
+    return (sign === '-' ? -60 : 60) * (Number(hours) * 60 + Number(minutes))
+  } catch {
+    // A node may have a zone that this runtime does not know.
+    return 0
+  }
+}
+
 /** A storage's retention rules per guest: `keep-last`, `keep-daily` and so on. Without rules, all backups are kept. */
 export type RetentionRules = Readonly<Record<string, number>>
 
@@ -46,8 +72,8 @@ type Kept = { volid: string; takenAt: number | null; protected: boolean }
  * The retention rules in the order in which PVE applies them. Each keeps the newest backup per period, for the
  * configured number of periods.
  */
-const spans: readonly [string, (at: Date) => string][] = [
-  ['keep-last', (at) => at.toISOString()],
+const spans: readonly [string, (at: Date, volid: string) => string][] = [
+  ['keep-last', (_, volid) => volid],
   ['keep-hourly', (at) => at.toISOString().slice(0, 13)],
   ['keep-daily', (at) => at.toISOString().slice(0, 10)],
   ['keep-weekly', isoWeek],
@@ -66,21 +92,36 @@ function isoWeek(at: Date): string {
 
 /**
  * Backups of one guest that PVE deletes after another one is made at `now` (pve-storage: src/PVE/Storage.pm,
- * prune_mark_backup_group). Days and weeks are those of the node's clock, which is also used in the names.
+ * prune_mark_backup_group). Days and weeks are those of the node's clock, which the names of files use too. A Backup
+ * Server uses its own clock (proxmox-backup: pbs-datastore/src/prune.rs), which PVE does not show, so it is taken to be
+ * in the node's `timeZone`.
  */
-export function backupsToPrune(keep: RetentionRules, backups: readonly Kept[], now: number): string[] {
+export function backupsToPrune(
+  keep: RetentionRules,
+  backups: readonly Kept[],
+  now: number,
+  timeZone?: string | null,
+): string[] {
   if (backupLimit(keep) === 0) return []
   const dated = backups.flatMap(({ volid, takenAt, protected: isProtected }) => {
     const madeAt = parseBackupName(volid)?.madeAt ?? 0
     // PVE does not delete renamed or protected backups.
-    return madeAt === 0 || isProtected ? [] : [{ volid, madeAt, ahead: takenAt === null ? 0 : madeAt - takenAt }]
+    return madeAt === 0 || isProtected
+      ? []
+      : [{ volid, madeAt, localAt: localBackupTime(volid, timeZone), ahead: takenAt === null ? 0 : madeAt - takenAt }]
   })
   const [latest] = dated.toSorted((a, b) => b.madeAt - a.madeAt)
-  const rows = [{ volid: '', madeAt: now + (latest?.ahead ?? 0) }, ...dated].toSorted((a, b) => b.madeAt - a.madeAt)
+  const nextAt = now + (latest?.ahead ?? 0)
+  const next = {
+    volid: '',
+    madeAt: nextAt,
+    localAt: file.test(latest?.volid ?? '') ? nextAt : now + utcOffsetSec(now, timeZone),
+  }
+  const rows = [next, ...dated].toSorted((a, b) => b.madeAt - a.madeAt)
   const marks = new Map<string, 'kept' | 'gone'>()
   for (const [rule, spanOf] of spans) {
     const count = keep[rule] ?? 0
-    const spanAt = ({ madeAt }: { madeAt: number }) => spanOf(new Date(madeAt * 1000))
+    const spanAt = (row: typeof next) => spanOf(new Date(row.localAt * 1000), row.volid)
     const before = new Set(rows.filter(({ volid }) => marks.get(volid) === 'kept').map(spanAt))
     const taken = new Set<string>()
     for (const row of count === 0 ? [] : rows) {

@@ -18,6 +18,7 @@ export { parseAptUpdateLog } from './apt-log.ts'
 export {
   backupLimit,
   backupsToPrune,
+  localBackupTime,
   parseBackupName,
   parseRetentionRules,
   type BackupName,

@@ -47,6 +47,7 @@ export type BackupAttempt = z.infer<typeof BackupAttempt>
 
 export const GuestBackupHistory = z.object({
   vmid: z.int(),
+  timeZone: z.string().optional().describe('Of the guest’s node, if known. Retention counts days in it.'),
   backups: z.array(GuestBackup).describe('The backups that the user may see, newest first.'),
   attempts: z.array(BackupAttempt).describe('Newest first.'),
   known: z

@@ -71,7 +71,7 @@ type Pruned = {
   /** All backups that stay have failed verification, and a deleted one has not. */
   keepsOnlyDamaged: boolean
 }
-type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; left: number }
+type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; left: number; timeZone?: string | null }
 
 /**
  * Deletes the backups that retention rules do not keep. PVE's own prune decides again when it runs, so this one asks
@@ -122,6 +122,7 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
     guests: pruned.filter(({ deleted }) => deleted.length > 0).toSorted((a, b) => a.vmid - b.vmid),
     total: files.length,
     left: prunable.length - chosen.size,
+    timeZone: pve.backup.timeZone(input.node),
   }
 }
 
@@ -139,6 +140,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
     ...deletionChecks(
       readings.guests.map((guest) => ({
         ...guest,
+        timeZone: readings.timeZone ?? null,
         kept: guest.kept.length,
         deleted: guest.deleted.map(({ volid }) => volid),
       })),

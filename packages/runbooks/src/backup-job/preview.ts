@@ -1,5 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
-import { backupsToPrune, parseBackupName, parseRetentionRules, type RetentionRules } from '@steward/pve-format'
+import {
+  backupsToPrune,
+  localBackupTime,
+  parseBackupName,
+  parseRetentionRules,
+  type RetentionRules,
+} from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { BackupFile, JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
@@ -8,7 +14,14 @@ import { say, timeParameter } from '../say.ts'
 type Options = JobOptions['options']
 
 /** What the next run of a job does to the existing backups of a guest. */
-export type GuestRetention = { vmid: number; name: string; kept: number; deleted: string[]; lastBytes: number | null }
+export type GuestRetention = {
+  vmid: number
+  name: string
+  kept: number
+  deleted: string[]
+  lastBytes: number | null
+  timeZone?: string | null
+}
 
 /** How many guests get their own line. More would bury the rest of the plan. */
 const mostNamed = 30
@@ -19,9 +32,8 @@ export const printRetention = (rules: Readonly<Record<string, number | undefined
     .toSorted()
     .join() || 'keep-all=1'
 
-/** The days of backups as their names have them, which is in the node's time zone. */
-export const daysOf = (volids: readonly string[]): string =>
-  volids.map((volid) => new Date((parseBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 10)).join(', ')
+const daysOf = (volids: readonly string[], timeZone?: string | null): string =>
+  volids.map((volid) => new Date(localBackupTime(volid, timeZone) * 1000).toISOString().slice(0, 10)).join(', ')
 
 export function scheduleChecks(schedule: string, nextRuns: readonly number[] | null): RunCheck[] {
   if (nextRuns === null) return [block('schedule', say('job.schedule-invalid', { schedule }))]
@@ -59,8 +71,9 @@ export async function previewRetention(
         // PVE prunes a VM's backups apart from those of a container that had the same VMID.
         const kind = parseBackupName(own[0]?.volid ?? '')?.kind
         const group = own.filter(({ volid }) => parseBackupName(volid)?.kind === kind)
-        const deleted = options['remove'] === '0' ? [] : backupsToPrune(rules, group, at)
-        return { vmid, name, kept: own.length - deleted.length, deleted, lastBytes: own[0]?.bytes ?? null }
+        const timeZone = pve.backup.timeZone(node)
+        const deleted = options['remove'] === '0' ? [] : backupsToPrune(rules, group, at, timeZone)
+        return { vmid, name, kept: own.length - deleted.length, deleted, lastBytes: own[0]?.bytes ?? null, timeZone }
       }),
     )
   } catch (error) {
@@ -104,8 +117,11 @@ export function deletionChecks(guests: readonly Omit<GuestRetention, 'lastBytes'
   return [
     ...losing
       .slice(0, mostNamed)
-      .map(({ vmid, name, kept, deleted }) =>
-        warn(`deletes-${vmid}`, say('job.deletes', { name, kept, count: deleted.length, days: daysOf(deleted) })),
+      .map(({ vmid, name, kept, deleted, timeZone }) =>
+        warn(
+          `deletes-${vmid}`,
+          say('job.deletes', { name, kept, count: deleted.length, days: daysOf(deleted, timeZone) }),
+        ),
       ),
     ...(losing.length > mostNamed
       ? [warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed }))]

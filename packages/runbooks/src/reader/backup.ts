@@ -20,6 +20,8 @@ export type BackupReader = {
   job(id: string): Promise<JobOptions | null>
   /** All guests that the user may see. */
   guests(): Promise<readonly ListedGuest[]>
+  /** A node's time zone; null if it has not been read. */
+  timeZone(node: string): string | null
   /** The next times of a schedule, in Unix seconds; null if PVE cannot parse it. */
   nextRuns(schedule: string, count: number): Promise<readonly number[] | null>
   /** The backups that the user may see, newest first. */

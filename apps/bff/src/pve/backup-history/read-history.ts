@@ -42,8 +42,10 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
     // Without Sys.Audit on the node, PVE only lists an account's own tasks.
     const period = since === Infinity || nodeRow?.unknown === 'no-right' ? undefined : periods.get(node)
     const config = since === Infinity ? undefined : poller.gathered().inputs.guestConfigs.read.get(id)
+    const timeZone = poller.gathered().inputs.nodeTime.read.get(node)?.value.timezone
     return {
       vmid,
+      ...(timeZone !== undefined && { timeZone }),
       backups: own,
       attempts: attemptsOf(
         (results.get(vmid) ?? []).filter(({ task }) => task.startedAt >= since),

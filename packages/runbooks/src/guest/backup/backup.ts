@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import {
   backupLimit,
   backupsToPrune,
+  localBackupTime,
   isDataDisk,
   parseDisks,
   parseBackupName,
@@ -46,7 +47,13 @@ const Input = z.object({
     { label: 'backup.mode' },
   ).default('snapshot'),
 })
-type Retention = { most: number; count: number; deletes: readonly string[]; lastBytes: number | null }
+type Retention = {
+  most: number
+  count: number
+  deletes: readonly string[]
+  lastBytes: number | null
+  timeZone?: string | null
+}
 type Readings = GuestReadings & {
   storage: StorageNow | null
   running: LiveTask | null
@@ -199,20 +206,21 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
   const own = files.filter((file) => file.vmid === vmid && (parseBackupName(file.volid)?.kind ?? kind) === kind)
   const [most, count] = [backupLimit(rules), own.filter((file) => !file.protected).length]
   const newest = own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
+  const timeZone = pve.backup.timeZone(node)
   return {
+    timeZone,
     most,
     count,
     lastBytes: newest?.bytes ?? null,
-    deletes: isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now()) : [],
+    deletes: isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now(), timeZone) : [],
   }
 }
 
 /** At the limit, PVE only makes another backup if it may delete an older one. */
 const isAtLimit = ({ most, count }: { most: number; count: number }): boolean => most > 0 && count >= most
 
-/** The date in the name of the backup, in the node's time zone. */
-const dayOf = (volid: string): string =>
-  new Date((parseBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 19).replace('T', ' ')
+const dayOf = (volid: string, timeZone?: string | null): string =>
+  new Date(localBackupTime(volid, timeZone) * 1000).toISOString().slice(0, 19).replace('T', ' ')
 
 function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
   if (!kept || kept.most === 0) return []
@@ -223,7 +231,12 @@ function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
     : [
         warn(
           'kept',
-          say('backup.deletes', { storage, most, count: deletes.length, days: deletes.map(dayOf).join(', ') }),
+          say('backup.deletes', {
+            storage,
+            most,
+            count: deletes.length,
+            days: deletes.map((volid) => dayOf(volid, kept.timeZone)).join(', '),
+          }),
         ),
       ]
 }

@@ -2,7 +2,7 @@ import { PveError } from '@steward/pve-client'
 import type { BackupReader, JobOptions } from '@steward/runbooks'
 import type { ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, asked }: ReaderContext): BackupReader => ({
+export const backupReader = ({ api, asked, clusterView }: ReaderContext): BackupReader => ({
   job: (id) =>
     asked(async () => {
       const job = (await api().call('clusterBackup', {})).data.find((one) => one.id === id)
@@ -18,6 +18,7 @@ export const backupReader = ({ api, asked }: ReaderContext): BackupReader => ({
         )
         .toSorted((a, b) => a.vmid - b.vmid),
     ),
+  timeZone: (node) => clusterView().poller.gathered().inputs.nodeTime.read.get(node)?.value.timezone ?? null,
   nextRuns: (schedule, iterations) =>
     asked(async () => {
       try {

@@ -22,12 +22,15 @@ export function RetentionPreview({ job, values, history, rules, at }: Props) {
       : selection === 'all'
         ? { all: 1, exclude: excluded.join() }
         : { vmid: included.join() }
-  const backupsOf = new Map(history.guests.map(({ vmid, backups }) => [vmid, backups]))
+  const historyOf = new Map(history.guests.map((guest) => [guest.vmid, guest]))
   const rows = guestsOfBackupJob({ ...chosen, node: job.node ?? undefined }, useGuests().rows)
     .flatMap((guest) => {
-      const backups = backupsOf.get(guest.vmid)?.filter((backup) => backup.storage === storage) ?? []
+      const { backups: all = [], timeZone } = historyOf.get(guest.vmid) ?? {}
+      const backups = all.filter((backup) => backup.storage === storage)
       const files = backups.map(({ volid, takenAt, isProtected }) => ({ volid, takenAt, protected: isProtected }))
-      return backups.length > 0 ? [{ guest, backups, deleted: new Set(backupsToPrune(rules, files, at)) }] : []
+      return backups.length > 0
+        ? [{ guest, backups, deleted: new Set(backupsToPrune(rules, files, at, timeZone)) }]
+        : []
     })
     .toSorted((a, b) => b.deleted.size - a.deleted.size)
   if (rows.length === 0) return null
