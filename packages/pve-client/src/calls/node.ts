@@ -234,7 +234,7 @@ export const nodeCalls = {
     slow: true,
     maxBytes: 8 * 1024 * 1024,
   }),
-  /** Returns the backup retention rules that the node would apply to a storage. */
+  /** Returns the options in a node's vzdump.conf, with the retention rules that it would apply to a storage. */
   backupDefaults: defineCall({
     method: 'GET',
     path: '/nodes/{node}/vzdump/defaults',

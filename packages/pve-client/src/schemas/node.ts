@@ -336,6 +336,10 @@ export const PruneMark = z.looseObject({ volid: text, mark: text })
 
 export const BackupDefaults = z.looseObject({
   storage: optionalKey(text),
+  dumpdir: optionalKey(text),
+  mode: optionalKey(text),
+  remove: optionalKey(numeric),
+  script: optionalKey(text),
   'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),
 })
 

@@ -9,7 +9,7 @@ import { findNextRun, nextRun } from '../sim/calendar.ts'
 import { hash, seededHex, shuffled } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
-import { isOnNode, volumesOn, type Storage } from '../world/storage.ts'
+import { isOnNode, volumesOn } from '../world/storage.ts'
 import { rejectRootOnlyParams } from './guest/power-qemu.ts'
 
 type Row = Record<string, unknown>
@@ -54,27 +54,30 @@ function vzdump(call: ApiCall): string | null {
     throw badParamsError({ vmid: 'property is missing and it is not optional' })
   for (const vmid of asked) call.need(`/vms/${vmid}`, 'VM.Backup')
   needLimitRights(call)
-  const storage = world.storage(call.text('storage') ?? 'local')
-  call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
+  const defaults = defaultsOf(call)
+  const storage = world.storage(defaults.storage)
+  // The permissions are checked before vzdump.conf is read.
+  const aclPath = `/storage/${call.text('storage') ?? 'local'}`
+  call.need(aclPath, 'Datastore.AllocateSpace')
   if (!storage.content.includes('backup'))
     throw serverError(`can't use storage '${storage.id}' for backups - wrong content type`)
   if (!isOnNode(storage, node.name))
     throw serverError(`storage '${storage.id}' is not available on node '${node.name}'`)
   const vmids = chosen(call).filter((vmid) => call.may(`/vms/${vmid}`, 'VM.Backup'))
   const asks = call.text('prune-backups')
-  if (asks !== undefined) call.need(`/storage/${storage.id}`, 'Datastore.Allocate')
-  const keep = parseRetentionRules(asks ?? keepOf(storage))
+  if (asks !== undefined) call.need(aclPath, 'Datastore.Allocate')
+  const keep = parseRetentionRules(asks ?? defaults['prune-backups'])
   const limit = call.number('bwlimit')
   const wish: BackupOptions = {
     vmids,
     storage,
-    mode: call.text('mode') ?? 'snapshot',
+    mode: call.text('mode') ?? defaults.mode,
     notes: call.text('notes-template'),
     speed: limit === undefined || limit === 0 ? 350 * 1024 ** 2 : limit * 1024,
     limit: limit === 0 ? undefined : limit,
     packed: packed(call.text('compress')),
     keep,
-    remove: backupLimitOf(keep) > 0 && (call.params.remove === undefined || call.flag('remove')),
+    remove: backupLimitOf(keep) > 0 && (call.params.remove === undefined ? defaults.remove === 1 : call.flag('remove')),
     command: `${vmids.join(' ')}${given(call)}`,
   }
   /** PVE sends the notification before the task ends. */
@@ -94,7 +97,18 @@ function vzdump(call: ApiCall): string | null {
   )
 }
 
-const keepOf = (storage: Storage | undefined): string => String(storage?.config['prune-backups'] ?? 'keep-all=1')
+/** A storage's retention comes before that of vzdump.conf (pve-manager: PVE/VZDump.pm, new). */
+function defaultsOf(call: ApiCall) {
+  const file = call.node.description.vzdumpDefaults ?? {}
+  const storage = call.text('storage') ?? file['storage'] ?? 'local'
+  const keep = call.world.storage(storage).config['prune-backups'] ?? file['prune-backups'] ?? 'keep-all=1'
+  return {
+    storage,
+    mode: file['mode'] ?? 'snapshot',
+    remove: Number(file['remove'] ?? 1),
+    'prune-backups': String(keep),
+  }
+}
 
 /** Returns the guest configuration stored in a backup archive. */
 function extractConfig(call: ApiCall): string {
@@ -122,9 +136,9 @@ const jobRow = (job: BackupJobDescription): Row => ({
   id: job.id,
   type: 'vzdump',
   schedule: job.schedule,
-  storage: job.storage,
+  ...(job.storage !== null && { storage: job.storage }),
   enabled: (job.enabled ?? true) ? 1 : 0,
-  mode: job.mode ?? 'snapshot',
+  ...(job.mode !== null && { mode: job.mode ?? 'snapshot' }),
   ...(job.all ? { all: 1 } : {}),
   ...(job.vmid === undefined ? {} : { vmid: job.vmid }),
   ...(job.exclude === undefined ? {} : { exclude: job.exclude }),
@@ -195,7 +209,9 @@ function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescrip
   if (pool !== undefined && !call.world.access.pools.has(pool)) throw serverError(`pool '${pool}' does not exist`)
   needLimitRights(call)
   // The storage deletes older backups by its own rules.
-  for (const storage of new Set([call.text('storage') ?? before?.storage ?? 'local', before?.storage ?? []].flat()))
+  for (const storage of new Set(
+    [call.text('storage') ?? before?.storage ?? 'local', before ? (before.storage ?? 'local') : []].flat(),
+  ))
     call.need(`/storage/${storage}`, 'Datastore.Allocate')
   if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-jobs_cfg' error: no quorum!")
   // One way to select guests replaces the others.
@@ -217,13 +233,13 @@ function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescrip
   const texts = {
     vmid: keep('vmid', before?.vmid),
     exclude: keep('exclude', before?.exclude),
-    mode: keep('mode', before?.mode),
+    mode: keep('mode', before?.mode ?? undefined) ?? (before?.mode === null ? null : undefined),
     comment: keep('comment', before?.comment),
   }
   return {
     id: before?.id ?? call.text('id') ?? `backup-${seededHex(hash(String(call.world.now())), 8)}-${seededHex(7, 4)}`,
     schedule: call.text('schedule') ?? before?.schedule ?? '00:00',
-    storage: call.text('storage') ?? before?.storage ?? 'local',
+    storage: call.text('storage') ?? (before ? before.storage : 'local'),
     enabled: call.params.enabled === undefined ? (before?.enabled ?? true) : call.flag('enabled'),
     all: call.params.all === undefined ? (before?.all ?? false) && !removed.has('all') : call.flag('all'),
     more: Object.fromEntries(Object.entries({ ...before?.more, ...more }).filter(([key]) => !removed.has(key))),
@@ -278,16 +294,11 @@ function includedVolumes(call: ApiCall): Row {
 export const backupHandlers: Handlers = {
   'POST /nodes/{node}/vzdump': vzdump,
   'GET /nodes/{node}/vzdump/defaults': (call) => {
-    const storage = call.text('storage') ?? 'local'
+    const defaults = defaultsOf(call)
+    const { storage } = defaults
     if (!call.may(`/storage/${storage}`, 'Datastore.Audit', 'Datastore.AllocateSpace'))
       call.need(`/storage/${storage}`, 'Datastore.Audit')
-    return {
-      mode: 'snapshot',
-      compress: 'zstd',
-      'prune-backups': keepOf(call.world.storage(storage)),
-      storage,
-      notify: 'auto',
-    }
+    return { ...defaults, compress: 'zstd', notify: 'auto' }
   },
   'GET /nodes/{node}/vzdump/extractconfig': extractConfig,
   'GET /cluster/backup': ({ world }) =>

@@ -160,6 +160,8 @@ export const Node = z.strictObject({
   acmeDomain: z.string().exactOptional(),
   /** Days until pveproxy's certificate expires. */
   certificateDays: z.number().exactOptional(),
+  /** The options in /etc/vzdump.conf. */
+  vzdumpDefaults: z.record(z.string(), z.string()).exactOptional(),
   timezone: z.string().exactOptional(),
   dns: z.record(z.string(), z.string()).exactOptional(),
   /** Seconds since the beginning of the maintenance. */

@@ -304,12 +304,14 @@ const Ha = z.strictObject({
 const BackupJob = z.strictObject({
   id: z.string(),
   schedule: z.string(),
-  storage: z.string(),
+  /** null leaves the option out, so that vzdump.conf decides. */
+  storage: z.string().nullable(),
   enabled: z.boolean().exactOptional(),
   all: z.boolean().exactOptional(),
   vmid: z.string().exactOptional(),
   exclude: z.string().exactOptional(),
-  mode: z.string().exactOptional(),
+  /** `snapshot` by default; null leaves the option out. */
+  mode: z.string().nullable().exactOptional(),
   comment: z.string().exactOptional(),
   more: optionValuesSchema.exactOptional(),
 })

@@ -120,7 +120,7 @@ export function findBrokenReferences(world: WorldDescription): WorldFileError[] 
     each('guest', pool.guests, 'access', 'pools', index, 'guests')
     each('storage', pool.storages, 'access', 'pools', index, 'storages')
   })
-  jobs.forEach(({ storage }, index) => need('storage', storage, 'jobs', index, 'storage'))
+  jobs.forEach(({ storage }, index) => need('storage', storage ?? undefined, 'jobs', index, 'storage'))
   replications.forEach(({ guest, source, target }, index) => {
     need('guest', guest, 'replications', index, 'guest')
     need('node', source, 'replications', index, 'source')

@@ -14,7 +14,6 @@ import {
   optionsOf,
   readJob,
   selectionOf,
-  storageOf,
   updateJobStep,
   updatePermissions,
   type JobReadings,
@@ -46,7 +45,7 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
     const options = optionsOf(readings)
     const added = guests.find((one) => one.vmid === vmid) ?? null
     const config = pve.safety.knownConfigs().find((one) => one.vmid === vmid)
-    const nodes = storages.find(({ storage }) => storage === storageOf(options))?.nodes
+    const nodes = storages.find(({ storage }) => storage === options['storage'])?.nodes
     const [at = pve.now()] = (options['schedule'] && (await pve.backup.nextRuns(options['schedule'], 1))) || []
     const [retention = null] = (added && (await previewRetention(pve, [{ options, guests: [added], at }]))) ?? []
     return {
@@ -82,7 +81,7 @@ function guestChecks({ vmid }: Input, readings: Readings): RunCheck[] {
   return [
     ...(reachesStorage
       ? []
-      : [block('storage', say('job.not-everywhere', { storage: storageOf(options) ?? '', nodes: added.node }))]),
+      : [block('storage', say('job.not-everywhere', { storage: options['storage'] ?? '', nodes: added.node }))]),
     ...(enabled === '0' ? [warn('paused', say('job.is-paused'))] : []),
     ...(excluded ? excludedDiskChecks(excluded) : []),
     ...retentionChecks(retention),

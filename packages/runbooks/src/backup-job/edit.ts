@@ -14,7 +14,6 @@ import {
   optionsOf,
   readJob,
   selectedGuests,
-  storageOf,
   updateJobStep,
   updatePermissions,
   withChanges,
@@ -127,13 +126,13 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const [former, guests] = [selectedGuests(before, all), selectedGuests(options, all)]
   const nextRuns = options['schedule'] ? await pve.backup.nextRuns(options['schedule'], 3) : null
   const at = nextRuns?.[0] ?? pve.now()
-  const stays = storageOf(before) === storageOf(options)
+  const stays = before['storage'] === options['storage']
   const [retention = null, usual = []] =
     (await previewRetention(pve, [
       { options, guests, at },
       ...(stays ? [{ options: before, guests: former, at }] : []),
     ])) ?? []
-  const settings = (await pve.storage.settings()).find((one) => one.storage === storageOf(options))
+  const settings = (await pve.storage.settings()).find((one) => one.storage === options['storage'])
   const nodes = [...new Set(guests.map(({ node }) => node))]
   const [selected, existing] = [new Set(guests), new Set(all.map(({ vmid }) => vmid))]
   const isPoolMissing = input.pool !== undefined && !(await pve.cluster.pools()).includes(input.pool)
@@ -157,7 +156,8 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   if (!readings.job) return jobChecks(input, readings)
   const { nextRuns, target, dropped, unknown, retention, usualDeletions } = readings
   const options = withChanges(optionsOf(readings), changesOf(input))
-  const name = storageOf(options)
+  // Without a storage, each node uses its own default.
+  const name = options['storage'] ?? null
   const unusable = say(target.content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name ?? '' })
   return [
     ...jobChecks(input, readings),

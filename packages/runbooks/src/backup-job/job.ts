@@ -10,7 +10,7 @@ import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
 
-type Options = JobOptions['options']
+export type Options = JobOptions['options']
 /** null removes an option. */
 export type OptionChanges = Readonly<Record<string, string | null>>
 export type JobReadings = { job: JobOptions | null; quorate: boolean | null }
@@ -36,9 +36,23 @@ export const jobChecks = ({ id }: { id: string }, readings: JobReadings): RunChe
 
 export const optionsOf = ({ job }: Pick<JobReadings, 'job'>): Options => job?.options ?? {}
 
-/** null for a job that writes to a directory. */
-export const storageOf = (options: Options): string | null =>
+/**
+ * The storage on which PVE checks permissions, whatever vzdump.conf says (pve-manager: PVE/VZDump.pm,
+ * get_storage_param). null for a job that writes to a directory.
+ */
+export const aclStorageOf = (options: Options): string | null =>
   options['storage'] ?? ('dumpdir' in options ? null : 'local')
+
+/** A node's defaults for a job with these options; null if they cannot be read. */
+export function readDefaults({ storage }: Options, node: string, pve: PveReader): Promise<Options | null> {
+  return pve.backup.defaults({ node, ...(storage !== undefined && { storage }) })
+}
+
+/** The options with which a node runs a job (pve-manager: PVE/VZDump.pm, new). */
+export const withDefaults = (options: Options, defaults: Options | null = null): Options => ({
+  ...withChanges(defaults ?? {}, 'storage' in options || 'dumpdir' in options ? { storage: null, dumpdir: null } : {}),
+  ...options,
+})
 
 const selectionIn = ({ all, exclude, pool, vmid, node }: Options) => ({ all: Number(all), exclude, pool, vmid, node })
 export const selectionOf = (options: Options) => backupJobSelection(selectionIn(options))
@@ -56,7 +70,7 @@ export const hasRootOnlyOption = (options: Options): boolean =>
 
 /** A job deletes old backups, so PVE asks for that permission on its old and its new storage. */
 export const updatePermissions = (before: Options, changes: OptionChanges): Permission[] => [
-  ...[...new Set([before, withChanges(before, changes)].flatMap((options) => storageOf(options) ?? []))].map(
+  ...[...new Set([before, withChanges(before, changes)].flatMap((options) => aclStorageOf(options) ?? []))].map(
     (storage) => ({ path: `/storage/${storage}`, privilege: 'Datastore.Allocate' }),
   ),
   ...(changes['pool'] ? [{ path: `/pool/${changes['pool']}`, privilege: 'VM.Backup' }] : []),

@@ -1,17 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import {
-  backupsToPrune,
-  localBackupTime,
-  parseBackupName,
-  parseRetentionRules,
-  type RetentionRules,
-} from '@steward/pve-format'
+import { backupsToPrune, localBackupTime, parseBackupName, parseRetentionRules } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
-import type { BackupFile, JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
+import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
 import { say, timeParameter } from '../say.ts'
-
-type Options = JobOptions['options']
+import { readDefaults, withDefaults, type Options } from './job.ts'
 
 /** What the next run of a job does to the existing backups of a guest. */
 export type GuestRetention = {
@@ -55,24 +48,23 @@ export async function previewRetention(
   pve: PveReader,
   jobs: readonly { options: Options; guests: readonly ListedGuest[]; at: number }[],
 ): Promise<GuestRetention[][] | null> {
-  // A job without a storage uses a directory, or the default of each node.
-  const storage = jobs[0]?.options['storage']
-  if (storage === undefined) return null
+  const [first] = jobs
+  if (!first) return null
   const nodes = new Set(jobs.flatMap(({ guests }) => guests.map(({ node }) => node)))
   try {
-    const places = await listPlaces(pve, storage, nodes)
+    const places = await listPlaces(pve, first.options, nodes)
     // A storage that is off now may be on when the job runs, and is then pruned.
     if (places.size < nodes.size) return null
     return jobs.map(({ options, guests, at }) =>
       guests.map(({ vmid, name, node }) => {
         const place = places.get(node)
         const own = place?.files.get(vmid) ?? []
-        const rules = 'prune-backups' in options ? parseRetentionRules(options['prune-backups']) : (place?.rules ?? {})
+        const { 'prune-backups': keep, remove } = withDefaults(options, place?.defaults)
         // PVE prunes a VM's backups apart from those of a container that had the same VMID.
         const kind = parseBackupName(own[0]?.volid ?? '')?.kind
         const group = own.filter(({ volid }) => parseBackupName(volid)?.kind === kind)
         const timeZone = pve.backup.timeZone(node)
-        const deleted = options['remove'] === '0' ? [] : backupsToPrune(rules, group, at, timeZone)
+        const deleted = remove === '0' ? [] : backupsToPrune(parseRetentionRules(keep), group, at, timeZone)
         return { vmid, name, kept: own.length - deleted.length, deleted, lastBytes: own[0]?.bytes ?? null, timeZone }
       }),
     )
@@ -82,20 +74,21 @@ export async function previewRetention(
   }
 }
 
-type Place = { rules: RetentionRules; files: ReadonlyMap<number, BackupFile[]> }
+type Place = { defaults: Options; files: ReadonlyMap<number, BackupFile[]> }
 
 /** By node. A shared storage is listed once; nodes that are off or cannot use the storage are left out. */
-async function listPlaces(pve: PveReader, storage: string, nodes: ReadonlySet<string>): Promise<Map<string, Place>> {
+async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<string>): Promise<Map<string, Place>> {
   const places = new Map<string, Place>()
+  const listings = new Map<string, Place['files']>()
   for (const { name: node, online } of await pve.cluster.nodes()) {
-    const found = online && nodes.has(node) && (await pve.storage.on(node)).find((one) => one.storage === storage)
+    const defaults = online && nodes.has(node) && (await readDefaults(options, node, pve))
+    const storage = defaults && withDefaults(options, defaults)['storage']
+    const found = storage && (await pve.storage.on(node)).find((one) => one.storage === storage)
     if (!found || !found.active) continue
-    const place = {
-      rules: await pve.storage.keepRules({ node, storage }),
-      files: Map.groupBy(await pve.backup.files({ node, storage }), ({ vmid }) => vmid),
-    }
-    if (found.shared) return new Map([...nodes].map((name) => [name, place]))
-    places.set(node, place)
+    const key = found.shared ? storage : `${node}/${storage}`
+    const files = listings.get(key) ?? Map.groupBy(await pve.backup.files({ node, storage }), ({ vmid }) => vmid)
+    listings.set(key, files)
+    places.set(node, { defaults, files })
   }
   return places
 }

@@ -10,16 +10,19 @@ import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
 import { path, type Json } from '../text.ts'
 import {
+  aclStorageOf,
   hasRootOnlyOption,
   JobId,
   jobChecks,
   jobName,
   optionsOf,
+  readDefaults,
   readJob,
   selectedGuests,
-  storageOf,
   withChanges,
+  withDefaults,
   type JobReadings,
+  type Options,
 } from './job.ts'
 import { countDeleted, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
 
@@ -31,6 +34,8 @@ type NodeBackup = {
   obstacle: 'offline' | 'storage' | null
   /** Another backup is running there. */
   isBusy: boolean
+  /** From the node's vzdump.conf; null if it could not be read. */
+  defaults?: Options | null
 }
 type Readings = JobReadings & {
   nodes: readonly NodeBackup[]
@@ -49,6 +54,9 @@ const scheduling = Object.fromEntries(
 )
 
 const ready = ({ nodes }: Readings) => nodes.filter(({ obstacle }) => obstacle === null)
+const optionsOn = ({ defaults }: NodeBackup, readings: Readings) => withDefaults(optionsOf(readings), defaults)
+/** undefined if neither the job nor a readable vzdump.conf has one. */
+const modeOn = (backup: NodeBackup, readings: Readings) => optionsOn(backup, readings)['mode']
 const namesOf = (guests: readonly ListedGuest[]) => guests.map(({ name }) => name).join(', ')
 const retentionOf = ({ retention }: Readings, guests: readonly ListedGuest[]) =>
   retention?.filter(({ vmid }) => guests.some((guest) => guest.vmid === vmid)) ?? []
@@ -62,23 +70,28 @@ export const backupJobRun = defineRunbook<Input, Readings>({
   async read({ id }, pve) {
     const [readings, all, nodes] = await Promise.all([readJob(id, pve), pve.backup.guests(), pve.cluster.nodes()])
     const options = optionsOf(readings)
-    const storage = storageOf(options)
     const byNode = [...Map.groupBy(selectedGuests(options, all), ({ node }) => node)]
     const backups = await Promise.all(
       byNode.map(async ([node, guests]): Promise<NodeBackup> => {
         if (!nodes.some(({ name, online }) => name === node && online))
           return { node, guests, obstacle: 'offline', isBusy: false }
-        const [storages, tasks] = await Promise.all([pve.storage.on(node), pve.node.activeTasks(node)])
+        const [storages, tasks, defaults] = await Promise.all([
+          pve.storage.on(node),
+          pve.node.activeTasks(node),
+          readDefaults(options, node, pve),
+        ])
+        const { storage, script } = withDefaults(options, defaults)
         // A hook script may wake the storage.
         const isUsable =
-          storage === null ||
-          'script' in options ||
+          storage === undefined ||
+          script !== undefined ||
           storages.some((one) => one.storage === storage && one.active && one.content.includes('backup'))
         return {
           node,
           guests,
           obstacle: isUsable ? null : 'storage',
           isBusy: tasks.some(({ type }) => type === 'vzdump'),
+          defaults,
         }
       }),
     )
@@ -91,10 +104,11 @@ export const backupJobRun = defineRunbook<Input, Readings>({
   checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? nodeChecks(readings) : [])],
   steps: (_, readings) => ready(readings).map((backup) => backupStep(backup, readings)),
   impact(_, readings) {
-    const { mode = 'snapshot' } = optionsOf(readings)
-    const isAnyRunning = ready(readings).some(({ guests }) => guests.some(({ isRunning }) => isRunning))
+    const modes = ready(readings)
+      .filter(({ guests }) => guests.some(({ isRunning }) => isRunning))
+      .map((backup) => modeOn(backup, readings))
     return {
-      downtime: mode === 'snapshot' || !isAnyRunning ? 'none' : mode === 'stop' ? 'restart' : 'maybe',
+      downtime: modes.includes('stop') ? 'restart' : modes.every((mode) => mode === 'snapshot') ? 'none' : 'maybe',
       data: readings.retention === null || countDeleted(readings.retention) > 0 ? 'old-backups' : 'none',
       says: say('job.run-costs'),
     }
@@ -102,16 +116,22 @@ export const backupJobRun = defineRunbook<Input, Readings>({
   permissions: [{ privilege: 'Sys.Audit', on: '/' }, { privilege: 'VM.Backup' }, permissionsOf],
 })
 
+/** The mode and the storage are always sent, so that the run does what the plan shows even if vzdump.conf changes. */
+function sentOptions(backup: NodeBackup, readings: Readings): Options {
+  const { mode = null, storage = null } = optionsOn(backup, readings)
+  return withChanges(optionsOf(readings), { ...scheduling, mode, storage })
+}
+
 /** pve-manager: PVE/API2/VZDump.pm */
 function permissionsOf(_: Input, readings: Readings): Permission[] {
   const options = optionsOf(readings)
-  const storage = storageOf(options)
+  const storages = new Set(ready(readings).flatMap((backup) => aclStorageOf(sentOptions(backup, readings)) ?? []))
   const onStorage = ['Datastore.AllocateSpace', ...('prune-backups' in options ? ['Datastore.Allocate'] : [])]
   return [
     ...ready(readings).flatMap(({ guests }) =>
       guests.map(({ vmid }) => ({ path: `/vms/${vmid}`, privilege: 'VM.Backup' })),
     ),
-    ...(storage === null ? [] : onStorage.map((privilege) => ({ path: `/storage/${storage}`, privilege }))),
+    ...[...storages].flatMap((storage) => onStorage.map((privilege) => ({ path: `/storage/${storage}`, privilege }))),
     ...(['bwlimit', 'ionice', 'performance'].some((key) => key in options)
       ? [{ path: '/', privilege: 'Sys.Modify' }]
       : []),
@@ -120,29 +140,39 @@ function permissionsOf(_: Input, readings: Readings): Permission[] {
 
 function nodeChecks(readings: Readings): RunCheck[] {
   const { nodes, unknown, retention } = readings
-  const storage = storageOf(optionsOf(readings)) ?? ''
   const count = ready(readings).flatMap(({ guests }) => guests).length
   return [
     count === 0 ? block('guests', say('job.no-guests')) : ok('guests', say('job.run-guests', { count })),
-    ...nodes.flatMap(({ node, guests, obstacle, isBusy }) => {
+    ...nodes.flatMap((backup) => {
+      const { node, guests, obstacle, isBusy } = backup
+      const { storage = '' } = optionsOn(backup, readings)
       if (obstacle)
         return [warn(`node-${node}`, say(`job.skips-${obstacle}`, { node, storage, names: namesOf(guests) }))]
       return isBusy ? [warn(`node-${node}`, say('job.waits', { node }))] : []
     }),
     ...(unknown.length > 0 ? [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))] : []),
-    ...(optionsOf(readings)['mode'] === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
+    ...(ready(readings).some((backup) => modeOn(backup, readings) === 'stop')
+      ? [warn('mode', say('job.stops-guests'))]
+      : []),
+    ...ready(readings).flatMap((backup) => defaultsChecks(backup, optionsOf(readings))),
     ...(count === 0 ? [] : retentionChecks(retention)),
   ]
 }
 
-function backupStep({ node, guests }: NodeBackup, readings: Readings): Step {
-  const options = optionsOf(readings)
-  const storage = storageOf(options)
+function defaultsChecks({ node, defaults }: NodeBackup, options: Options): RunCheck[] {
+  const isComplete = 'mode' in options && ('storage' in options || 'dumpdir' in options)
+  if (isComplete || defaults !== null) return []
+  return [{ ...warn(`defaults-${node}`, say('job.defaults-unknown', { node })), unchecked: true }]
+}
+
+function backupStep(backup: NodeBackup, readings: Readings): Step {
+  const { node, guests } = backup
+  const { storage = null, script } = optionsOn(backup, readings)
   const vmids = guests.map(({ vmid }) => vmid)
   const retention = retentionOf(readings, guests)
   /** The newest backup of each guest. A storage that a hook script switches on and off cannot be listed. */
   const newest = async (pve: PveReader) => {
-    if (storage === null || 'script' in options) return null
+    if (storage === null || script !== undefined) return null
     const files = await pve.backup.files({ node, storage })
     return vmids.map((vmid) => files.find((file) => file.vmid === vmid)?.volid ?? null)
   }
@@ -152,9 +182,9 @@ function backupStep({ node, guests }: NodeBackup, readings: Readings): Step {
     branch: node,
     act: pveshAct('POST', path`/nodes/${node}/vzdump`, {
       node,
-      parameters: { vmid: vmids.join(), ...withChanges(options, scheduling) },
+      parameters: { vmid: vmids.join(), ...sentOptions(backup, readings) },
       lists: readings.job?.lists ?? [],
-      asRoot: hasRootOnlyOption(options),
+      asRoot: hasRootOnlyOption(optionsOf(readings)),
       task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
     }),
     effects:

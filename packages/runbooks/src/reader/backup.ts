@@ -20,6 +20,11 @@ export type BackupReader = {
   job(id: string): Promise<JobOptions | null>
   /** All guests that the user may see. */
   guests(): Promise<readonly ListedGuest[]>
+  /**
+   * What a node's vzdump.conf gives a job that lacks these options: `storage` or `dumpdir`, `mode`, `remove`, `script`
+   * and `prune-backups`, where the storage's own rules come first. null if PVE does not show them.
+   */
+  defaults(place: { node: string; storage?: string }): Promise<JobOptions['options'] | null>
   /** A node's time zone; null if it has not been read. */
   timeZone(node: string): string | null
   /** The next times of a schedule, in Unix seconds; null if PVE cannot parse it. */

@@ -111,6 +111,7 @@ export const backup = {
   'job.no-guests': 'The job has no guest that can be backed up now',
   'job.skips-offline': '{{node}} is offline. Not backed up: {{names}}',
   'job.skips-storage': 'Storage {{storage}} is unavailable on {{node}}. Not backed up: {{names}}',
+  'job.defaults-unknown': 'Could not check the mode or storage that the job takes from vzdump.conf on {{node}}',
   'job.waits': 'A backup is running on {{node}}, so this one is queued',
 
   'backup-file.not-found': 'Backup {{volid}} not found or no permission',

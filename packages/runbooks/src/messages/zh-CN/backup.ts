@@ -100,6 +100,7 @@ export const backup = translationOf<typeof english>()({
   'job.no-guests': '该作业目前没有可以备份的客户机',
   'job.skips-offline': '{{node}} 离线。不会备份：{{names}}',
   'job.skips-storage': '{{node}} 上的存储 {{storage}} 不可用。不会备份：{{names}}',
+  'job.defaults-unknown': '无法检查作业从 {{node}} 的 vzdump.conf 中获取的模式或存储',
   'job.waits': '{{node}} 上有备份正在运行，此备份将排队等待',
 
   'backup-file.not-found': '备份 {{volid}} 不存在或无权限',

@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import type { BackupReader, JobOptions } from '@steward/runbooks'
-import type { ReaderContext } from './reader-context.ts'
+import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 export const backupReader = ({ api, asked, clusterView }: ReaderContext): BackupReader => ({
   job: (id) =>
@@ -18,6 +18,13 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
         )
         .toSorted((a, b) => a.vmid - b.vmid),
     ),
+  defaults: (place) =>
+    asked(async () => {
+      const { data } = await api().call('backupDefaults', place)
+      // With a storage, `dumpdir` is only its directory.
+      const keys = [data.storage === undefined ? 'dumpdir' : 'storage', 'mode', 'remove', 'script', 'prune-backups']
+      return Object.fromEntries(keys.flatMap((key) => (data[key] === undefined ? [] : [[key, textOf(data[key])]])))
+    }).catch(nullIfUnreadable),
   timeZone: (node) => clusterView().poller.gathered().inputs.nodeTime.read.get(node)?.value.timezone ?? null,
   nextRuns: (schedule, iterations) =>
     asked(async () => {

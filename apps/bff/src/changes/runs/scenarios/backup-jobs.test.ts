@@ -64,6 +64,33 @@ test('a job runs with its own options, and deletes the backup that its plan coun
   expect((await backupsOf(101)).slice(1)).toEqual(before.slice(0, 4))
 })
 
+async function reopen(changes: Parameters<typeof openBackupWorld>[0]) {
+  await world.end()
+  world = await openBackupWorld(changes)
+}
+
+test('a job without a mode, storage or retention runs with those of vzdump.conf', async () => {
+  const vzdumpDefaults = { mode: 'stop', storage: 'nas', 'prune-backups': 'keep-last=5' }
+  await reopen({ node: { vzdumpDefaults }, job: { storage: null, mode: null, more: {} } })
+  expect(failedChecksOf(await world.plan('backup-job-edit', { id, comment: 'files' }))).toEqual([])
+  const { plan, id: run } = await world.start('backup-job-run', { id })
+  expect(failedChecksOf(plan)).toEqual(['warning job.stops-guests', 'warning job.retention'])
+  expect(plan.steps[0]?.act).toMatchObject({ parameters: { mode: 'stop', storage: 'nas' } })
+  expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })
+  expect(await backupsOf(101)).toHaveLength(5)
+})
+
+test('a job deletes nothing on a node whose vzdump.conf forbids it', async () => {
+  await reopen({ node: { vzdumpDefaults: { remove: '0' } } })
+  const { checks } = await world.plan('backup-job-run', { id })
+  expect(checks.find((check) => check.id === 'retention')?.says.key).toBe('job.retention-none')
+})
+
+test('the plan of a job says so if it cannot read the defaults that the job needs', async () => {
+  await reopen({ node: { vzdumpDefaults: { storage: 'gone' } }, job: { storage: null } })
+  expect(failedChecksOf(await world.plan('backup-job-run', { id }))).toContain('warning job.defaults-unknown')
+})
+
 test('a prune deletes only what its plan has shown, and nothing that is protected', async () => {
   const before = await backupsOf(101)
   const oldest = { node: 'pve', volid: before[4] }

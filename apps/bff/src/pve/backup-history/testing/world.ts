@@ -29,10 +29,10 @@ const task = (night: number) => ({
  * One node with eight nights of a job, of which five are kept. The last backup of container 102, which tom@pve owns,
  * has failed. VM 150 has been removed.
  */
-export const openBackupWorld = (): Promise<RunWorld> =>
+export const openBackupWorld = ({ node = {}, job = {} }: { node?: object; job?: object } = {}): Promise<RunWorld> =>
   openWorldOf(
     {
-      nodes: [{ name: 'pve' }],
+      nodes: [{ name: 'pve', ...node }],
       storages: [
         thin,
         {
@@ -62,6 +62,7 @@ export const openBackupWorld = (): Promise<RunWorld> =>
           storage: 'nas',
           all: true,
           more: { 'prune-backups': 'keep-last=5', performance: 'max-workers=2', 'exclude-path': '/a\n/b' },
+          ...job,
         },
       ],
       tasks: [7, 6, 5, 4, 3, 2, 1, 0].map(task),
