@@ -37,10 +37,12 @@ const packed = (compress: string | undefined): string =>
   ({ zstd: '.zst', gzip: '.gz', '1': '.lzo', lzo: '.lzo' })[compress ?? '0'] ?? ''
 
 /**
- * Options that affect the node's load need permission to modify the node (pve-manager: PVE/API2/Backup.pm,
+ * Options that affect the node's load need permission to modify the node, and fleecing needs space on its storage (pve-manager: PVE/API2/Backup.pm,
  * assert_param_permission_common).
  */
-function needLimitRights(call: ApiCall): void {
+function needOptionRights(call: ApiCall): void {
+  const [, fleecing] = /\bstorage=([^,]+)/.exec(call.text('fleecing') ?? '') ?? []
+  if (fleecing) call.need(`/storage/${fleecing}`, 'Datastore.AllocateSpace')
   if (['bwlimit', 'ionice', 'performance'].some((name) => call.params[name] !== undefined)) call.need('/', 'Sys.Modify')
 }
 
@@ -53,7 +55,7 @@ function vzdump(call: ApiCall): string | null {
   if (asked.length === 0 && !call.flag('all') && call.text('pool') === undefined)
     throw badParamsError({ vmid: 'property is missing and it is not optional' })
   for (const vmid of asked) call.need(`/vms/${vmid}`, 'VM.Backup')
-  needLimitRights(call)
+  needOptionRights(call)
   const defaults = defaultsOf(call)
   const storage = world.storage(defaults.storage)
   // The permissions are checked before vzdump.conf is read.
@@ -207,7 +209,7 @@ function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescrip
       throw badParamsError({ [other]: "option conflicts with option 'vmid'" })
   const pool = call.text('pool')
   if (pool !== undefined && !call.world.access.pools.has(pool)) throw serverError(`pool '${pool}' does not exist`)
-  needLimitRights(call)
+  needOptionRights(call)
   // The storage deletes older backups by its own rules.
   for (const storage of new Set(
     [call.text('storage') ?? before?.storage ?? 'local', before ? (before.storage ?? 'local') : []].flat(),

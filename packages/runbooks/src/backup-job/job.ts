@@ -1,5 +1,5 @@
 import type { RunCheck, RunSubject } from '@steward/contracts'
-import { backupJobSelection, guestsOfBackupJob } from '@steward/pve-format'
+import { backupJobSelection, guestsOfBackupJob, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, type Permission } from '../define-runbook.ts'
@@ -67,6 +67,12 @@ export const withChanges = (options: Options, changes: OptionChanges): Options =
 /** pve-manager: PVE/API2/Backup.pm, assert_param_permission_common */
 export const hasRootOnlyOption = (options: Options): boolean =>
   ['script', 'tmpdir', 'dumpdir'].some((key) => key in options)
+
+/** PVE asks for this whenever the option is sent, even if fleecing is off (assert_param_permission_common). */
+export function fleecingPermissions(fleecing = ''): Permission[] {
+  const { storage } = parseProperty(fleecing).options
+  return storage ? [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }] : []
+}
 
 /** A job deletes old backups, so PVE asks for that permission on its old and its new storage. */
 export const updatePermissions = (before: Options, changes: OptionChanges): Permission[] => [

@@ -11,6 +11,7 @@ import { pveshAct } from '../template/calls.ts'
 import { path, type Json } from '../text.ts'
 import {
   aclStorageOf,
+  fleecingPermissions,
   hasRootOnlyOption,
   JobId,
   jobChecks,
@@ -132,6 +133,7 @@ function permissionsOf(_: Input, readings: Readings): Permission[] {
       guests.map(({ vmid }) => ({ path: `/vms/${vmid}`, privilege: 'VM.Backup' })),
     ),
     ...[...storages].flatMap((storage) => onStorage.map((privilege) => ({ path: `/storage/${storage}`, privilege }))),
+    ...fleecingPermissions(options['fleecing']),
     ...(['bwlimit', 'ionice', 'performance'].some((key) => key in options)
       ? [{ path: '/', privilege: 'Sys.Modify' }]
       : []),

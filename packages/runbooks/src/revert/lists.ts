@@ -1,4 +1,5 @@
 import { revertibleKeys, type StoredSettings } from '@steward/pve-format'
+import { fleecingPermissions } from '../backup-job/job.ts'
 import type { Permission } from '../define-runbook.ts'
 import { path } from '../text.ts'
 
@@ -40,6 +41,10 @@ export const settingsLists = {
         path: `/storage/${storage}`,
         privilege: 'Datastore.Allocate',
       })),
+      // An unchanged option is not sent.
+      ...(settings[0]?.['fleecing'] === settings[1]?.['fleecing']
+        ? []
+        : fleecingPermissions(settings.at(-1)?.['fleecing'])),
     ],
   },
 } as const satisfies Record<string, SettingsList>

@@ -91,6 +91,19 @@ test('the plan of a job says so if it cannot read the defaults that the job need
   expect(failedChecksOf(await world.plan('backup-job-run', { id }))).toContain('warning job.defaults-unknown')
 })
 
+test('running a job with fleecing needs space on the fleecing storage', async () => {
+  await reopen({ job: { more: { fleecing: 'enabled=1,storage=local-lvm' } } })
+  const grant = (path: string, roles: string) =>
+    callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args: { path, roles, users: 'tom@pve' } })
+  await grant('/', 'PVEAuditor')
+  await grant('/storage/local-lvm', 'PVEAuditor')
+  const tom = world.steward.browser()
+  await tom.signIn(cluster, 'tom@pve')
+  expect((await world.plan('backup-job-run', { id }, tom)).missing).toContainEqual(
+    expect.objectContaining({ path: '/storage/local-lvm', privilege: 'Datastore.AllocateSpace' }),
+  )
+})
+
 test('a prune deletes only what its plan has shown, and nothing that is protected', async () => {
   const before = await backupsOf(101)
   const oldest = { node: 'pve', volid: before[4] }
