@@ -1,6 +1,8 @@
 import type { BackupHistory } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { cluster, params, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { openDatabase } from '../../data/store/database.ts'
+import { backupHistoryStore } from '../../data/store/tables/backup-history.ts'
 import { callAsRoot, eventually, type TestBrowser } from '../../testing/steward.ts'
 import { openBackupWorld } from './testing/world.ts'
 
@@ -73,4 +75,22 @@ test('a new guest with a reused VMID has no history, and the former one is a rem
     return now.removed.some(({ vmid, isReused }) => vmid === 101 && isReused) && now
   }, 'the former guest')
   expect(statesOf(history, 101)).toEqual([])
+})
+
+test('removing a cluster clears its history, so that the next one with its id does not inherit it', async () => {
+  await allNightsRead()
+  const database = await openDatabase(world.steward.dataDir)
+  const store = backupHistoryStore(database)
+  const sizes = async () => [
+    (await store.tasksSince(cluster, 0)).length,
+    (await store.periods(cluster)).size,
+    (await store.listings(cluster)).size,
+  ]
+  try {
+    await eventually(async () => !(await sizes()).includes(0), 'the history to be stored')
+    await world.root.call('removeConnection', { params, body: { removeReader: false } })
+    expect(await sizes()).toEqual([0, 0, 0])
+  } finally {
+    await database.destroy()
+  }
 })

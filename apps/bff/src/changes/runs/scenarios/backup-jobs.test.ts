@@ -104,6 +104,15 @@ test('running a job with fleecing needs space on the fleecing storage', async ()
   )
 })
 
+test('a job is run without its option to stop running backups', async () => {
+  await reopen({ job: { more: { stop: 1 } } })
+  expect(await jobs()).toMatchObject([{ stop: 1 }])
+  const { plan, id: run } = await world.start('backup-job-run', { id })
+  expect(plan.steps).toHaveLength(1)
+  expect(plan.steps[0]?.act).not.toHaveProperty('parameters.stop')
+  expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })
+})
+
 test('a prune deletes only what its plan has shown, and nothing that is protected', async () => {
   const before = await backupsOf(101)
   const oldest = { node: 'pve', volid: before[4] }
