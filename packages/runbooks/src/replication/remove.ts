@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { PveReader, ReplicationJobNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
@@ -36,6 +36,13 @@ function removalParameters(keep: boolean, { guest, isTargetGone }: Readings): Re
 
 const keepsReplica = (keep: boolean, { guest, isTargetGone }: Readings): boolean => keep || isTargetGone || !guest
 
+/**
+ * A removal waits for its nodes, perhaps for ever. PVE accepts another one, which replaces the mark or removes the
+ * job at once (pve-manager: PVE/API2/ReplicationConfig.pm, delete).
+ */
+const isRemovedBy = (job: ReplicationJobNow, { force, keep }: Record<string, string>): boolean =>
+  job.isRemoving && force === undefined && (keep === undefined || job.settings['remove_job'] !== 'full')
+
 /** Marks a replication job for removal. The guest's node then cleans up, and removes the job itself. */
 export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'replication-remove',
@@ -45,9 +52,11 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>(
   title: ({ id }, readings) => say('replication.remove', jobTitleParams(id, readings)),
   checks({ id, keep }, readings) {
     const { guest, job, offline, isHaManaged } = readings
+    const replacesRemoval = job?.isRemoving === true && !isRemovedBy(job, removalParameters(keep, readings))
     const waitsFor = offline.filter((node) => node === guest?.node || (!keep && node === job?.target))
     return [
-      ...jobChecks(id, readings),
+      ...jobChecks(id, readings).filter((check) => !(replacesRemoval && check.id === 'removing')),
+      ...(replacesRemoval ? [warn('removing', say('replication.remove-again', { target: job.target }))] : []),
       ...waitsFor.map((node) =>
         node === guest?.node && !keep
           ? block('only-copy', say('replication.only-copy', { node }))
@@ -61,14 +70,18 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>(
   },
   confirm: ({ id, keep }, readings) => (keepsReplica(keep, readings) ? null : jobTitleParams(id, readings).name),
   steps({ id, keep }, readings) {
-    const isMarked = async (pve: PveReader) => (await findJob(pve, id))?.isRemoving ?? true
+    const parameters = removalParameters(keep, readings)
+    async function isMarked(pve: PveReader) {
+      const job = await findJob(pve, id)
+      return job === null || isRemovedBy(job, parameters)
+    }
     return [
       {
         id: 'remove',
         title: say('replication.remove', jobTitleParams(id, readings)),
         act: pveshAct('DELETE', path`/cluster/replication/${id}`, {
           node: null,
-          parameters: removalParameters(keep, readings),
+          parameters,
         }),
         isAlreadyDone: isMarked,
         // A migration swaps source and target.

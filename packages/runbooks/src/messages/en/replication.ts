@@ -41,6 +41,8 @@ export const replication = {
     '{{node}} is offline, so the replica may be the only copy. Keep the replica, or wait for the node.',
   'replication.target-gone': '{{target}} has left the cluster, so PVE cannot delete the replica there',
   'replication.guest-gone': 'The guest no longer exists, so PVE cannot delete its replica on {{target}}',
+  'replication.remove-again':
+    'This replaces an earlier removal, which may have deleted the replica on {{target}} already',
   'replication.remove-waits': 'The removal only finishes when {{node}} is online again',
   'replication.remove-ha': 'After a node failure, HA has no current replica on {{target}}',
   'replication.remove-impact': 'The replica on {{target}} is deleted. The guest’s own disks stay.',

@@ -42,6 +42,7 @@ export const replication = translationOf<typeof english>()({
   'replication.only-copy': '{{node}} 离线，副本可能是仅存的一份。请保留副本，或等待节点上线。',
   'replication.target-gone': '{{target}} 已离开集群，PVE 无法删除其上的副本',
   'replication.guest-gone': '客户机已不存在，PVE 无法删除其在 {{target}} 上的副本',
+  'replication.remove-again': '此操作将取代之前的删除操作，后者可能已删除 {{target}} 上的副本',
   'replication.remove-waits': '{{node}} 重新上线后才能完成删除',
   'replication.remove-ha': '节点故障后，HA 在 {{target}} 上没有最新的副本',
   'replication.remove-impact': '{{target}} 上的副本将被删除。客户机自己的磁盘保持不变。',

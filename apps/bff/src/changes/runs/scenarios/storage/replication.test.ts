@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { eventually } from '../../../../testing/steward.ts'
+import { callAsRoot, eventually } from '../../../../testing/steward.ts'
 import { cluster, openWorld, openWorldOf, type RunWorld } from '../../testing/world.ts'
 import { failedChecksOf, gib, nas, thin } from '../safety/testing.ts'
 
@@ -66,6 +66,15 @@ test('a replica that may be the only copy is not deleted', async () => {
     'block replication.only-copy',
   )
   expect((await world.plan('replication-remove', { id: '302-0', keep: true })).blocked).toBe(false)
+})
+
+test('a removal that waits for a node can be changed to keep the replica', async () => {
+  world = await openWorld('three-nodes-one-dead')
+  const input = { id: '302-0', keep: true }
+  await callAsRoot(world.simulator, { method: 'DELETE', path: `/cluster/replication/${input.id}`, args: {} })
+  expect(await world.run('replication-remove', input)).toMatchObject({ state: 'succeeded' })
+  expect(await jobs()).toContainEqual(expect.objectContaining({ id: input.id, remove_job: 'local' }))
+  expect(failedChecksOf(await world.plan('replication-remove', input))).toContain('block replication.removing')
 })
 
 test('a job that fails again is not reported as replicated', async () => {
