@@ -64,10 +64,15 @@ function harmlessValue(kind: GuestKind, key: string, value: string): string | nu
 const connection = /^(?:net|usb|hostpci|virtiofs)\d+$/
 const isCloudInit = ({ volume }: Disk): boolean => volume.includes('cloudinit')
 
+/** Without OVMF, an EFI disk is not backed up, and its restored line names the original's volume (docs/dev/pve-behaviour.md §17.7). */
+const isUnsavedEfiDisk = ({ role }: Disk, config: ConfigValues): boolean => role === 'efi' && config['bios'] !== 'ovmf'
+
 /** The settings that are deleted after the restore. */
 export const settingsToDelete = (config: ConfigValues): string[] => [
   ...Object.keys(config).filter((key) => connection.test(key)),
-  ...parseDisks(config).flatMap((disk) => (disk.role === 'cdrom' && !isCloudInit(disk) ? [disk.key] : [])),
+  ...parseDisks(config).flatMap((disk) =>
+    (disk.role === 'cdrom' && !isCloudInit(disk)) || isUnsavedEfiDisk(disk, config) ? [disk.key] : [],
+  ),
 ]
 
 /** Settings that only root@pam may remove, and with which a start would reach outside the copy. */

@@ -76,6 +76,18 @@ test('a container with tags is proven', async () => {
   expect(await resultOf(await press(102))).toMatchObject({ result: 'proven' })
 })
 
+test('a VM with an EFI disk but without OVMF is started without that disk', async () => {
+  await openWithToken('home-lab')
+  await world.simulator.event('guest-set', { vmid: 101, config: { bios: 'seabios' } })
+  const original = async () => (await guestsInPve()).find(({ vmid }) => vmid === 101)?.config
+  const before = await original()
+  expect(before).toHaveProperty('efidisk0')
+  const run = await press(101)
+  expect(await resultOf(run)).toMatchObject({ result: 'proven' })
+  expect(JSON.stringify((await world.read(run)).steps.find(({ id }) => id === 'disconnect'))).toContain('efidisk0')
+  expect(await original()).toEqual(before)
+})
+
 test('a container with a volume of unlimited size is not tested', async () => {
   await openWithToken()
   await world.simulator.event('guest-set', {

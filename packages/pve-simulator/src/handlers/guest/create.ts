@@ -253,8 +253,11 @@ function archivedConfig(call: ApiCall, type: Guest['type'], { config, held }: Re
   if (type === 'qemu') for (const { to, volid } of places) if (!volid.startsWith('/')) needImages(call, to)
   const anew = places.map(({ key, to, size, volid }) => [
     key,
-    // Directories and devices of the node are not in a backup, and their lines are restored as they were.
-    volid.startsWith('/') ? kept[key] : [`${to}:${size / 1024 ** 3 || 1}`, ...optionsOf(kept[key])].join(','),
+    // Directories and devices of the node are not in a backup, nor is an EFI disk without OVMF. Their lines are
+    // restored as they were.
+    volid.startsWith('/') || (key === 'efidisk0' && kept.bios !== 'ovmf')
+      ? kept[key]
+      : [`${to}:${size / 1024 ** 3 || 1}`, ...optionsOf(kept[key])].join(','),
   ])
   // A cloud-init drive is not in the backup either, and is created for the new VMID.
   const cloudInit = drivesOf(kept)
