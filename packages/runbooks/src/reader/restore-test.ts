@@ -1,4 +1,5 @@
 import type { GuestLocation } from './guest.ts'
+import type { LiveTask } from './task.ts'
 
 export type ProcessNow = { pid: number; name: string }
 
@@ -8,6 +9,8 @@ export type BackupActivity = { isRunning: boolean; nextAt: number | null }
 /** Readings for restore tests. Those that open a console refuse every guest but a test's copy. */
 export type RestoreTestReader = {
   backupActivity(): Promise<BackupActivity>
+  /** The newest tasks of a node, also those that have ended. */
+  recentTasks(node: string): Promise<readonly LiveTask[]>
   /** The processes in a container, listed through its console; null if the console cannot be used. */
   processes(copy: GuestLocation): Promise<readonly ProcessNow[] | null>
   /** Stores a picture of a VM's screen under the test's mark; false if there is none. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { blamesBackup } from './outcome.ts'
-import { storageProblem } from './test-context.ts'
+import { storageProblem, wasInterrupted } from './test-context.ts'
 
 const problemAt = (filled: number) =>
   storageProblem(
@@ -16,4 +16,17 @@ test('a storage that has filled up stops the test without blaming the backup', a
 
 test('a storage that is as full as a plan allows is no problem', async () => {
   expect(await problemAt(0.9)).toBeNull()
+})
+
+const task = (type: string, id: string, startedAt: number) => ({ upid: '', user: '', type, id, startedAt })
+
+test.each([
+  ['a restart of the node', task('startall', '', 20), true],
+  ['a backup of all guests', task('vzdump', '', 20), true],
+  ['a shutdown by a user', task('vzshutdown', '999000001', 20), true],
+  ['the test’s own console', task('vncproxy', '999000001', 20), false],
+  ['the stop of an earlier copy', task('vzstop', '999000001', 5), false],
+  ['a backup of another guest', task('vzdump', '101', 20), false],
+])('whether %s explains a stopped copy', (_, other, expected) => {
+  expect(wasInterrupted(999_000_001, [task('vzstart', '999000001', 10), other])).toBe(expected)
 })

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import type { FileNow, GuestLocation, GuestNow, PveReader } from '../pve-reader.ts'
+import type { FileNow, GuestLocation, GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { output, type OutputLookup } from '../text.ts'
 import type { CopyPlan } from './readings.ts'
@@ -35,5 +35,24 @@ export async function storageProblem(
   return filled >= fullFrom ? say('restore-test.storage-full', { storage }) : null
 }
 
-export const whyStopped = async (test: Test, pve: PveReader): Promise<TranslatableMessage> =>
-  (await storageProblem(test, pve)) ?? stoppedMessage(test)
+/**
+ * Whether something else may have stopped the copy since its start: a user, a backup in stop mode, or a restart of the
+ * node, after which PVE runs `startall`. A power loss can also take the start's task with it.
+ */
+export function wasInterrupted(vmid: number, tasks: readonly LiveTask[]): boolean {
+  const own = tasks.filter(({ id }) => id === String(vmid))
+  const starts = own.filter(({ type }) => /^(?:qm|vz)start$/.test(type))
+  if (starts.length === 0) return true
+  const startedAt = Math.max(...starts.map((task) => task.startedAt))
+  const stopping = [
+    ...own.filter(({ type }) => /(?:stop|shutdown|reboot|suspend|migrate|dump)$/.test(type)),
+    ...tasks.filter(({ id, type }) => id === '' && /^(?:(?:start|stop|suspend|migrate)all|vzdump)$/.test(type)),
+  ]
+  return stopping.some((task) => task.startedAt >= startedAt)
+}
+
+export async function whyStopped(test: Test, pve: PveReader): Promise<TranslatableMessage> {
+  const { node, vmid } = test.location()
+  if (wasInterrupted(vmid, await pve.restoreTest.recentTasks(node))) return say('restore-test.interrupted')
+  return (await storageProblem(test, pve)) ?? stoppedMessage(test)
+}

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { PveError } from '@steward/pve-client'
 import { isTestVmid, type GuestLocation, type RestoreTestReader } from '@steward/runbooks'
 import type { ReaderContext } from '../runs/reader/reader-context.ts'
+import { readRecentTasks } from '../runs/reader/tasks.ts'
 import { ConsoleFailed } from './console-stream.ts'
 import { listProcesses } from './processes.ts'
 import { takeScreenshot } from './screenshot.ts'
@@ -33,6 +34,7 @@ export function restoreTestReader(
           nextAt: starts.length > 0 ? Math.min(...starts) : null,
         }
       }),
+    recentTasks: (node) => asked(() => readRecentTasks(api(), node)),
     processes: (copy) => throughConsole(copy, () => listProcesses(api(), copy)),
     async saveScreenshot(copy, mark) {
       const png = await throughConsole(copy, () => takeScreenshot(api(), copy))

@@ -134,10 +134,7 @@ test('the running copy is isolated, and is removed after a restart without a sig
   await world.simulator.event('guest-set', { vmid: 102, config: { mp0: '/srv/media,mp=/media' } })
   const before = await guestsInPve()
   const run = await press(102)
-  const started = await eventually(
-    async () => (await guestsInPve()).find(({ vmid, state }) => vmid === copy && state === 'running'),
-    'the copy to start',
-  )
+  const started = await runningCopy()
   expect(Object.keys(started.config).filter((key) => /^(?:net|mp)\d/.test(key))).toEqual([])
   expect(await protectedBackups()).toHaveLength(1)
 
@@ -147,6 +144,23 @@ test('the running copy is isolated, and is removed after a restart without a sig
   expect(await resultOf(run)).toMatchObject({ result: 'proven' })
   expect(await guestsInPve()).toEqual(before)
   expect(await protectedBackups()).toEqual([])
+})
+
+const runningCopy = () =>
+  eventually(
+    async () => (await guestsInPve()).find(({ vmid, state }) => vmid === copy && state === 'running'),
+    'the copy to start',
+  )
+
+test('a power loss of the node does not blame the backup', async () => {
+  await openWithToken()
+  const run = await press(102)
+  await runningCopy()
+  await eventually(async () => (await world.read(run)).stepsDone === 6, 'the start to be verified')
+  await world.simulator.event('node-power-off', { node: 'ash' })
+  await world.simulator.event('node-power-on', { node: 'ash' })
+  await passTime(world, 180)
+  expect(await resultOf(run)).toMatchObject({ result: 'unchecked', says: { key: 'restore-test.interrupted' } })
 })
 
 test('a copy is hidden from the guests and the rules, and an administrator can stop it', async () => {

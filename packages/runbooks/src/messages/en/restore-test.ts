@@ -47,6 +47,7 @@ export const restoreTest = {
     'This container cannot be restored unprivileged, and a test never creates a privileged one: {{words}}',
   'restore-test.pve-error': 'PVE reported: {{words}}',
   'restore-test.does-not-boot': 'The restored container does not boot',
+  'restore-test.interrupted': 'The test was interrupted by a restart of the node, a backup job or a user',
   'restore-test.stopped': 'The copy did not keep running, possibly because of its isolation',
   'restore-test.agent-silent': 'The guest agent has not responded',
   'restore-test.booting': 'The copy is still booting',

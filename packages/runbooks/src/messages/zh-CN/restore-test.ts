@@ -47,6 +47,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.needs-privileges': '该容器无法以无特权方式还原，而测试从不创建特权容器：{{words}}',
   'restore-test.pve-error': 'PVE 报告：{{words}}',
   'restore-test.does-not-boot': '还原的容器无法启动',
+  'restore-test.interrupted': '测试因节点重启、备份作业或用户操作而中断',
   'restore-test.stopped': '副本未能保持运行，可能与隔离有关',
   'restore-test.agent-silent': 'Guest Agent 无响应',
   'restore-test.booting': '副本仍在启动',

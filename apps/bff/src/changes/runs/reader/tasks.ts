@@ -18,6 +18,11 @@ export async function readActiveTasks(api: PveApi, node: string): Promise<LiveTa
   return data.map(toLiveTask)
 }
 
+export async function readRecentTasks(api: PveApi, node: string): Promise<LiveTask[]> {
+  const { data } = await api.call('nodeTasks', { node, source: 'all', limit: 500 })
+  return data.map(toLiveTask)
+}
+
 /** Tasks that leave a guest as it is. */
 const harmless = /^(vzdump|(vnc|spice|term)(proxy|shell)?)$/
 
