@@ -118,10 +118,12 @@ function removeKey(guest: Guest, key: string, force: boolean): void {
   if (driveKeyPattern.test(key) && !force) keepAsUnusedDisk(guest, String(value))
 }
 
-/** A detached disk is kept as `unusedN`. */
+/** A detached disk is kept as `unusedN`, unless another guest owns it (qemu-server: vmconfig_register_unused_drive). */
 export function keepAsUnusedDisk(guest: Guest, value: string): void {
   const drive = parseDrive('', value)
   if (drive.cdrom || drive.storage === undefined) return
+  const [, owner] = /\bvm-(\d+)-[^/]*$/.exec(drive.volid) ?? []
+  if (guest.type === 'qemu' && owner !== undefined && Number(owner) !== guest.vmid) return
   const free = Array.from({ length: 256 }, (_, index) => `unused${index}`).find(
     (key) => guest.config[key] === undefined,
   )
