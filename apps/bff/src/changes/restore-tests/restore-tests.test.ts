@@ -178,3 +178,13 @@ test('a copy is hidden from the guests and the rules, and an administrator can s
   expect(await world.run('guest-power', input, { ...(confirm && { confirm }) })).toMatchObject({ state: 'succeeded' })
   expect(await guestsInPve()).toContainEqual(expect.objectContaining({ vmid: copy, state: 'stopped' }))
 })
+
+test('a copy that an interrupted restore has left locked can be removed', async () => {
+  await open()
+  await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/ash/qemu', args: { vmid: String(copy) } })
+  await eventually(async () => (await listed()).leftovers.includes(copy), 'the leftover', { withinSec: 90 })
+  await world.simulator.event('guest-set', { vmid: copy, config: { lock: 'create' } })
+  const plan = await world.plan('guest-delete', { vmid: copy })
+  expect(plan.blocked).toBe(false)
+  expect(plan.steps.map(({ id }) => id)).toContain('clear')
+})

@@ -1,6 +1,7 @@
+import { buildClusterState } from '@steward/cluster-state'
 import { vcpusOf } from '@steward/diagnostics'
-import type { GuestNow, GuestReader, SnapshotNow } from '@steward/runbooks'
-import { readStuckDiagnosis } from '../../../../pve/diagnosis/stuck.ts'
+import { isTestVmid, type GuestNow, type GuestReader, type SnapshotNow } from '@steward/runbooks'
+import { readStuckDiagnosis, type StuckView } from '../../../../pve/diagnosis/stuck.ts'
 import type { backupReads } from '../backups.ts'
 import { disksOfConfig, markDuplicateName, readConfiguredGuest, readReplicas } from '../offline-nodes.ts'
 import { nullIfUnreadable, type ReaderContext } from '../reader-context.ts'
@@ -63,10 +64,10 @@ export function guestReader(look: ReaderContext, { onGuest, backups, shell, star
     lockFile: (guest) => readLockFile(look, shell, guest),
     stuck: (vmid) =>
       asked(async () => {
-        await waitUntilPolled(look, String(vmid))
+        if (!isTestVmid(vmid)) await waitUntilPolled(look, String(vmid))
         const permissions = cluster.userAccess.get(user)?.permissions ?? {}
         const stuck = await readStuckDiagnosis({
-          clusterView: clusterView(),
+          clusterView: isTestVmid(vmid) ? await viewWithCopy(look, vmid) : clusterView(),
           api: api(),
           permissions: permissions,
           vmid: String(vmid),
@@ -133,4 +134,15 @@ async function waitUntilPolled({ clock, clusterView }: ReaderContext, vmid: stri
   const isPolled = () => clusterView().poller.clusterState().guests.has(vmid)
   const deadline = clock.monotonic() + pollWaitMs
   while (!isPolled() && clock.monotonic() < deadline) await clock.sleep(250)
+}
+
+/** The poller never lists the copy of a restore test, but one that was left behind may have a lock to explain. */
+async function viewWithCopy({ api, clusterView }: ReaderContext, vmid: number): Promise<StuckView> {
+  const { poller } = clusterView()
+  const copies = (await api().call('clusterResources', { type: 'vm' })).data.filter((row) => row.vmid === vmid)
+  const readings = poller.readings()
+  const resources = [...(readings.resources ?? []).filter((row) => row.vmid !== vmid), ...copies]
+  const { guests } = buildClusterState({ ...readings, resources }, poller.clusterState())
+  const state = { ...poller.clusterState(), guests }
+  return { ...clusterView(), poller: { clusterState: () => state, readings: () => readings } }
 }
