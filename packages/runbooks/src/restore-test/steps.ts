@@ -6,7 +6,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
 import { path, text, type OutputLookup } from '../text.ts'
-import { copyName, testPool, testVmids, unsafeSettings } from './copy.ts'
+import { copyName, isTestCopy, testPool, testVmids, unsafeSettings } from './copy.ts'
 import { explainRestoreLog } from './failure.ts'
 import { freeMemoryOn, hasMemoryFor, isStartable, type TestInput, type TestReadings } from './readings.ts'
 import { copyMark, copyVmid, stoppedMessage, storageProblem, whyStopped, type Test } from './test-context.ts'
@@ -244,9 +244,12 @@ function removeStep(test: Test): Step {
     guard: unlessOurs(test),
     verify: async (pve) => ((await pve.guest.find(known(copyVmid))) ? stillThere(test) : null),
     retry: retryWhileLocked,
-    // After a failed restore PVE keeps an empty VM outside the pool, which the token may not remove.
-    remark: async (pve) =>
-      (await pve.guest.find(known(copyVmid))) ? say('restore-test.left-by-pve', { vmid: known(copyVmid) }) : null,
+    // After a failed restore PVE keeps an unnamed guest outside the pool, which the token may not remove. One with
+    // a name is somebody else's, who has taken the VMID.
+    async remark(pve) {
+      const left = await pve.guest.find(known(copyVmid))
+      return left && isTestCopy(left) ? say('restore-test.left-by-pve', { vmid: left.vmid }) : null
+    },
     undo: 'nothing-to-undo',
   }
 }

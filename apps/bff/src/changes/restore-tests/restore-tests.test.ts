@@ -38,6 +38,9 @@ async function resultOf(run: number) {
   return eventually(async () => (await listed()).tests.find((one) => one.run === run), 'the result')
 }
 
+const remarkOnRemoval = async (run: number) =>
+  (await world.read(run)).steps.find(({ id }) => id === 'remove')?.problem?.key
+
 async function protectedBackups() {
   const path = '/nodes/ash/storage/nas/content'
   const files: { protected?: number }[] = Object(await callAsRoot(world.simulator, { method: 'GET', path, args: {} }))
@@ -101,8 +104,10 @@ test('a container with a volume of unlimited size is not tested', async () => {
 test('a damaged backup fails, and an administrator removes the empty VM that PVE leaves', async () => {
   await openWithToken()
   await world.simulator.event('backups-damage', { vmid: 101 })
-  expect(await resultOf(await press(101))).toMatchObject({ result: 'failed', says: { key: 'restore-test.damaged' } })
+  const run = await press(101)
+  expect(await resultOf(run)).toMatchObject({ result: 'failed', says: { key: 'restore-test.damaged' } })
   expect(await protectedBackups()).toEqual([])
+  expect(await remarkOnRemoval(run)).toBe('restore-test.left-by-pve')
   await eventually(async () => (await listed()).leftovers.includes(copy), 'the leftover', { withinSec: 90 })
 
   const { confirm } = await world.plan('guest-delete', { vmid: copy })

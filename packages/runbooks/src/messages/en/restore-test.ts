@@ -39,7 +39,7 @@ export const restoreTest = {
   'restore-test.not-isolated': 'Restored, but not started: the copy still has {{names}}',
   'restore-test.still-there': 'The copy {{vmid}} could not be removed',
   'restore-test.left-by-pve':
-    'Guest {{vmid}} was not removed, because it is not in the test’s pool or lacks its mark. After a failed restore, PVE leaves such an empty VM.',
+    'Guest {{vmid}} was not removed, because it is not in the test’s pool or lacks its mark. PVE leaves such a guest after a failed or interrupted restore.',
   'restore-test.damaged': 'The backup is damaged: {{words}}',
   'restore-test.not-restored': 'The restore failed for a reason outside the backup: {{words}}',
   'restore-test.storage-full': 'Storage {{storage}} has filled up during the test',

@@ -40,7 +40,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.not-isolated': '已还原但未启动：副本仍带有 {{names}}',
   'restore-test.still-there': '无法删除副本 {{vmid}}',
   'restore-test.left-by-pve':
-    '客户机 {{vmid}} 不在测试资源池中或没有测试标记，因此未删除。还原失败后，PVE 会留下这样的空虚拟机。',
+    '客户机 {{vmid}} 不在测试资源池中或没有测试标记，因此未删除。还原失败或中断后，PVE 会留下这样的客户机。',
   'restore-test.damaged': '备份已损坏：{{words}}',
   'restore-test.not-restored': '还原因备份以外的原因失败：{{words}}',
   'restore-test.storage-full': '存储 {{storage}} 在测试期间已写满',
