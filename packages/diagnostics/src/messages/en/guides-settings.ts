@@ -101,7 +101,7 @@ export const guidesSettings = {
     'Open Schedules, and read the schedule’s last result.\nFix the cause. If the token or a permission is missing, edit and save the schedule.\nResume the schedule if it is paused, or run it now to check.',
   'remove-test-copy.title': 'Remove the copy',
   'remove-test-copy.steps':
-    'Open Restore tests on the Backups page, and remove the copy there. The original is not affected.',
+    'Open Restore tests on the Backups page. If the token is missing, create it again: a waiting test then finishes and cleans up.\nOtherwise remove the copy there. The original is not affected.',
   'replace-untestable-backup.title': 'Make a new backup and test it',
   'replace-untestable-backup.steps':
     'Back up the guest now.\nTest the restore of the new backup. If that fails too, check the disks of the backup storage.',

@@ -102,7 +102,8 @@ export const guidesSettings = translationOf<typeof english>()({
   'fix-schedule.steps':
     '打开“计划任务”，查看该计划任务的最近结果。\n解决原因。如果缺少令牌或权限，请编辑并保存计划任务。\n如已暂停请恢复计划任务，或立即运行以检查。',
   'remove-test-copy.title': '删除副本',
-  'remove-test-copy.steps': '在“备份”页面打开“还原测试”，并在其中删除副本。原客户机不受影响。',
+  'remove-test-copy.steps':
+    '在“备份”页面打开“还原测试”。如果缺少令牌，请重新创建：等待中的测试随后会完成并自行清理。\n否则请在其中删除副本。原客户机不受影响。',
   'replace-untestable-backup.title': '创建新备份并测试',
   'replace-untestable-backup.steps': '立即备份该客户机。\n测试还原新备份。如果仍然失败，请检查备份存储的磁盘。',
   'continue-planned-change.title': '继续计划的操作',
