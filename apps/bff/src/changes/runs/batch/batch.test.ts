@@ -70,6 +70,11 @@ test('200 simultaneous runs keep the order of their steps and finish', async () 
 })
 
 test('starting 500 guests respects the limit of four per node and the request budget', async () => {
+  // The first reading of a cluster goes as fast as PVE answers, outside the budget (docs/architecture.md).
+  await passing(async () => {
+    const { judgement, firstLook } = await world.root.call('readCluster', { params })
+    return judgement.complete && !firstLook ? true : null
+  })
   const all = vmids.slice(0, bulk)
   await setAll(all, 'stopped')
   const before = new Set((await tasksOf(/start$/)).map(({ upid }) => upid))
