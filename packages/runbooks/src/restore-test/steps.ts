@@ -48,9 +48,11 @@ const copyPath = ({ original: { node, kind } }: Test, rest = '') =>
   [path`/nodes/${node}/${kind}/`, copyVmid, rest].filter((part) => part !== '')
 const taskOf = (...types: string[]) => ({ types, id: text`${copyVmid}` })
 
-/** A backup job for all guests may lock the copy for hours. */
+/** A backup job for all guests may lock the copy for hours. Of a stopped container, PVE only says that it is off. */
 const retryWhileLocked: NonNullable<Step['retry']> = async ({ words }) =>
-  /is locked|can't lock file/.test(words) ? { says: say('restore-test.locked'), afterSec: 30, times: 1440 } : null
+  /is locked|can't lock file|not running/.test(words)
+    ? { says: say('restore-test.locked'), afterSec: 30, times: 1440 }
+    : null
 
 const unlessOurs = (test: Test) => async (pve: PveReader) =>
   (await test.findCopy(pve)) ? null : say('restore-test.not-ours', { vmid: test.known(copyVmid) })
@@ -215,7 +217,11 @@ function stopStep(test: Test): Step {
     act: pveshAct('POST', copyPath(test, '/status/stop'), { node, task: taskOf('qmstop', 'vzstop') }),
     effects: [{ kind: 'stops-guest', node, guest: null }],
     always: true,
-    isAlreadyDone: isOff,
+    // A backup in stop mode starts the copy again when it ends.
+    isAlreadyDone: async (pve) => {
+      const copy = await test.findCopy(pve)
+      return !copy || (copy.status === 'stopped' && copy.lock !== 'backup')
+    },
     guard: unlessOurs(test),
     verify: async (pve) => ((await isOff(pve)) ? null : stillThere(test)),
     retry: retryWhileLocked,

@@ -168,6 +168,19 @@ test('a power loss of the node does not blame the backup', async () => {
   expect(await resultOf(run)).toMatchObject({ result: 'unchecked', says: { key: 'restore-test.interrupted' } })
 })
 
+test('a copy that a backup in stop mode has shut down is removed after that backup', async () => {
+  await openWithToken()
+  const run = await press(102)
+  await eventually(async () => (await world.read(run)).stepsDone === 6, 'the start to be verified', { withinSec: 90 })
+  await world.simulator.event('guest-set', { vmid: copy, state: 'stopped', config: { lock: 'backup' } })
+  const isWaiting = async () =>
+    (await world.read(run)).steps.some(({ problem }) => problem?.key === 'restore-test.locked')
+  await eventually(isWaiting, 'the wait for the backup')
+  await world.simulator.event('guest-set', { vmid: copy, state: 'running', config: { lock: null } })
+  expect(await world.settled(run)).toMatchObject({ state: 'failed' })
+  expect((await guestsInPve()).map(({ vmid }) => vmid)).not.toContain(copy)
+})
+
 test('a copy is hidden from the guests and the rules, and an administrator can stop it', async () => {
   await open()
   const args = { vmid: String(copy), name: 'restore-test-101', onboot: '0', start: '1' }
