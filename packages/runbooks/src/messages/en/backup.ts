@@ -6,7 +6,7 @@ export const backup = {
   'backup.title': 'Back up {{name}}',
   'backup.step': 'Create backup',
   'backup.not-there': 'No new backup on {{storage}}',
-  'backup.no-storage': 'Storage {{storage}} not found or no permission',
+  'backup.no-storage': 'Storage {{storage}} not found, disabled or no permission',
   'backup.no-content': 'Storage {{storage}} is not enabled for backups',
   'backup.inactive': 'Storage {{storage}} is not active on this node',
   'backup.tight': 'Storage {{storage}} has only {{free}} GiB free. The last backup took {{last}} GiB',

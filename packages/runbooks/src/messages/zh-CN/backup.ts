@@ -8,7 +8,7 @@ export const backup = translationOf<typeof english>()({
   'backup.title': '备份 {{name}}',
   'backup.step': '创建备份',
   'backup.not-there': '{{storage}} 上没有新的备份',
-  'backup.no-storage': '存储 {{storage}} 不存在或没有权限',
+  'backup.no-storage': '存储 {{storage}} 不存在、已禁用或没有权限',
   'backup.no-content': '存储 {{storage}} 未启用备份内容',
   'backup.inactive': '存储 {{storage}} 在该节点上未激活',
   'backup.tight': '存储 {{storage}} 仅剩 {{free}} GiB，上次备份占用 {{last}} GiB',
