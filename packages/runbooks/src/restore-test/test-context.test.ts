@@ -30,3 +30,8 @@ test.each([
 ])('whether %s explains a stopped copy', (_, other, expected) => {
   expect(wasInterrupted(999_000_001, [task('vzstart', '999000001', 10), other])).toBe(expected)
 })
+
+test('a node that has booted since the start explains a stopped copy before it starts any guest', () => {
+  const tasks = [task('vzstart', '999000001', 10)]
+  expect([5, 20].map((bootedAt) => wasInterrupted(999_000_001, tasks, bootedAt))).toEqual([false, true])
+})

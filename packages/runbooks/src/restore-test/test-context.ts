@@ -39,7 +39,7 @@ export async function storageProblem(
  * Whether something else may have stopped the copy since its start: a user, a backup in stop mode, or a restart of the
  * node, after which PVE runs `startall`. A power loss can also take the start's task with it.
  */
-export function wasInterrupted(vmid: number, tasks: readonly LiveTask[]): boolean {
+export function wasInterrupted(vmid: number, tasks: readonly LiveTask[], bootedAt = 0): boolean {
   const own = tasks.filter(({ id }) => id === String(vmid))
   const starts = own.filter(({ type }) => /^(?:qm|vz)start$/.test(type))
   if (starts.length === 0) return true
@@ -48,11 +48,12 @@ export function wasInterrupted(vmid: number, tasks: readonly LiveTask[]): boolea
     ...own.filter(({ type }) => /(?:stop|shutdown|reboot|suspend|migrate|dump)$/.test(type)),
     ...tasks.filter(({ id, type }) => id === '' && /^(?:(?:start|stop|suspend|migrate)all|vzdump)$/.test(type)),
   ]
-  return stopping.some((task) => task.startedAt >= startedAt)
+  return bootedAt > startedAt || stopping.some((task) => task.startedAt >= startedAt)
 }
 
 export async function whyStopped(test: Test, pve: PveReader): Promise<TranslatableMessage> {
   const { node, vmid } = test.location()
-  if (wasInterrupted(vmid, await pve.restoreTest.recentTasks(node))) return say('restore-test.interrupted')
+  const [tasks, uptime] = await Promise.all([pve.restoreTest.recentTasks(node), pve.node.uptime(node)])
+  if (wasInterrupted(vmid, tasks, uptime === null ? 0 : pve.now() - uptime)) return say('restore-test.interrupted')
   return (await storageProblem(test, pve)) ?? stoppedMessage(test)
 }

@@ -15,16 +15,26 @@ const bootSec = 300
 const screenshotAfterSec = 60
 /** A process must run this long to count as a service. */
 const steadySec = 10
+/** After a restart, a node answers before it has begun `startall`, the task that explains a stopped copy. */
+const causeShowsSec = 15
 
 export const watchStep = (test: Test): Step => ({
   id: 'watch',
   act: null,
   ...(test.original.kind === 'lxc' ? watchContainer(test) : watchVm(test)),
-  abortReason: async (pve) => ((await test.findCopy(pve))?.status === 'running' ? null : whyStopped(test, pve)),
+  abortReason: stopReason(test),
   waitSec: bootSec,
   optional: true,
   undo: 'nothing-to-undo',
 })
+
+function stopReason(test: Test): NonNullable<Step['abortReason']> {
+  let stoppedAt: number | null = null
+  return async (pve) => {
+    stoppedAt = (await test.findCopy(pve))?.status === 'running' ? null : (stoppedAt ?? pve.now())
+    return stoppedAt !== null && pve.now() - stoppedAt >= causeShowsSec ? whyStopped(test, pve) : null
+  }
+}
 
 type Watch = Pick<Step, 'title' | 'verify' | 'outputs'>
 

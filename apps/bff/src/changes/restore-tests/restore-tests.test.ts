@@ -175,7 +175,7 @@ test('a copy that a backup in stop mode has shut down is removed after that back
   await world.simulator.event('guest-set', { vmid: copy, state: 'stopped', config: { lock: 'backup' } })
   const isWaiting = async () =>
     (await world.read(run)).steps.some(({ problem }) => problem?.key === 'restore-test.locked')
-  await eventually(isWaiting, 'the wait for the backup')
+  await eventually(isWaiting, 'the wait for the backup', { withinSec: 90 })
   await world.simulator.event('guest-set', { vmid: copy, state: 'running', config: { lock: null } })
   expect(await world.settled(run)).toMatchObject({ state: 'failed' })
   expect((await guestsInPve()).map(({ vmid }) => vmid)).not.toContain(copy)
