@@ -10,6 +10,12 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('button', { name: 'Enter the demo' }).click()
   await expect(headline).toHaveText('No problems', soon)
 
+  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('Take snapshots of home-assistant', soon)
+  await page.getByRole('link', { name: 'Backups', exact: true }).click()
+  await page.getByRole('link', { name: 'Restore tests' }).click()
+  await expect(page.getByRole('row', { name: /pihole/ })).toContainText('Proven: the copy booted', soon)
+  await toOverview()
+
   await page.getByRole('button', { name: 'Fill a storage' }).click()
   await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
   await page.getByRole('link', { name: 'Free up space' }).first().click()

@@ -191,6 +191,7 @@ export async function createServices(deps: AppDeps) {
           sessions,
           clock,
           database,
+          runs,
           forgetPast: async (id) => void (await Promise.all([runs.forget(id), backupHistory.forget(id)])),
           saveVersions: () => versionKeeper.round(),
         })

@@ -1,6 +1,8 @@
 import { setTimeout } from 'node:timers/promises'
 import type { DemoInfo, DemoTrouble } from '@steward/contracts'
+import { signIn } from '@steward/pve-client'
 import { z } from 'zod'
+import type { Actor } from '../changes/runs/actor.ts'
 import type { Database } from '../data/store/database.ts'
 import type { StoredConnection } from '../data/store/tables/connections.ts'
 import { AppError } from '../http/app-error.ts'
@@ -8,6 +10,7 @@ import type { ClusterRegistry } from '../pve/clusters/registry.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
 import { refreshUserAccess } from '../users/access/permission-refresher.ts'
 import type { Sessions } from '../users/sessions/sessions.ts'
+import { type DemoRuns, seedDemoRestoreTests, seedDemoSchedules } from './schedules.ts'
 import { seedDemoSettingsHistory } from './settings-history.ts'
 
 const World = z.object({
@@ -70,11 +73,16 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
 }
 
+function elsewhere(cluster: string): never {
+  throw new AppError('cluster-unknown', `The home lab's past does not reach into ${cluster}.`)
+}
+
 type Deps = {
   registry: ClusterRegistry
   sessions: Sessions
   clock: Clock
   database: Database
+  runs: DemoRuns
   /** Removes the runs and the backup history of a lab that has been reset. */
   forgetPast: (cluster: string) => Promise<void>
   /** Stores the settings that have been read so far, to which the demo's past is attached. */
@@ -83,7 +91,7 @@ type Deps = {
 
 export function createDemo(
   controlUrl: string,
-  { registry, sessions, clock, database, forgetPast, saveVersions }: Deps,
+  { registry, sessions, clock, database, runs, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
 
@@ -145,10 +153,31 @@ export function createDemo(
   async function addPast(entered: World) {
     for (let tries = 0; tries < 240 && world === entered; tries += 1) {
       await saveVersions()
-      if (await seedDemoSettingsHistory(database, homeLab, clock))
-        return registry.find(homeLab)?.publishChange('versions')
+      if (await seedDemoSettingsHistory(database, homeLab, clock)) {
+        registry.find(homeLab)?.publishChange('versions')
+        return addSchedules(entered)
+      }
       await setTimeout(500, undefined, { ref: false })
     }
+  }
+
+  async function addSchedules(entered: World) {
+    const root = await signInAsRoot(entered)
+    if (!root || world !== entered) return
+    await seedDemoSchedules(root, runs)
+    if (world === entered) await seedDemoRestoreTests(root, runs)
+  }
+
+  async function signInAsRoot({ accounts }: World): Promise<Actor | null> {
+    const user = 'root@pam'
+    const cluster = registry.get(homeLab)
+    const password = accounts.find(({ username }) => username === user)?.password ?? ''
+    const reply = await signIn(cluster.transport, { username: 'root', realm: 'pam', password })
+    if (reply.kind !== 'ticket') return null
+    const { auth } = reply
+    await refreshUserAccess(cluster, user, cluster.api(auth), clock)
+    const clusterView = cluster.clusterView(user)
+    return clusterView && { kind: 'user', user, auth, cluster, clusterView, address: '127.0.0.1', elsewhere }
   }
 
   async function connect(record: StoredConnection) {

@@ -1,7 +1,7 @@
 import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
-import { isConclusive, type RestoreTestStore } from '../../data/store/tables/restore-tests.ts'
+import { isConclusive, type NewRestoreTest, type RestoreTestStore } from '../../data/store/tables/restore-tests.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -14,6 +14,7 @@ import type { RestoreTestToken } from './token.ts'
 
 /** Stores restore test results, and reports failed tests and leftover copies to the rules. */
 export type RestoreTestResults = {
+  add(cluster: string, test: NewRestoreTest): Promise<void>
   /** Records the result of a run that has stopped, if it is a restore test. */
   note(run: RunRecord): Promise<void>
   noteSkipped(cluster: string, vmid: number, says: TranslatableMessage): Promise<void>
@@ -53,7 +54,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
     return tests
   }
 
-  async function add(cluster: string, test: Parameters<RestoreTestStore['add']>[1]) {
+  async function add(cluster: string, test: NewRestoreTest) {
     await store.add(cluster, test)
     cached.set(cluster, await store.list(cluster))
     await results.check()
@@ -80,6 +81,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
   }
 
   const results: RestoreTestResults = {
+    add,
     async note(run) {
       if (!isTest(run) || !hasStopped(run)) return
       noteRemoval(run)
