@@ -21,36 +21,38 @@ export function DraftList({ runbook, guest, onOpen }: Props) {
   }
   if (own.length === 0) return null
   return (
-    <Notice>
-      <p className="font-medium">{t('run:drafts')}</p>
-      <ul className="m-0 flex list-none flex-col gap-2 p-0">
-        {own.map((draft) => (
-          <li key={draft.id} className="flex flex-wrap items-center gap-3">
-            <span>
-              {draft.name !== null && (
-                <>
-                  <b className="font-medium">
-                    <UntrustedText text={draft.name} max={63} />
-                  </b>
-                  {' · '}
-                </>
-              )}
-              {draft.guest !== null && guest === undefined && (
-                <>
-                  <UntrustedText text={names.get(draft.guest) ?? draft.guest} max={63} />{' '}
-                </>
-              )}
-              {formatDateTime(draft.savedAt, locale)}
-            </span>
-            <Button size="small" onClick={() => onOpen(draft.id)}>
-              {t('run:draftOpen')}
-            </Button>
-            <Button size="small" variant="quiet" onClick={() => void remove(draft)}>
-              {t('run:draftRemove')}
-            </Button>
-          </li>
-        ))}
-      </ul>
-    </Notice>
+    <div className="pb-4">
+      <Notice>
+        <p className="font-medium">{t('run:drafts')}</p>
+        <ul className="m-0 flex list-none flex-col gap-2 p-0">
+          {own.map((draft) => (
+            <li key={draft.id} className="flex flex-wrap items-center gap-3">
+              <span>
+                {draft.name !== null && (
+                  <>
+                    <b className="font-medium">
+                      <UntrustedText text={draft.name} max={63} />
+                    </b>
+                    {' · '}
+                  </>
+                )}
+                {draft.guest !== null && guest === undefined && (
+                  <>
+                    <UntrustedText text={names.get(draft.guest) ?? draft.guest} max={63} />{' '}
+                  </>
+                )}
+                {formatDateTime(draft.savedAt, locale)}
+              </span>
+              <Button size="small" onClick={() => onOpen(draft.id)}>
+                {t('run:draftOpen')}
+              </Button>
+              <Button size="small" variant="quiet" onClick={() => void remove(draft)}>
+                {t('run:draftRemove')}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      </Notice>
+    </div>
   )
 }

@@ -9,6 +9,7 @@ import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
 import { guestCreatingRunbooks } from './new-guests.ts'
 import { NewGuestsPreview } from './NewGuestsPreview.tsx'
+import { NewJobPreview } from './NewJobPreview.tsx'
 import { StepList } from './StepList.tsx'
 import { isAdvancedField, summarizeCollapsedFields } from './summarize-values.ts'
 import type { DraftState } from './use-draft.ts'
@@ -60,6 +61,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const mayFinish = !isLast && Object.keys(problems).length === 0
   const isWizard = form.steps.length > 1
   const hasResult = guestCreatingRunbooks.has(form.runbook)
+  const isJob = form.runbook === 'backup-job-create'
   const name = sanitizeInlineName(about.guest?.name ?? vmid ?? '', 63)
   return (
     <>
@@ -89,6 +91,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           'grid grid-cols-1 gap-x-11 border-t-2 border-ink pt-6.5 max-md:pt-4',
           isWizard && 'md:grid-cols-[12.5rem_minmax(0,1fr)]',
           hasResult && 'xl:grid-cols-[12.5rem_minmax(0,1fr)_22rem]',
+          isJob && 'md:grid-cols-2',
         )}
         noValidate
         onSubmit={(event) => {
@@ -118,6 +121,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
         </section>
         <LaterDefaults steps={steps.list} state={state} />
         {hasResult && <NewGuestsPreview form={form} about={about} isPaused={isTypingText} />}
+        {isJob && <NewJobPreview form={form} about={about} />}
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
           <Button

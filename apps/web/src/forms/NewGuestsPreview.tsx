@@ -1,11 +1,11 @@
 import type { NodeRow } from '@steward/contracts'
 import type { FormContext, RunForm } from '@steward/runbooks/forms'
 import { useId } from 'react'
-import { formatApiError } from '../cluster/index.ts'
 import { formatSize } from '../format/index.ts'
 import { useT } from '../messages/index.ts'
 import { Checks } from '../runs/index.ts'
-import { cx, sanitizeInlineName, Loading, UntrustedText, StatusLabel } from '../ui/index.ts'
+import { cx, sanitizeInlineName, UntrustedText } from '../ui/index.ts'
+import { LiveChecks } from './LiveChecks.tsx'
 import { type NewGuest, newGuestsOf } from './new-guests.ts'
 import { useLivePlan } from './use-live-plan.ts'
 
@@ -15,7 +15,8 @@ const shownAtMost = 5
 export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; about: FormContext; isPaused: boolean }) {
   const t = useT()
   const id = useId()
-  const { plan, error, isOutdated, isComplete } = useLivePlan(form, about, isPaused)
+  const live = useLivePlan(form, about, isPaused)
+  const { plan, isOutdated } = live
   const guests = newGuestsOf(form.runbook, about)
   const vmidOf = (index: number) =>
     form.runbook === 'guest-clones'
@@ -50,19 +51,7 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
           </li>
         )}
       </ul>
-      <div className={cx('pt-3.5', isOutdated && 'grayscale')} aria-busy={isComplete && isOutdated}>
-        {error ? (
-          <StatusLabel mark="warn" tone="warn" wrap>
-            {formatApiError(error, t)}
-          </StatusLabel>
-        ) : plan ? (
-          <Checks checks={plan.checks} small />
-        ) : isComplete && !isPaused ? (
-          <Loading rows={3} what={t('run:planReading')} />
-        ) : (
-          <p className="text-ink-3">{t('run:askResultLater')}</p>
-        )}
-      </div>
+      <LiveChecks live={live} isPaused={isPaused} renderChecks={(checks) => <Checks checks={checks} small />} />
     </aside>
   )
 }

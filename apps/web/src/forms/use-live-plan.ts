@@ -9,7 +9,7 @@ const typingMs = 700
 /** The checks only ask whether there is a password, so the typed one stays in the browser until the plan is requested. */
 const anyPassword = 'not-the-password'
 
-type LivePlan = { plan: RunPlan | null; error: ApiError | null; isOutdated: boolean; isComplete: boolean }
+export type LivePlan = { plan: RunPlan | null; error: ApiError | null; isOutdated: boolean; isComplete: boolean }
 
 /** The plan of what is typed so far. `isPaused`: a URL or an account is being typed, which a plan would look up. */
 export function useLivePlan(form: RunForm, about: FormContext, isPaused: boolean): LivePlan {
