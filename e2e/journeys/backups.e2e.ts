@@ -39,7 +39,7 @@ test('a deleted guest is restored from its backup, on another node and with its 
   await expect(page.getByLabel('VMID')).toHaveValue('110')
   await page.getByLabel('Restore on').selectOption('cedar')
   await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: /^Restore backup of guest 110/ }).click()
+  await page.getByRole('button', { name: /^Restore minecraft as guest 110/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
   await page.goto('/c/home-lab/guests/110')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('minecraft')

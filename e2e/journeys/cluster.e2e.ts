@@ -38,7 +38,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('Could not sign in to first as root@pam', { exact: false })).toBeVisible()
   await expect(page.getByText('second has 1 guest: pihole (101)', { exact: false })).toBeVisible()
-  await page.getByRole('button', { name: 'Back' }).click()
+  await page.getByRole('button', { name: 'Edit values' }).click()
   await page.getByRole('button', { name: 'Back' }).click()
   await page.getByLabel('Bring its guests along', { exact: false }).check()
   await page.getByRole('button', { name: 'Next' }).click()

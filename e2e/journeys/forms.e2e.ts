@@ -46,7 +46,7 @@ test('a form keeps its draft across reloads and devices until the change is made
   await expect(page.getByText('qm set 101 --cores 3 --memory 3072')).toBeVisible()
   await page.reload()
   await expect(page.getByText('qm set 101 --cores 3 --memory 3072')).toBeVisible()
-  await page.getByRole('button', { name: 'Back' }).click()
+  await page.getByRole('button', { name: 'Edit values' }).click()
   await expect(cores).toHaveValue('3')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Change cores, memory of home-assistant' }).click()

@@ -4,7 +4,14 @@ import type { ScheduleSearch } from './search.ts'
 import type { BackupTab, GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
-type AskSearch = { runbook: RunbookId; vmid?: string; from?: string; given?: Readonly<Record<string, string>> }
+type AskSearch = {
+  runbook: RunbookId
+  vmid?: string
+  from?: string
+  given?: Readonly<Record<string, string>>
+  /** Skips the form if its defaults are valid. */
+  step?: 'plan'
+}
 
 /** The summary has the object's own address. */
 const segmentOf = (tab: string | undefined): string | undefined => (tab === 'summary' ? undefined : tab)

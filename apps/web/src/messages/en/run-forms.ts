@@ -17,6 +17,7 @@ export const runForms = {
   draftSignIn: 'Sign in to continue your draft',
   draftGone: 'Draft not found, the form is empty',
   askBack: 'Back',
+  editValues: 'Edit values',
   askGuest: 'Guest',
   uploadNew: 'Upload a new file',
   uploadUnread: 'Files on {{storage}} could not be read',

@@ -19,6 +19,7 @@ export const runForms = translationOf<typeof english>()({
   draftSignIn: '登录后可继续填写草稿',
   draftGone: '草稿不存在，表单为空',
   askBack: '返回',
+  editValues: '修改填写的值',
   askGuest: '客户机',
   uploadNew: '上传新文件',
   uploadUnread: '无法读取 {{storage}} 上的文件',

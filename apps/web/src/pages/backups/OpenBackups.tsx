@@ -23,9 +23,9 @@ export function OpenBackups({ name, guest, events }: Props) {
       {events.map((event) => (
         <li
           key={'backup' in event ? `${event.backup.node} ${event.backup.volid}` : `${event.at} ${event.attempt.upid}`}
-          className="flex min-h-12 flex-wrap items-center gap-x-4 gap-y-2 py-2"
+          className="relative flex min-h-12 flex-wrap items-center gap-x-4 gap-y-2 py-2"
         >
-          <p className="min-w-0 flex-[1_1_16rem] wrap-anywhere">
+          <p className="min-w-0 flex-[1_1_16rem] wrap-anywhere max-sm:pe-8 max-sm:pb-2">
             <b className="me-1.5 font-medium">
               {t('backups:backupAt', { name, day: formatDay(event.at, locale), time: formatClock(event.at) })}
             </b>{' '}

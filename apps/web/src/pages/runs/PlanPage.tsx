@@ -145,7 +145,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
           {big.has(plan.runbook) && <TryOnCopy />}
           {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
           <StartBar plan={plan} view={view} mayWait={plan.runbook !== 'save-point'}>
-            {onBack && <Button onClick={onBack}>{t('run:askBack')}</Button>}
+            {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
           </StartBar>
         </div>
       </Section>

@@ -54,7 +54,7 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
     ...backups.volumesOf((back) => back < keptDaily || back === nights - 1),
     ...[41, 34, 33].map((back) => ({
       ...backupVolume(removedGuest, 'nas', newestAge + back * day),
-      archived: removedGuest.config ?? {},
+      archived: { ...removedGuest.config, hostname: 'wiki' },
     })),
   ]
   const uptimeOf = ({ vmid, node }: { vmid: number; node: string }) => {

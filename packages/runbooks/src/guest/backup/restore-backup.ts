@@ -145,8 +145,10 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       contents: upgradeBackupContents(old.contents),
     }),
   },
-  title: ({ archive, target }, { vmid }) =>
-    say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
+  title: ({ archive, target }, { vmid, contents }) =>
+    contents?.name
+      ? say('restore.backup-title-named', { name: contents.name, vmid, target })
+      : say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
   checks: ({ archive, target: name, start }, readings) => [
     ...(readings.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
     quorateCheck(readings),

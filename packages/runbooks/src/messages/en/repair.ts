@@ -53,6 +53,7 @@ export const repair = {
   'restore.old-identity': 'The guest gets the same MAC addresses as {{name}}. Only one of them may run.',
   'restore.same-mac': 'The guest still has the MAC address of the original: {{mac}}',
   'restore.same-uuid': 'The VM still has the UUID of the original: {{uuid}}',
+  'restore.backup-title-named': 'Restore {{name}} as guest {{vmid}} on {{target}}',
   'restore.backup-title': 'Restore backup of guest {{owner}} as guest {{vmid}} on {{target}}',
   'restore.as': 'The guest gets VMID {{vmid}}',
   'restore.title-over': 'Restore {{name}} from a backup',

@@ -48,6 +48,7 @@ export const repair = translationOf<typeof english>()({
   'restore.storage-same': '与备份中相同',
   'restore.vmid-why': '留空则使用下一个可用的 VMID',
   'restore.backup-form': '还原备份',
+  'restore.backup-title-named': '在 {{target}} 上将 {{name}} 还原为客户机 {{vmid}}',
   'restore.backup-title': '在 {{target}} 上将客户机 {{owner}} 的备份还原为客户机 {{vmid}}',
   'restore.as': '客户机的 VMID 为 {{vmid}}',
   'restore.title-over': '从备份还原 {{name}}',

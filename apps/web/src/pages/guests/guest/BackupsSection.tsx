@@ -2,14 +2,14 @@ import type { GuestBackup, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { apiQuery, toApiError, useSeesOnlyOwnGuests, useNow, useSession } from '../../../api/index.ts'
-import { ClusterFrame, SignInLink, useClusterId, useStorages } from '../../../cluster/index.ts'
+import { ClusterFrame, SignInLink, useClusterId } from '../../../cluster/index.ts'
 import { formatAge, formatClock, formatDay, formatSize } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { SingleFilesLink } from '../../backup-files/index.ts'
-import { BackupMenu } from '../../backups/index.ts'
+import { BackupMenu, useRestoreLinks } from '../../backups/index.ts'
+import { TestButton, TestedCell } from '../../restore-tests/index.ts'
 import { useMayRun } from './use-guest.ts'
 
 const shownAtFirst = 14
@@ -51,6 +51,15 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
       <ClusterFrame source={source}>
         {rows.length === 0 && !(isHidden && unread.length > 0) && (
           <p className="text-sm text-ink-2">{t('guest:noBackups')}</p>
+        )}
+        {rows.length > 0 && (
+          <p className="flex flex-wrap items-center gap-x-4 gap-y-1 border-b border-line pb-2.5 text-sm">
+            <span className="min-w-26 text-ink-3">{t('restoreTests:tested')}</span>
+            <span className="flex-1">
+              <TestedCell vmid={guest.vmid} />
+            </span>
+            <TestButton guest={guest} />
+          </p>
         )}
         {list(rows.slice(0, shownAtFirst))}
         {rows.length > shownAtFirst && (
@@ -96,48 +105,41 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
             {t('guest:backupBroken')}
           </StatusLabel>
         )}
-        {notes !== '' && (
+        {/* Jobs write the guest's name into the notes. */}
+        {notes.trim() !== '' && notes.trim() !== guest.name && (
           <span className="block text-xs text-ink-3">
             <UntrustedText text={notes} max={120} />
           </span>
         )}
       </span>
-      <SingleFilesLink backup={backup} variant="link" />
-      <WithRunStrings>
-        <Ways backup={backup} guest={guest} />
-      </WithRunStrings>
-      <span className="self-center">
-        <BackupMenu backup={backup} />
+      <span className="flex flex-wrap items-center gap-x-4 max-sm:basis-full">
+        <SingleFilesLink backup={backup} variant="link" />
+        <WithRunStrings>
+          <RestoreLinks backup={backup} guest={guest} />
+        </WithRunStrings>
+        <span className="ms-auto">
+          <BackupMenu backup={backup} />
+        </span>
       </span>
     </li>
   )
 }
 
-/** The restore options: as a copy, which loses nothing, or in place of the guest. */
-function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup: GuestBackup; guest: GuestRow }) {
+function RestoreLinks({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const t = useT()
-  const cluster = useClusterId()
-  // A shared backup is listed by any node; the copy belongs beside its original.
-  const isNear = useStorages().rows.some(
-    (row) => row.node === guest.node && row.storage === storage && row.state === 'available',
-  )
-  const from = isNear ? guest.node : node
-  if (!useOfferedRunbooks().has('guest-restore')) return null
-  const over = toPlanSearch({ runbook: 'guest-restore', input: { vmid: guest.vmid, archive: volid, from, over: true } })
+  const { asNew, inPlace } = useRestoreLinks(backup, guest)
   return (
-    <span className="flex flex-wrap gap-x-3 max-sm:basis-full">
-      <Link
-        {...paths.askRun(cluster, { runbook: 'backup-restore', given: { archive: volid, from } })}
-        className="link-action tap"
-      >
-        {t('actions:restore-beside')}
-      </Link>
-      {/* A guest is only replaced by a backup with its own VMID. */}
-      {!guest.template && formerVmid === undefined && (
-        <Link {...paths.planRun(cluster, over)} className="link-action tap">
+    <>
+      {asNew && (
+        <Link {...asNew} className="link-action tap">
+          {t('actions:restore-beside')}
+        </Link>
+      )}
+      {inPlace && (
+        <Link {...inPlace} className="link-action tap">
           {t('actions:restore-over')}
         </Link>
       )}
-    </span>
+    </>
   )
 }

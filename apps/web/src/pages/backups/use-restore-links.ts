@@ -1,0 +1,32 @@
+import type { GuestBackup, GuestRow } from '@steward/contracts'
+import { useClusterId, useStorages } from '../../cluster/index.ts'
+import { paths } from '../../routes/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
+
+/**
+ * The two ways to restore a backup: as a new guest, which loses nothing, or in place of `guest`, which is null if it has
+ * been removed. A way that is not offered is null.
+ */
+export function useRestoreLinks({ volid: archive, node, storage, formerVmid }: GuestBackup, guest: GuestRow | null) {
+  const cluster = useClusterId()
+  const offered = useOfferedRunbooks()
+  // A shared backup is listed by any node; the copy belongs beside its original.
+  const near = useStorages().rows.find(
+    (row) => row.node === guest?.node && row.storage === storage && row.shared && row.state === 'available',
+  )
+  const from = near?.node ?? node
+  // A guest is only replaced by a backup with its own VMID.
+  const mayReplace = guest !== null && !guest.template && formerVmid === undefined && offered.has('guest-restore')
+  return {
+    // The form's defaults suit most restores, and its plan leads back to it.
+    asNew: offered.has('backup-restore')
+      ? paths.askRun(cluster, { runbook: 'backup-restore', given: { archive, from }, step: 'plan' })
+      : null,
+    inPlace: mayReplace
+      ? paths.planRun(
+          cluster,
+          toPlanSearch({ runbook: 'guest-restore', input: { vmid: guest.vmid, archive, from, over: true } }),
+        )
+      : null,
+  }
+}
