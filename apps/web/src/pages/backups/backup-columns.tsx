@@ -7,7 +7,6 @@ import { type Column, QuantityText, UntrustedText } from '../../ui/index.ts'
 import { TestedCell } from '../restore-tests/index.ts'
 import { LastGood, RowActions, Verified } from './backup-cells.tsx'
 import type { BackupRow } from './backup-rows.ts'
-import { AddToJob } from './jobs/AddToJob.tsx'
 import { NightCells, NightNumbers } from './NightCells.tsx'
 import type { Night } from './nights.ts'
 
@@ -45,18 +44,22 @@ export function backupColumns({ t, cluster, nights, jobs, open, onOpen }: Contex
       headCell: <NightNumbers nights={nights} />,
       onPhone: 'below',
       width: '22.5rem',
+      cell: (row) => <NightCells row={row} nights={nights} {...opening(row)} />,
+    },
+    {
+      id: 'good',
+      head: t('backups:lastGood'),
+      onPhone: 'beside',
       cell: (row) => (
-        <>
-          <NightCells row={row} nights={nights} {...opening(row)} />
-          {row.job === null && (
-            <div className="empty:hidden sm:hidden">
-              <AddToJob guest={row.guest} jobs={jobs} />
-            </div>
-          )}
-        </>
+        <span className="inline-flex items-center gap-3 align-middle">
+          <LastGood row={row} />
+          {/* A card has room for only one cell beside its name. */}
+          <span className="empty:hidden sm:hidden">
+            <RowActions row={row} jobs={jobs} {...opening(row)} />
+          </span>
+        </span>
       ),
     },
-    { id: 'good', head: t('backups:lastGood'), onPhone: 'beside', cell: (row) => <LastGood row={row} /> },
     {
       id: 'size',
       head: t('backups:size'),
@@ -69,14 +72,14 @@ export function backupColumns({ t, cluster, nights, jobs, open, onOpen }: Contex
     {
       id: 'verified',
       head: t('backups:verified'),
-      from: 'md',
+      from: 'lg',
       onPhone: 'never',
       cell: ({ newest }) => newest && <Verified backup={newest} />,
     },
     {
       id: 'tested',
       head: t('restoreTests:tested'),
-      from: 'lg',
+      from: 'md',
       onPhone: 'never',
       cell: ({ guest }) => <TestedCell vmid={guest.vmid} />,
     },

@@ -24,11 +24,13 @@ type Props = {
 export function PageTabs({ tabs, current, hasRows = false }: Props) {
   const t = useT()
   const strip = useRef<HTMLElement>(null)
+  // A count that loads later moves the tabs after it.
+  const counts = tabs.map(({ count }) => count).join()
   useEffect(() => {
     const tab = strip.current?.querySelector<HTMLElement>(`[data-tab="${current}"]`)
     if (strip.current && tab)
       strip.current.scrollLeft = tab.offsetLeft - (strip.current.clientWidth - tab.clientWidth) / 2
-  }, [current])
+  }, [current, counts])
   return (
     <nav
       ref={strip}

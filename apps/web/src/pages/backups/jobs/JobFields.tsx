@@ -92,7 +92,8 @@ function GuestChoices({ values, onChange }: Props) {
   return (
     <fieldset>
       <legend className="sr-only">{t('backups:selection-some')}</legend>
-      <div className="max-h-44 overflow-y-auto">
+      {/* The height cuts a row in half, which shows that the list scrolls. */}
+      <div className="max-h-44 overflow-y-auto touch:max-h-72">
         {[...others.map((vmid) => ({ vmid, name: t('backups:notFound') })), ...guests].map(({ vmid, name }) => (
           <CheckField
             key={vmid}
