@@ -21,7 +21,6 @@ import {
 } from '../../ui/index.ts'
 import { TestButton } from './TestButton.tsx'
 import { TestDetails } from './TestDetails.tsx'
-import { TestResultLabel } from './TestResult.tsx'
 import { TestToken } from './TestToken.tsx'
 import { useRestoreTests } from './use-restore-tests.ts'
 
@@ -33,9 +32,14 @@ export const RestoreTests = () => (
   </WithRunStrings>
 )
 
-/** Failures first, then tested guests, the newest on top. */
-const rankOf = ({ tests: [last], run }: Row): number =>
-  last?.result === 'failed' ? Number.MAX_SAFE_INTEGER : run === null ? (last?.at ?? 0) : Number.MAX_SAFE_INTEGER - 1
+const lacksBackup = ({ lastBackup }: GuestRow): boolean => lastBackup?.at === null
+
+/** Failures first, then tested guests, the newest on top. Guests with nothing to test come last. */
+function rankOf({ guest, tests: [last], run }: Row): number {
+  if (last?.result === 'failed') return Number.MAX_SAFE_INTEGER
+  if (run !== null) return Number.MAX_SAFE_INTEGER - 1
+  return last?.at ?? (lacksBackup(guest) ? -1 : 0)
+}
 
 function Content() {
   const t = useT()
@@ -49,7 +53,7 @@ function Content() {
       const run = data?.running?.vmid === guest.vmid ? data.running.run : null
       return { guest, tests: testsOf(guest.vmid), run }
     })
-    .toSorted((a, b) => rankOf(b) - rankOf(a) || a.guest.vmid - b.guest.vmid)
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || (a.guest.name ?? '').localeCompare(b.guest.name ?? ''))
   return (
     <ClusterFrame source={source}>
       <div className="grid grid-cols-1 gap-4 pt-4">
@@ -134,13 +138,11 @@ function useColumns(): Column<Row>[] {
               <StatusLabel mark="busy">{t('restoreTests:running')}</StatusLabel>
             </Link>
           )
-        if (!last) return <span className="text-ink-3">{t('restoreTests:never')}</span>
-        return (
-          <div className="grid grid-cols-1 gap-0.5 py-1">
-            <TestResultLabel test={last} />
-            <TestDetails name={sanitizeInlineName(guest.name ?? guest.id, 63)} tests={tests} />
-          </div>
-        )
+        if (!last)
+          return (
+            <span className="text-ink-3">{t(lacksBackup(guest) ? 'restoreTests:noBackup' : 'restoreTests:never')}</span>
+          )
+        return <TestDetails name={sanitizeInlineName(guest.name ?? guest.id, 63)} tests={tests} />
       },
     },
     { id: 'when', head: t('restoreTests:when'), onPhone: 'below', cell: ({ tests }) => timeOf(tests[0]?.at) },
@@ -165,7 +167,7 @@ function useColumns(): Column<Row>[] {
       headCell: <span className="sr-only">{t('actions:all')}</span>,
       onPhone: 'actions',
       align: 'end',
-      cell: ({ guest }) => <TestButton guest={guest} />,
+      cell: ({ guest }) => !lacksBackup(guest) && <TestButton guest={guest} />,
     },
   ]
 }

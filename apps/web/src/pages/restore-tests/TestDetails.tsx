@@ -1,7 +1,7 @@
 import type { RestoreTestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
@@ -9,18 +9,29 @@ import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runLabel, translateRunMessage } from '../../runs/index.ts'
 import { Button, Dialog, Disclosure, Loading } from '../../ui/index.ts'
+import { TestResultLabel } from './TestResult.tsx'
 
 /** What a guest's tests have seen, newest first. */
 export function TestDetails({ name, tests: [last, ...earlier] }: { name: string; tests: readonly RestoreTestRow[] }) {
   const { t, locale } = useLocale()
   if (!last) return null
+  const says = translateRunMessage(t, last.says)
+  // These messages begin with the result, which is not said twice.
+  const namesResult = last.says.key.startsWith('restore-test.result-')
   return (
-    <div className="grid grid-cols-1 gap-1 text-xs text-ink-2">
-      <TestLine name={name} test={last} />
+    <div className="grid grid-cols-1 gap-1 py-1">
+      {!namesResult && <TestResultLabel test={last} />}
+      <TestLine name={name} test={last}>
+        {namesResult ? <TestResultLabel test={last} text={says} /> : <span className="text-xs text-ink-2">{says}</span>}
+      </TestLine>
       {earlier.length > 0 && (
         <Disclosure summary={<span className="text-xs">{t('restoreTests:earlier', { count: earlier.length })}</span>}>
           {earlier.map((test) => (
-            <TestLine key={test.id} name={name} test={test} prefix={`${formatDateTime(test.at, locale)} · `} />
+            <TestLine key={test.id} name={name} test={test}>
+              <span className="text-xs text-ink-2">
+                {formatDateTime(test.at, locale)} · {translateRunMessage(t, test.says)}
+              </span>
+            </TestLine>
           ))}
         </Disclosure>
       )}
@@ -28,20 +39,20 @@ export function TestDetails({ name, tests: [last, ...earlier] }: { name: string;
   )
 }
 
-function TestLine({ name, test, prefix = '' }: { name: string; test: RestoreTestRow; prefix?: string }) {
+function TestLine({ name, test, children }: { name: string; test: RestoreTestRow; children: ReactNode }) {
   const t = useT()
   const cluster = useClusterId()
   const [isOpen, setOpen] = useState(false)
   return (
     <p className="relative z-1 flex flex-wrap items-baseline gap-x-3">
-      <span className="min-w-0 wrap-anywhere">{prefix + translateRunMessage(t, test.says)}</span>
+      <span className="min-w-0 wrap-anywhere">{children}</span>
       {test.run !== null && (
-        <Link {...paths.run(cluster, test.run)} className="link tap">
+        <Link {...paths.run(cluster, test.run)} className="link tap text-xs">
           {runLabel(test.run)}
         </Link>
       )}
       {test.hasScreenshot && (
-        <button type="button" className="link tap" onClick={() => setOpen(true)}>
+        <button type="button" className="link tap text-xs" onClick={() => setOpen(true)}>
           {t('restoreTests:screenshot')}
         </button>
       )}

@@ -14,11 +14,12 @@ const appearances: Readonly<Record<RestoreTestResult, { mark: StatusIconName; to
   unchecked: { mark: 'unknown', tone: 'unknown' },
 }
 
-export function TestResultLabel({ test: { result } }: { test: RestoreTestRow }) {
+/** `text` replaces the result's name. */
+export function TestResultLabel({ test: { result }, text }: { test: RestoreTestRow; text?: string }) {
   const t = useT()
   return (
     <StatusLabel {...appearances[result]} wrap>
-      {t(`restoreTests:result-${result}`)}
+      {text ?? t(`restoreTests:result-${result}`)}
     </StatusLabel>
   )
 }

@@ -2,6 +2,7 @@ export const restoreTests = {
   lead: 'A test restores the newest backup as a copy without network, starts it, sees whether it works and removes it. The original keeps running.',
   tested: 'Restore tested',
   never: 'never',
+  noBackup: 'no backup to test',
   result: 'Result',
   when: 'Tested',
   backup: 'Backup from',

@@ -5,6 +5,7 @@ export const restoreTests = translationOf<typeof english>()({
   lead: '测试会将最新备份还原为没有网络的副本，启动并查看其是否正常，然后将其删除。原客户机继续运行。',
   tested: '还原测试',
   never: '从未',
+  noBackup: '没有可测试的备份',
   result: '结果',
   when: '测试时间',
   backup: '备份时间',
