@@ -11,6 +11,10 @@ test('a nightly shutdown is made from its plan, run once, paused and removed', a
 
   const row = page.getByRole('row', { name: /Shut down minecraft/ })
   await expect(row).toContainText('daily 23:00')
+  await page.getByRole('link', { name: 'Create schedule' }).click()
+  await page.getByRole('checkbox', { name: 'minecraft' }).check()
+  await expect(page.getByText('A schedule with the same action and times already exists')).toBeVisible()
+  await page.getByRole('link', { name: 'Cancel' }).click()
   const choose = async (name: string) => {
     await row.getByRole('button', { name: /^Actions for/ }).click()
     await page.getByRole('menuitem', { name }).click()

@@ -1,4 +1,5 @@
 import type { SchedulePlan } from '@steward/contracts'
+import { hashKey } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useState } from 'react'
 import { ClusterFrame, FormError, useClusterId, useGuests, useNodes } from '../../cluster/index.ts'
@@ -13,7 +14,7 @@ import {
   toPlanSearch,
   translateRunMessage,
 } from '../../runs/index.ts'
-import { Button, ButtonLink, EmptyState, Loading, PageHead, WithRunStrings } from '../../ui/index.ts'
+import { Button, ButtonLink, EmptyState, Loading, Notice, PageHead, WithRunStrings } from '../../ui/index.ts'
 import { ActionFields } from './ActionFields.tsx'
 import { definitionOf, type Draft, draftOf, newDraft, onceRequestOf } from './draft.ts'
 import { weekdayName } from './timing.ts'
@@ -59,6 +60,9 @@ function Form({ id, initial }: { id: number | null; initial: Draft }) {
   const { plan, error, busy, save } = useSchedulePlan(definition, id, () => void navigate(paths.schedules(cluster)))
   const isBlocked = !busy && (plan === undefined || plan.blocked)
   const off = typeof parsed === 'string' ? t(`schedules:missing-${parsed}`) : isBlocked ? t('run:blockedOff') : null
+  const isRepeated = useSchedules().rows.some(
+    (other) => other.id !== id && definition !== null && hashKey([other.definition]) === hashKey([definition]),
+  )
   const once = definition && id === null ? onceRequestOf(definition.action, guests) : null
   return (
     <form
@@ -74,6 +78,7 @@ function Form({ id, initial }: { id: number | null; initial: Draft }) {
       </div>
       <div className="grid grid-cols-1 gap-4">
         {plan && <PlanDetails plan={plan} />}
+        {isRepeated && !busy && <Notice tone="warn">{t('schedules:exists')}</Notice>}
         <FormError error={error} />
         <div className="flex flex-wrap items-center gap-2">
           <Button type="submit" variant="primary" busy={busy} off={off}>

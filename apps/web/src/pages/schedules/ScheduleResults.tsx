@@ -43,7 +43,7 @@ export function ScheduleResults({ schedule: { results, owner, token } }: { sched
     <span className="text-ink-3">{t('schedules:noResults')}</span>
   )
   return (
-    <div className="relative z-1 py-1">
+    <div className="relative z-1 pt-1.5 pb-0.5 touch:py-0">
       <Disclosure summary={summary}>
         <ul className="grid gap-1 text-xs text-ink-2">
           {results.map((result) => (

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useTimeDerivedValue } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
-import { formatDateTime } from '../../format/index.ts'
+import { daysBetween, formatClock, formatDateTime } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
@@ -119,7 +119,10 @@ function useColumns(): Column<Row>[] {
   function nextText({ isPaused, nextAt }: Row): string {
     if (isPaused) return t('schedules:paused')
     if (nextAt === null) return ''
-    return nextAt < minute ? t('schedules:waiting') : formatDateTime(nextAt, locale)
+    if (nextAt < minute) return t('schedules:waiting')
+    // A time alone would only repeat the column before it.
+    const isToday = daysBetween(minute, nextAt) === 0
+    return isToday ? t('backups:today', { time: formatClock(nextAt) }) : formatDateTime(nextAt, locale)
   }
   return [
     {

@@ -13,6 +13,7 @@ export const schedules = translationOf<typeof english>()({
   paused: '已暂停',
   pausedBy: '已由 {{user}} 暂停',
   waiting: '已到期，等待中',
+  exists: '已存在操作和时间都相同的计划任务',
   byPve: '由 PVE 执行',
   backupJob: '备份作业 {{name}}',
   backupsFailed_other: '{{count}} 台客户机的上次备份失败',
