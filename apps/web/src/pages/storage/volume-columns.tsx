@@ -24,18 +24,14 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
     {
       id: 'name',
       head: t('storage:volume'),
-      width: '24rem',
+      width: '30rem',
       cell: (volume) => (
         <>
           <span className="font-normal">
             <UntrustedText text={shortVolumeName(volume.volid)} max={160} mono />
           </span>
           <Marks volume={volume} />
-          {volume.notes !== undefined && volume.notes.trim() !== '' && (
-            <small className="block text-xs leading-[1.35] font-normal text-ink-2">
-              <UntrustedText text={volume.notes.trim()} max={160} />
-            </small>
-          )}
+          <Notes volume={volume} place={place} />
         </>
       ),
     },
@@ -43,17 +39,17 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
       id: 'kind',
       head: t('storage:contentKind'),
       onPhone: 'never',
-      width: '11rem',
+      width: '9rem',
       cell: ({ content }) => <span className="text-ink-2">{contentTypeLabel(content, t)}</span>,
     },
     {
       id: 'owner',
       head: t('storage:owner'),
       onPhone: 'below',
-      width: '16rem',
+      width: '13rem',
       cell: (volume) => <OwnerText volume={volume} place={place} cluster={cluster} />,
     },
-    { id: 'age', head: t('storage:age'), onPhone: 'below', width: '11rem', cell: ({ ctime }) => <Made at={ctime} /> },
+    { id: 'age', head: t('storage:age'), onPhone: 'below', width: '8rem', cell: ({ ctime }) => <Made at={ctime} /> },
     {
       id: 'size',
       head: t('storage:size'),
@@ -75,6 +71,18 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
     cell: (volume) => <FileActions volume={volume} node={place.node} />,
   }
   return [...columns.map((column) => ({ ...column, sortBy: sorted })), acts]
+}
+
+/** Jobs write the guest's name into the notes, and the row has that already. */
+function Notes({ volume, place }: { volume: StorageVolume; place: ContentScope }) {
+  const notes = volume.notes?.trim() ?? ''
+  const owner = volumeOwnerOf(volume, place)
+  if (notes === '' || ('name' in owner && owner.name === notes)) return null
+  return (
+    <small className="block text-xs leading-[1.35] font-normal text-ink-2">
+      <UntrustedText text={notes} max={160} />
+    </small>
+  )
 }
 
 function Marks({ volume }: { volume: StorageVolume }) {
