@@ -162,7 +162,7 @@ export const findings = translationOf<typeof english>()({
   'part-qemuAnswers': 'QEMU 状态',
   'part-pvestatd': 'pvestatd',
   'part-cloudInit': 'Cloud-Init 盘',
-  'part-brokenBackups': '备份验证',
+  'part-brokenBackups': '备份校验',
   'part-nodeStatus': '节点状态',
   'part-nodeServices': '节点服务',
   'part-newestBackups': '备份时间',
