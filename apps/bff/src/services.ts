@@ -228,6 +228,8 @@ export async function createServices(deps: AppDeps) {
       store: backupHistory,
       clusters: () => registry.all(),
       renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
+      // The demo's past should be there in the visitor's first minute, and a simulator needs no protection from load.
+      isUnpaced: () => demo?.hasPast() ?? false,
     }),
     backups: createBackupDownloads(config, database),
     channel,

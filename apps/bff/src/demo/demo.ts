@@ -44,6 +44,8 @@ type World = z.infer<typeof World>
 /** The simulated world of the demo: its scenario, and how to change it. */
 export type Demo = {
   info(): DemoInfo
+  /** Whether this is the home lab with its history. */
+  hasPast(): boolean
   start(): Promise<void>
   choose(scenario: string): Promise<string>
   /** Breaks something in the home lab, for the visitor to repair. */
@@ -94,6 +96,7 @@ export function createDemo(
   { registry, sessions, clock, database, runs, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
+  const hasPast = () => world?.scenario === homeLab && world.withPast
 
   async function send(path: string, body?: unknown): Promise<unknown> {
     const init =
@@ -147,7 +150,7 @@ export function createDemo(
     const entered = { ...next, scenarios }
     world = entered
     // Ignore failures: the demo also works without a history.
-    if (next.withPast && next.scenario === homeLab) void addPast(entered).catch(() => undefined)
+    if (hasPast()) void addPast(entered).catch(() => undefined)
   }
 
   async function addPast(entered: World) {
@@ -196,10 +199,11 @@ export function createDemo(
   }
 
   return {
+    hasPast,
     info: () => ({
       scenario: world?.scenario ?? '',
       scenarios: world?.scenarios ?? [],
-      hasTroubles: world?.scenario === homeLab && world.withPast,
+      hasTroubles: hasPast(),
       accounts: (world?.accounts ?? []).map(({ totpSecret, recoveryCodes, ...account }) => ({
         ...account,
         ...(totpSecret === undefined ? {} : { totpSecret }),

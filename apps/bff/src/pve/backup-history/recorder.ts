@@ -14,6 +14,8 @@ type Deps = {
   store: BackupHistoryStore
   clusters: () => readonly Cluster[]
   renumbered: (cluster: string) => Promise<readonly RenumberedGuest[]>
+  /** Whether all logs are read at once, regardless of the request budget. */
+  isUnpaced: () => boolean
 }
 type Reading = { value: readonly FinishedBackupTask[]; readAt: number }
 
@@ -21,7 +23,7 @@ const logsPerRound = 15
 const keptSec = 60 * 86_400
 
 /** Stores the backup tasks and listings that the reading token's poller has read, and reads the logs that it skips. */
-export function createBackupRecorder({ clock, log, store, clusters, renumbered }: Deps) {
+export function createBackupRecorder({ clock, log, store, clusters, renumbered, isUnpaced }: Deps) {
   /** Readings that need no more work. A node is read again after each backup, and every few hours. */
   const done = new WeakSet<Reading>()
   const busy = new WeakSet<Cluster>()
@@ -72,7 +74,7 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered }
       if (isConnected(cluster)) await store.saveListing(cluster.record.id, storage, listing)
       hasNews = true
     }
-    let logs = Math.min(logsPerRound, cluster.room())
+    let logs = isUnpaced() ? Infinity : Math.min(logsPerRound, cluster.room())
     for (const [node, reading] of backupRuns.read) {
       if (done.has(reading) || logs <= 0) continue
       logs -= await recordTasks(cluster, node, reading, logs)
