@@ -32,7 +32,8 @@ test('last night is read, a backup is protected, a job is edited and a removed g
   await job.getByLabel('Schedule').fill('mon..fri 22')
   await expect(job.getByText('A number alone is a minute')).toBeVisible()
   await job.getByLabel('Schedule').fill('03:15')
-  await expect(job.getByText(/Next runs: .*03:15/)).toBeVisible()
+  // The runs are shown in the browser's time zone, which is whole hours from the nodes'.
+  await expect(job.getByText(/^Next runs: [^,]*:15,/)).toBeVisible()
   expect(await fitsViewportWidth(page)).toBe(true)
   await job.getByRole('button', { name: 'Save job' }).click()
   await expect(job).toContainText('daily 03:15 to nas', { timeout: 30_000 })
@@ -46,8 +47,8 @@ test('last night is read, a backup is protected, a job is edited and a removed g
 
   await page.getByRole('link', { name: 'Create backup job' }).click()
   const preview = page.getByRole('complementary', { name: 'Result' })
-  await page.getByLabel('Time', { exact: true }).fill('01:15')
-  await expect(preview).toContainText(/Next runs: .*01:15/)
+  await page.getByLabel('Time', { exact: true }).fill('01:47')
+  await expect(preview).toContainText(/Next runs: [^,]*:47,/)
   await page.getByLabel('Daily backups to keep').fill('2')
   await preview.getByText('Backups after the next run').click()
   await expect(preview).toContainText(/pihole keeps \d and loses [4-7] backups/)
