@@ -39,6 +39,10 @@ type Flow = {
   reverts?: string
   /** A failed verification or a refused write is only a warning, and the run continues. */
   optional?: boolean
+  /** Every failure whose result is known is only a warning, because later steps deal with it. */
+  continuesAfterFailure?: true
+  /** Asked when the step's turn has come. If false, the step is skipped, without outputs or a remark. */
+  isNeeded?(pve: PveReader): Promise<boolean>
 }
 
 /** Runs before the write, in this order. */
@@ -114,6 +118,8 @@ type OnFailure = {
   explainFailure?(end: TaskEndNow): TranslatableMessage | null
   /** The same from the log of the failed task, where its last line does not tell the cause. */
   explainLog?(log: readonly string[]): TranslatableMessage | null
+  /** The state in which this failure ends a run that has nothing to undo, if `failed` (nothing changed) is untrue. */
+  endsAs?(problem: TranslatableMessage): 'partly' | 'undone' | null
   /** Volumes that a failed creation left on storages; PVE does not clean up after every failure. */
   leftoverVolumes?(pve: PveReader, sinceSec: number): Promise<readonly string[]>
 }

@@ -40,7 +40,8 @@ export const RunState = z
   .describe(
     'The state of a run. `paused` waits for an external event (see `pausedFor`) and continues by itself. ' +
       "`needs-attention` waits for the user's decision. Apart from these two and `running`, all states are " +
-      'final. `failed`: the run failed without changing anything. `partly`: some of its child runs failed.',
+      'final. `failed`: the run failed without changing anything. `partly`: some of its child runs failed, or an update ' +
+      'changed its guest and did not end well.',
   )
 export type RunState = z.infer<typeof RunState>
 
@@ -189,6 +190,7 @@ export const PlannedStep = z.object({
         'the whole run has succeeded.',
     ),
   always: z.literal(true).exactOptional().describe('The step also runs after the run has failed or was cancelled.'),
+  conditional: z.literal(true).exactOptional().describe('The step only runs if earlier results call for it.'),
   wayBack: ConsoleRecoveryCommands.exactOptional(),
   waitsSec: z
     .number()
@@ -281,6 +283,7 @@ export const RunStepView = PlannedStep.extend({
     .boolean()
     .exactOptional()
     .describe('The expected state did not appear in time, and the run continued without it.'),
+  unneeded: z.literal(true).exactOptional().describe('A conditional step that was skipped.'),
 })
 export type RunStepView = z.infer<typeof RunStepView>
 

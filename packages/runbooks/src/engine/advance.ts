@@ -106,7 +106,8 @@ async function conclude(running: Running, result: Exclude<StepResult, { kind: 'g
       step.undo !== 'nothing-to-undo' &&
       mayHaveChanged(stepRecordOf(run, step.id)),
   )
-  if (toUndo.length === 0) return stopRun(run, 'failed', ports)
+  const failed = steps.find(({ id }) => stepRecordOf(run, id).state === 'failed')
+  if (toUndo.length === 0) return stopRun(run, failed?.endsAs?.(result.says) ?? 'failed', ports)
   const isHarmless = toUndo.every(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.harmless)
   return isHarmless || isRollbackDue(running) ? rollBack(running) : stopRun(run, 'needs-attention', ports)
 }

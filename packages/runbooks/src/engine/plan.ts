@@ -248,6 +248,7 @@ export function toPlannedSteps(
     change: [...(step.change ?? [])],
     undo: undoOf(step, stays),
     ...(step.always && { always: true }),
+    ...(step.isNeeded && { conditional: true }),
     ...(step.mayDisconnect && { wayBack: step.mayDisconnect.back }),
     ...(step.confirmation && { confirmWithinSec: step.confirmation.withinSec }),
     ...(step.act === null && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),

@@ -54,6 +54,8 @@ export type StepRecord = {
   proven: boolean
   /** The step is `optional`, and the run continued although its verification timed out. */
   unanswered?: boolean
+  /** The step was skipped because its `isNeeded` was false. */
+  unneeded?: true
   back: SentUndo | null
   startedAt: number | null
   endedAt: number | null

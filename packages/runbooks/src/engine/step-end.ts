@@ -37,6 +37,12 @@ export async function completeStep(
   return { kind: 'go-on' }
 }
 
+export async function skipUnneeded({ run, record, ports }: StepContext): Promise<StepResult> {
+  updateStep(record, { state: 'skipped', unneeded: true, endedAt: ports.now() })
+  await ports.save(run)
+  return { kind: 'go-on' }
+}
+
 /** An optional remark must not stop a run whose user may not read it. */
 function whenRefused(error: unknown): null {
   if (error instanceof ReadRefused) return null
@@ -55,16 +61,15 @@ function tellWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void
 }
 
 export async function failStep(
-  { run, record, ports }: StepContext,
+  { run, step, record, ports }: StepContext,
   { says, words, doubtful }: { says: TranslatableMessage; words: string | null; doubtful: boolean },
 ): Promise<StepResult> {
-  record.state = 'failed'
-  record.endedAt = ports.now()
-  record.problem = says
-  record.words = words
+  const continues = step.continuesAfterFailure && !doubtful
+  updateStep(record, { endedAt: ports.now(), problem: says, words })
+  updateStep(record, continues ? { state: 'done', unanswered: true } : { state: 'failed' })
   await ports.save(run)
   await ports.note(run, { step: record.id, kind: 'state', text: 'step-failed' })
-  return { kind: 'failed', says, doubtful }
+  return continues ? { kind: 'go-on' } : { kind: 'failed', says, doubtful }
 }
 
 export const undoDefinitionOf = ({ undo }: Step) => (typeof undo === 'object' && 'act' in undo ? undo : null)

@@ -15,9 +15,16 @@ import {
   wasNeverSent,
 } from './ports.ts'
 import { readFailureReason } from './reason.ts'
-import { updateStep, isCancelled, isCancelling, newIntent, type RunRecord, type StepRecord } from './record.ts'
+import { updateStep, isCancelled, isCancelling, newIntent, wasSent, type RunRecord, type StepRecord } from './record.ts'
 import { resumeRun } from './states.ts'
-import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
+import {
+  completeStep,
+  type StepContext,
+  failStep,
+  skipUnneeded,
+  type StepResult,
+  undoDefinitionOf,
+} from './step-end.ts'
 import { checkBeforeSending, prepareWrite } from './step-start.ts'
 import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts'
 
@@ -29,7 +36,9 @@ const betweenLooksMs = 1500
  * Continues one step from its saved state: before the write, after the intent was saved, during the task, or after it.
  */
 export async function advanceStep(doing: StepContext): Promise<StepResult> {
-  const { step, record } = doing
+  const { step, record, ports } = doing
+  const isFirstTry = record.state === 'waiting' && !wasSent(record)
+  if (isFirstTry && (await step.isNeeded?.(ports.proof)) === false) return skipUnneeded(doing)
   if (step.act === null) return prove(doing)
   if (record.state !== 'doing') {
     const asked = await awaitConfirmation(doing)
