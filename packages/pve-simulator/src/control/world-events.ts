@@ -24,6 +24,7 @@ import { installUpdates } from '../world/packages.ts'
 import { addUsedBytes, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
+import { addSnapshot } from './snapshots.ts'
 
 export type WorldEvent = (world: World, body: JsonFields) => unknown
 
@@ -413,6 +414,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   },
   'guest-set': setGuest,
   'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
+  'snapshot-add': (world, body) => addSnapshot(world, guestOf(world, body), body),
   'task-start': startTask,
   'task-kill': killTask,
   'cfs-lock-take': (world, body) => world.heldLocks.add(stringField(body, 'lock') ?? ''),

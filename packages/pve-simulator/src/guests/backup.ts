@@ -37,6 +37,7 @@ export interface BackupOptions {
    * retention limit.
    */
   readonly remove: boolean
+  readonly isProtected?: boolean
 }
 
 /** Only one vzdump runs per node; the next waits for this lock (pve-manager: PVE/VZDump.pm). */
@@ -109,7 +110,13 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
   if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
   requireDisksExist(world, guest)
   const limit = backupLimitOf(wish.keep)
-  if (limit > 0 && !wish.remove && backupsOf(guest, wish).filter((one) => !one.protected).length >= limit)
+  // A protected backup does not count towards the limit.
+  if (
+    limit > 0 &&
+    !wish.remove &&
+    !wish.isProtected &&
+    backupsOf(guest, wish).filter((one) => !one.protected).length >= limit
+  )
     throw new Error(
       `There is a max backup limit of ${limit} enforced by the target storage or the vzdump parameters. Either increase the limit or delete old backups.`,
     )
@@ -197,6 +204,7 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     system,
     ...(key !== undefined && { encrypted: String(key) }),
     ctime: Math.floor(Date.parse(started) / 1e3),
+    ...(wish.isProtected && { protected: true }),
     ...(wish.notes === undefined ? {} : { notes: fillNotes(wish.notes, guest) }),
     ...(storage.shared ? {} : { node: guest.node }),
   })

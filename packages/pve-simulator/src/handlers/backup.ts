@@ -79,6 +79,7 @@ function vzdump(call: ApiCall): string | null {
     limit: limit === 0 ? undefined : limit,
     packed: packed(call.text('compress')),
     keep,
+    isProtected: call.flag('protected'),
     remove: backupLimitOf(keep) > 0 && (call.params.remove === undefined ? defaults.remove === 1 : call.flag('remove')),
     command: `${vmids.join(' ')}${given(call)}`,
   }

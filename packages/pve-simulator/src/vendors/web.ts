@@ -8,6 +8,7 @@ import {
   vendorVersionFiles,
   type VendorFile,
 } from './files.ts'
+import { guestPageStatus } from './guest-pages.ts'
 
 export interface WebResponse {
   readonly status: number
@@ -59,6 +60,8 @@ export function simulateWebResponse(world: World, url: string): WebResponse | 'b
   const trouble = vendorFaultAt(world, url)
   if (trouble === 'slow' || trouble === 'broken') return trouble
   if (trouble === 'away') return { status: 503, headers: {}, body: 'Service Unavailable' }
+  const status = guestPageStatus(world, url)
+  if (status !== null) return { ...page(''), status }
   const { hostname, pathname } = new URL(url)
   const [, account] = /^\/([\w.-]+)\.keys$/.exec(pathname) ?? []
   if (/^git(hub|lab)\.com$/.test(hostname) && account !== undefined) return keysOf(account)
