@@ -32,6 +32,7 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
   await runs.service.resume()
   await runs.restoreTests.catchUp()
   await runs.restoreTests.check()
+  runs.guestUpdates.check()
   await runs.scheduleMonitor.check()
   const jobs = startPeriodicJobs({ ...deps, isQuiet: () => services.hub.watching('') === 0 }, periodicJobsOf(services))
   app.addHook('preClose', async () => {
@@ -94,6 +95,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 30 * second, work: () => runs.scheduleProblems.check() },
     { everyMs: 30 * second, work: () => runs.scheduleMonitor.check() },
     { everyMs: 30 * second, work: () => runs.restoreTests.check() },
+    { everyMs: 30 * second, work: async () => runs.guestUpdates.check() },
     { everyMs: 10 * minute, work: () => runs.scheduleMonitor.checkNextOwner() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => runs.cleanUps.check() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => versionKeeper.round() },

@@ -51,6 +51,7 @@ import { createPermissionRefresher } from './users/access/permission-refresher.t
 import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
 import { createBoardServices } from './users/boards/services.ts'
 import { createBoardTokens } from './users/boards/tokens.ts'
+import { createUrlChecks } from './users/boards/url-checks.ts'
 import { createScriptTokens } from './users/sessions/script-tokens.ts'
 import { createSessions } from './users/sessions/sessions.ts'
 import { createSetupGate, createReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
@@ -133,6 +134,7 @@ export async function createServices(deps: AppDeps) {
   })
   const runs: Runs = await createRuns({
     ...deps,
+    isWebPageUp: createUrlChecks({ clock, proxy: config.playedOutside }).isUp,
     audit,
     sessions,
     channel,
@@ -192,6 +194,7 @@ export async function createServices(deps: AppDeps) {
           clock,
           database,
           runs,
+          channel,
           forgetPast: async (id) => void (await Promise.all([runs.forget(id), backupHistory.forget(id)])),
           saveVersions: () => versionKeeper.round(),
         })
@@ -287,6 +290,7 @@ const ownInput =
     plannedChanges: runs.scheduleProblems.of(cluster),
     schedules: runs.scheduleMonitor.ruleInput(cluster),
     restoreTests: runs.restoreTests.ruleInput(cluster),
+    guestUpdates: runs.guestUpdates.ruleInput(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),

@@ -96,6 +96,11 @@ export const routes = {
   createRestoreTestToken: { method: 'POST', path: '/api/clusters/:cluster/restore-test-token' },
   removeRestoreTestToken: { method: 'DELETE', path: '/api/clusters/:cluster/restore-test-token' },
 
+  // updates inside guests
+  listGuestUpdates: { method: 'GET', path: '/api/clusters/:cluster/guest-updates' },
+  readGuestUpdates: { method: 'GET', path: '/api/clusters/:cluster/guest-updates/:vmid' },
+  saveGuestUpdateSettings: { method: 'POST', path: '/api/clusters/:cluster/guest-updates/settings' },
+
   // drafts of forms
   listDrafts: { method: 'GET', path: '/api/clusters/:cluster/drafts' },
   readDraft: { method: 'GET', path: '/api/clusters/:cluster/drafts/:draft' },

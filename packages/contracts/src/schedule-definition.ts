@@ -13,6 +13,9 @@ export type GuestSelector = z.infer<typeof GuestSelector>
 export const ScheduleAction = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['start', 'shutdown', 'reboot', 'restore-test']), guests: GuestSelector }),
   z
+    .object({ kind: z.enum(['guest-updates', 'guest-update-check']), guests: GuestSelector })
+    .describe('Acts on those of the guests for which updates are turned on.'),
+  z
     .object({
       kind: z.literal('snapshot'),
       guests: GuestSelector,

@@ -120,7 +120,7 @@ type FollowUps<Input, Readings> = {
   /** Runs to suggest after success. `remarks` are the message keys of the steps' remarks. */
   next?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** Runs to suggest after a failure. */
-  alternatives?(input: Input, readings: Readings): readonly NextRun[]
+  alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
@@ -165,6 +165,8 @@ export type ChildRun = DeferredRunRequest & {
   forecast?: Json
   /** Resources that handle only `atOnce` child runs at a time, such as a storage. By default, its guest's node. */
   lanes?: readonly string[]
+  /** Starts only when all child runs before it have ended, whatever their result. */
+  alone?: true
 }
 
 export type Batch = {
@@ -172,6 +174,8 @@ export type Batch = {
   atOnce: number
   /** All child runs are planned first and then start together. One that cannot start in time is skipped. */
   together?: { withinSec: number }
+  /** No further child run starts once `count` have stopped with one of these problems. */
+  stopsAfter?: { count: number; problems: readonly string[] }
 }
 
 /** A suggested run, which is planned and shown like any other. With `ask`, its form opens first. */

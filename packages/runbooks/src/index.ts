@@ -71,6 +71,20 @@ export {
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
 export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
+export { execPrivilege, missingAgentReason, unsupportedReason } from './guest-update/access.ts'
+export { isUnsupported, needsReview } from './guest-update/count.ts'
+export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
+export {
+  brokenBy,
+  isUpdateFailure,
+  joinSome,
+  lastInstalling,
+  needsUser,
+  resultOfUpdate,
+  wouldRepeat,
+  type UpdateReport,
+} from './guest-update/report.ts'
+export { snapshotNameOf } from './guest-update/save-steps.ts'
 export { emptyMapping, isTestCopy, isTestVmid, testPool } from './restore-test/copy.ts'
 export { blamesBackup, outcomeOfTest } from './restore-test/outcome.ts'
 export { savePointOf, type SavePoint } from './save-point/naming.ts'

@@ -18,6 +18,7 @@ const titles = {
   'guest-delete': (guest) => say('delete.title', guest),
   'guest-discard-hibernation': (guest) => say('hibernation.title', guest),
   'guest-agent': (guest) => say('agent.title', guest),
+  'guest-update': (guest) => say('guest-update.title', guest),
   'guest-cloudinit': (guest) => say('cloudinit.title', guest),
   'guest-boot-order': (guest) => say('boot.title', guest),
   'guest-like-template': (guest) => say('like.title', guest),

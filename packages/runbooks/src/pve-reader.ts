@@ -4,6 +4,7 @@ import type { ExternalClient } from './external-client.ts'
 import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
+import type { GuestUpdateReader } from './reader/guest-update.ts'
 import type { NodeReader } from './reader/node.ts'
 import type { RestoreTestReader } from './reader/restore-test.ts'
 import type { SafetyReader } from './reader/safety.ts'
@@ -13,6 +14,7 @@ import type { TaskReader } from './reader/task.ts'
 export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
 export type * from './reader/guest.ts'
+export type * from './reader/guest-update.ts'
 export type * from './reader/node.ts'
 export type * from './reader/restore-test.ts'
 export type * from './reader/safety.ts'
@@ -33,6 +35,7 @@ export type PveReader = {
   task: TaskReader
   safety: SafetyReader
   restoreTest: RestoreTestReader
+  guestUpdate: GuestUpdateReader
   /** Reads another PVE, with the permissions that the user has there. */
   at(target: CallTarget): Promise<PveReader>
   may(path: string, privilege: string): boolean

@@ -16,6 +16,10 @@ import type { Runbook } from './define-runbook.ts'
 import { guestDesiredState } from './desired-state/guest.ts'
 import { guestsDesiredState } from './desired-state/guests.ts'
 import { diskImport } from './disk-import/import.ts'
+import { guestUpdateCheck } from './guest-update/check-for-updates.ts'
+import { guestUpdateCleanUp } from './guest-update/clean-up.ts'
+import { guestsUpdate } from './guest-update/update-many.ts'
+import { guestUpdate } from './guest-update/update.ts'
 import { guestBackup } from './guest/backup/backup.ts'
 import { guestRestore } from './guest/backup/restore.ts'
 import { backupRestore } from './guest/backup/restore-backup.ts'
@@ -195,6 +199,10 @@ export const runbooks: readonly Runbook[] = [
   guestRestore,
   backupRestore,
   restoreTest,
+  guestUpdateCheck,
+  guestUpdate,
+  guestsUpdate,
+  guestUpdateCleanUp,
   guestRestoreElsewhere,
   clusterExpected,
   corosyncEdit,

@@ -2,7 +2,9 @@ import { setTimeout } from 'node:timers/promises'
 import type { DemoInfo, DemoTrouble } from '@steward/contracts'
 import { signIn } from '@steward/pve-client'
 import { z } from 'zod'
+import type { SshAccessService } from '../changes/channel/service.ts'
 import type { Actor } from '../changes/runs/actor.ts'
+import type { Runs } from '../changes/runs/area.ts'
 import type { Database } from '../data/store/database.ts'
 import type { StoredConnection } from '../data/store/tables/connections.ts'
 import { AppError } from '../http/app-error.ts'
@@ -10,7 +12,8 @@ import type { ClusterRegistry } from '../pve/clusters/registry.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
 import { refreshUserAccess } from '../users/access/permission-refresher.ts'
 import type { Sessions } from '../users/sessions/sessions.ts'
-import { type DemoRuns, seedDemoRestoreTests, seedDemoSchedules } from './schedules.ts'
+import { seedDemoGuestUpdates } from './guest-updates.ts'
+import { seedDemoRestoreTests, seedDemoSchedules } from './schedules.ts'
 import { seedDemoSettingsHistory } from './settings-history.ts'
 
 const World = z.object({
@@ -84,7 +87,8 @@ type Deps = {
   sessions: Sessions
   clock: Clock
   database: Database
-  runs: DemoRuns
+  runs: Runs
+  channel: SshAccessService
   /** Removes the runs and the backup history of a lab that has been reset. */
   forgetPast: (cluster: string) => Promise<void>
   /** Stores the settings that have been read so far, to which the demo's past is attached. */
@@ -93,7 +97,7 @@ type Deps = {
 
 export function createDemo(
   controlUrl: string,
-  { registry, sessions, clock, database, runs, forgetPast, saveVersions }: Deps,
+  { registry, sessions, clock, database, runs, channel, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
   const hasPast = () => world?.scenario === homeLab && world.withPast
@@ -169,6 +173,7 @@ export function createDemo(
     if (!root || world !== entered) return
     await seedDemoSchedules(root, runs)
     if (world === entered) await seedDemoRestoreTests(root, runs)
+    if (world === entered) await seedDemoGuestUpdates(root, { runs, channel, nodes: entered.nodes })
   }
 
   async function signInAsRoot({ accounts }: World): Promise<Actor | null> {

@@ -4,7 +4,7 @@ import { say } from '@steward/runbooks'
 import type { Actor } from '../changes/runs/actor.ts'
 import type { Runs } from '../changes/runs/area.ts'
 
-export type DemoRuns = Pick<Runs, 'schedules' | 'restoreTests' | 'testToken'>
+type DemoRuns = Pick<Runs, 'schedules' | 'restoreTests' | 'testToken'>
 
 /** They leave alone the guests and the node that a visitor can break. */
 const schedules: readonly { action: ScheduleAction; cron: string }[] = [

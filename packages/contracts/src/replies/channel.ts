@@ -49,6 +49,9 @@ export const ChannelReply = z
         'A one-line command that downloads the script from Steward and verifies it. null if Steward knows no ' +
           'address of its own that a node could reach.',
       ),
+    guestUpdates: z
+      .object({ enable: z.string(), disable: z.string() })
+      .describe('The commands with which root allows or forbids updates inside the containers of a node.'),
     remove: z.string(),
     compare: z.string().describe('A command that prints the host key fingerprint for comparison.'),
     nodes: z.array(ChannelNode),

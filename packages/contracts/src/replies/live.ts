@@ -55,6 +55,7 @@ export const ChangedTopic = z.enum([
   'clusters',
   'session',
   'history',
+  'guest-updates',
   'permissions',
   'rules',
   'runs',

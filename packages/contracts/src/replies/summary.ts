@@ -23,6 +23,16 @@ export const UpdatesSummary = z
   .describe('Pending package updates. A package counts once, however many nodes need it.')
 export type UpdatesSummary = z.infer<typeof UpdatesSummary>
 
+export const GuestUpdatesSummary = z
+  .object({
+    packages: z.int(),
+    security: z.array(z.string()).describe('The packages with security fixes, each named once.'),
+    unmarked: z.int().describe('Guests with updates whose package manager does not mark security fixes.'),
+    unchecked: z.int().describe('Guests that could not be checked.'),
+  })
+  .describe('The waiting updates of the running guests for which updates are turned on.')
+export type GuestUpdatesSummary = z.infer<typeof GuestUpdatesSummary>
+
 export const JobSummary = z
   .object({
     id: z.string(),
@@ -36,6 +46,7 @@ export type JobSummary = z.infer<typeof JobSummary>
 export const ClusterSummary = z
   .object({
     updates: UpdatesSummary,
+    guestUpdates: GuestUpdatesSummary,
     jobs: z.array(JobSummary).nullable().describe('null: not known.'),
     fillsFirst: z
       .object({ id: z.string(), days: z.number() })

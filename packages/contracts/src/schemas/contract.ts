@@ -7,6 +7,7 @@ import { connections } from './connections.ts'
 import { diagnosis } from './diagnosis.ts'
 import type { Routes } from './fields.ts'
 import { forms } from './forms.ts'
+import { guestUpdates } from './guest-updates.ts'
 import { images } from './images.ts'
 import { notifications } from './notifications.ts'
 import { runs } from './runs.ts'
@@ -21,6 +22,7 @@ export const routeAreas = {
   diagnosis,
   runs,
   schedules,
+  guestUpdates,
   images,
   storage,
   forms,
@@ -41,6 +43,7 @@ export const contract = {
   ...diagnosis,
   ...runs,
   ...schedules,
+  ...guestUpdates,
   ...images,
   ...storage,
   ...forms,

@@ -42,6 +42,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   agents: 'passing',
   ceph: 'passing',
   failingTargets: 'passing',
+  guestUpdates: 'passing',
   guestUsage: 'passing',
   ha: 'passing',
   lockedDevices: 'passing',

@@ -1,5 +1,6 @@
 import type {
   GuestRow,
+  GuestUpdateOutcome,
   NodeRow,
   PveMessage,
   QuorumStatus,
@@ -204,6 +205,19 @@ export type RuleInput = {
   schedules: InputReading<
     readonly { id: number; action: string; target: string; state: 'failed' | 'stopped'; reason: string }[]
   >
+  /** Guests whose last update went wrong, and guests with security fixes waiting. The texts come from guests. */
+  guestUpdates: InputReading<{
+    failed: readonly {
+      vmid: number
+      run: number
+      outcome: GuestUpdateOutcome
+      reason: string
+      broken: string
+      packages: string
+      log: string
+    }[]
+    securityFixes: readonly { vmid: number; since: number; count: number; packages: string }[]
+  }>
   /** Guests whose last conclusive restore test has failed, and the VMIDs of copies that no test is using. */
   restoreTests: InputReading<{
     failed: readonly { vmid: number; run: number; volume: string; reason: string }[]
@@ -234,6 +248,7 @@ export type InternalRuleInput = Pick<
   | 'plannedChanges'
   | 'schedules'
   | 'restoreTests'
+  | 'guestUpdates'
   | 'removedGuests'
   | 'stoppingNodes'
   | 'pveMessages'

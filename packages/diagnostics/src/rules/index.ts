@@ -74,8 +74,10 @@ import { guestPanicked } from './power/guest-panicked.ts'
 import { guestPaused } from './power/guest-paused.ts'
 import { guestPrelaunch } from './power/guest-prelaunch.ts'
 import { guestRestartsOften } from './power/guest-restarts-often.ts'
+import { guestSecurityFixesWaiting } from './update/guest-security-fixes-waiting.ts'
 import { guestShutInside } from './power/guest-shut-inside.ts'
 import { guestStartFailed } from './power/guest-start-failed.ts'
+import { guestUpdateFailed } from './update/guest-update-failed.ts'
 import { guestVgaSerialWithoutSerial } from './guest/guest-vga-serial-without-serial.ts'
 import { guestWithoutNetwork } from './guest/guest-without-network.ts'
 import { guestsNotBackedUp } from './backup/guests-not-backed-up.ts'
@@ -264,8 +266,10 @@ export const rules: readonly AnyRule[] = [
   guestPaused,
   guestPrelaunch,
   guestRestartsOften,
+  guestSecurityFixesWaiting,
   guestShutInside,
   guestStartFailed,
+  guestUpdateFailed,
   guestVgaSerialWithoutSerial,
   guestWithoutNetwork,
   guestsNotBackedUp,

@@ -129,6 +129,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'plannedChanges',
     'schedules',
     'restoreTests',
+    'guestUpdates',
     'removedGuests',
     'stoppingNodes',
     'pveMessages',

@@ -92,6 +92,22 @@ export const guestCalls = {
     reply: guest.AgentInfo,
     slow: true,
   }),
+  agentExec: defineCall({
+    method: 'POST',
+    path: '/nodes/{node}/qemu/{vmid}/agent/exec',
+    params: { command: 'array', 'input-data': 'string?' },
+    reply: guest.AgentExec,
+    slow: true,
+  }),
+  agentExecStatus: defineCall({
+    method: 'GET',
+    path: '/nodes/{node}/qemu/{vmid}/agent/exec-status',
+    params: { pid: 'integer' },
+    reply: guest.AgentExecStatus,
+    slow: true,
+    // The agent would send up to 16 MiB of a guest's output.
+    maxBytes: 2 * 1024 ** 2,
+  }),
   agentFileRead: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/file-read',

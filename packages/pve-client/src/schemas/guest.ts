@@ -178,6 +178,10 @@ export const AgentInfo = agentReply(
 )
 
 /** Unlike other agent calls, this one reports errors as PVE does: a missing file is a 500. */
+export const AgentExec = z.object({ pid: z.int() })
+
+export const AgentExecStatus = z.object({ exited: flag, 'out-data': optionalKey(text) })
+
 export const AgentFileRead = z.object({ content: text, truncated: optionalKey(flag) })
 
 export const AgentOsinfo = agentReply(

@@ -71,7 +71,7 @@ async function readAttribute(place: BackupPlace, what: Attribute, pve: PveReader
   return (await pve.backup.notes({ node, storage, volid: place.volid })).trim()
 }
 
-function attributeStep(place: BackupPlace, what: Attribute, from: string | null, value: string): Step {
+export function attributeStep(place: BackupPlace, what: Attribute, from: string | null, value: string): Step {
   const { node, storage } = locate(place)
   const now = (pve: PveReader) => readAttribute(place, what, pve)
   const former = (before: Json) => (typeof before === 'string' ? before : (from ?? ''))

@@ -46,6 +46,8 @@ export type RollsBackSnapshot = {
   name: string
   /** Newer snapshots that the run deletes before. */
   deletedFirst?: readonly string[]
+  /** The run itself takes the snapshot, so there is none to check yet. */
+  isTakenByRun?: true
 }
 
 export type DeletesDisks = {

@@ -29,6 +29,7 @@ export const rollsBackToNewestOnly = async (
 /** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export async function checkRollback(effect: RollsBackSnapshot, context: SafetyContext): Promise<EffectResult> {
   const { guest, name, deletedFirst = [] } = effect
+  if (effect.isTakenByRun) return { checks: [] }
   const { pve } = context
   const [saved, now] = await Promise.all([pve.guest.snapshotConfig(guest, name), pve.guest.config(guest)])
   const disks = await storedDisks(saved, context, isInSnapshot)

@@ -8,6 +8,7 @@ import { engine } from './en/engine.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { fixes } from './en/fixes.ts'
+import { guestUpdate } from './en/guest-update.ts'
 import { hardware } from './en/hardware.ts'
 import { imported } from './en/import.ts'
 import { lock } from './en/lock.ts'
@@ -46,6 +47,7 @@ export const en = {
     ...migrate,
     ...backup,
     ...restoreTest,
+    ...guestUpdate,
     ...schedule,
     ...snapshot,
     ...fixes,

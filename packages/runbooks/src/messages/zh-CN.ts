@@ -8,6 +8,7 @@ import { engine } from './zh-CN/engine.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { fixes } from './zh-CN/fixes.ts'
+import { guestUpdate } from './zh-CN/guest-update.ts'
 import { hardware } from './zh-CN/hardware.ts'
 import { imported } from './zh-CN/import.ts'
 import { lock } from './zh-CN/lock.ts'
@@ -45,6 +46,7 @@ export const zhCN = {
     ...migrate,
     ...backup,
     ...restoreTest,
+    ...guestUpdate,
     ...schedule,
     ...snapshot,
     ...fixes,

@@ -21,7 +21,7 @@ import type { SshAddress, SshResult, SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 
 /** The route adds `installLine`, because only it knows the address that the browser uses. */
-export type SshAccessStatus = Omit<ChannelReply, 'installLine'>
+export type SshAccessStatus = Omit<ChannelReply, 'installLine' | 'guestUpdates'>
 
 export type SshAccessService = {
   /** null until an administrator has opened the page for SSH access, which creates the key. */

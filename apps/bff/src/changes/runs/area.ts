@@ -1,9 +1,10 @@
-import type { Json, ExternalClient } from '@steward/runbooks'
+import type { Json, ExternalClient, RunRecord } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import type { SecretCipher } from '../../data/store/secret-cipher.ts'
 import { actorTokenStore } from '../../data/store/tables/actor-tokens.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { clusterStore } from '../../data/store/tables/clusters.ts'
+import { guestUpdateStore } from '../../data/store/tables/guest-updates.ts'
 import { restoreTestStore } from '../../data/store/tables/restore-tests.ts'
 import { runStore } from '../../data/store/tables/runs.ts'
 import { isRecurring, scheduleStore } from '../../data/store/tables/schedules.ts'
@@ -17,8 +18,12 @@ import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
+import type { UrlChecks } from '../../users/boards/url-checks.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { createUpdateRecords } from '../guest-updates/records.ts'
+import { createGuestUpdateService } from '../guest-updates/service.ts'
+import { createSourcesOf } from '../guest-updates/sources.ts'
 import { createRestoreTestResults } from '../restore-tests/results.ts'
 import { createRestoreTestToken } from '../restore-tests/token.ts'
 import { createAccessCheck } from '../schedules/access.ts'
@@ -49,6 +54,7 @@ type Deps = {
   sessions: Sessions
   channel: SshAccessService
   outside: ExternalClient
+  isWebPageUp: UrlChecks['isUp']
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
   /** The registry is passed as a function, because it is created after the runs. */
@@ -72,7 +78,14 @@ export async function createRuns(deps: Deps) {
   const findCluster = (id: string) => registry().find(id)
   const testStore = restoreTestStore(database)
   const testToken = createRestoreTestToken({ clock, database, tokens })
+  const updateRecords = await createUpdateRecords({
+    clock,
+    store: guestUpdateStore(database),
+    liveRun: (id): RunRecord | null => executor.live(id),
+  })
+  const guestUpdatesOf = createSourcesOf(updateRecords, deps.isWebPageUp)
   const makePlan = createPlanner({
+    guestUpdatesOf,
     testActorFor: testToken.actorFor,
     versions: versionStore(database),
     clock,
@@ -99,6 +112,7 @@ export async function createRuns(deps: Deps) {
     store,
     findCluster,
     saveScreenshot: (...screenshot) => testStore.saveScreenshot(...screenshot),
+    guestUpdatesOf,
     authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
     startChild: (parent, child, shared) =>
@@ -126,6 +140,7 @@ export async function createRuns(deps: Deps) {
     makePlan,
     findCluster,
     restoreTests,
+    updateRecords,
     schedules: () => scheduler.all().filter(isRecurring),
   })
   const scheduler: Scheduler = await createScheduler({
@@ -146,7 +161,18 @@ export async function createRuns(deps: Deps) {
   const scheduleProblems = createScheduleProblems(clock, store, scheduler)
   const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
   const note = createSettingsAuditor({ clock, audit })
-  const schedules = createScheduleService({ clock, scheduler, monitor, tokens, testToken, checkAccess, channel, note })
+  const schedules = createScheduleService({
+    clock,
+    scheduler,
+    monitor,
+    tokens,
+    testToken,
+    checkAccess,
+    channel,
+    note,
+    updateRecords,
+  })
+  const guestUpdates = createGuestUpdateService({ clock, note, clusters, records: updateRecords })
 
   function checkScheduleProblems() {
     Promise.all([scheduleProblems.check(), monitor.check()]).catch((error: unknown) =>
@@ -159,6 +185,10 @@ export async function createRuns(deps: Deps) {
     restoreTests.note(run).catch((error: unknown) => log.error({ err: error }, 'a restore test could not be recorded'))
     checkScheduleProblems()
     const cluster = findCluster(run.cluster)
+    if (run.runbook.startsWith('guest-update')) {
+      guestUpdates.check()
+      cluster?.publishChange('guest-updates')
+    }
     if (cluster && run.pausedFor === 'sign-in')
       tokens
         .removeIfRevoked(cluster, run.user)
@@ -177,6 +207,7 @@ export async function createRuns(deps: Deps) {
     schedules,
     scheduleMonitor: monitor,
     restoreTests,
+    guestUpdates,
     testToken,
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {
@@ -213,6 +244,7 @@ export async function createRuns(deps: Deps) {
       await store.forget(cluster)
       await keptSecrets.forget(cluster)
       await restoreTests.forget(cluster)
+      await updateRecords.forget(cluster)
     },
     async stop() {
       await cleanUps.stop()

@@ -49,7 +49,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     endedAt: record.endedAt,
     stepsDone: record.steps.filter((step) => step.state === 'done' || step.state === 'skipped').length,
     stepsTotal: record.steps.length,
-    told: record.state === 'succeeded' ? (record.steps.at(-1)?.problem ?? null) : (record.left ?? problemOf(record)),
+    told: record.state === 'succeeded' ? (lastNeededStep(record)?.problem ?? null) : (record.left ?? problemOf(record)),
     parent: record.parent,
     children: children && {
       total: batch?.runs.length ?? 0,
@@ -67,6 +67,8 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     ...(againAt !== undefined && { againAt }),
   }
 }
+
+const lastNeededStep = ({ steps }: RunRecord) => steps.findLast(({ unneeded }) => !unneeded)
 
 /**
  * The deadline of a rollback timer. It is also shown while the node cannot be reached, when the user has not been asked
@@ -123,11 +125,12 @@ export async function toRunReply(stored: StoredRun, viewer: Viewer, store: RunSt
     cancelling: record.cancelling,
     ...askingOf(record, steps),
     steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
-      const { startedAt, endedAt, upid, problem, words, unanswered, outputs, ...held } = heldOf(step.id)
+      const { startedAt, endedAt, upid, problem, words, unanswered, unneeded, outputs, ...held } = heldOf(step.id)
       // A failed step remains failed, even if it cannot be undone.
       const state = held.state === 'kept' && !held.proven ? 'failed' : held.state
       const found = toFound(outputs)
-      return { ...step, state, startedAt, endedAt, upid, problem, words, found, ...(unanswered && { unanswered }) }
+      const flags = { ...(unanswered && { unanswered }), ...(unneeded && { unneeded }) }
+      return { ...step, state, startedAt, endedAt, upid, problem, words, found, ...flags }
     }),
     may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
     ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
@@ -193,7 +196,8 @@ function nextOf(record: RunRecord) {
     title: say('storage.remove', { file: volume.volid }),
   }))
   // A process that holds the lock file would block the alternatives too.
-  const otherwise = hasFailed && !told.has('engine.lock-file') ? book?.alternatives?.(record.input, record.facts) : []
+  const otherwise =
+    hasFailed && !told.has('engine.lock-file') ? book?.alternatives?.(record.input, record.facts, told) : []
   return [...litter, ...(otherwise ?? [])]
 }
 

@@ -6,10 +6,11 @@ import { inEnglish } from '../runs/english-messages.ts'
 import type { PlanRequest } from '../runs/plan/plans.ts'
 import { localLabel } from '../runs/schedule/recurrence.ts'
 import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import type { GuestUpdateAction } from './guest-updates.ts'
 import { joinNames, selectedGuests, stopsSteward } from './guests.ts'
 import { isOvertaken } from './missed-times.ts'
 
-type GuestAction = Exclude<ScheduleAction, { kind: 'node-updates' }>
+type GuestAction = Exclude<ScheduleAction, { kind: 'node-updates' } | GuestUpdateAction>
 
 /** Starts, shuts down, reboots or takes snapshots of the guests that need it. */
 export async function fireForGuests(

@@ -11,6 +11,8 @@ export const catchUpSec: Readonly<Record<ScheduleAction['kind'], number>> = {
   start: 12 * hourSec,
   shutdown: 12 * hourSec,
   'restore-test': 6 * hourSec,
+  'guest-update-check': Infinity,
+  'guest-updates': 2 * hourSec,
   'node-updates': 2 * hourSec,
   reboot: hourSec,
 }

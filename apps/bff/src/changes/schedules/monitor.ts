@@ -1,6 +1,6 @@
 import type { ScheduleResult } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
+import { isUpdateFailure, outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { isRecurring, type RecurringSchedule } from '../../data/store/tables/schedules.ts'
@@ -122,6 +122,8 @@ function endOf(
   // The copy was restored, and rightly not started.
   if (test?.result === 'restored' && run.state === 'failed') return { state: 'succeeded', says: test.says }
   const failed = children.filter(({ state }) => state !== 'succeeded')
-  const cause = run.state === 'failed' ? test?.says : failed.length === 1 ? failed[0]?.problem : null
-  return { state: 'failed', says: cause ?? run.problem }
+  const hasOneCause = failed.length === 1 || failed.every(({ problem }) => problem && isUpdateFailure(problem))
+  const cause = run.state === 'failed' ? test?.says : hasOneCause ? failed[0]?.problem : null
+  // A failed update is reported for its guest, but the guests that were left out are not.
+  return { state: 'failed', says: (cause && isUpdateFailure(cause) ? omitted : null) ?? cause ?? run.problem }
 }

@@ -1,6 +1,7 @@
 import type { GuestSelector, ScheduleAction } from '@steward/contracts'
-import type { Permission } from '@steward/runbooks'
+import { execPrivilege, type Permission } from '@steward/runbooks'
 import type { Grant, TokenSpec } from '../limited-token.ts'
+import { isGuestUpdateAction, type GuestUpdateAction } from './guest-updates.ts'
 
 const roles = {
   StewardPower: ['VM.Audit', 'VM.PowerMgmt'],
@@ -8,7 +9,19 @@ const roles = {
   StewardNodeUpdate: ['Sys.Audit', 'Sys.Modify', 'Sys.PowerMgmt'],
   StewardNodeUpdateGuest: ['VM.Audit', 'VM.Migrate', 'VM.PowerMgmt'],
   StewardCephFlags: ['Sys.Modify'],
+  StewardUpdateBackup: ['Datastore.AllocateSpace', 'Datastore.Audit'],
 } as const
+
+const updatePrivileges = ['VM.PowerMgmt', 'VM.Snapshot', 'VM.Backup']
+
+/** PVE 8 has another privilege for the agent, and an upgrade to 9 drops it, so its roles have names of their own. */
+function guestUpdateRole(kind: GuestUpdateAction['kind'], isBefore9: boolean): [string, readonly string[]] {
+  const exec = isBefore9 ? execPrivilege.or : execPrivilege.privilege
+  const suffix = isBefore9 ? '8' : ''
+  return kind === 'guest-updates'
+    ? [`StewardGuestUpdate${suffix}`, ['VM.Audit', exec, ...updatePrivileges]]
+    : [`StewardGuestUpdateCheck${suffix}`, ['VM.Audit', exec]]
+}
 
 /** PVE has no permissions for tags, so a tag needs the permission on all guests. */
 const pathsOf = (selector: GuestSelector): string[] =>
@@ -30,6 +43,14 @@ export function permissionsFor(action: ScheduleAction): Permission[] {
     return action.nodes.flatMap((node) =>
       roles.StewardNodeUpdate.map((privilege) => ({ path: `/nodes/${node}`, privilege })),
     )
+  if (isGuestUpdateAction(action))
+    return pathsOf(action.guests).flatMap((path) => [
+      { path, ...execPrivilege },
+      ...['VM.Audit', ...(action.kind === 'guest-updates' ? updatePrivileges : [])].map((privilege) => ({
+        path,
+        privilege,
+      })),
+    ])
   return pathsOf(action.guests).flatMap((path) =>
     [guestPrivileges[action.kind], 'VM.Audit'].map((privilege) => ({ path, privilege })),
   )
@@ -40,16 +61,32 @@ type Circumstances = {
   hasCeph: boolean
   /** Without this, snapshots are taken without a check of the free space. */
   mayGrantOnStorages: boolean
+  /** Those on which the user may grant permissions. */
+  backupStorages: readonly string[]
+  isBefore9: boolean
 }
 
 /** The roles and grants of a schedule's own token. Restore tests have none: they share the token of all tests. */
 export function tokenPermissionsFor(
   action: ScheduleAction,
-  { confirmedGuests, hasCeph, mayGrantOnStorages }: Circumstances,
+  { confirmedGuests, hasCeph, mayGrantOnStorages, backupStorages, isBefore9 }: Circumstances,
 ): Pick<TokenSpec, 'roles' | 'grants'> {
   // A user who has a privilege only through a pool may not grant it with propagation.
   const grant = (path: string, role: string): Grant => ({ path, role, propagate: path === '/vms' })
   const auditor = (path: string): Grant => ({ path, role: 'PVEAuditor', propagate: true })
+  if (isGuestUpdateAction(action)) {
+    const [role, privileges] = guestUpdateRole(action.kind, isBefore9)
+    const installs = action.kind === 'guest-updates'
+    const storages = installs ? backupStorages : []
+    return {
+      roles: { [role]: privileges, ...(storages.length > 0 && { StewardUpdateBackup: roles.StewardUpdateBackup }) },
+      grants: [
+        ...pathsOf(action.guests).map((path) => grant(path, role)),
+        ...(installs && mayGrantOnStorages ? [auditor('/storage')] : []),
+        ...storages.map((storage) => grant(`/storage/${storage}`, 'StewardUpdateBackup')),
+      ],
+    }
+  }
   const grants =
     action.kind === 'node-updates'
       ? [

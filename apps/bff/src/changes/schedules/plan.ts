@@ -5,23 +5,31 @@ import { say } from '@steward/runbooks'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import type { UpdateRecords } from '../guest-updates/records.ts'
 import { missingTokenCheck, noReadingTokenCheck } from '../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../restore-tests/token.ts'
 import { canSeeGuest, hasPrivilege, mayUseSsh, type Actor } from '../runs/actor.ts'
 import { assertValidRecurrence, timesBetween } from '../runs/schedule/recurrence.ts'
 import type { AccessCheck } from './access.ts'
 import { guestsOnNodes } from './fire-node-updates.ts'
+import { containersToConfirm, guestUpdateChecks, isGuestUpdateAction } from './guest-updates.ts'
 import { joinNames, selectedGuests, stopsSteward, titleOf } from './guests.ts'
 import { permissionsFor } from './permissions.ts'
 import { planToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
 
-export type PreparedSchedule = { plan: SchedulePlan; setUp: TokenSetUp | null; confirmedGuests: number[] }
+export type PreparedSchedule = {
+  plan: SchedulePlan
+  setUp: TokenSetUp | null
+  confirmedGuests: number[]
+  sshNodes: readonly string[] | null
+}
 
 export type PlanDeps = {
   clock: Clock
   channel: Pick<SshAccessService, 'provenNodes'>
   testToken: RestoreTestToken
   checkAccess: AccessCheck
+  updateRecords: UpdateRecords
 }
 
 const check =
@@ -44,8 +52,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
     ...permissionChecks(viewer, action),
   ]
   if (!checks.some(isBlock)) checks.push(...(await actionChecks(viewer, action, deps)))
-  const confirmedGuests =
-    action.kind === 'node-updates' ? guestsOnNodes(viewer, action.nodes).map(({ vmid }) => vmid) : []
+  const { confirmedGuests, sshNodes } = sshScopeOf(viewer, action)
   const hasOwnToken = action.kind !== 'restore-test' && !checks.some(isBlock)
   const setUp = hasOwnToken ? await planToken(viewer, { ...request, confirmedGuests }, deps.checkAccess) : null
   if (setUp?.editedRole) checks.push(block('role', say('schedule.role-differs', { role: setUp.editedRole })))
@@ -62,7 +69,16 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
     blocked: checks.some(isBlock),
     hash: hash.slice(0, 32),
   }
-  return { plan, setUp, confirmedGuests }
+  return { plan, setUp, confirmedGuests, sshNodes }
+}
+
+/** The guests and nodes for which root@pam allows SSH access by saving the schedule. */
+function sshScopeOf(actor: Actor, action: ScheduleAction): Pick<PreparedSchedule, 'confirmedGuests' | 'sshNodes'> {
+  if (action.kind === 'node-updates')
+    return { confirmedGuests: guestsOnNodes(actor, action.nodes).map(({ vmid }) => vmid), sshNodes: action.nodes }
+  const confirmedGuests = isGuestUpdateAction(action) ? containersToConfirm(actor, action).map(({ vmid }) => vmid) : []
+  // A container may be on any node by the time of its update.
+  return { confirmedGuests, sshNodes: confirmedGuests.length > 0 ? actor.cluster.members() : null }
 }
 
 /** Nobody can schedule what they may not do by hand. */
@@ -95,6 +111,7 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
     ...(own ? [warn('own-guest', say('schedule.own-guest', { name: own.name ?? own.id }))] : []),
     ...('tag' in selector ? [ok('tag', say('schedule.by-tag'))] : []),
     ...(action.kind === 'snapshot' ? await snapshotChecks(actor, guests) : []),
+    ...(isGuestUpdateAction(action) ? guestUpdateChecks(actor, { action, guests }, deps.updateRecords) : []),
     ...(action.kind === 'restore-test'
       ? [(await isTestReady()) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck]
       : []),

@@ -1,5 +1,5 @@
 import type { ScheduleRow, TranslatableMessage } from '@steward/contracts'
-import { blamesBackup, say } from '@steward/runbooks'
+import { blamesBackup, isUpdateFailure, say } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { isAdmin, mayUseSsh, type Viewer } from '../runs/actor.ts'
 import { titleOf } from './guests.ts'
@@ -8,8 +8,8 @@ import { catchUpSec } from './missed-times.ts'
 export const maySee = (viewer: Viewer, { cluster, recurring }: RecurringSchedule): boolean =>
   cluster === viewer.cluster.record.id && (recurring.owner === viewer.user || isAdmin(viewer))
 
-export const mayEdit = ({ user }: Viewer, { recurring }: RecurringSchedule): boolean =>
-  recurring.definition.action.kind !== 'node-updates' || mayUseSsh(user)
+export const mayEdit = ({ user }: Viewer, { actor }: RecurringSchedule): boolean =>
+  actor.kind !== 'token' || actor.sshNodes === undefined || mayUseSsh(user)
 
 export type ScheduleProblem = { kind: 'failed' | 'stopped'; says: TranslatableMessage }
 
@@ -17,6 +17,9 @@ export type ScheduleProblem = { kind: 'failed' | 'stopped'; says: TranslatableMe
 const overdueSec = 2 * 3600
 /** A run that takes this long has probably been waiting for something that does not come. */
 const longestRunSec = 24 * 3600
+
+/** A test that finds a damaged backup, or an update that finds its guest broken, has done its job. */
+const hasOwnProblem = (says: TranslatableMessage): boolean => blamesBackup(says) || isUpdateFailure(says)
 
 export function problemOf({ window, recurring }: RecurringSchedule, now: number): ScheduleProblem | null {
   const { paused, results, definition } = recurring
@@ -31,8 +34,7 @@ export function problemOf({ window, recurring }: RecurringSchedule, now: number)
   // Editing the schedule is the usual fix, and the next time may be weeks away.
   if (!last || last.dueAt + last.lateSec < recurring.savedAt || (last.state !== 'failed' && last.state !== 'missed'))
     return null
-  // A test that finds a damaged backup has done its job, and that is a problem of its own.
-  return last.says && blamesBackup(last.says) ? null : { kind: 'failed', says: last.says ?? say('schedule.missed') }
+  return last.says && hasOwnProblem(last.says) ? null : { kind: 'failed', says: last.says ?? say('schedule.missed') }
 }
 
 export function toScheduleRow(schedule: RecurringSchedule, viewer: Viewer, now: number): ScheduleRow {

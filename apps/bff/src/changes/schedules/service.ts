@@ -117,7 +117,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
     )
   }
 
-  async function createToken(actor: Actor, { action, replaces }: ScheduleRequest, { setUp }: PreparedSchedule) {
+  async function createToken(actor: Actor, { replaces }: ScheduleRequest, { setUp, sshNodes }: PreparedSchedule) {
     const owner = actor.user
     if (!setUp)
       return {
@@ -130,7 +130,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       kind: 'token',
       scope: 'all',
       owner,
-      ...(action.kind === 'node-updates' && { sshNodes: action.nodes }),
+      ...(sshNodes && { sshNodes }),
     })
     const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
     const failed = results.find(({ outcome }) => outcome === 'failed')

@@ -4,6 +4,7 @@ import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { UpdateRecords } from '../guest-updates/records.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
 import type { Planner } from '../runs/plan/plans.ts'
@@ -15,6 +16,7 @@ import { fireForGuests } from './fire-guests.ts'
 import { fireNodeUpdates } from './fire-node-updates.ts'
 import { fireRestoreTest } from './fire-restore-test.ts'
 import type { Firing, FiringOutcome } from './firing.ts'
+import { fireGuestUpdates, isGuestUpdateAction } from './guest-updates.ts'
 import { catchUpSec } from './missed-times.ts'
 
 type Deps = {
@@ -23,6 +25,7 @@ type Deps = {
   makePlan: Planner
   findCluster: (id: string) => Cluster | null
   restoreTests: RestoreTestResults
+  updateRecords: UpdateRecords
   schedules: () => readonly RecurringSchedule[]
 }
 
@@ -56,6 +59,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       return Promise.resolve({ kind: 'wait' })
     if (action.kind === 'node-updates') return fireNodeUpdates(firing, action)
     if (action.kind === 'restore-test') return fireRestoreTest(firing, action.guests, deps.restoreTests)
+    if (isGuestUpdateAction(action)) return fireGuestUpdates(firing, action, deps.updateRecords)
     return fireForGuests(
       firing,
       action,

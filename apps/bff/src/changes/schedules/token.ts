@@ -42,13 +42,15 @@ export async function planToken(
 ): Promise<TokenSetUp> {
   const { cluster, user, clusterView } = actor
   const existing = await readRoles(cluster.api(actor.auth))
-  const hasCeph = [...clusterView.poller.clusterState().storages.values()].some(
-    ({ kind }) => kind === 'rbd' || kind === 'cephfs',
-  )
+  const storages = [...clusterView.poller.clusterState().storages.values()]
+  const hasCeph = storages.some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
+  const forBackups = storages.flatMap(({ storage, content }) => (content.includes('backup') ? storage : []))
   const wanted = tokenPermissionsFor(action, {
     confirmedGuests,
     hasCeph,
     mayGrantOnStorages: mayGrant(actor, '/storage'),
+    backupStorages: [...new Set(forBackups)].filter((storage) => mayGrant(actor, `/storage/${storage}`)).toSorted(),
+    isBefore9: existing.get('Administrator')?.has('VM.Monitor') === true,
   })
   const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, wanted.grants)
   // Saving again confirms a guest that has taken over a listed VMID, and PVE has dropped the token's permission for it.

@@ -57,7 +57,17 @@ export type Tables = {
   run_log: { run: number; seq: number; at: number; step: string | null; kind: string; text: string; user: string }
   /** The objects that each run locks; `shared` if the run does not change them. */
   run_holds: { run: number; cluster: string; subject: string; shared: number }
-  /** See `Schedule`. `input`, `selector`, `recurrence`, `actor`, `confirmed` and `status` are JSON. */
+  /** `settings`, `count` and `obstacle` are JSON. */
+  guest_updates: {
+    cluster: string
+    vmid: number
+    guest_since: number
+    settings: string
+    count: string | null
+    obstacle: string | null
+  }
+  /** `report` is JSON. */
+  guest_update_reports: { cluster: string; vmid: number; label: string; run: number; at: number; report: string }
   restore_tests: {
     id: Generated<number>
     cluster: string
@@ -72,6 +82,7 @@ export type Tables = {
     mark: string | null
   }
   restore_test_screenshots: { cluster: string; mark: string; png: Buffer }
+  /** See `Schedule`. `input`, `selector`, `recurrence`, `actor`, `confirmed` and `status` are JSON. */
   schedules: {
     id: Generated<number>
     cluster: string

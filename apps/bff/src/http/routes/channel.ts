@@ -1,5 +1,11 @@
 import type { ChannelReply } from '@steward/contracts'
-import { buildInstallCommand, installScript, installScriptPath } from '../../changes/channel/install.ts'
+import {
+  buildInstallCommand,
+  disableGuestUpdatesCommand,
+  enableGuestUpdatesCommand,
+  installScript,
+  installScriptPath,
+} from '../../changes/channel/install.ts'
 import type { SshAccessStatus, SshAccessService } from '../../changes/channel/service.ts'
 import { AppError } from '../app-error.ts'
 import type { OwnAddresses } from '../own-address.ts'
@@ -29,7 +35,12 @@ export function channelHandlers({
   async function reply(request: FastifyRequest, result: Promise<SshAccessStatus>): Promise<ChannelReply> {
     const read = await result
     const address = ownAddresses.forOthers(ownAddress(request))
-    return { ...read, installLine: address === null ? null : buildInstallCommand(read.publicKey, address) }
+    const guestUpdates = { enable: enableGuestUpdatesCommand, disable: disableGuestUpdatesCommand }
+    return {
+      ...read,
+      guestUpdates,
+      installLine: address === null ? null : buildInstallCommand(read.publicKey, address),
+    }
   }
   return {
     readChannel: ({ params }, { request }) => reply(request, channel.read(admin(request, params.cluster).cluster)),

@@ -44,6 +44,7 @@ import { connectionHandlers } from './connections.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
 import { findingHandlers } from './findings.ts'
+import { guestUpdateHandlers } from './guest-updates.ts'
 import { historyHandlers } from './history.ts'
 import { installMetricsRoute } from './metrics.ts'
 import { nodeLogHandlers } from './node-log.ts'
@@ -124,6 +125,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...consoleHandlers(parts),
     ...nodeLogHandlers(parts),
     ...scheduleHandlers(parts),
+    ...guestUpdateHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
     ...storageHandlers(parts),

@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify'
+import type { Runs } from '../../changes/runs/area.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
@@ -10,13 +11,13 @@ import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; clock: Clock; store: HistoryStore }
+type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; clock: Clock; store: HistoryStore; runs: Runs }
 
 /** Packages are installed in a node's shell, which PVE records as one of these tasks. */
 const changesPackages = new Set(['aptupdate', 'vncshell', 'spiceshell'])
 
 export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'listClusterLines'> {
-  const { requestAuth, registry, clock, store } = deps
+  const { requestAuth, registry, clock, store, runs } = deps
   const watchUpdates = createUpdatesWatch(clock)
 
   function updatesOf(request: FastifyRequest, id: string, { view, poller }: ClusterView, updatedAt = 0) {
@@ -48,8 +49,10 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
   return {
     async readSummary({ params: { cluster }, query }, { request }) {
       const { clusterView } = requestAuth.clusterView(request, cluster)
+      const user = requestAuth.require(request).holders.get(cluster)?.user ?? ''
       return {
         updates: updatesOf(request, cluster, clusterView, query.updatedAt),
+        guestUpdates: runs.guestUpdates.summary({ user, clusterView, cluster: registry.get(cluster) }),
         jobs: backupJobSummariesOf(clusterView),
         fillsFirst: await firstStorageToFill({ clock, store, cluster, clusterView }),
       }

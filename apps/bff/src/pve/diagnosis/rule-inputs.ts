@@ -38,6 +38,7 @@ export const emptyInternalInput: InternalRuleInput = {
   plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },
   schedules: { value: [], readAt: 0, call: 'seen by Steward' },
   restoreTests: { value: { failed: [], leftovers: [] }, readAt: 0, call: 'seen by Steward' },
+  guestUpdates: { value: { failed: [], securityFixes: [] }, readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
   stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },

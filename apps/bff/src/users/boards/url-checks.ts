@@ -15,6 +15,8 @@ export type UrlChecks = {
   answers: (url: string, isOpened: boolean) => boolean | null
   /** Checks an address at once, and returns the obstacle if there is one. */
   tryNow: (url: string, isOpened: boolean) => Promise<UrlTestReply>
+  /** Whether a guest's confirmed web page answers now. It may have a private address. */
+  isUp: (url: string) => Promise<boolean>
 }
 
 type Known = { works: boolean | null; failures: number; checkedAt: number; requestedAt: number; isBusy: boolean }
@@ -41,6 +43,10 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
   }
 
   return {
+    isUp: (url) =>
+      createWebClient({ hosts: [URL.parse(url)?.hostname ?? ''], proxy, timeoutMs })
+        .status(url)
+        .then(isAnswer, () => false),
     answers(url, isOpened) {
       const now = unixSeconds(clock)
       for (const [key, { requestedAt }] of known) if (now - requestedAt > forgetSec) known.delete(key)

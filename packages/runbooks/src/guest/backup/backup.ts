@@ -191,7 +191,7 @@ function storageChecks(name: string, { storage, running }: Readings): RunCheck[]
 }
 
 /** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */
-async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
+export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
   if (guest.kind !== 'lxc' || guest.status !== 'running') return false
   const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
   const { unable } = await readSnapshotObstacles(guest, saved, pve)

@@ -57,4 +57,18 @@ export const schedule = {
   'schedule.overdue': 'The schedule has been waiting for hours',
   'schedule.state-unknown': 'Left out, because their node is not responding: {{names}}',
   'schedule.run-waits': 'R-{{id}} is waiting for a token or a manual step',
+  'schedule.title-guest-updates': 'Update {{target}}',
+  'schedule.title-guest-updates_all': 'Update all guests',
+  'schedule.title-guest-updates_tag': 'Update guests tagged {{target}}',
+  'schedule.title-guest-updates_pool': 'Update the guests of pool {{target}}',
+  'schedule.title-guest-update-check': 'Check {{target}} for updates',
+  'schedule.title-guest-update-check_all': 'Check all guests for updates',
+  'schedule.title-guest-update-check_tag': 'Check guests tagged {{target}} for updates',
+  'schedule.title-guest-update-check_pool': 'Check the guests of pool {{target}} for updates',
+  'schedule.root-in-guests': 'The token may run any command as root inside these VMs',
+  'schedule.containers-root-only': 'Only root@pam can schedule updates in containers: {{names}}',
+  'schedule.confirms-containers':
+    'The schedule uses SSH access for these containers, and for no container added later: {{names}}',
+  'schedule.containers-unconfirmed': 'Left out until root@pam saves the schedule again: {{names}}',
+  'schedule.updates-off': 'Left out while their updates are turned off: {{names}}',
 } as const

@@ -275,6 +275,11 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
       await refuse(turn, deps, { at, words: 'skipped: the latest scheduled start has passed' })
       continue
     }
+    if (hasTooManyFailed(batch, children)) {
+      await refuse(turn, deps, { at, words: 'skipped: too many child runs before it have failed' })
+      continue
+    }
+    if (run.alone && (busyNow.length > 0 || at !== waiting[0])) return null
     const before = standingOf(run, { runs, children, failedToStart })
     if (before === 'lost')
       await refuse(turn, deps, { at, words: 'skipped: a child run that it depends on did not succeed' })
@@ -289,6 +294,10 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
   }
   return null
 }
+
+const hasTooManyFailed = ({ stopsAfter }: Batch, children: readonly StoredRun[]): boolean =>
+  stopsAfter !== undefined &&
+  children.filter(({ record }) => stopsAfter.problems.includes(record.problem?.key ?? '')).length >= stopsAfter.count
 
 type Starting = { at: number; run: ChildRun; onPlanned?: () => Promise<void> }
 

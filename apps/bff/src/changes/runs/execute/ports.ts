@@ -24,6 +24,7 @@ import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { mayBoardSend } from '../../../users/boards/account.ts'
 import type { SshAccessService } from '../../channel/service.ts'
+import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { mayTestSend } from '../../restore-tests/allowed-calls.ts'
 import { mayUseSshOn } from '../actor.ts'
 import { recountBatchResult } from '../batch/batch-end.ts'
@@ -49,6 +50,7 @@ export type PortDeps = {
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
   saveScreenshot: RestoreTestStore['saveScreenshot']
+  guestUpdatesOf: GuestUpdateSourcesOf
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
@@ -78,7 +80,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
   const cluster = deps.findCluster(record.cluster)
   if (!cluster) throw new PveUnreachable('this cluster is not connected any more')
   const ways = waysOf(deps, cluster, taken)
-  const { proof, pve, seen } = readersOf(deps, taken, ways)
+  const { proof, pve, seen } = readersOf(deps, cluster, { taken, ways })
   const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
     now: () => unixSeconds(clock),
@@ -194,7 +196,9 @@ function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }:
   }
 }
 
-function readersOf(deps: PortDeps, { record, secrets }: Taken, { own, reach }: Ways) {
+function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: Taken; ways: Ways }) {
+  const { record, secrets } = taken
+  const { own, reach } = ways
   const { clock, channel, outside, store } = deps
   /** The last reading of each guest. */
   const seen = new Map<number, GuestNow>()
@@ -205,6 +209,7 @@ function readersOf(deps: PortDeps, { record, secrets }: Taken, { own, reach }: W
     outside,
     shell: shellReads({ channel, cluster: record.cluster, user: record.user, actor: record.actor }),
     saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
+    guestUpdates: deps.guestUpdatesOf(cluster, record),
     promised: () => store.heldGuests(record.cluster),
     hide: secrets.hide,
     onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),

@@ -45,6 +45,7 @@ export type ExecutorDeps = {
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
   saveScreenshot: PortDeps['saveScreenshot']
+  guestUpdatesOf: PortDeps['guestUpdatesOf']
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
   /** Removes the sign-in that was kept for the run. */

@@ -29,6 +29,7 @@ import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.t
 import type { Clock } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
 import type { SshAccessService } from '../../channel/service.ts'
+import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
 import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../actor.ts'
@@ -78,6 +79,7 @@ type Deps = {
   keyOf: (cluster: string) => Promise<string>
   trustFor: PveReader['trustFor']
   testActorFor: RestoreTestToken['actorFor']
+  guestUpdatesOf: GuestUpdateSourcesOf
 }
 
 export function createPlanner({
@@ -91,6 +93,7 @@ export function createPlanner({
   keyOf,
   trustFor,
   testActorFor,
+  guestUpdatesOf,
 }: Deps): Planner {
   async function waysFor(actor: Actor): Promise<ShellModeOf> {
     const run = { user: actor.user, actor }
@@ -180,7 +183,8 @@ export function createPlanner({
         ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
         : []
     }
-    const pve = createPveReader({ ...reader, shared, savedWith, changesOf })
+    const guestUpdates = guestUpdatesOf(cluster, { id: null, user, actor })
+    const pve = createPveReader({ ...reader, shared, savedWith, changesOf, guestUpdates })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)

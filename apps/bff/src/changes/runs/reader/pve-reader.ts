@@ -1,6 +1,7 @@
 import { ReadRefused, type PveReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { guestUpdateReader, noGuestUpdates } from '../../guest-updates/reader.ts'
 import { restoreTestReader } from '../../restore-tests/reader.ts'
 import { toEngineError } from '../execute/errors.ts'
 import { backupReader } from './backup-jobs.ts'
@@ -36,6 +37,7 @@ export function createPveReader({
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
   changesOf = () => Promise.resolve([]),
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
+  guestUpdates = noGuestUpdates,
 }: ReaderDeps): PveReader {
   const asked: ReaderContext['asked'] = async (read) => {
     try {
@@ -73,6 +75,7 @@ export function createPveReader({
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),
     restoreTest: restoreTestReader(look, saveScreenshot),
+    guestUpdate: guestUpdateReader(look, { shell, sources: guestUpdates }),
     task: taskReader(look, hide),
     at: async (target) => createPveReader({ ...(await reach(target)), clock, hide, reach, outside }),
     may: look.may,

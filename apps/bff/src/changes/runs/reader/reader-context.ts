@@ -12,6 +12,7 @@ import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 import type { Clock } from '../../../runtime/clock.ts'
+import type { GuestUpdateSources } from '../../guest-updates/reader.ts'
 import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
 
@@ -48,6 +49,7 @@ export type ReaderDeps = {
   promised?: () => Promise<ReadonlySet<string>>
   /** Stores the screenshot of a restore test. */
   saveScreenshot?: (mark: string, png: Buffer) => Promise<void>
+  guestUpdates?: GuestUpdateSources
   savedWith?: PveReader['cluster']['savedWith']
   changesOf?: PveReader['cluster']['changesOf']
 }

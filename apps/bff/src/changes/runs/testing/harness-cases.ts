@@ -1,5 +1,6 @@
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
+import { guestUpdateCases } from './harness-cases/guest-updates.ts'
 import { guestCases } from './harness-cases/guests.ts'
 import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
@@ -17,6 +18,7 @@ export const cases: readonly HarnessCase[] = [
   ...storageCases,
   ...copyCases,
   ...restoreTestCases,
+  ...guestUpdateCases,
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,

@@ -18,6 +18,7 @@ import { systemClock, type Clock } from '../../../runtime/clock.ts'
 import type { PermissionMap } from '../../../users/access/visibility.ts'
 import { makeKeyPair } from '../../channel/keys.ts'
 import { fetchHostKey, runOverSsh, type SshResult } from '../../channel/ssh.ts'
+import { recordsInMemory } from '../../guest-updates/testing/records-in-memory.ts'
 import { createTargetConnector, createDirectConnections } from '../execute/target-connections.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import type { PveConnection } from '../reader/reader-context.ts'
@@ -204,6 +205,7 @@ export async function openCase(rig: HarnessRig, one: HarnessCase) {
     outside,
     shell: shellOf(rig, one),
     hide: secrets.hide,
+    guestUpdates: recordsInMemory(),
   })
   return { book, input, secrets, reach, pve }
 }

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Migration } from 'kysely/migration'
 import { createGuestIdentities } from './create-guest-identities.ts'
+import { createGuestUpdates } from './create-guest-updates.ts'
 import { createRestoreTests } from './create-restore-tests.ts'
 import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
@@ -238,4 +239,5 @@ export const migrations: Record<string, Migration> = {
   },
   '0026-restore-tests': { up: createRestoreTests },
   '0027-recurring-schedules': { up: addRecurringSchedules },
+  '0028-guest-updates': { up: createGuestUpdates },
 }

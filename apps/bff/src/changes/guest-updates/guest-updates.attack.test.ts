@@ -1,0 +1,68 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { callAsRoot, type TestBrowser } from '../../testing/steward.ts'
+import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
+import { container, dns, openLab, setSystem, turnOn, update, vm } from './testing/lab.ts'
+
+let world: RunWorld
+let owner: TestBrowser
+let auditor: TestBrowser
+
+async function userWith(userid: string, roles: string, vmids: readonly number[]) {
+  const { simulator, steward } = world
+  await callAsRoot(simulator, { method: 'POST', path: '/access/users', args: { userid, password: 'steward-demo' } })
+  for (const vmid of vmids)
+    await callAsRoot(simulator, {
+      method: 'PUT',
+      path: '/access/acl',
+      args: { path: `/vms/${vmid}`, users: userid, roles },
+    })
+  const browser = steward.browser()
+  await browser.signIn(cluster, userid)
+  return browser
+}
+
+beforeAll(async () => {
+  world = await openLab()
+  await turnOn(world, [vm, container, dns])
+  await update(world, vm)
+  owner = await userWith('noor@pve', 'PVEVMAdmin', [vm, container])
+  auditor = await userWith('ada@pve', 'PVEAuditor', [vm])
+})
+afterAll(() => world.end())
+
+const settings = { rollBack: false, reboot: false, isCritical: false, backupStorage: null }
+const saving = (vmid: number, changes = {}) => ({
+  params,
+  body: { guests: [{ vmid, settings: { ...settings, ...changes } }] },
+})
+const reading = (vmid: number) => ({ params: { cluster, vmid: String(vmid) } })
+
+test('a hidden guest looks missing', async () => {
+  expect((await owner.call('listGuestUpdates', { params })).guests.map(({ vmid }) => vmid)).toEqual([vm, container])
+  expect(await owner.refusal('readGuestUpdates', reading(dns))).toMatchObject({ status: 404 })
+  expect(await owner.refusal('saveGuestUpdateSettings', saving(dns))).toMatchObject({ status: 404 })
+  for (const runbook of ['guest-update-check', 'guests-update']) {
+    const plan = await world.plan(runbook, { vmids: [dns] }, owner)
+    expect([plan.blocked, JSON.stringify(plan).includes('dns')]).toEqual([true, false])
+  }
+})
+
+test('a user who may only look gets neither the log, nor the settings, nor an update', async () => {
+  expect((await auditor.call('readGuestUpdates', reading(vm))).history).toMatchObject([
+    { outcome: 'updated', log: null },
+  ])
+  expect(await auditor.refusal('saveGuestUpdateSettings', saving(vm))).toMatchObject({ status: 403 })
+  expect(await world.plan('guest-update', { vmid: vm }, auditor)).toMatchObject({ blocked: true })
+})
+
+test('the owner of a container cannot use SSH access through an update', async () => {
+  expect(await owner.refusal('saveGuestUpdateSettings', saving(container))).toMatchObject({ status: 403 })
+  expect(await world.plan('guest-update', { vmid: container }, owner)).toMatchObject({ blocked: true })
+  expect(await world.plan('guest-update-check', { vmids: [container] }, owner)).toMatchObject({ blocked: true })
+  expect(await setSystem(world, container)).toMatchObject({ installationsRun: 0 })
+})
+
+test('backups cannot be directed to a storage that the user may not fill', async () => {
+  const refusal = await owner.refusal('saveGuestUpdateSettings', saving(vm, { backupStorage: 'local' }))
+  expect(refusal).toMatchObject({ status: 403, reason: { key: 'update-storage-forbidden' } })
+})

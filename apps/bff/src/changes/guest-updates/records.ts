@@ -1,0 +1,96 @@
+import type { GuestUpdateSettings } from '@steward/contracts'
+import { lastInstalling, type GuestUpdateRecords, type RunRecord } from '@steward/runbooks'
+import type { EnabledGuest, GuestUpdateStore, StoredReport } from '../../data/store/tables/guest-updates.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+
+export type ClusterRef = Pick<Cluster, 'record' | 'identities' | 'publishChange'>
+
+/** The settings, checks and reports of guest updates. Those of a former guest with the same VMID are never returned. */
+export type UpdateRecords = {
+  guest(cluster: ClusterRef, vmid: number): EnabledGuest | null
+  /** Newest first. */
+  reports(cluster: ClusterRef, vmid: number): StoredReport[]
+  /** null turns updates off. */
+  saveSettings(cluster: ClusterRef, vmid: number, settings: GuestUpdateSettings | null): Promise<void>
+  isRunning(report: Pick<StoredReport, 'run'>): boolean
+  /** The records as a run uses them. `run` is null for a plan. */
+  forRun(cluster: ClusterRef, run: number | null): GuestUpdateRecords
+  forget(cluster: string): Promise<void>
+}
+
+type Deps = { clock: Clock; store: GuestUpdateStore; liveRun: (id: number) => RunRecord | null }
+
+export const keptReports = 5
+/** A clean-up finds the backup of an update by its report, so reports outlast the clean-up. */
+const keptAtLeastSec = 7 * 86_400
+
+const keyOf = ({ cluster, vmid }: { cluster: string; vmid: number }): string => `${cluster} ${vmid}`
+const keyIn = ({ record }: ClusterRef, vmid: number): string => keyOf({ cluster: record.id, vmid })
+const sinceOf = ({ identities }: ClusterRef, vmid: number): number => identities.originOf(String(vmid)).since
+
+export async function createUpdateRecords({ clock, store, liveRun }: Deps): Promise<UpdateRecords> {
+  const guests = new Map((await store.guests()).map((guest) => [keyOf(guest), guest]))
+  const reports = Map.groupBy(await store.reports(), keyOf)
+
+  async function saveGuest(cluster: ClusterRef, guest: EnabledGuest) {
+    guests.set(keyOf(guest), guest)
+    await store.saveGuest(guest)
+    cluster.publishChange('guest-updates')
+  }
+
+  async function saveReport(cluster: ClusterRef, saved: StoredReport) {
+    const others = (reports.get(keyOf(saved)) ?? []).filter(({ report }) => report.label !== saved.report.label)
+    const all = [saved, ...others].toSorted((a, b) => b.run - a.run)
+    // The versions that broke a guest must stay known, however many updates have skipped them since.
+    const installing = lastInstalling(all.map(({ report }) => report))
+    const expired = all
+      .slice(keptReports)
+      .filter(({ at, report }) => report !== installing && at < unixSeconds(clock) - keptAtLeastSec)
+    await store.saveReport(saved)
+    for (const one of expired) await store.removeReport(one)
+    reports.set(
+      keyOf(saved),
+      all.filter((one) => !expired.includes(one)),
+    )
+    cluster.publishChange('guest-updates')
+  }
+
+  const records: UpdateRecords = {
+    guest(cluster, vmid) {
+      const guest = guests.get(keyIn(cluster, vmid))
+      return guest?.guestSince === sinceOf(cluster, vmid) ? guest : null
+    },
+    reports: (cluster, vmid) =>
+      (reports.get(keyIn(cluster, vmid)) ?? []).filter(({ at }) => at >= sinceOf(cluster, vmid)),
+    async saveSettings(cluster, vmid, settings) {
+      const key = { cluster: cluster.record.id, vmid }
+      const fresh = { ...key, guestSince: sinceOf(cluster, vmid), count: null, obstacle: null }
+      if (settings) return saveGuest(cluster, { ...(records.guest(cluster, vmid) ?? fresh), settings })
+      guests.delete(keyOf(key))
+      await store.removeGuest(key)
+      cluster.publishChange('guest-updates')
+    },
+    isRunning: ({ run }) => ['running', 'paused'].includes(liveRun(run)?.state ?? ''),
+    forRun: (cluster, run) => ({
+      stored: async (vmid) => records.guest(cluster, vmid),
+      async saveCheck(vmid, check) {
+        const guest = records.guest(cluster, vmid)
+        if (guest) await saveGuest(cluster, { ...guest, ...check })
+      },
+      reports: async (vmid) => records.reports(cluster, vmid).map(({ report }) => report),
+      async saveReport(vmid, report) {
+        if (run === null) throw new TypeError('a plan saves no report')
+        const known = records.reports(cluster, vmid).find((one) => one.report.label === report.label)
+        await saveReport(cluster, { cluster: cluster.record.id, vmid, run, at: unixSeconds(clock), ...known, report })
+      },
+      isUpdating: (vmid) => records.reports(cluster, vmid).some((one) => one.run !== run && records.isRunning(one)),
+    }),
+    async forget(cluster) {
+      await store.forget(cluster)
+      for (const map of [guests, reports])
+        for (const key of map.keys()) if (key.startsWith(`${cluster} `)) map.delete(key)
+    },
+  }
+  return records
+}

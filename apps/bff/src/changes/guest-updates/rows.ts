@@ -1,0 +1,91 @@
+import type { GuestRow, GuestUpdateDetails, GuestUpdateResult, GuestUpdateRow } from '@steward/contracts'
+import {
+  estimateUpdate,
+  execPrivilege,
+  isUnsupported,
+  lastInstalling,
+  looksCritical,
+  missingAgentReason,
+  needsReview,
+  resultOfUpdate,
+  unsupportedReason,
+  wouldRepeat,
+} from '@steward/runbooks'
+import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
+import { hasPrivilege, mayUseSsh, type Viewer } from '../runs/actor.ts'
+import { keptReports, type UpdateRecords } from './records.ts'
+
+/** Only those who could run the update script in a guest may let Steward do so. */
+export const mayConfigure = (viewer: Viewer, { kind, vmid }: GuestRow): boolean =>
+  kind === 'lxc' ? mayUseSsh(viewer.user) : hasPrivilege(viewer, { path: `/vms/${vmid}`, ...execPrivilege })
+
+function toResult(stored: StoredReport, records: UpdateRecords): GuestUpdateResult {
+  const { run, at, report } = stored
+  const result = records.isRunning(stored) ? { outcome: null, says: null } : resultOfUpdate(report)
+  return { run, at, ...result, isResolved: report.isResolved }
+}
+
+export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateRecords): GuestUpdateRow {
+  const { id, vmid, kind, name, runsSteward } = guest
+  const stored = records.guest(viewer.cluster, vmid)
+  const config = viewer.clusterView.poller.gathered().inputs.guestConfigs.read.get(id)?.value.values
+  const byConfig = config ? (unsupportedReason(kind, config) ?? missingAgentReason(kind, config)) : null
+  const obstacle = byConfig ?? stored?.obstacle ?? null
+  const { count = null, settings = null } = stored ?? {}
+  const reports = records.reports(viewer.cluster, vmid)
+  // An update that had nothing to install must not hide what the one before has left behind.
+  const installing = lastInstalling(reports.map(({ report }) => report))
+  const last = reports.find((one) => records.isRunning(one) || one.report === installing) ?? reports[0]
+  const isMarked = count !== null && count.manager !== 'apk' && count.manager !== 'pacman'
+  return {
+    vmid,
+    settings,
+    mayConfigure: mayConfigure(viewer, guest),
+    isSupported: !(obstacle && isUnsupported(obstacle)),
+    looksCritical: looksCritical(name ?? ''),
+    obstacle,
+    count: count && {
+      at: count.at,
+      system: count.system.name,
+      manager: count.manager,
+      packages: count.packages.length,
+      security:
+        isMarked && count.packages.every(({ isSecurity }) => isSecurity !== null)
+          ? count.packages.flatMap((one) => (one.isSecurity ? one.name : []))
+          : null,
+      needsReboot: count.needsReboot,
+      needsReview: needsReview(count),
+      brokeBefore: installing !== null && wouldRepeat(installing, count.packages),
+    },
+    estimate: count && settings && estimateUpdate(kind, count, { reboot: settings.reboot && !runsSteward }),
+    last: last ? toResult(last, records) : null,
+  }
+}
+
+export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: UpdateRecords): GuestUpdateDetails {
+  const { vmid } = guest
+  const {
+    packages = [],
+    removals = [],
+    held = [],
+    newRelease = null,
+  } = records.guest(viewer.cluster, vmid)?.count ?? {}
+  // The log shows what a console in the guest would.
+  const mayReadLog =
+    mayConfigure(viewer, guest) || hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege: 'VM.Console' })
+  return {
+    ...toUpdateRow(guest, viewer, records),
+    packages,
+    removals,
+    held,
+    newRelease,
+    history: records
+      .reports(viewer.cluster, vmid)
+      .slice(0, keptReports)
+      .map((stored) => ({
+        ...toResult(stored, records),
+        packages: stored.report.packages,
+        log: mayReadLog ? (stored.report.install?.log ?? '') : null,
+      })),
+  }
+}

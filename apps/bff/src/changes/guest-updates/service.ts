@@ -1,0 +1,109 @@
+import type {
+  GuestRow,
+  GuestUpdateDetails,
+  GuestUpdateSettings,
+  GuestUpdatesReply,
+  GuestUpdatesSummary,
+} from '@steward/contracts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import { compareUpdateOrder, updatesAtOnce } from '@steward/runbooks'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
+import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../runs/actor.ts'
+import { selectedGuests } from '../schedules/guests.ts'
+import { createStableInputs } from '../stable-inputs.ts'
+import { noUpdateProblems, updateProblemsOf } from './problems.ts'
+import type { UpdateRecords } from './records.ts'
+import { mayConfigure, toUpdateDetails, toUpdateRow } from './rows.ts'
+
+/** Updates inside guests, as users and rules see them. */
+export type GuestUpdateService = {
+  list(viewer: Viewer): GuestUpdatesReply
+  summary(viewer: Viewer): GuestUpdatesSummary
+  read(viewer: Viewer, vmid: number): GuestUpdateDetails
+  saveSettings(actor: Actor, guests: readonly { vmid: number; settings: GuestUpdateSettings | null }[]): Promise<void>
+  /** Updates the rule input. */
+  check(): void
+  ruleInput(cluster: string): InternalRuleInput['guestUpdates']
+}
+
+type Deps = { clock: Clock; records: UpdateRecords; note: SettingsAuditor; clusters: () => readonly Cluster[] }
+
+/** Another user's schedule may make the backup, with a token that reaches more storages than this user does. */
+function assertMayBackUpTo(actor: Actor, settings: GuestUpdateSettings | null, before?: GuestUpdateSettings): void {
+  const storage = settings?.backupStorage
+  if (!storage || storage === before?.backupStorage) return
+  if (!hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }))
+    throw new AppError('forbidden', `You need Datastore.AllocateSpace on /storage/${storage}.`, {
+      reason: { key: 'update-storage-forbidden', params: { storage } },
+    })
+}
+
+export function createGuestUpdateService({ clock, records, note, clusters }: Deps): GuestUpdateService {
+  const inputs = createStableInputs(clock, noUpdateProblems)
+
+  function findGuest(viewer: Viewer, vmid: number): GuestRow {
+    const guest = viewer.clusterView.poller.clusterState().guests.get(String(vmid))
+    if (guest && !guest.template && canSeeGuest(viewer, guest.id)) return guest
+    throw new AppError('not-found', `There is no guest ${vmid} that can be updated.`)
+  }
+
+  const service: GuestUpdateService = {
+    list(viewer) {
+      const queued = selectedGuests(viewer, { all: true }, Infinity).map((guest) => {
+        const row = toUpdateRow(guest, viewer, records)
+        return {
+          row,
+          vmid: guest.vmid,
+          isCritical: row.settings?.isCritical ?? false,
+          isOwn: guest.runsSteward === true,
+        }
+      })
+      return { guests: queued.toSorted(compareUpdateOrder).map(({ row }) => row), atOnce: updatesAtOnce }
+    },
+    summary(viewer) {
+      const rows = [...viewer.clusterView.poller.clusterState().guests.values()]
+        .filter((guest) => guest.state !== 'stopped' && records.guest(viewer.cluster, guest.vmid))
+        .filter(({ id }) => canSeeGuest(viewer, id))
+        .map((guest) => toUpdateRow(guest, viewer, records))
+        .filter(({ isSupported }) => isSupported)
+      const counts = rows.flatMap(({ count }) => count ?? [])
+      return {
+        packages: counts.reduce((sum, { packages }) => sum + packages, 0),
+        security: [...new Set(counts.flatMap(({ security }) => security ?? []))],
+        unmarked: counts.filter(({ packages, security }) => packages > 0 && security === null).length,
+        unchecked: rows.filter(({ count, obstacle }) => !count || obstacle).length,
+      }
+    },
+    read: (viewer, vmid) => toUpdateDetails(findGuest(viewer, vmid), viewer, records),
+    async saveSettings(actor, guests) {
+      const { cluster, user, auth } = actor
+      await refreshUserAccess(cluster, user, cluster.api(auth), clock)
+      const refused = guests.map(({ vmid }) => findGuest(actor, vmid)).find((guest) => !mayConfigure(actor, guest))
+      if (refused?.kind === 'lxc')
+        throw new AppError('forbidden', 'Only root@pam can set up updates in containers.', {
+          reason: { key: 'container-updates-root-only' },
+        })
+      if (refused)
+        throw new AppError('forbidden', `You need the permission to run commands in VM ${refused.vmid}.`, {
+          reason: { key: 'vm-updates-forbidden', params: { vmid: refused.vmid } },
+        })
+      for (const { vmid, settings } of guests)
+        assertMayBackUpTo(actor, settings, records.guest(cluster, vmid)?.settings)
+      for (const { vmid, settings } of guests) await records.saveSettings(cluster, vmid, settings)
+      await note('guest-update-settings', actor, JSON.stringify(guests), { cluster: cluster.record.id })
+      service.check()
+    },
+    check() {
+      for (const cluster of clusters()) {
+        const guests = cluster.terminalView()?.poller.clusterState().guests
+        if (guests) inputs.set(cluster.record.id, updateProblemsOf(cluster, [...guests.values()], records))
+      }
+    },
+    ruleInput: inputs.of,
+  }
+  return service
+}

@@ -1,0 +1,237 @@
+import { afterEach, expect, test } from 'vitest'
+import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
+import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
+import {
+  backupsIn,
+  bound,
+  breaking,
+  check,
+  container,
+  detailsOf,
+  dns,
+  ended,
+  harmless,
+  isAt,
+  openLab,
+  setSystem,
+  skipDays,
+  snapshotsOf,
+  turnOn,
+  untilRun,
+  update,
+  updateProblems,
+  vm,
+} from './testing/lab.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+
+async function open(vmid: number, system: object = {}, settings: Parameters<typeof turnOn>[2] = {}) {
+  world = await openLab({ ssh: vmid !== vm })
+  await setSystem(world, vmid, system)
+  await turnOn(world, [vmid], settings)
+}
+
+const ranSteps = ({ steps }: Awaited<ReturnType<typeof update>>) =>
+  steps.flatMap(({ id, state, act }) => (state === 'done' && act.kind !== 'look' ? id : []))
+
+async function passCleanUp(isDone: () => Promise<boolean>) {
+  await eventually(
+    async () =>
+      (await world.root.call('listRuns', { params })).some(({ runbook }) => runbook === 'guest-update-clean-up'),
+    'the clean-up to be scheduled',
+  )
+  await skipDays(world, 2)
+  await eventually(async () => (await passTime(world, 5), isDone()), 'the clean-up')
+}
+
+test.each([
+  ['VM', vm],
+  ['container', container],
+])('a %s is updated after a snapshot, which goes two days later', async (_, vmid) => {
+  await open(vmid, { packages: [harmless, { name: 'qemu-guest-agent', from: '1', to: '2', restartsAgent: true }] })
+  const run = await update(world, vmid)
+  expect(run).toMatchObject({ state: 'succeeded', told: { key: 'guest-update.result-updated', params: { count: 2 } } })
+  expect(ranSteps(run)).toEqual(['take', 'install'])
+  expect(await detailsOf(world, vmid)).toMatchObject({
+    count: { packages: 0 },
+    history: [{ run: run.id, outcome: 'updated', log: expect.stringContaining('openssl') }],
+  })
+  expect(await snapshotsOf(world, vmid)).toEqual([expect.stringMatching(/^pre-update-/)])
+  await passCleanUp(async () => (await snapshotsOf(world, vmid)).length === 0)
+})
+
+test.each([
+  ['VM', vm],
+  ['container', container],
+])('a %s that the update breaks is restarted once, rolled back, and reported', async (_, vmid) => {
+  await open(vmid, { packages: [breaking] })
+  const run = await update(world, vmid)
+  const names = 'nginx.service, TCP 80'
+  expect(run).toMatchObject({ state: 'undone', problem: { key: 'guest-update.result-rolled-back', params: { names } } })
+  expect(ranSteps(run)).toEqual(['take', 'install', 'restart', 'rollback', 'start'])
+  expect(await setSystem(world, vmid)).toMatchObject({ broken: [], installationsRun: 1, packages: [{ name: 'nginx' }] })
+  expect(await updateProblems(world)).toMatchObject([
+    { severity: 'warning', params: { broken: names, packages: 'nginx 1.1', log: expect.stringContaining('nginx') } },
+  ])
+  await setSystem(world, vmid, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
+  await check(world, vmid)
+  expect(await updateProblems(world)).toEqual([])
+})
+
+test('a restart that helps makes the rollback unnecessary', async () => {
+  await open(vm, { packages: [{ ...breaking, healedByRestart: true }] })
+  const run = await update(world, vm)
+  expect(run).toMatchObject({ state: 'succeeded', told: { key: 'guest-update.result-restarted' } })
+  expect(ranSteps(run)).toEqual(['take', 'install', 'restart'])
+})
+
+test.each([
+  [true, ['take', 'install', 'reboot'], 'guest-update.result-updated'],
+  [false, ['take', 'install'], 'guest-update.result-needs-reboot'],
+])('a needed reboot with the setting %s', async (reboot, steps, key) => {
+  await open(vm, { packages: [{ ...harmless, needsReboot: true }] }, { reboot })
+  const run = await update(world, vm)
+  expect([ranSteps(run), run.told?.key]).toEqual([steps, key])
+})
+
+test('without automatic rollback the guest stays broken, its snapshot stays, and one plan takes it back', async () => {
+  await open(vm, { packages: [breaking] }, { rollBack: false })
+  const run = await update(world, vm)
+  expect(run).toMatchObject({ state: 'partly', problem: { key: 'guest-update.result-broken' } })
+  expect(await updateProblems(world)).toMatchObject([{ severity: 'critical' }])
+  expect((await world.root.call('listRuns', { params })).map(({ runbook }) => runbook)).toEqual(['guest-update'])
+  const [offer] = run.next
+  expect(await world.run(offer?.runbook ?? '', offer?.input, { confirm: 'web' })).toMatchObject({ state: 'succeeded' })
+  await passTime(world, 120)
+  await check(world, vm)
+  expect(await updateProblems(world)).toEqual([])
+})
+
+test('a container with a bind mount gets a backup that prunes nothing, and is only restored on request', async () => {
+  await open(bound, { packages: [breaking] })
+  await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/local', args: { 'prune-backups': 'keep-last=1' } })
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: '/nodes/pve/vzdump',
+    args: { vmid: bound, storage: 'local' },
+  })
+  await passTime(world, 600)
+  const { plan, id } = await world.start('guest-update', { vmid: bound })
+  expect(plan.checks.map(({ says }) => says.key)).toEqual(
+    expect.arrayContaining(['guest-update.will-back-up', 'backup.left-out-bind', 'guest-update.will-offer-restore']),
+  )
+  const run = await ended(world, id)
+  expect([run.state, ranSteps(run)]).toEqual(['partly', ['backup', 'install', 'restart']])
+  const backups = await backupsIn(world)
+  expect(backups.map((one) => one.protected === 1)).toEqual([false, true])
+  expect(run.next).toMatchObject([{ runbook: 'guest-restore', input: { archive: backups[1]?.volid, over: true } }])
+  const restore = await world.start('guest-restore', run.next[0]?.input, { confirm: 'media' })
+  expect(await ended(world, restore.id)).toMatchObject({ state: 'succeeded' })
+  expect(await setSystem(world, bound)).toMatchObject({ broken: [], packages: [{ name: 'nginx' }] })
+})
+
+test('the backup of a good update is deleted later', async () => {
+  await open(bound)
+  expect(await update(world, bound)).toMatchObject({ state: 'succeeded' })
+  expect(await backupsIn(world)).toHaveLength(1)
+  await passCleanUp(async () => (await backupsIn(world)).length === 0)
+})
+
+test('with neither a snapshot nor a backup storage, the plan is blocked', async () => {
+  await open(bound, {}, { backupStorage: 'gone' })
+  const { blocked, checks } = await world.plan('guest-update', { vmid: bound })
+  expect([blocked, checks.find(({ level }) => level === 'block')?.says.key]).toEqual([true, 'guest-update.no-way-back'])
+})
+
+test('an update with nothing to compare is not reported as checked', async () => {
+  await open(vm, { recordsNothing: true, packages: [breaking] })
+  const run = await update(world, vm)
+  expect(run.steps.find(({ id }) => id === 'result')).toMatchObject({ unanswered: true })
+  expect(await detailsOf(world, vm)).toMatchObject({ last: { outcome: 'updated-unchecked' } })
+})
+
+test('a guest that cannot be checked is neither restarted nor rolled back', async () => {
+  await open(vm, { packages: [breaking] })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('check'))
+  await world.simulator.event('guest-set', { vmid: vm, agent: 'dead' })
+  const run = await ended(world, id)
+  expect(run).toMatchObject({ state: 'partly', problem: { key: 'guest-update.result-check-failed' } })
+  expect([ranSteps(run), run.next[0]?.runbook]).toEqual([['take', 'install'], 'guest-rollback'])
+})
+
+test('after Steward was away for an hour, it no longer rolls back by itself', async () => {
+  await open(vm, { packages: [breaking] })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('check'))
+  await world.restart()
+  await passTime(world, 3600)
+  await world.root.signIn(cluster)
+  const run = await ended(world, id)
+  expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-broken', ['take', 'install', 'restart']])
+})
+
+test('a restart of Steward in every step repeats nothing', async () => {
+  await open(vm, { packages: [breaking] })
+  const { id, plan } = await world.start('guest-update', { vmid: vm })
+  for (const step of plan.steps.slice(0, -2)) {
+    await untilRun(world, id, isAt(step.id))
+    await world.restart()
+    await world.root.signIn(cluster)
+  }
+  expect(await ended(world, id)).toMatchObject({ state: 'undone' })
+  expect(await setSystem(world, vm)).toMatchObject({ installationsRun: 1, broken: [] })
+  const tasks: { type: string }[] = Object(
+    await callAsRoot(world.simulator, { method: 'GET', path: '/nodes/pve/tasks', args: { vmid: vm } }),
+  )
+  const writes = tasks.map(({ type }) => type).filter((type) => /snapshot|reboot|rollback/.test(type))
+  expect(writes.toSorted()).toEqual(['qmreboot', 'qmrollback', 'qmsnapshot'])
+})
+
+test('a lock that another process keeps ends the update with nothing installed, and without its snapshot', async () => {
+  await open(vm)
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('record'))
+  await setSystem(world, vm, { locked: true })
+  expect(await ended(world, id)).toMatchObject({ state: 'failed', problem: { key: 'guest-update.result-locked' } })
+  expect(await snapshotsOf(world, vm)).toEqual([])
+})
+
+test('a failed installation is reported, but a guest that works is not rolled back', async () => {
+  await open(vm, { installFails: true })
+  const run = await update(world, vm)
+  expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-install-failed', ['take', 'install']])
+})
+
+test('a removal is only accepted from a plan that has shown it', async () => {
+  await open(vm, { removals: ['postfix'] })
+  const unseen = await update(world, vm)
+  expect([unseen.problem?.key, ranSteps(unseen)]).toEqual(['guest-update.review-removals', []])
+  expect(await world.plan('guests-update', { vmids: [vm] })).toMatchObject({ blocked: true })
+  expect(await world.plan('guest-update', { vmid: vm })).toMatchObject({ confirm: 'web' })
+  expect(await update(world, vm, { confirm: 'web' })).toMatchObject({ state: 'succeeded' })
+})
+
+test('a guest that others depend on is updated last and alone', async () => {
+  world = await openLab()
+  await turnOn(world, [container, dns])
+  await turnOn(world, [vm], { isCritical: true })
+  const { id, plan } = await world.start('guests-update', { vmids: [vm, container, bound, dns] })
+  expect(plan.checks).toContainEqual(expect.objectContaining({ id: `${bound}/settings`, level: 'warning' }))
+  const { state, runs } = await ended(world, id)
+  expect([state, runs.map(({ subject }) => Number(subject.id))]).toEqual(['succeeded', [container, dns, vm]])
+  const [first, second, last] = runs
+  expect(second?.startedAt).toBeLessThan(first?.endedAt ?? 0)
+  expect(last?.startedAt).toBeGreaterThanOrEqual(Math.max(first?.endedAt ?? Infinity, second?.endedAt ?? Infinity))
+})
+
+test('no further guest is updated after the second one breaks', async () => {
+  world = await openLab()
+  for (const vmid of [vm, container]) await setSystem(world, vmid, { packages: [breaking] })
+  await turnOn(world, [vm, container], { rollBack: false })
+  await turnOn(world, [dns], { isCritical: true })
+  const { id } = await world.start('guests-update', { vmids: [vm, container, dns] })
+  expect(await ended(world, id)).toMatchObject({ state: 'partly', runs: [{ state: 'partly' }, { state: 'partly' }] })
+  expect(await setSystem(world, dns)).toMatchObject({ installationsRun: 0 })
+})

@@ -1,0 +1,134 @@
+import { afterEach, expect, test } from 'vitest'
+import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
+import {
+  backupsIn,
+  bound,
+  breaking,
+  container,
+  detailsOf,
+  dns,
+  ended,
+  isAt,
+  openLab,
+  setSystem,
+  skipDays,
+  snapshotsOf,
+  turnOn,
+  untilRun,
+  updateProblems,
+  vm,
+} from '../guest-updates/testing/lab.ts'
+import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
+import { passToNextTime, readSchedule, saveHourly, scheduleParams } from './testing.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+
+async function fire(id: number) {
+  const dueAt = await passToNextTime(world, id)
+  return eventually(
+    async () => {
+      await passTime(world, 5)
+      const [result] = (await readSchedule(world, id)).results
+      return result && result.dueAt >= dueAt && result.state !== 'running' && result
+    },
+    'the result',
+    { withinSec: 60 },
+  )
+}
+
+test.each(['9.2', '8.4'])('on PVE %s, the daily check counts with a token that can do nothing else', async (pve) => {
+  world = await openLab({ pve })
+  await turnOn(world, [vm, container])
+  const { id, plan } = await saveHourly(world, { kind: 'guest-update-check', guests: { vmids: [vm, container, dns] } })
+  const exec = pve === '8.4' ? 'VM.Monitor' : 'VM.GuestAgent.Unrestricted'
+  expect(new Set(plan.token?.permissions.flatMap(({ privileges }) => privileges))).toEqual(new Set(['VM.Audit', exec]))
+  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  const counts = await Promise.all(
+    [vm, container, dns].map(async (vmid) => (await detailsOf(world, vmid)).count?.packages),
+  )
+  expect(counts).toEqual([1, 1, undefined])
+})
+
+test('a schedule rolls back unattended, skips the same versions, and tries newer ones', async () => {
+  world = await openLab()
+  await turnOn(world, [container])
+  await setSystem(world, container, { packages: [breaking] })
+  const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { all: true } })
+  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'guest-update.result-rolled-back' } })
+  expect([(await readSchedule(world, id)).problem, await updateProblems(world)]).toEqual([null, [expect.anything()]])
+
+  await setSystem(world, container, { packages: [breaking, { name: 'curl', from: '1', to: '2' }] })
+  await fire(id)
+  expect((await detailsOf(world, container)).history[0]).toMatchObject({ outcome: 'held-back' })
+  expect(await setSystem(world, container)).toMatchObject({ installationsRun: 1 })
+
+  await setSystem(world, container, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
+  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await updateProblems(world)).toEqual([])
+})
+
+test('the schedule’s token makes and later deletes snapshots and backups', async () => {
+  world = await openLab()
+  await turnOn(world, [vm, bound])
+  const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm, bound] } })
+  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  const saved = async () => [...(await snapshotsOf(world, vm)), ...(await backupsIn(world))]
+  expect(await saved()).toHaveLength(2)
+  await world.root.call('pauseSchedule', { params: scheduleParams(id), body: { paused: true } })
+  await passTime(world, 60)
+  await skipDays(world, 2)
+  await eventually(async () => (await passTime(world, 5), (await saved()).length === 0), 'the clean-up')
+})
+
+test('a container that is tagged later waits for root@pam, and pacman for a user', async () => {
+  world = await openLab()
+  await turnOn(world, [vm, container])
+  await setSystem(world, vm, { os: 'arch' })
+  const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { tag: 'auto' } })
+  await world.simulator.event('guest-set', { vmid: container, config: { tags: 'auto' } })
+  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'schedule.containers-unconfirmed' } })
+  await world.simulator.event('guest-set', { vmid: container, config: { tags: 'other' } })
+  await world.simulator.event('guest-set', { vmid: vm, config: { tags: 'auto' } })
+  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'guest-update.pacman-by-hand' } })
+  for (const vmid of [vm, container]) expect(await setSystem(world, vmid)).toMatchObject({ installationsRun: 0 })
+})
+
+test('a scheduled snapshot waits until the update has ended', async () => {
+  world = await openLab({ ssh: false })
+  await turnOn(world, [vm])
+  await setSystem(world, vm, { installSeconds: 300 })
+  const action = { kind: 'snapshot' as const, guests: { vmids: [vm] }, keepCount: 2, keepDays: null }
+  const schedule = await saveHourly(world, action, { inMinutes: 3 })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('check'))
+  expect(await snapshotsOf(world, vm)).toHaveLength(1)
+  await ended(world, id)
+  await eventually(async () => {
+    await passTime(world, 5)
+    return (await readSchedule(world, schedule.id)).results[0]?.state === 'succeeded'
+  }, 'the snapshot')
+  expect(await snapshotsOf(world, vm)).toHaveLength(2)
+})
+
+test('another administrator can schedule VMs, but no container', async () => {
+  world = await openLab()
+  await turnOn(world, [vm, container])
+  const user = { userid: 'noor@pve', password: 'steward-demo' }
+  await callAsRoot(world.simulator, { method: 'POST', path: '/access/users', args: user })
+  const args = { path: '/', users: 'noor@pve', roles: 'Administrator' }
+  await callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args })
+  const by = world.steward.browser()
+  await by.signIn(cluster, 'noor@pve')
+  await expect(saveHourly(world, { kind: 'guest-updates', guests: { vmids: [container] } }, { by })).rejects.toThrow(
+    /root@pam/,
+  )
+  expect(await world.plan('guest-update', { vmid: container }, by)).toMatchObject({ blocked: true })
+  const guests = [{ vmid: container, settings: null }]
+  expect(await by.refusal('saveGuestUpdateSettings', { params, body: { guests } })).toMatchObject({ status: 403 })
+
+  const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { all: true } }, { by })
+  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  const installed = async (vmid: number) => (await setSystem(world, vmid)).installationsRun
+  expect([await installed(vm), await installed(container)]).toEqual([1, 0])
+})

@@ -1,0 +1,89 @@
+import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
+import { say } from '@steward/runbooks'
+import type { UpdateRecords } from '../guest-updates/records.ts'
+import { mayUseSsh, type Actor } from '../runs/actor.ts'
+import { canStart } from '../runs/batch/batch.ts'
+import { inEnglish } from '../runs/english-messages.ts'
+import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { joinNames, selectedGuests } from './guests.ts'
+
+export type GuestUpdateAction = Extract<ScheduleAction, { kind: 'guest-updates' | 'guest-update-check' }>
+
+export const isGuestUpdateAction = (action: ScheduleAction): action is GuestUpdateAction =>
+  action.kind === 'guest-updates' || action.kind === 'guest-update-check'
+
+const isContainer = ({ kind }: GuestRow): boolean => kind === 'lxc'
+
+/** The containers in which a schedule may use SSH access: those that root@pam sees selected when saving it. */
+export const containersToConfirm = (actor: Actor, { guests }: GuestUpdateAction): GuestRow[] =>
+  mayUseSsh(actor.user) ? selectedGuests(actor, guests, Infinity).filter(isContainer) : []
+
+export function guestUpdateChecks(
+  actor: Actor,
+  { action, guests }: { action: GuestUpdateAction; guests: readonly GuestRow[] },
+  records: UpdateRecords,
+): RunCheck[] {
+  const containers = guests.filter(isContainer)
+  const names = joinNames(containers, 200)
+  // The daily check is saved while updates are being turned on.
+  const off = action.kind === 'guest-updates' ? guests.filter(({ vmid }) => !records.guest(actor.cluster, vmid)) : []
+  const checks: (RunCheck | false)[] = [
+    (containers.length < guests.length || !('vmids' in action.guests)) && {
+      id: 'root-in-guests',
+      level: 'warning',
+      says: say('schedule.root-in-guests'),
+    },
+    containers.length > 0 &&
+      (mayUseSsh(actor.user)
+        ? { id: 'containers', level: 'ok', says: say('schedule.confirms-containers', { names }) }
+        : {
+            id: 'containers',
+            level: 'vmids' in action.guests ? 'block' : 'warning',
+            says: say('schedule.containers-root-only', { names }),
+          }),
+    off.length > 0 && { id: 'off', level: 'warning', says: say('schedule.updates-off', { names: joinNames(off) }) },
+  ]
+  return checks.filter((check) => check !== false)
+}
+
+/** Checks or updates the selected guests that have updates turned on. A stopped guest is never started for it. */
+export async function fireGuestUpdates(
+  { schedule, actor, mayWait, makePlan }: Firing,
+  { kind, guests: selector }: GuestUpdateAction,
+  records: UpdateRecords,
+): Promise<FiringOutcome> {
+  const { confirmedGuests, savedAt, owner } = schedule.recurring
+  const enabled = selectedGuests(actor, selector, savedAt).filter(
+    (guest) =>
+      guest.state !== 'stopped' &&
+      records.guest(actor.cluster, guest.vmid) &&
+      (mayUseSsh(owner) || !isContainer(guest)),
+  )
+  const isConfirmed = ({ id, vmid }: GuestRow) =>
+    confirmedGuests.includes(vmid) && actor.cluster.identities.originOf(id).since <= savedAt
+  const unconfirmed = enabled.filter((guest) => isContainer(guest) && !isConfirmed(guest))
+  const guests = enabled.filter((guest) => !unconfirmed.includes(guest))
+  const notConfirmed =
+    unconfirmed.length > 0 ? say('schedule.containers-unconfirmed', { names: joinNames(unconfirmed) }) : null
+  if (guests.length === 0) return notConfirmed ? { kind: 'failed', says: notConfirmed } : nothingToDo
+  // A backup keeps a guest from having a snapshot, and may freeze a VM's agent.
+  const isBusy = (guest: GuestRow) => guest.lock !== null && (kind === 'guest-updates' || !isContainer(guest))
+  if (mayWait && guests.some(isBusy)) return { kind: 'wait' }
+
+  const vmids = guests.map(({ vmid }) => vmid)
+  const made = await makePlan(
+    actor,
+    kind === 'guest-updates'
+      ? { runbook: 'guests-update', input: { vmids, by: 'schedule' } }
+      : { runbook: 'guest-update-check', input: { vmids } },
+  )
+  if (mayWait && [made, ...(made.children ?? [])].some(isHeldUp)) return { kind: 'wait' }
+  const included = new Set(made.children?.map(({ plan }) => plan.subject.id) ?? made.plan.steps.map(({ id }) => id))
+  const leftOut = guests.filter(({ id }) => !included.has(id))
+  const reason = made.plan.checks.find(({ id }) => id.startsWith(`${leftOut[0]?.id}/`))?.says
+  const omitted = reason
+    ? say('schedule.omitted', { names: joinNames(leftOut), words: inEnglish(reason) })
+    : notConfirmed
+  if (canStart(made)) return { kind: 'start', made, omitted }
+  return { kind: 'failed', says: reason && omitted ? omitted : whyNotStarted(made) }
+}

@@ -1,0 +1,69 @@
+import type { StoredGuestUpdates, UpdateReport } from '@steward/runbooks'
+import type { Database } from '../database.ts'
+
+type GuestKey = { cluster: string; vmid: number }
+
+/** `guestSince` distinguishes the guest from earlier ones with the same VMID. */
+export type EnabledGuest = GuestKey & StoredGuestUpdates & { guestSince: number }
+export type StoredReport = GuestKey & { run: number; at: number; report: UpdateReport }
+
+export type GuestUpdateStore = {
+  guests(): Promise<EnabledGuest[]>
+  saveGuest(guest: EnabledGuest): Promise<void>
+  removeGuest(guest: GuestKey): Promise<void>
+  /** Newest first. */
+  reports(): Promise<StoredReport[]>
+  saveReport(report: StoredReport): Promise<void>
+  removeReport(report: StoredReport): Promise<void>
+  forget(cluster: string): Promise<void>
+}
+
+export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
+  async guests() {
+    const rows = await database.selectFrom('guest_updates').selectAll().execute()
+    return rows.map(({ cluster, vmid, guest_since: guestSince, settings, count, obstacle }) => ({
+      cluster,
+      vmid,
+      guestSince,
+      settings: JSON.parse(settings),
+      count: JSON.parse(count ?? 'null'),
+      obstacle: JSON.parse(obstacle ?? 'null'),
+    }))
+  },
+  async saveGuest({ cluster, vmid, guestSince, settings, count, obstacle }) {
+    const json = {
+      settings: JSON.stringify(settings),
+      count: count && JSON.stringify(count),
+      obstacle: obstacle && JSON.stringify(obstacle),
+    }
+    await database
+      .replaceInto('guest_updates')
+      .values({ cluster, vmid, guest_since: guestSince, ...json })
+      .execute()
+  },
+  async removeGuest({ cluster, vmid }) {
+    await database.deleteFrom('guest_updates').where('cluster', '=', cluster).where('vmid', '=', vmid).execute()
+  },
+  async reports() {
+    const rows = await database.selectFrom('guest_update_reports').selectAll().orderBy('run', 'desc').execute()
+    return rows.map(({ cluster, vmid, run, at, report }) => ({ cluster, vmid, run, at, report: JSON.parse(report) }))
+  },
+  async saveReport({ report, ...row }) {
+    await database
+      .replaceInto('guest_update_reports')
+      .values({ ...row, label: report.label, report: JSON.stringify(report) })
+      .execute()
+  },
+  async removeReport({ cluster, vmid, report }) {
+    await database
+      .deleteFrom('guest_update_reports')
+      .where('cluster', '=', cluster)
+      .where('vmid', '=', vmid)
+      .where('label', '=', report.label)
+      .execute()
+  },
+  async forget(cluster) {
+    await database.deleteFrom('guest_updates').where('cluster', '=', cluster).execute()
+    await database.deleteFrom('guest_update_reports').where('cluster', '=', cluster).execute()
+  },
+})

@@ -1,0 +1,29 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** The last update of a guest broke it, was rolled back, did not finish, or could not be checked. */
+export const guestUpdateFailed = defineRule({
+  id: 'guest-update-failed',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestUpdates'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no updates by Steward',
+  fix: 'review-guest-update',
+  check: ({ guests, guestUpdates }) =>
+    guestUpdates.value.failed.flatMap(({ vmid, outcome, reason, ...params }) => {
+      const guest = guests.value.find((one) => one.vmid === vmid)
+      if (!guest) return []
+      return [
+        {
+          subject: guestSubject(guest),
+          params: { ...guestParams(guest), ...params, context: outcome },
+          evidence: [evidenceFrom(guestUpdates, `R-${params.run}`, reason)],
+          ...(outcome === 'broken' && { severity: 'critical' as const }),
+        },
+      ]
+    }),
+})

@@ -1,0 +1,41 @@
+import type { GuestKind, TranslatableMessage } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import type { Permission } from '../define-runbook.ts'
+import { isAgentEnabled } from '../guest/config/agent.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+/** Runs any command as root inside a VM. Before PVE 9, all functions of the agent required VM.Monitor. */
+export const execPrivilege = { privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' } as const
+
+export const execPermissions = (guest: Pick<GuestNow, 'kind' | 'vmid'> | null): Permission[] =>
+  guest?.kind === 'qemu' ? [{ path: `/vms/${guest.vmid}`, ...execPrivilege }] : []
+
+/** Why a guest is never updated this way, as far as its configuration tells. */
+export function unsupportedReason(kind: GuestKind, config: ConfigValues): TranslatableMessage | null {
+  if (kind === 'lxc') return 'entrypoint' in config ? say('guest-update.oci') : null
+  return /^w/.test(config['ostype'] ?? '') ? say('guest-update.windows') : null
+}
+
+export const missingAgentReason = (kind: GuestKind, config: ConfigValues): TranslatableMessage | null =>
+  kind === 'qemu' && !isAgentEnabled(config['agent']) ? say('guest-update.no-agent') : null
+
+/** Why Steward cannot run the update script in a guest now; null if it can. */
+export async function accessObstacle(guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> {
+  const { values } = await pve.guest.config(guest)
+  const byConfig = unsupportedReason(guest.kind, values) ?? missingAgentReason(guest.kind, values)
+  if (byConfig) return byConfig
+  if (guest.status !== 'running' || (guest.qmp ?? 'running') !== 'running') return say('guest-update.not-running')
+  if (guest.kind === 'lxc' && !pve.guestUpdate.mayEnterContainers) return say('guest-update.root-only')
+  if (guest.kind === 'lxc') return containerObstacle(guest.node, pve)
+  const runs = await pve.guest.agentRuns(guest)
+  return runs ? null : say(runs === null ? 'guest-update.agent-silent' : 'guest-update.agent-blocked')
+}
+
+async function containerObstacle(node: string, pve: PveReader): Promise<TranslatableMessage | null> {
+  const enabled = await pve.node.printed({ name: 'guest-updates-enabled' }, node)
+  if (enabled) return enabled.output.trim() === 'yes' ? null : say('guest-update.not-enabled', { node })
+  // Every dispatcher knows this command, so an answer means that only the newer ones are missing.
+  const hasSsh = (await pve.node.printed({ name: 'dispatcher-digest' }, node)) !== null
+  return say(hasSsh ? 'guest-update.old-dispatcher' : 'guest-update.no-ssh', { node })
+}

@@ -1,0 +1,91 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import * as z from 'zod'
+import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
+import { Vmid } from '../form/fields.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
+import { say } from '../say.ts'
+import { execPermissions, execPrivilege } from './access.ts'
+import { takeSample } from './check-steps.ts'
+import { countUpdates } from './count.ts'
+import { compareWithBaseline, isEmptyBaseline } from './health.ts'
+import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
+
+export const GuestList = z.array(Vmid).min(1).max(1000)
+const Input = z.object({ vmids: GuestList })
+type Readings = { guests: readonly Pick<GuestNow, 'vmid' | 'kind' | 'name'>[]; leftOut: readonly SkippedGuest[] }
+
+/** Checks guests for updates, one after another. It installs nothing, and starts no guest. */
+export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
+  id: 'guest-update-check',
+  input: Input,
+  subject: () => ({ kind: 'bulk', id: 'guest-update-check' }),
+  async read({ vmids }, pve) {
+    const judged = await checkEachGuest(vmids, pve, async (vmid) => {
+      const [guest, stored] = await Promise.all([pve.guest.find(vmid), pve.guestUpdate.stored(vmid)])
+      const isForbidden = guest?.kind === 'lxc' && !pve.guestUpdate.mayEnterContainers
+      const says = say(guest ? (isForbidden ? 'guest-update.root-only' : 'guest-update.off') : 'check.guest-missing')
+      return {
+        found: guest && { vmid, kind: guest.kind, name: guest.name },
+        checks: guest && stored && !isForbidden ? [] : [block('settings', says)],
+      }
+    })
+    return {
+      guests: judged.flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : [])),
+      leftOut: skippedGuestsOf(judged),
+    }
+  },
+  title: ({ vmids }, { guests = [] }) =>
+    say('guest-update.title-check', {
+      count: guests.length || vmids.length,
+      name: guests[0]?.name ?? vmids.join(', '),
+    }),
+  checks: (_, { guests, leftOut }) => [
+    guests.length > 0 ? ok('guests', say('guest-update.check-only')) : block('guests', say('many.none-can')),
+    ...skippedGuestChecks(leftOut),
+  ],
+  steps: (_, { guests }) =>
+    guests.map(({ vmid, name }) => ({
+      id: String(vmid),
+      title: say('guest-update.title-check', { count: 1, name }),
+      act: null,
+      verify: (pve) => checkGuest(vmid, pve).catch((error: unknown) => whenOutOfReach(vmid, error, pve)),
+      waitSec: 0,
+      optional: true,
+      undo: 'nothing-to-undo',
+    })),
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [execPrivilege, (_, { guests }) => guests.flatMap(execPermissions)],
+})
+
+async function checkGuest(vmid: number, pve: PveReader): Promise<TranslatableMessage | null> {
+  // A refresh in the middle would change the list that the update is about to install.
+  if (pve.guestUpdate.isUpdating(vmid)) return say('guest-update.is-updating')
+  const guest = await pve.guest.find(vmid)
+  if (!guest) return say('power.gone')
+  const found = await countUpdates(guest, pve)
+  if ('obstacle' in found) return found.obstacle
+  await resolveIfRepaired(guest, found.count.packages.length, pve)
+  return null
+}
+
+/** One node that has gone away must not hold up the guests of the others. */
+async function whenOutOfReach(vmid: number, error: unknown, pve: PveReader): Promise<TranslatableMessage> {
+  if (!(error instanceof ReadRefused || (error instanceof PveUnreachable && error.node !== null))) throw error
+  const obstacle = say('guest-update.count-unreadable', { words: error.message })
+  await pve.guestUpdate.saveCheck(vmid, { count: (await pve.guestUpdate.stored(vmid))?.count ?? null, obstacle })
+  return obstacle
+}
+
+/** Ends the problem of a failed update once everything works again, however the user has repaired it. */
+async function resolveIfRepaired(guest: GuestNow, waiting: number, pve: PveReader): Promise<void> {
+  const report = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
+  if (!report?.before || !needsUser(report)) return
+  const { before } = report
+  // With nothing broken or nothing to compare, only a finished installation shows the repair.
+  const needsInstall = resultOfUpdate(report).outcome === 'install-failed' || isEmptyBaseline(before)
+  if (needsInstall && waiting > 0) return
+  const { kind } = compareWithBaseline(before, await takeSample(guest, before.webPage, pve))
+  if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
+}

@@ -1,0 +1,74 @@
+import type { RunCheck } from '@steward/contracts'
+import { block, ok, warn } from '../define-runbook.ts'
+import { excludedDiskChecks } from '../guest/backup/excluded-volumes.ts'
+import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
+import { say } from '../say.ts'
+import { keepDays } from './clean-up.ts'
+import { rollsBackByItself, type UpdateInput, type UpdateReadings } from './readings.ts'
+import { rollbackWithinSec } from './recovery-steps.ts'
+import { joinSome } from './report.ts'
+
+export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunCheck[] {
+  const { guest, settings, obstacle, webPage } = readings
+  if (!guest) return [guestExistsCheck(readings)]
+  if (!settings) return [block('settings', say('guest-update.off'))]
+  if (obstacle) return [...notTemplateChecks(readings), block('access', obstacle)]
+  return [
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...packageChecks(input, readings),
+    ...saveChecks(readings),
+    ok('check', webPage === null ? say('guest-update.will-check') : say('guest-update.will-check-page', { webPage })),
+    ...recoveryChecks(readings),
+  ]
+}
+
+function packageChecks({ by }: UpdateInput, { count, brokeBefore }: UpdateReadings): RunCheck[] {
+  if (count?.manager === 'pacman' && by === 'schedule') return [block('packages', say('guest-update.pacman-by-hand'))]
+  // A schedule decides by the fresh list, in its first step.
+  if (by === 'schedule' || !count || count.packages.length === 0)
+    return [ok('packages', say('guest-update.will-count'))]
+  const { packages, removals, newRelease } = count
+  const removed = { names: joinSome(removals, 40) }
+  const review = [
+    ...(removals.length === 0
+      ? []
+      : by === 'user'
+        ? [warn('removals', say('guest-update.removes', removed))]
+        : [block('removals', say('guest-update.review-removals', removed))]),
+    ...(newRelease === null
+      ? []
+      : by === 'user'
+        ? [warn('release', say('guest-update.changes-release', { release: newRelease }))]
+        : [block('release', say('guest-update.review-release', { release: newRelease }))]),
+  ]
+  return [
+    ok('packages', say('guest-update.packages', { count: packages.length, names: joinSome(packages) })),
+    ...review,
+    ...(brokeBefore ? [(by === 'user' ? warn : block)('broke-before', say('guest-update.broke-before'))] : []),
+  ]
+}
+
+function saveChecks({ save }: UpdateReadings): RunCheck[] {
+  if (save.kind === 'snapshot') return [ok('save', say('guest-update.will-snapshot', { days: keepDays }))]
+  if (save.storage === null) return [block('save', say('guest-update.no-way-back'))]
+  return [
+    ok('save', say('guest-update.will-back-up', { storage: save.storage, days: keepDays })),
+    ...excludedDiskChecks(save),
+    ...(save.suspends ? [warn('suspend', say('backup.suspends'))] : []),
+  ]
+}
+
+function recoveryChecks(readings: UpdateReadings): RunCheck[] {
+  const { self, save, outsideSnapshot } = readings
+  if (self) return [warn('recovery', say('guest-update.own-guest'))]
+  if (!rollsBackByItself(readings))
+    return [ok('recovery', say(save.kind === 'backup' ? 'guest-update.will-offer-restore' : 'guest-update.will-ask'))]
+  return [
+    ok('recovery', say('guest-update.will-roll-back', { minutes: rollbackWithinSec / 60 })),
+    ok('not-rolled-back', say('guest-update.not-rolled-back')),
+    ...(outsideSnapshot.length > 0
+      ? [warn('outside', say('guest-update.outside-snapshot', { names: outsideSnapshot.join(', ') }))]
+      : []),
+  ]
+}

@@ -1,0 +1,39 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { accessObstacle } from './access.ts'
+import type { UpdateCount } from './script/reports.ts'
+
+export type CountResult = { count: StoredCount } | { obstacle: TranslatableMessage }
+
+/** Checks a guest for updates, and stores the result. A failure keeps the last count, with its age. */
+export async function countUpdates(guest: GuestNow, pve: PveReader): Promise<CountResult> {
+  const { guestUpdate } = pve
+  const found = (await accessObstacle(guest, pve)) ?? (await guestUpdate.count(guest)) ?? say('guest-update.no-answer')
+  const before = (await guestUpdate.stored(guest.vmid))?.count ?? null
+  if ('key' in found || found.kind !== 'counted') {
+    const obstacle = 'key' in found ? found : explain(found)
+    await guestUpdate.saveCheck(guest.vmid, { count: before, obstacle })
+    return { obstacle }
+  }
+  const at = pve.now()
+  const securitySince = found.packages.some(({ isSecurity }) => isSecurity) ? (before?.securitySince ?? at) : null
+  const count = { ...found, at, securitySince }
+  await guestUpdate.saveCheck(guest.vmid, { count, obstacle: null })
+  return { count }
+}
+
+const explain = (found: Exclude<UpdateCount, { kind: 'counted' }>): TranslatableMessage =>
+  found.kind === 'unsupported'
+    ? say(`guest-update.${found.reason}`, { system: found.system?.name ?? '?' })
+    : say(`guest-update.count-${found.reason}`, { words: found.words.slice(-400) })
+
+const unsupportedKeys: ReadonlySet<string> = new Set(
+  ['windows', 'oci', 'appliance', 'no-package-manager', 'read-only'].map((reason) => `guest-update.${reason}`),
+)
+/** Whether an obstacle lies in the kind of system, so that checking again is pointless. */
+export const isUnsupported = ({ key }: TranslatableMessage): boolean => unsupportedKeys.has(key)
+
+/** Removals and a new release are only accepted by a user who has seen them in the guest's own plan. */
+export const needsReview = ({ removals, newRelease }: StoredCount): boolean =>
+  removals.length > 0 || newRelease !== null

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { judge } from './check-steps.ts'
+import { baselineOf, compareWithBaseline, type Sample, type Verdict } from './health.ts'
+import type { GuestHealth } from './script/reports.ts'
+
+const page = 'http://web.home.arpa/'
+const working: GuestHealth = {
+  isBooting: false,
+  units: { active: ['nginx.service'], failed: ['old.service'] },
+  ports: [80],
+  containers: [
+    { name: 'db', isHealthy: true },
+    { name: 'sick', isHealthy: false },
+  ],
+}
+const sample = (changes: Partial<GuestHealth> = {}): Sample => ({ health: { ...working, ...changes }, webPage: page })
+const before = baselineOf(sample({ ports: [80, 4711] }), sample())
+
+test('only what worked in both samples is recorded', () => {
+  expect(before).toEqual({
+    units: ['nginx.service'],
+    ports: [80],
+    containers: [{ name: 'db', isHealthy: true }],
+    webPage: page,
+  })
+})
+
+test.each<[string, Sample, Verdict]>([
+  ['nothing has changed', sample(), { kind: 'works' }],
+  ['a new unit fails', sample({ units: { active: ['nginx.service'], failed: ['new.service'] } }), { kind: 'works' }],
+  [
+    'a unit fails',
+    sample({ units: { active: [], failed: ['nginx.service'] } }),
+    { kind: 'broken', lost: ['nginx.service'] },
+  ],
+  ['a port closes', sample({ ports: [] }), { kind: 'broken', lost: ['TCP 80'] }],
+  [
+    'a container is unhealthy',
+    sample({ containers: [{ name: 'db', isHealthy: false }] }),
+    { kind: 'broken', lost: ['Docker db'] },
+  ],
+  ['Docker is gone', sample({ containers: null }), { kind: 'broken', lost: ['Docker db'] }],
+  ['the page is down', { ...sample(), webPage: null }, { kind: 'broken', lost: [page] }],
+  ['the ports cannot be read', sample({ ports: null }), { kind: 'unknown' }],
+  ['only the page answers', { health: null, webPage: page }, { kind: 'unknown' }],
+])('the verdict when %s', (_, after, verdict) => {
+  expect(compareWithBaseline(before, after)).toEqual(verdict)
+})
+
+/** Looks every five seconds, and returns the verdict with its time. */
+function watch(seenAt: (seconds: number) => Verdict['kind']) {
+  const state = { since: 0, worksSince: null }
+  for (let now = 0; now < 1000; now += 5) {
+    const kind = seenAt(now)
+    const verdict = judge(state, kind === 'broken' ? { kind, lost: ['x'] } : { kind }, { now, grace: 180 })
+    if (verdict) return [verdict.kind, now]
+  }
+  return null
+}
+
+test('a check passes after a minute without a gap, and a service that keeps crashing is broken', () => {
+  expect(watch(() => 'works')).toEqual(['works', 60])
+  expect(watch((now) => (now < 170 ? 'broken' : 'works'))).toEqual(['works', 230])
+  expect(watch((now) => (now % 50 === 45 ? 'broken' : 'works'))).toEqual(['broken', 195])
+  expect(watch(() => 'unknown')).toEqual(['unknown', 180])
+})

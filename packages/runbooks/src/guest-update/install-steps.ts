@@ -1,0 +1,142 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import { pveAct, type Act } from '../acts.ts'
+import { guestMovedReason } from '../guest/power/power.ts'
+import type { PveReader, StoredCount } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { output, path, text } from '../text.ts'
+import { countUpdates } from './count.ts'
+import { hasInstallEnded, hasWork, joinSome, lastInstalling, newReport, wouldRepeat } from './report.ts'
+import { retryWhileLocked } from './save-steps.ts'
+import { guestScript } from './script/index.ts'
+import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
+
+const digest = output('count', 'digest')
+
+/** The script installs once for each ID, however often it is asked. */
+const installIdOf = (label: string): string => label.replace('-', '').padEnd(16, '0')
+
+export function countStep(update: Update): Step {
+  const { guest, input, label } = update
+  let obstacle: TranslatableMessage | null = null
+  async function count(pve: PveReader): Promise<TranslatableMessage | null> {
+    const now = await pve.guest.find(guest.vmid)
+    const found = now ? await countUpdates(now, pve) : { obstacle: say('power.gone') }
+    if ('obstacle' in found) return found.obstacle
+    const { packages } = found.count
+    const last = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
+    const isHeldBack = input.by === 'schedule' && last !== null && wouldRepeat(last, packages)
+    const unseen = isHeldBack ? null : unseenChange(update, found.count)
+    if (unseen) return unseen
+    await pve.guestUpdate.saveReport(guest.vmid, newReport({ label, packages, isHeldBack, digest: found.count.digest }))
+    return null
+  }
+  return {
+    id: 'count',
+    title: say('guest-update.step-count'),
+    act: null,
+    verify: polled(async (pve) => (obstacle = await count(pve))),
+    // The guest's own daily update holds the lock for a few minutes.
+    abortReason: async () => (obstacle?.key === 'guest-update.count-locked' ? null : obstacle),
+    waitSec: 600,
+    outputs: { digest: async (pve) => (await reportOf(update, pve)).digest },
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** A change in the fresh list that only a user may accept, and that this plan has not shown. */
+function unseenChange({ input, readings }: Update, fresh: StoredCount): TranslatableMessage | null {
+  if (fresh.manager === 'pacman' && input.by === 'schedule') return say('guest-update.pacman-by-hand')
+  const seen = input.by === 'user' ? readings.count : null
+  const removals = fresh.removals.filter((name) => !seen?.removals.includes(name))
+  if (removals.length > 0) return say('guest-update.review-removals', { names: joinSome(removals) })
+  return fresh.newRelease !== null && fresh.newRelease !== seen?.newRelease
+    ? say('guest-update.review-release', { release: fresh.newRelease })
+    : null
+}
+
+function startAct({ guest: { kind, node, vmid }, label }: Update): Act {
+  const id = installIdOf(label)
+  if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
+  return pveAct('POST', path`/nodes/${node}/qemu/${vmid}/agent/exec`, {
+    node,
+    parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
+    lists: ['command'],
+  })
+}
+
+/** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */
+async function watchInstall(update: Update, pve: PveReader) {
+  const install = await pve.guestUpdate.installState(update.guest, installIdOf(update.label))
+  if (install) await addToReport(update, pve, { install })
+  return install
+}
+
+export function startStep(update: Update): Step {
+  const { guest, input, readings } = update
+  const isStarted = async (pve: PveReader) => ((await watchInstall(update, pve))?.state ?? 'none') !== 'none'
+  const seen = input.by === 'user' ? readings.count : null
+  return {
+    id: 'install',
+    title: say('guest-update.step-install'),
+    act: startAct(update),
+    deletes: [...(seen?.removals ?? []), ...(seen?.newRelease ? [`release ${seen.newRelease}`] : [])],
+    isNeeded: when(update, hasWork),
+    guard: (pve) => guestMovedReason(pve, guest),
+    // Until the guest says otherwise, the installation may be running.
+    async capture(pve) {
+      await addToReport(update, pve, { install: { state: 'running', remaining: null, needsReboot: null, log: '' } })
+      return null
+    },
+    // Without this, the engine would ask before the write, and the answer would replace that assumption.
+    provenByTask: true,
+    verify: polled(async (pve) => ((await isStarted(pve)) ? null : say('guest-update.not-started'))),
+    waitSec: 120,
+    retry: retryWhileLocked,
+    // The next step finds out what has happened in the guest.
+    continuesAfterFailure: true,
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** The agent is away while its own package is updated, and while a backup freezes the guest. */
+const longestSilenceSec = 900
+
+export function waitStep(update: Update): Step {
+  let answeredAt: number | null = null
+  return {
+    id: 'wait',
+    title: say('guest-update.step-wait'),
+    act: null,
+    isNeeded: when(update, hasWork),
+    verify: polled(async (pve) => {
+      const install = await watchInstall(update, pve)
+      if (install && install.state !== 'running') return null
+      const now = install ? null : await pve.guest.find(update.guest.vmid)
+      if (install || now?.lock || answeredAt === null) answeredAt = pve.now()
+      const isLost = !install && (now?.status !== 'running' || pve.now() - answeredAt > longestSilenceSec)
+      return isLost ? null : say('guest-update.still-installing')
+    }),
+    waitSec: 3 * 3600,
+    optional: true,
+    async remark(pve) {
+      const { state = 'none' } = (await reportOf(update, pve)).install ?? {}
+      return state === 'succeeded' ? null : say(`guest-update.install-${state}`)
+    },
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** Brings the Updates page up to date. A failure is stored like that of any other check. */
+export const recountStep = (update: Update): Step => ({
+  id: 'recount',
+  title: say('guest-update.step-recount'),
+  act: null,
+  isNeeded: when(update, hasInstallEnded),
+  async verify(pve) {
+    const now = await pve.guest.find(update.guest.vmid)
+    if (now) await countUpdates(now, pve)
+    return null
+  },
+  undo: 'nothing-to-undo',
+})

@@ -1,0 +1,103 @@
+import type { GuestUpdateSettings, TranslatableMessage } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { Vmid } from '../form/fields.ts'
+import { compareNames } from '../form/suggest.ts'
+import { fallsBackToSuspend } from '../guest/backup/backup.ts'
+import { excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
+import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
+import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
+import { accessObstacle, execPrivilege } from './access.ts'
+import { lastInstalling, wouldRepeat } from './report.ts'
+
+export const UpdateInput = z.object({
+  vmid: Vmid,
+  /** Only the plan of a single guest shows removals. A schedule also leaves out what needs a user. */
+  by: z.enum(['user', 'batch', 'schedule']).default('user'),
+})
+export type UpdateInput = z.infer<typeof UpdateInput>
+
+export type SaveMethod =
+  | { kind: 'snapshot' }
+  /** `storage` is null if no storage can take the backup. `suspends`: the container is paused for part of it. */
+  | ({ kind: 'backup'; storage: string | null; suspends: boolean } & ExcludedDisks)
+
+export type UpdateReadings = RollbackReadings & {
+  /** Labels the update. The engine ignores `today` when it compares two plans. */
+  today: string
+  readAt: number
+  settings: GuestUpdateSettings | null
+  obstacle: TranslatableMessage | null
+  /** The last check, with the names of its packages only. */
+  count: (Omit<StoredCount, 'packages'> & { packages: readonly string[] }) | null
+  /** The waiting versions have broken this guest before. */
+  brokeBefore: boolean
+  save: SaveMethod
+  /** Mounts whose data a rollback leaves as it is. */
+  outsideSnapshot: readonly string[]
+  webPage: string | null
+}
+
+const labelAt = (now: number): string =>
+  new Date(now * 1000).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
+
+export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {
+  const [readings, stored, reports] = await Promise.all([
+    readRollback(vmid, pve),
+    pve.guestUpdate.stored(vmid),
+    pve.guestUpdate.reports(vmid),
+  ])
+  const { guest } = readings
+  const count = stored?.count ?? null
+  const last = lastInstalling(reports)
+  const known: UpdateReadings = {
+    ...readings,
+    today: labelAt(pve.now()),
+    readAt: pve.now(),
+    settings: stored?.settings ?? null,
+    obstacle: null,
+    count: count && { ...count, packages: count.packages.map(({ name }) => name) },
+    brokeBefore: count !== null && last !== null && wouldRepeat(last, count.packages),
+    save: { kind: 'snapshot' },
+    outsideSnapshot: [],
+    webPage: pve.guestUpdate.webPage(vmid),
+  }
+  if (!guest || !stored) return known
+  const { values } = await pve.guest.config(guest)
+  const mayAsk = guest.kind === 'lxc' || Object.values(execPrivilege).some((one) => pve.may(`/vms/${vmid}`, one))
+  return {
+    ...known,
+    // The plan lists a missing permission by itself.
+    obstacle: mayAsk ? await accessObstacle(guest, pve) : null,
+    save: (await pve.guest.canSnapshot(guest))
+      ? known.save
+      : await readBackupMethod(guest, values, stored.settings, pve),
+    outsideSnapshot: Object.keys((await pve.guest.atNextStart(guest)) ?? values).filter((key) =>
+      /^(?:virtiofs\d+|lxc\.mount\.entry)$/.test(key),
+    ),
+  }
+}
+
+async function readBackupMethod(
+  guest: GuestNow,
+  config: ConfigValues,
+  { backupStorage }: GuestUpdateSettings,
+  pve: PveReader,
+): Promise<SaveMethod> {
+  const usable = (await pve.storage.on(guest.node))
+    .filter(({ active, content }) => active && content.includes('backup'))
+    .filter(({ storage }) => pve.may(`/storage/${storage}`, 'Datastore.AllocateSpace'))
+    .toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || compareNames(a.storage, b.storage))
+  const wanted = backupStorage ?? (await pve.guest.lastBackup(guest.vmid))?.storage
+  const chosen = usable.find(({ storage }) => storage === wanted) ?? (backupStorage === null ? usable[0] : undefined)
+  return {
+    kind: 'backup',
+    storage: chosen?.storage ?? null,
+    suspends: await fallsBackToSuspend(guest, config, pve),
+    ...excludedDisksIn(guest, config),
+  }
+}
+
+/** Steward cannot watch its own guest reboot or roll back, and a restore from a backup takes too long to do unasked. */
+export const rollsBackByItself = ({ settings, save, self }: UpdateReadings): boolean =>
+  settings?.rollBack === true && save.kind === 'snapshot' && !self

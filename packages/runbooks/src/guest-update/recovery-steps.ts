@@ -1,0 +1,88 @@
+import type { Effect } from '../effects/effect.ts'
+import { powerStep } from '../guest/power/power.ts'
+import { rollbackSteps } from '../guest/snapshot/rollback.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { checkStep } from './check-steps.ts'
+import type { UpdateReport } from './report.ts'
+import { retryWhileLocked, snapshotNameOf } from './save-steps.ts'
+import { addToReport, notingBeforeWrite, when, type Update } from './update-context.ts'
+
+/** A rollback loses what was written since the snapshot, so after this time the user decides. */
+export const rollbackWithinSec = 30 * 60
+
+/** A reboot that fails is no reason to stop: the check that follows sees what it has left. */
+const rebootOf = ({ guest }: Update): Step => ({
+  ...powerStep('reboot', guest, { optional: true }),
+  continuesAfterFailure: true,
+  undo: 'nothing-to-undo',
+})
+
+export const rebootStep = (update: Update): Step => ({
+  ...notingBeforeWrite(update, rebootOf(update), () => ({ wasRebooted: true })),
+  title: say('guest-update.step-reboot'),
+  isNeeded: when(update, ({ install }) => install?.state === 'succeeded' && install.needsReboot === true),
+})
+
+export const restartSteps = (update: Update): Step[] => [
+  {
+    ...notingBeforeWrite(update, rebootOf(update), () => ({ wasRestarted: true })),
+    id: 'restart',
+    title: say('guest-update.step-restart'),
+    isNeeded: when(update, ({ verdicts }) => verdicts.check?.kind === 'broken'),
+  },
+  checkStep(update, 'check-restart', ({ verdicts }) => verdicts.check?.kind === 'broken'),
+]
+
+const isInTime = ({ savedAt }: UpdateReport, pve: PveReader): boolean =>
+  savedAt !== null && pve.now() >= savedAt && pve.now() - savedAt <= rollbackWithinSec
+
+/** The snapshot does not exist when the plan is made, so nothing can be checked against it. */
+function withoutSnapshot(effect: Effect): Effect {
+  if (effect.kind === 'rolls-back-snapshot') return { ...effect, isTakenByRun: true }
+  return effect.kind === 'starts-guest' ? { kind: effect.kind, node: effect.node, guest: effect.guest } : effect
+}
+
+export function automaticRollbackSteps(update: Update): Step[] {
+  const { guest, readings, label } = update
+  const start = readings.byHa === true
+  const planned = [
+    ...rollbackSteps({ vmid: guest.vmid, name: snapshotNameOf(label), start }, readings),
+    ...(start ? [] : [powerStep('start', guest)]),
+  ]
+  // Replication can wait until the guest runs again.
+  const steps = planned.toSorted((a, b) => Number(a.optional ?? false) - Number(b.optional ?? false))
+  const isDue = (report: UpdateReport, pve: PveReader) =>
+    report.verdicts['check-restart']?.kind === 'broken' && isInTime(report, pve)
+  const hasBegun = ({ rollback }: UpdateReport) => rollback !== null
+  const conditional = (step: Step): Step => {
+    const isDestructive = step.id === 'stop' || step.id === 'rollback'
+    const noting = notingBeforeWrite(update, step, (_, { rollback }) => ({ rollback: rollback ?? 'begun' }))
+    return {
+      ...noting,
+      ...(step.id in titles && { title: titles[step.id] }),
+      ...(step.id === 'rollback' && rollbackMembers(update, when(update, isDue))),
+      effects: (step.effects ?? []).map(withoutSnapshot),
+      isNeeded: when(update, isDestructive ? isDue : hasBegun),
+      continuesAfterFailure: true,
+      undo: 'nothing-to-undo',
+    }
+  }
+  return [...steps.map(conditional), checkStep(update, 'check-rollback', ({ rollback }) => rollback === 'done')]
+}
+
+const titles: Readonly<Record<string, Step['title']>> = {
+  stop: say('guest-update.step-ha-stop'),
+  rollback: say('guest-update.step-rollback'),
+  start: say('guest-update.step-start'),
+}
+
+const rollbackMembers = (update: Update, isDue: (pve: PveReader) => Promise<boolean>): Partial<Step> => ({
+  guard: async (pve) => ((await isDue(pve)) ? null : say('guest-update.too-late')),
+  retry: retryWhileLocked,
+  async remark(pve) {
+    await addToReport(update, pve, { rollback: 'done' })
+    return null
+  },
+})

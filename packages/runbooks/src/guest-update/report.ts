@@ -1,0 +1,124 @@
+import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
+import { say, type RunMessageKey } from '../say.ts'
+import type { Baseline, Verdict } from './health.ts'
+import type { GuestPackage, InstallState } from './script/reports.ts'
+
+export type CheckId = 'check' | 'check-restart' | 'check-rollback'
+
+/** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */
+export type UpdateReport = {
+  /** The time of the update's plan, as `YYYYMMDD-HHMMSS` in UTC. */
+  label: string
+  packages: GuestPackage[]
+  digest: string
+  /** The schedule does not try these versions again. */
+  isHeldBack: boolean
+  before: Baseline | null
+  /** When the snapshot or backup was begun. A rollback loses everything since. */
+  savedAt: number | null
+  /** The volume ID of the backup that stands in for a snapshot. */
+  backup: string | null
+  /** The last state that was seen; null until the installation may have been started. */
+  install: InstallState | null
+  wasRebooted: boolean
+  wasRestarted: boolean
+  rollback: 'begun' | 'done' | null
+  verdicts: { [Id in CheckId]?: Verdict }
+  /** A later check has seen everything work again. */
+  isResolved: boolean
+}
+
+export const newReport = (found: Pick<UpdateReport, 'label' | 'packages' | 'digest' | 'isHeldBack'>): UpdateReport => ({
+  ...found,
+  before: null,
+  savedAt: null,
+  backup: null,
+  install: null,
+  wasRebooted: false,
+  wasRestarted: false,
+  rollback: null,
+  verdicts: {},
+  isResolved: false,
+})
+
+export const hasWork = ({ packages, isHeldBack }: UpdateReport): boolean => packages.length > 0 && !isHeldBack
+
+export const mayHaveInstalled = ({ install }: UpdateReport): boolean =>
+  install !== null && !['none', 'locked', 'changed'].includes(install.state)
+
+export const hasInstallEnded = (report: UpdateReport): boolean =>
+  mayHaveInstalled(report) && report.install?.state !== 'running'
+
+export function joinSome(names: readonly string[], most = 8): string {
+  const some = names.slice(0, most).join(', ')
+  return names.length > most ? `${some} +${names.length - most}` : some
+}
+
+/** What the update broke, as last seen before any rollback. */
+export function brokenBy({ verdicts }: UpdateReport): string[] {
+  const verdict = [verdicts['check-restart'], verdicts.check].find((one) => one?.kind === 'broken')
+  return verdict?.kind === 'broken' ? verdict.lost : []
+}
+
+export type UpdateResult = { outcome: GuestUpdateOutcome; says: TranslatableMessage }
+
+/** The result of an update that has stopped, at whichever step. */
+export function resultOfUpdate(report: UpdateReport): UpdateResult {
+  const { packages, install, verdicts, rollback } = report
+  const result = (outcome: GuestUpdateOutcome, key: RunMessageKey): UpdateResult => ({
+    outcome,
+    says: say(key, { count: packages.length, names: joinSome(brokenBy(report)) }),
+  })
+  if (packages.length === 0) return result('up-to-date', 'guest-update.result-up-to-date')
+  if (report.isHeldBack) return result('held-back', 'guest-update.result-held-back')
+  if (!install || !mayHaveInstalled(report)) {
+    const why = install?.state === 'locked' || install?.state === 'changed' ? install.state : 'not-installed'
+    return result('not-installed', `guest-update.result-${why}`)
+  }
+  if (rollback === 'done') {
+    const after = verdicts['check-rollback']?.kind
+    if (after === 'works') return result('rolled-back', 'guest-update.result-rolled-back')
+    return after === 'broken'
+      ? result('broken', 'guest-update.result-still-broken')
+      : result('check-failed', 'guest-update.result-rollback-unchecked')
+  }
+  const { kind = 'unknown' } = verdicts['check-restart'] ?? verdicts.check ?? {}
+  if (kind === 'broken')
+    return result('broken', rollback ? 'guest-update.result-rollback-failed' : 'guest-update.result-broken')
+  if (kind === 'unknown') return result('check-failed', 'guest-update.result-check-failed')
+  if (install.state !== 'succeeded' || (install.remaining ?? 0) > 0)
+    return result('install-failed', 'guest-update.result-install-failed')
+  if (kind === 'nothing-recorded') return result('updated-unchecked', 'guest-update.result-unchecked')
+  if (report.wasRestarted) return result('updated', 'guest-update.result-restarted')
+  const needsReboot = install.needsReboot && !report.wasRebooted
+  return result('updated', needsReboot ? 'guest-update.result-needs-reboot' : 'guest-update.result-updated')
+}
+
+/** Whether a user has to look at the guest. Its snapshot or backup is kept for them. */
+export const needsUser = (report: UpdateReport): boolean =>
+  !report.isResolved && ['broken', 'check-failed', 'install-failed'].includes(resultOfUpdate(report).outcome)
+
+/** Whether an update broke the guest, and every version that it installed is still on offer. */
+export function wouldRepeat(report: UpdateReport, waiting: readonly GuestPackage[]): boolean {
+  const broke = (report.verdicts['check-restart'] ?? report.verdicts.check)?.kind === 'broken'
+  const offered = new Set(waiting.map(({ name, to }) => `${name} ${to}`))
+  return broke && report.packages.every(({ name, to }) => offered.has(`${name} ${to}`))
+}
+
+/** The newest update that reached the guest. Later ones that installed nothing do not change what it did. */
+export const lastInstalling = <Report extends UpdateReport>(reports: readonly Report[]): Report | null =>
+  reports.find(mayHaveInstalled) ?? null
+
+/** The results after which the same update would probably break the next guest too. */
+export const breakageKeys: readonly RunMessageKey[] = [
+  'guest-update.result-rolled-back',
+  'guest-update.result-still-broken',
+  'guest-update.result-rollback-unchecked',
+  'guest-update.result-rollback-failed',
+  'guest-update.result-broken',
+  'guest-update.result-check-failed',
+]
+
+/** Whether a run's result is also reported as a problem of its guest. */
+export const isUpdateFailure = ({ key }: TranslatableMessage): boolean =>
+  [...breakageKeys, 'guest-update.result-install-failed'].includes(key)

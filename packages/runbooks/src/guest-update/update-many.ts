@@ -1,0 +1,87 @@
+import type { RunCheck } from '@steward/contracts'
+import * as z from 'zod'
+import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { makePlan } from '../engine/plan.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
+import { say } from '../say.ts'
+import { GuestList } from './check-for-updates.ts'
+import { compareUpdateOrder, estimateUpdate, updatesAtOnce, type QueuedGuest } from './order.ts'
+import { breakageKeys } from './report.ts'
+import { guestUpdate } from './update.ts'
+
+const Input = z.object({ vmids: GuestList, by: z.enum(['batch', 'schedule']).default('batch') })
+type Input = z.infer<typeof Input>
+type Queued = QueuedGuest & { name: string; totalSec: number; downSec: number }
+type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
+
+const mostBroken = 2
+
+const isAlone = ({ isCritical, isOwn }: QueuedGuest): boolean => isCritical || isOwn
+
+/** Updates several guests, a few at a time. Those that cannot be updated now are named and left out. */
+export const guestsUpdate = defineRunbook<Input, Readings>({
+  id: 'guests-update',
+  input: Input,
+  subject: () => ({ kind: 'bulk', id: 'guests-update' }),
+  async read({ vmids, by }, pve) {
+    const judged = await checkEachGuest(vmids, pve, (vmid) => readGuest({ vmid, by }, pve))
+    return {
+      guests: judged
+        .flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
+        .toSorted(compareUpdateOrder),
+      leftOut: skippedGuestsOf(judged),
+    }
+  },
+  title: ({ vmids }, { guests = [] }) =>
+    say('guest-update.title-many', { count: guests.length || vmids.length, name: guests[0]?.name ?? vmids.join(', ') }),
+  checks: (_, { guests, leftOut }) => [
+    ...(guests.length > 0 ? orderChecks(guests) : [block('guests', say('many.none-can'))]),
+    ...skippedGuestChecks(leftOut),
+  ],
+  steps: () => [],
+  batch: ({ by }, { guests }) => ({
+    atOnce: updatesAtOnce,
+    stopsAfter: { count: mostBroken, problems: breakageKeys },
+    runs: guests.map((guest) => ({
+      runbook: 'guest-update',
+      input: { vmid: guest.vmid, by },
+      lanes: ['guest-updates'],
+      ...(isAlone(guest) && { alone: true }),
+    })),
+  }),
+  impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
+  permissions: [{ privilege: 'VM.PowerMgmt' }],
+})
+
+async function readGuest(input: { vmid: number; by: Input['by'] }, pve: PveReader) {
+  const { vmid } = input
+  const [{ checks }, guest, stored] = await Promise.all([
+    makePlan(guestUpdate, input, pve),
+    pve.guest.find(vmid),
+    pve.guestUpdate.stored(vmid),
+  ])
+  if (!guest || !stored) return { found: null, checks }
+  const isOwn = pve.self.vmid === vmid
+  const { isCritical, reboot } = stored.settings
+  const estimate = stored.count && estimateUpdate(guest.kind, stored.count, { reboot: reboot && !isOwn })
+  const totalSec = Object.values(estimate ?? {}).reduce((sum: number, seconds) => sum + Number(seconds), 0)
+  return { found: { vmid, name: guest.name, isOwn, isCritical, totalSec, downSec: estimate?.rebootSec ?? 0 }, checks }
+}
+
+function orderChecks(guests: readonly Queued[]): RunCheck[] {
+  const minutesOf = (seconds: number) => Math.max(1, Math.round(seconds / 60))
+  const sumOf = (some: readonly Queued[]) => some.reduce((sum, { totalSec }) => sum + totalSec, 0)
+  const last = guests.filter(isAlone)
+  const first = guests.filter((guest) => !isAlone(guest))
+  const down = guests.filter(({ downSec }) => downSec > 0)
+  const minutes = minutesOf(sumOf(first) / Math.max(1, Math.min(updatesAtOnce, first.length)) + sumOf(last))
+  const downtime = { names: joinGuestNames(down), minutes: minutesOf(Math.max(0, ...down.map((one) => one.downSec))) }
+  return [
+    ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
+    ...(last.length > 0 ? [ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) }))] : []),
+    ok('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
+    ...(guests.length > mostBroken ? [ok('stops', say('guest-update.stops-after'))] : []),
+  ]
+}

@@ -1,0 +1,123 @@
+import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
+import { defineRunbook, type NextRun } from '../define-runbook.ts'
+import { displayName, guestTitleParams, requireGuest } from '../guest/shared/read-guest.ts'
+import { guestSubject } from '../guest/snapshot/snapshot.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { output } from '../text.ts'
+import { execPermissions } from './access.ts'
+import { checkStep, recordStep } from './check-steps.ts'
+import { updateChecks } from './checks.ts'
+import { keepDays } from './clean-up.ts'
+import { countStep, recountStep, startStep, waitStep } from './install-steps.ts'
+import { readForUpdate, rollsBackByItself, UpdateInput, type UpdateReadings } from './readings.ts'
+import { automaticRollbackSteps, rebootStep, restartSteps } from './recovery-steps.ts'
+import { hasInstallEnded, isUpdateFailure, resultOfUpdate } from './report.ts'
+import { discardSnapshotStep, saveStep, snapshotNameOf } from './save-steps.ts'
+import { reportOf, type Update } from './update-context.ts'
+
+/** Updates the packages in a guest, checks that it still works, and rolls it back if not. */
+export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
+  id: 'guest-update',
+  input: UpdateInput,
+  subject: guestSubject,
+  read: readForUpdate,
+  title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
+  checks: updateChecks,
+  steps(input, readings) {
+    const { self, settings, save, today: label } = readings
+    const update: Update = { input, readings, label, guest: requireGuest(readings) }
+    return [
+      countStep(update),
+      recordStep(update),
+      saveStep(update),
+      startStep(update),
+      waitStep(update),
+      ...(settings?.reboot && !self ? [rebootStep(update)] : []),
+      checkStep(update, 'check', hasInstallEnded),
+      ...(self ? [] : restartSteps(update)),
+      ...(rollsBackByItself(readings) ? automaticRollbackSteps(update) : []),
+      recountStep(update),
+      resultStep(update),
+      ...(save.kind === 'snapshot' ? [discardSnapshotStep(update)] : []),
+    ]
+  },
+  impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
+  confirm: ({ vmid, by }, { guest, count }) =>
+    by === 'user' && count && (count.removals.length > 0 || count.newRelease !== null)
+      ? displayName(vmid, guest)
+      : null,
+  permissions: [
+    { privilege: 'VM.PowerMgmt', on: ({ vmid }) => `/vms/${vmid}` },
+    ({ vmid }, { guest, save }) => [
+      ...execPermissions(guest),
+      { path: `/vms/${vmid}`, privilege: save.kind === 'snapshot' ? 'VM.Snapshot' : 'VM.Backup' },
+    ],
+  ],
+  next: (_, readings, remarks) => [
+    ...(remarks.has('guest-update.result-needs-reboot') ? [rebootRun(readings)] : []),
+    ...(remarks.has('guest-update.result-unchecked') ? [wayBack(readings)] : []),
+  ],
+  alternatives({ vmid }, readings, remarks) {
+    const has = (...names: string[]) => names.some((name) => remarks.has(`guest-update.${name}`))
+    if (has('review-removals', 'review-release', 'result-changed', 'result-locked', 'pacman-by-hand'))
+      return [{ runbook: 'guest-update', input: { vmid }, title: say('guest-update.review') }]
+    return has('result-broken', 'result-check-failed', 'result-install-failed', 'result-rollback-failed')
+      ? [wayBack(readings)]
+      : []
+  },
+  cleanUp: ({ vmid }, { today: label, readAt }) => ({
+    runbook: 'guest-update-clean-up',
+    input: { vmid, label },
+    at: readAt + keepDays * 86_400,
+  }),
+})
+
+function rebootRun(readings: UpdateReadings): NextRun {
+  const guest = requireGuest(readings)
+  const title = say('power.title-reboot', guestTitleParams(guest.vmid, guest))
+  return { runbook: 'guest-power', input: { vmid: guest.vmid, action: 'reboot' }, title }
+}
+
+function wayBack(readings: UpdateReadings): NextRun {
+  const { vmid, node } = requireGuest(readings)
+  return readings.save.kind === 'snapshot'
+    ? {
+        runbook: 'guest-rollback',
+        input: { vmid, name: snapshotNameOf(readings.today), start: true },
+        title: say('guest-update.offer-rollback'),
+      }
+    : {
+        runbook: 'guest-restore',
+        input: { vmid, archive: output('backup', 'volume'), from: node, over: true },
+        title: say('guest-update.offer-restore'),
+      }
+}
+
+const successes: readonly GuestUpdateOutcome[] = ['updated', 'up-to-date']
+/** The run succeeds, but with a warning. */
+const warnings: readonly GuestUpdateOutcome[] = ['updated-unchecked', 'held-back']
+
+/** The run's page and lists show this step's message as the result. */
+function resultStep(update: Update): Step {
+  const unless =
+    (outcomes: readonly GuestUpdateOutcome[]) =>
+    async (pve: PveReader): Promise<TranslatableMessage | null> => {
+      const { outcome, says } = resultOfUpdate(await reportOf(update, pve))
+      return outcomes.includes(outcome) ? null : says
+    }
+  return {
+    id: 'result',
+    title: say('guest-update.step-result'),
+    act: null,
+    verify: unless(successes),
+    abortReason: unless([...successes, ...warnings]),
+    waitSec: 0,
+    optional: true,
+    remark: unless([]),
+    endsAs: (problem) =>
+      problem.key === 'guest-update.result-rolled-back' ? 'undone' : isUpdateFailure(problem) ? 'partly' : null,
+    undo: 'nothing-to-undo',
+  }
+}
