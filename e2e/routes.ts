@@ -7,6 +7,7 @@ export const routes = [
   '/c/{cluster}/guests',
   '/c/{cluster}/guests/{guest}',
   '/c/{cluster}/guests/{guest}/hardware?edit=memory',
+  '/c/{cluster}/guests/{guest}/updates',
   '/c/{cluster}/guests/{guest}/activity',
   '/c/{cluster}/guests/{container}',
   '/c/{cluster}/guests/{container}/options',

@@ -176,6 +176,16 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     templates: 'too',
   },
   { id: 'save-point', icon: 'clock', group: 'backup', ...form('save-point'), bulk: formOfMany('save-point') },
+  {
+    id: 'guest-update',
+    icon: 'download',
+    group: 'change',
+    ...tab('updates'),
+    runbook: 'guest-update',
+    bulk: (vmids, { cluster }) => ({
+      link: paths.planRun(cluster, toPlanSearch({ runbook: 'guests-update', input: { vmids: [...vmids] } })),
+    }),
+  },
   { id: 'hardware', icon: 'pencil', group: 'change', ...tab('hardware'), templates: 'too' },
   { id: 'options', icon: 'settings', group: 'change', ...tab('options'), templates: 'too' },
   {

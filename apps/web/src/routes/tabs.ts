@@ -1,6 +1,6 @@
 import { useParams } from '@tanstack/react-router'
 
-export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backups', 'activity'] as const
+export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backups', 'updates', 'activity'] as const
 export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'log', 'activity'] as const
 export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
 export const clusterTabs = ['quorum', 'health', 'ha', 'pools', 'options'] as const

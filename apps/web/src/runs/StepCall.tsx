@@ -1,8 +1,11 @@
 import type { PlannedAction } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
-import { CallLine, CodeLine } from '../ui/index.ts'
+import { CallLine, CodeBlock, CodeLine, Disclosure } from '../ui/index.ts'
 import { stepNodeOf } from './run-states.ts'
 import { translateRunMessage, formatPlannedText } from './run-strings.ts'
+
+/** A whole script would push the other steps off the screen. */
+const isLong = (text: string): boolean => text.length > 4000
 
 /** The exact call of a step, and the same as a shell command. */
 export function StepCall({ act }: { act: PlannedAction }) {
@@ -31,17 +34,28 @@ export function StepCall({ act }: { act: PlannedAction }) {
         ))}
       </>
     )
+  const parameters = Object.entries(act.parameters).map(([name, value]) => ({
+    name,
+    text: formatPlannedText(t, value),
+  }))
   return (
     <>
       {act.at !== null && <p className="text-ink-2">{t('run:sentTo', { place: Object.values(act.at).join() })}</p>}
       <CallLine
         method={act.method}
         path={formatPlannedText(t, act.path)}
-        parameters={Object.entries(act.parameters).flatMap(([name, value]) => {
-          const text = formatPlannedText(t, value)
-          return (act.lists?.includes(name) ? text.split('\n') : [text]).map((item) => `${name}=${item}`)
-        })}
+        parameters={parameters.flatMap(({ name, text }) =>
+          isLong(text) ? [] : (act.lists?.includes(name) ? text.split('\n') : [text]).map((item) => `${name}=${item}`),
+        )}
       />
+      {parameters.map(
+        ({ name, text }) =>
+          isLong(text) && (
+            <Disclosure key={name} summary={name}>
+              <CodeBlock label={name} text={text} />
+            </Disclosure>
+          ),
+      )}
       {act.shell !== null && (
         <>
           <p className="mt-2 text-xs text-ink-3">

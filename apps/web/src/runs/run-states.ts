@@ -71,13 +71,26 @@ export function progressStepVariants(run: Pick<RunReply, 'state' | 'pausedFor' |
   })
 }
 
-export type StepDisplayState = RunStepView['state'] | 'stopped' | 'cancelled' | 'unanswered' | 'not-started'
+export type StepDisplayState =
+  | RunStepView['state']
+  | 'stopped'
+  | 'cancelled'
+  | 'unanswered'
+  | 'not-started'
+  | 'unneeded'
+  | 'warning'
+
+/** A step of a guest update is done once it has a verdict, also if that is bad. Only the result can be good news. */
+const isUpdateWarning = (problem: RunStepView['problem'] | undefined): boolean =>
+  /^guest-update\.(?!result-(?:updated|up-to-date|restarted|needs-reboot)$)/.test(problem?.key ?? '')
 
 /** The state of a step as users see it: after the end of a run, no step is in progress. */
 export function stepDisplayState(
-  { state, endedAt = null, unanswered = false }: Pick<RunStepView, 'state'> & Partial<RunStepView>,
+  { state, endedAt = null, unanswered = false, unneeded, problem }: Pick<RunStepView, 'state'> & Partial<RunStepView>,
   run: Pick<RunRow, 'state'>,
 ): StepDisplayState {
+  if (unneeded) return 'unneeded'
+  if (state === 'done' && isUpdateWarning(problem)) return 'warning'
   if (state === 'done' && unanswered) return 'unanswered'
   // A user has cancelled the step while it waited. Its changes can still be undone.
   if (state === 'doing' && endedAt !== null) return 'cancelled'

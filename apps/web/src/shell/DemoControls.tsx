@@ -6,10 +6,13 @@ import { api, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
+import { toPlanSearch } from '../runs/index.ts'
 import { Button, cx, StatusIcon } from '../ui/index.ts'
 import { scenarioLabel } from './scenario-names.ts'
 
 const hintMs = 15_000
+/** In the simulated home lab, the waiting update of paperless breaks its web service. */
+const guestWithBadUpdate = 104
 
 /** `onDone`: given when this is shown in the More menu, which closes after a choice. */
 type Props = { demo: DemoInfo; onDone?: () => void }
@@ -26,6 +29,11 @@ export function DemoControls({ demo, onDone }: Props) {
     onDone?.()
     await router.navigate(paths.overview(demo.scenario))
   })
+  function breakUpdate() {
+    onDone?.()
+    const request = { runbook: 'guest-update', input: { vmid: guestWithBadUpdate } } as const
+    void router.navigate(paths.planRun(demo.scenario, toPlanSearch(request)))
+  }
   const choose = useSubmit(async (scenario: string) => {
     const { cluster } = await api.chooseScenario({ body: { scenario } })
     // Nothing of the old world may be requested again or still be shown.
@@ -51,6 +59,11 @@ export function DemoControls({ demo, onDone }: Props) {
               {t(`shell:trouble-${trouble}`)}
             </Button>
           ))}
+        {demo.hasTroubles && (
+          <Button size="small" onClick={breakUpdate}>
+            {t('shell:demoBadUpdate')}
+          </Button>
+        )}
         <select
           className="h-6.5 w-40 max-w-full cursor-pointer rounded-md px-1 text-xs text-ink-2 hover:bg-hover touch:h-touch"
           aria-label={t('shell:fireDrill')}

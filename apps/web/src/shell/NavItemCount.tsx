@@ -41,7 +41,8 @@ function ProblemCount() {
 
 function UpdateCount() {
   const t = useT()
-  const count = useSummary().summary?.updates.packages ?? 0
+  const { summary } = useSummary()
+  const count = (summary?.updates.packages ?? 0) + (summary?.guestUpdates?.packages ?? 0)
   if (count === 0) return null
   return (
     <span className="text-xs font-normal text-ink-3">

@@ -32,6 +32,7 @@ export const apiReference = {
   oneOf: 'One of:',
   'area-clusters': 'Clusters',
   'area-diagnosis': 'Problems and rules',
+  'area-guestUpdates': 'Guest updates',
   'area-schedules': 'Schedules and restore tests',
   'area-runs': 'Changes',
   'area-images': 'Templates and images',

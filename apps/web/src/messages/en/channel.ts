@@ -89,6 +89,10 @@ export const channel = {
   installWhy:
     'Run this as root on the node. It creates three files: the script, a key that can only start this script, and an sshd setting. Existing keys are not changed.',
   install: 'Installation commands',
+  guestUpdates: 'Updates inside containers',
+  guestUpdatesWhy:
+    'Off until root enables it on the node. Steward’s key can then count and install updates in every container there, with a fixed script. Run this in the node’s shell:',
+  guestUpdatesOff: 'To disable it again:',
   installLineWhy: 'The line downloads a script from Steward, and runs it only if its checksum matches',
   installPaste: 'If the node cannot reach Steward, paste the whole script',
   installLocal: 'Steward is open at an address that nodes cannot reach, so paste the whole script',

@@ -6,6 +6,7 @@ import { certificate } from './pages/certificate.ts'
 import { clusters } from './pages/clusters.ts'
 import { console } from './pages/console.ts'
 import { copy } from './pages/copy.ts'
+import { guestUpdates } from './pages/guest-updates.ts'
 import { guest } from './pages/guest.ts'
 import { guestSettings } from './pages/guest-settings.ts'
 import { guests } from './pages/guests.ts'
@@ -52,6 +53,7 @@ export const pages = {
   storage,
   firstBackup,
   restoreTests,
+  guestUpdates,
   schedules,
   replication,
   backupFiles,

@@ -189,6 +189,8 @@ export const run = {
   'step-stopped': 'stopped',
   'step-cancelled': 'cancelled',
   'step-unanswered': 'no answer in {{time}}',
+  'step-unneeded': 'not needed',
+  'step-warning': 'see below',
   'step-not-started': 'not started',
   stepWaits: 'Waits up to {{time}}',
   stepSoFar: '{{time}} so far',

@@ -34,6 +34,7 @@ export const apiReference = translationOf<typeof english>()({
   oneOf: '以下之一：',
   'area-clusters': '集群',
   'area-diagnosis': '问题与规则',
+  'area-guestUpdates': '客户机更新',
   'area-schedules': '计划任务和还原测试',
   'area-runs': '操作',
   'area-images': '模板与镜像',

@@ -86,6 +86,10 @@ export const channel = translationOf<typeof english>()({
   installWhy:
     '在节点上以 root 执行。会创建三个文件：脚本、只能启动该脚本的密钥，以及一项 sshd 设置。现有密钥不受影响。',
   install: '安装命令',
+  guestUpdates: '容器内的更新',
+  guestUpdatesWhy:
+    '在 root 于节点上启用之前处于关闭状态。启用后，Steward 的密钥可以通过固定脚本在该节点的所有容器中统计和安装更新。请在节点的 Shell 中运行：',
+  guestUpdatesOff: '如需再次停用：',
   installLineWhy: '该命令从 Steward 下载脚本，校验和一致时才会执行',
   installPaste: '如果节点无法访问 Steward，请粘贴完整脚本',
   installLocal: '节点无法访问 Steward 当前的地址，请粘贴完整脚本',

@@ -176,6 +176,8 @@ export const run = translationOf<typeof english>()({
   'step-stopped': '已停止',
   'step-cancelled': '已取消',
   'step-unanswered': '{{time}}内无响应',
+  'step-unneeded': '无需执行',
+  'step-warning': '见下文',
   'step-not-started': '未开始',
   stepWaits: '最多等待 {{time}}',
   stepSoFar: '已用时 {{time}}',

@@ -29,6 +29,7 @@ const offerLabels: Record<OfferedRun['runbook'], Label> = {
   'guest-delete': 'actions:delete',
   'guest-discard-hibernation': 'actions:delete',
   'guest-agent': 'findings:verb-setUpAgent',
+  'guest-update': 'actions:guest-update',
   'guest-cloudinit': 'findings:verb-regenerate',
   'guest-boot-order': 'findings:verb-fix',
   'guest-like-template': 'findings:verb-fix',
@@ -61,6 +62,7 @@ export function problemFixOf(row: FindingRow, cluster: string): ProblemFix | nul
   const [offer] = investigateFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
   if (offer) return { label: labelOf(offer, rule), plan: offer }
   if (rule === 'restore-test-failed') return page('restoreTests', paths.backups(cluster, 'tests'))
+  if (rule === 'guest-update-failed') return page('change', paths.run(cluster, Number(params['run'])))
   if (subject.kind === 'guest') return guestVerb(row, cluster)
   if (subject.kind === 'steward') return stewardVerb(row, cluster)
   return (subject.kind === 'node' ? nodeVerb(row, cluster) : null) ?? clusterVerb(row, cluster)

@@ -1,10 +1,11 @@
 import type { GuestRow } from '@steward/contracts'
+import { lazy, Suspense } from 'react'
 import { ClusterFrame, isOnUnreachableNode, useOverdueShutdown, useFindingsBySubject } from '../../cluster/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
 import { ActiveRunList } from '../../runs/index.ts'
-import { WithHelpStrings, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
+import { WithHelpStrings, Loading, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { ActivityTab } from './guest/ActivityTab.tsx'
 import { BackupsSection } from './guest/BackupsSection.tsx'
@@ -17,6 +18,10 @@ import { useGuest, useGuestRuns } from './guest/use-guest.ts'
 import { useGuestTabs } from './guest/use-tabs.ts'
 
 export { prefetchGuestPage } from './guest/use-guest.ts'
+
+const GuestUpdatesTab = lazy(() =>
+  import('../guest-updates/index.ts').then((module) => ({ default: module.GuestUpdatesTab })),
+)
 
 export function GuestPage() {
   const t = useT()
@@ -61,6 +66,12 @@ function Guest({ guest }: { guest: GuestRow }) {
 function Tab({ guest, tab, tabs }: { guest: GuestRow; tab: GuestTab; tabs: readonly PageTab[] }) {
   if (tab === 'summary') return <SummaryTab guest={guest} tabs={tabs} />
   if (tab === 'backups') return <BackupsSection guest={guest} />
+  if (tab === 'updates')
+    return (
+      <Suspense fallback={<Loading rows={4} />}>
+        <GuestUpdatesTab guest={guest} />
+      </Suspense>
+    )
   if (tab === 'activity') return <ActivityTab guest={guest} />
   if (isOnUnreachableNode(guest)) return <NodeUnreachableNotice guest={guest} />
   return tab === 'snapshots' ? <SnapshotsSection guest={guest} /> : <SettingsTab guest={guest} tab={tab} />

@@ -65,9 +65,12 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
       <Answer
         label={t('shell:updates')}
         link={paths.updates(cluster)}
-        text={summary ? summarizeUpdates(t, summary.updates) : absent}
+        text={summary ? summarizeUpdates(t, summary.updates, summary.guestUpdates) : absent}
       >
-        {summary && shortNames(summary.updates.security).map((name) => <Tag key={name} text={name} />)}
+        {summary &&
+          shortNames([...summary.updates.security, ...(summary.guestUpdates?.security ?? [])]).map((name) => (
+            <Tag key={name} text={name} />
+          ))}
       </Answer>
       {clusterData.storages.length > 0 && (
         <StorageAnswer clusterData={clusterData} forecast={summary?.fillsFirst ?? null} />

@@ -1,4 +1,4 @@
-import type { BackupTally, QuorumStatus, UpdatesSummary } from '@steward/contracts'
+import type { BackupTally, QuorumStatus, GuestUpdatesSummary, UpdatesSummary } from '@steward/contracts'
 import { type DistinctStorage, formatNameList, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
@@ -34,8 +34,17 @@ export function summarizeBackups(t: T, tally: BackupTally, now: number): Summary
 
 export function summarizeUpdates(
   t: T,
-  { packages, security, unchecked, unknown, isReading }: UpdatesSummary,
+  { unchecked, unknown, isReading, ...onNodes }: UpdatesSummary,
+  inGuests: GuestUpdatesSummary = { packages: 0, security: [], unmarked: 0, unchecked: 0 },
 ): SummaryText {
+  const packages = onNodes.packages + inGuests.packages
+  const security = [...new Set([...onNodes.security, ...inGuests.security])]
+  const guestGap =
+    inGuests.unchecked > 0
+      ? t('overview:updatesGuestsUnchecked', { count: inGuests.unchecked })
+      : inGuests.unmarked > 0
+        ? t('overview:updatesGuestsUnmarked')
+        : undefined
   const [gap] = unknown
   const nodes = formatNameList(
     t,
@@ -44,7 +53,7 @@ export function summarizeUpdates(
       .map(({ node }) => node)
       .toSorted(),
   )
-  const why = gap && t(`overview:updates-${gap.why}`, { nodes })
+  const why = gap ? t(`overview:updates-${gap.why}`, { nodes }) : guestGap
   if (packages === 0)
     return why ? unknownSummary(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
   const open =

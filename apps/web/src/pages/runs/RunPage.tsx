@@ -1,6 +1,7 @@
 import { type RunReply, uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
+import { lazy, Suspense } from 'react'
 import { apiQuery, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDuration, formatDateTime } from '../../format/index.ts'
@@ -42,6 +43,8 @@ import { RunLog } from './RunLog.tsx'
 import { RunProgressLine, stepsInRow } from './RunProgressLine.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
+
+const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
 
 /** The polling interval: a fallback in case the live stream is lost. */
 const askAgainMs = 10_000
@@ -85,6 +88,8 @@ function Shown({ run }: { run: RunReply }) {
   const t = useT()
   const isMany = run.children !== null
   const task = stepWithTask(run)
+  // A line would show steps that never come.
+  const hasBranches = run.steps.some(({ conditional }) => conditional)
   const waitsFirst = run.asks !== undefined || run.steps.length > stepsInRow
   return (
     <>
@@ -92,7 +97,7 @@ function Shown({ run }: { run: RunReply }) {
       <RunHead run={run} />
       {/* A question with a deadline, or a command, must not be pushed off the screen by the steps. */}
       {waitsFirst && <PausedRunNotice run={run} />}
-      {!isMany && run.steps.length > 1 && <RunProgressLine run={run} />}
+      {!isMany && run.steps.length > 1 && !hasBranches && <RunProgressLine run={run} />}
       {!waitsFirst && <PausedRunNotice run={run} />}
       {run.runbook === 'guest-power' && !isRunFinished(run) && <ForceStop guest={run.subject.id} />}
       {run.guests && <RunGuests guests={run.guests} />}
@@ -100,6 +105,11 @@ function Shown({ run }: { run: RunReply }) {
       <NextRuns run={run} />
       {run.state === 'succeeded' && <RunDecisionPanel run={run} />}
       {isMany && <ChildRuns run={run} />}
+      {run.runbook === 'guest-update' && (
+        <Suspense>
+          <UpdateOfRun vmid={run.subject.id} run={run.id} />
+        </Suspense>
+      )}
       {!isMany && (
         <div className={task ? 'grid gap-x-8 lg:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]' : undefined}>
           <Section label={t('run:plan')} small={t(planKind(run.steps))} heavy>
@@ -186,7 +196,7 @@ function SoFar({ since }: { since: number }) {
 /** The result of the run's final verification: what it observed, and when. */
 function Proof({ run }: { run: RunReply }) {
   const t = useT()
-  const last = run.steps.at(-1)
+  const last = run.steps.findLast(({ unneeded }) => !unneeded)
   if (run.state !== 'succeeded' || run.children !== null || !last) return null
   if (last.problem) return <p>{translateRunMessage(t, last.problem)}</p>
   return (

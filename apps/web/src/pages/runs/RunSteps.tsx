@@ -24,6 +24,8 @@ const drawn = {
   stopped: { mark: 'off', tone: 'plain' },
   cancelled: { mark: 'off', tone: 'plain' },
   unanswered: { mark: 'notice', tone: 'notice' },
+  unneeded: { mark: 'off', tone: 'plain' },
+  warning: { mark: 'notice', tone: 'notice' },
   'not-started': { mark: 'off', tone: 'plain' },
 } as const satisfies Record<StepDisplayState, { mark: StatusIconName; tone: Tone }>
 
@@ -59,6 +61,7 @@ const stillTrue = ({ waitsSec, confirmWithinSec, ...step }: RunStepView, run: Ru
   ...step,
   ...(waitsSec !== undefined && !isRunFinished(run) && step.endedAt === null && { waitsSec }),
   ...(confirmWithinSec !== undefined && !isRunFinished(run) && step.endedAt === null && { confirmWithinSec }),
+  ...(step.unneeded && { act: { kind: 'look' } }),
   undo: step.undo?.possible && !mayStillGoBack(run) ? null : step.undo,
 })
 

@@ -5,7 +5,16 @@ import type { search } from '../../routes/index.ts'
 import type { RunRequest } from '../../runs/index.ts'
 import { type Timing, toCron, toTiming } from './timing.ts'
 
-export const actionKinds = ['shutdown', 'start', 'reboot', 'snapshot', 'restore-test', 'node-updates'] as const
+export const actionKinds = [
+  'shutdown',
+  'start',
+  'reboot',
+  'snapshot',
+  'restore-test',
+  'guest-updates',
+  'guest-update-check',
+  'node-updates',
+] as const
 export const targets = ['vmids', 'tag', 'pool', 'all'] as const
 
 /** The values of the schedule form. Those that the chosen action does not use are kept. */
@@ -31,6 +40,8 @@ const usualTimes: Readonly<Record<Draft['kind'], string>> = {
   reboot: '0 5 * * 0',
   snapshot: '0 0 * * *',
   'restore-test': '0 11 * * *',
+  'guest-updates': '30 4 * * 0',
+  'guest-update-check': '0 6 * * *',
   'node-updates': '0 5 * * 0',
 }
 
@@ -108,14 +119,16 @@ export function onceRequestOf(action: ScheduleAction, rows: readonly GuestRow[])
   if (action.kind === 'node-updates')
     return { runbook: 'cluster-update', input: { nodes: action.nodes, guests: action.runningGuests } }
   const { kind, guests } = action
-  const runs = rows
-    .filter((guest) => isSelected(guest, guests))
-    .map(({ vmid }): RunRequest => {
-      if (kind === 'restore-test') return { runbook: kind, input: { vmid } }
-      if (kind === 'snapshot')
-        return { runbook: 'guest-snapshot', input: { vmid, name: suggestSnapshotName(new Date()) } }
-      return { runbook: 'guest-power', input: { vmid, action: kind } }
-    })
+  const vmids = rows.flatMap((guest) => (isSelected(guest, guests) ? guest.vmid : []))
+  if (vmids.length === 0) return null
+  if (kind === 'guest-updates') return { runbook: 'guests-update', input: { vmids } }
+  if (kind === 'guest-update-check') return { runbook: kind, input: { vmids } }
+  const runs = vmids.map((vmid): RunRequest => {
+    if (kind === 'restore-test') return { runbook: kind, input: { vmid } }
+    if (kind === 'snapshot')
+      return { runbook: 'guest-snapshot', input: { vmid, name: suggestSnapshotName(new Date()) } }
+    return { runbook: 'guest-power', input: { vmid, action: kind } }
+  })
   return runs.length > 1 ? { runbook: 'many', input: { runs } } : (runs[0] ?? null)
 }
 

@@ -1,16 +1,16 @@
 import { useState } from 'react'
-import { usePerformAction } from '../../actions/index.ts'
 import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths, tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
-import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
-import { Button, ButtonLink, Crumbs, PageHead, PageTabs, Section, Segmented, sortRows } from '../../ui/index.ts'
+import { tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
+import { PageTabs, Section, Segmented, sortRows } from '../../ui/index.ts'
+import { GuestUpdatesSection, useGuestUpdateList } from '../guest-updates/index.ts'
 import { NodeTable } from './NodeTable.tsx'
 import { PackageList } from './PackageList.tsx'
 import { RepositoriesSection } from './RepositoriesSection.tsx'
 import { UpdateHistory } from './UpdateHistory.tsx'
+import { UpdatesHead } from './UpdatesHead.tsx'
 import type { GuestChoice } from './use-node-lines.ts'
-import { describeEmptyUpdateList, type Updates, useUpdates } from './use-updates.ts'
+import { useUpdates } from './use-updates.ts'
 
 const choices = ['migrate', 'shutdown'] as const
 
@@ -26,6 +26,7 @@ export function UpdatesPage() {
     false,
   )
   const found = useUpdates(nodes)
+  const guests = useGuestUpdateList()
   const [choice, setChoice] = useState<GuestChoice>('migrate')
   const tabs = tabsOfUpdates(t, cluster).map((one) =>
     one.key === 'packages' ? { ...one, count: found.updates.length } : one,
@@ -33,7 +34,12 @@ export function UpdatesPage() {
   const options = choices.map((value) => ({ value, label: t(`updates:guests-${value}`) }))
   return (
     <>
-      <Head found={found} isLoading={source.isLoading || found.isLoading} choice={choice} />
+      <UpdatesHead
+        found={found}
+        guests={guests}
+        isLoading={source.isLoading || found.isLoading || guests.isLoading}
+        choice={choice}
+      />
       <PageTabs tabs={tabs} current={tab} />
       <ClusterFrame source={source}>
         {tab === 'available' && (
@@ -49,6 +55,7 @@ export function UpdatesPage() {
             <NodeTable nodes={nodes} found={found} choice={choice} />
           </Section>
         )}
+        {tab === 'available' && <GuestUpdatesSection list={guests} />}
         {tab === 'packages' && <PackageList found={found} />}
         {tab === 'repositories' &&
           nodes
@@ -56,53 +63,6 @@ export function UpdatesPage() {
             .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
         {tab === 'history' && <UpdateHistory />}
       </ClusterFrame>
-    </>
-  )
-}
-
-function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean; choice: GuestChoice }) {
-  const t = useT()
-  const cluster = useClusterId()
-  const offered = useOfferedRunbooks()
-  const { perform, busy } = usePerformAction()
-  const { updates, news } = found
-  const secure = updates.filter(({ name }) => news.found.get(name)?.fixes.length).length
-  const count = new Set(updates.flatMap(({ nodes }) => nodes)).size
-  const title = isLoading
-    ? t('updates:checking')
-    : count === 0
-      ? describeEmptyUpdateList(found, t)
-      : t('updates:nodesHave', { count })
-  const packages = `${t('updates:count', { count: updates.length })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
-  // A node fetches its package lists by itself only once a day.
-  const refresh = {
-    label: t('updates:refresh'),
-    target: { start: { runbook: 'packages-refresh', input: {} } },
-  } as const
-  return (
-    <>
-      <Crumbs label={t('updates:title')}>{t('updates:title')}</Crumbs>
-      <PageHead
-        title={title}
-        lead={count > 0 ? packages : '\u00a0'}
-        aside={
-          <span className="inline-flex flex-wrap gap-2">
-            {offered.has('packages-refresh') && (
-              <Button busy={busy !== null} onClick={() => perform(refresh)}>
-                {refresh.label}
-              </Button>
-            )}
-            {offered.has('cluster-update') && (
-              <ButtonLink
-                variant={count > 0 ? 'primary' : 'plain'}
-                {...paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
-              >
-                {t('updates:all')}
-              </ButtonLink>
-            )}
-          </span>
-        }
-      />
     </>
   )
 }

@@ -7,6 +7,7 @@ const fieldOf = (input: unknown, name: string): unknown => Reflect.get(Object(in
 function guestActionOf({ runbook, input }: Request): string | null {
   if (runbook === 'guest-snapshot') return 'snapshot'
   if (runbook === 'restore-test') return runbook
+  if (runbook === 'guest-update') return 'guest-updates'
   const action = runbook === 'guest-power' ? fieldOf(input, 'action') : null
   return action === 'start' || action === 'shutdown' || action === 'reboot' ? action : null
 }
@@ -16,6 +17,8 @@ export function scheduleSearchOf({ runbook, input }: Pick<RunPlan, 'runbook' | '
   if (runbook === 'cluster-update') return { action: 'node-updates', guests: String(fieldOf(input, 'guests')) }
   if (runbook === 'node-update')
     return { action: 'node-updates', nodes: String(fieldOf(input, 'node')), guests: String(fieldOf(input, 'guests')) }
+  if (runbook === 'guests-update' || runbook === 'guest-update-check')
+    return { action: runbook === 'guests-update' ? 'guest-updates' : runbook, vmids: String(fieldOf(input, 'vmids')) }
   const children = runbook === 'many' ? fieldOf(input, 'runs') : null
   const requests: Request[] = Array.isArray(children) ? children : [{ runbook, input }]
   const [action, ...others] = new Set(requests.map(guestActionOf))

@@ -14,6 +14,7 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newGuestUpdates: 'Guests are updated after a snapshot, checked afterwards, and rolled back if the update breaks them',
   newBackups: 'The Backups page shows 14 nights of every guest, and edits, runs and prunes backup jobs',
   newRestoreTests: 'Restore tests start a backup as an isolated copy, to prove that it works',
   newSchedules: 'Schedules repeat starts, shutdowns, snapshots, restore tests and node updates',

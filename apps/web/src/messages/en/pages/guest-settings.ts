@@ -5,6 +5,7 @@ export const guestSettings = {
   'tab-options': 'Options',
   'tab-snapshots': 'Snapshots',
   'tab-backups': 'Backups',
+  'tab-updates': 'Updates',
   'tab-activity': 'Activity',
   stateFor: '{{state}} for {{age}}',
   webPage: 'Web page',

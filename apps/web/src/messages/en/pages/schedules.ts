@@ -50,6 +50,8 @@ export const schedules = {
   'action-reboot': 'Reboot',
   'action-snapshot': 'Take snapshot',
   'action-restore-test': 'Test restore',
+  'action-guest-updates': 'Update guests',
+  'action-guest-update-check': 'Check guests for updates',
   'action-node-updates': 'Update nodes',
   target: 'Guests',
   'target-vmids': 'Selected',

@@ -74,6 +74,7 @@ export const actions = {
   'storage-edit': 'Edit options',
   'storage-remove': 'Remove',
   'replication-create': 'Add replication job',
+  'guest-update': 'Update',
   'restore-test': 'Test restore',
   schedule: 'Create schedule',
   'first-backup': 'Set up backups',

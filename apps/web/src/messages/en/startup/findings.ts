@@ -187,6 +187,7 @@ export const findings = {
   'part-stoppingNodes': 'Nodes that a change reboots or shuts down',
   'part-removedGuests': 'Guests removed for a restore',
   'part-schedules': 'Schedules',
+  'part-guestUpdates': 'Guest updates',
   'part-restoreTests': 'Restore tests',
   'part-plannedChanges': 'Planned changes',
   'part-ownData': 'Steward’s own data',

@@ -139,6 +139,7 @@ export const shell = {
   demoTry: 'Everything is simulated. Try:',
   allScenarios: 'All scenarios',
   demoBoard: 'Household board',
+  demoBadUpdate: 'Install a bad update',
   'trouble-fill-storage': 'Fill a storage',
   'trouble-hang-shutdown': 'Hang a shutdown',
   'trouble-unplug-node': 'Unplug a node',

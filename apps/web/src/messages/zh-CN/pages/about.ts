@@ -17,6 +17,7 @@ export const about = translationOf<typeof english>()({
   updatesSmall: '新功能和更新命令',
   versionOf: 'Steward {{version}}',
   newIn: '{{version}} 的新功能',
+  newGuestUpdates: '客户机在创建快照后更新，随后接受检查；如果更新造成损坏，则会回滚',
   newBackups: '“备份”页面显示每台客户机最近 14 晚的备份，并可编辑、运行备份作业和清理备份',
   newRestoreTests: '还原测试将备份作为隔离的副本启动，以验证其可用',
   newSchedules: '计划任务可重复执行启动、关机、快照、还原测试和节点更新',

@@ -7,6 +7,7 @@ export const guestSettings = translationOf<typeof english>()({
   'tab-options': '选项',
   'tab-snapshots': '快照',
   'tab-backups': '备份',
+  'tab-updates': '更新',
   'tab-activity': '动态',
   stateFor: '{{state}} {{age}}',
   webPage: '网页',

@@ -49,6 +49,8 @@ export const schedules = translationOf<typeof english>()({
   'action-reboot': '重启',
   'action-snapshot': '创建快照',
   'action-restore-test': '测试还原',
+  'action-guest-updates': '更新客户机',
+  'action-guest-update-check': '检查客户机更新',
   'action-node-updates': '更新节点',
   target: '客户机',
   'target-vmids': '指定',

@@ -76,6 +76,7 @@ export const actions = translationOf<typeof english>()({
   'storage-edit': '编辑选项',
   'storage-remove': '删除',
   'replication-create': '添加复制作业',
+  'guest-update': '更新',
   'restore-test': '测试还原',
   schedule: '创建计划任务',
   'first-backup': '设置备份',

@@ -182,6 +182,7 @@ export const findings = translationOf<typeof english>()({
   'part-stoppingNodes': '正由操作重启或关闭的节点',
   'part-removedGuests': '为还原而删除的客户机',
   'part-schedules': '计划任务',
+  'part-guestUpdates': '客户机更新',
   'part-restoreTests': '还原测试',
   'part-plannedChanges': '计划的操作',
   'part-ownData': 'Steward 自身的数据',

@@ -136,6 +136,7 @@ export const shell = translationOf<typeof english>()({
   demoTry: '一切均为模拟。试一试：',
   allScenarios: '所有场景',
   demoBoard: '家庭看板',
+  demoBadUpdate: '安装有问题的更新',
   'trouble-fill-storage': '写满存储',
   'trouble-hang-shutdown': '让关机卡住',
   'trouble-unplug-node': '拔掉节点电源',

@@ -39,9 +39,10 @@ export function useGuestTabs(guest: GuestRow): (PageTab & { key: GuestTab })[] {
     },
     snapshots: { count: snapshots, value: snapshots === 0 ? t('guestSettings:none') : snapshots },
     backups: { count, value: backedUpAt && formatDateTime(backedUpAt, locale, now) },
+    updates: {},
     activity: { value: latest && cleanText(latest.text, 60).plain },
   }
-  const hidden = [...(hasOwnGuests ? ['hardware', 'options'] : []), ...(guest.template ? ['snapshots'] : [])]
+  const hidden = [...(hasOwnGuests ? ['hardware', 'options'] : []), ...(guest.template ? ['snapshots', 'updates'] : [])]
   return guestTabs
     .filter((key) => !hidden.includes(key))
     .map((key) => ({

@@ -150,6 +150,12 @@ function InstallStep({ node, commands, isNow }: StepProps) {
           </>
         )}
       </Disclosure>
+      <Disclosure summary={t('channel:guestUpdates')}>
+        <p className="text-sm text-ink-2">{t('channel:guestUpdatesWhy')}</p>
+        <CodeLine command={commands.guestUpdates.enable} />
+        <p className="text-sm text-ink-2">{t('channel:guestUpdatesOff')}</p>
+        <CodeLine command={commands.guestUpdates.disable} />
+      </Disclosure>
     </>
   )
 }

@@ -1,0 +1,155 @@
+import { Link } from '@tanstack/react-router'
+import { type ReactNode, useState } from 'react'
+import { useNow } from '../../api/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { Button, cx, DataTable, Loading, sanitizeInlineName, Section, WithRunStrings } from '../../ui/index.ts'
+import type { GuestLine } from './groups.ts'
+import { guestColumns, GuestName, phaseClasses, phases } from './guest-columns.tsx'
+import { ObstacleText } from './ObstacleText.tsx'
+import { isNoteworthy, ResultLabel } from './ResultLabel.tsx'
+import { TurnOnDialog } from './TurnOnDialog.tsx'
+import { useDailyCheck } from './use-daily-check.ts'
+import type { GuestUpdateList } from './use-guest-updates.ts'
+
+/** The guests on the Updates page: those with updates in their order, then all others with the reason. */
+export function GuestUpdatesSection({ list }: { list: GuestUpdateList }) {
+  if (list.error) return <ErrorNotice error={list.error} onAgain={list.again} />
+  if (list.isLoading) return <Loading rows={4} />
+  return (
+    <WithRunStrings fallback={<Loading rows={4} />}>
+      {list.waiting.length > 0 && <Waiting list={list} />}
+      <NotIncluded list={list} />
+    </WithRunStrings>
+  )
+}
+
+function Waiting({ list }: { list: GuestUpdateList }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const now = useNow()
+  return (
+    <Section label={t('guestUpdates:guests')} small={t('guestUpdates:how')} action={<ScheduleLink list={list} />}>
+      <DataTable
+        label={t('guestUpdates:guests')}
+        rows={list.waiting}
+        keyOf={({ guest }) => guest.id}
+        columns={guestColumns(list, { t, cluster, now })}
+        detailOf={({ last, count }) =>
+          last && isNoteworthy(last) ? (
+            <div className="sm:ps-9">
+              <ResultLabel result={last} />
+            </div>
+          ) : count?.needsReview ? (
+            <p className="text-ink-2 sm:ps-9">{t('guestUpdates:needsReview')}</p>
+          ) : null
+        }
+      />
+      <p className="flex flex-wrap justify-end gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3 max-lg:hidden">
+        {phases.map((phase) => (
+          <span key={phase} className="flex items-center gap-2">
+            <i className={cx('h-2.5 w-4.5 rounded-[1px]', phaseClasses[phase])} />
+            {t(`guestUpdates:phase-${phase}`)}
+          </span>
+        ))}
+      </p>
+    </Section>
+  )
+}
+
+function ScheduleLink({ list }: { list: GuestUpdateList }) {
+  const { t, locale } = useLocale()
+  const cluster = useClusterId()
+  const [next] = useDailyCheck()
+    .all.filter(({ definition }) => definition.action.kind === 'guest-updates')
+    .toSorted((a, b) => (a.next?.at ?? Infinity) - (b.next?.at ?? Infinity))
+  if (next?.next)
+    return (
+      <Link {...paths.scheduleForm(cluster, { id: String(next.id) })}>
+        {t('guestUpdates:nextUpdate', { time: formatDateTime(next.next.at, locale) })}
+      </Link>
+    )
+  if (list.checkable.length === 0) return null
+  const vmids = list.checkable.map(({ vmid }) => vmid).join()
+  return <Link {...paths.scheduleForm(cluster, { action: 'guest-updates', vmids })}>{t('guestUpdates:schedule')}</Link>
+}
+
+/** Longer lists end with a count. */
+const namesAtMost = 30
+
+function NotIncluded({ list }: { list: GuestUpdateList }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const [isTurningOn, setTurningOn] = useState(false)
+  const { waiting, upToDate, unchecked, off, excluded } = list
+  const noted = upToDate.filter(({ last, count }) => (last && isNoteworthy(last)) || count?.needsReboot)
+  const quiet = upToDate.filter((line) => !noted.includes(line))
+  const candidates = off.filter(({ mayConfigure }) => mayConfigure)
+  const names = (lines: readonly GuestLine[]) =>
+    lines
+      .slice(0, namesAtMost)
+      .map(({ guest }) => sanitizeInlineName(guest.name ?? guest.id, 40))
+      .join(t('comma')) + (lines.length > namesAtMost ? ` +${lines.length - namesAtMost}` : '')
+  const single = (line: GuestLine, text: ReactNode) => ({
+    key: line.guest.id,
+    name: <GuestName line={line} cluster={cluster} />,
+    text,
+  })
+  const summary = (key: 'upToDate' | 'off', lines: readonly GuestLine[]) =>
+    lines.length === 0
+      ? []
+      : {
+          key,
+          name: t('updates:guests', { count: lines.length }),
+          text: t(`guestUpdates:${key}List`, { names: names(lines) }),
+        }
+  const rows = [
+    ...noted.map((line) =>
+      single(
+        line,
+        line.last && isNoteworthy(line.last) ? <ResultLabel result={line.last} /> : t('guestUpdates:rebootLeft'),
+      ),
+    ),
+    ...[...unchecked, ...excluded].map((line) =>
+      single(
+        line,
+        <div className="grid gap-1">
+          {line.last && isNoteworthy(line.last) && <ResultLabel result={line.last} />}
+          <span>
+            <ObstacleText guest={line.guest} row={line} />
+          </span>
+        </div>,
+      ),
+    ),
+    summary('upToDate', quiet),
+    summary('off', off),
+  ].flat()
+  if (rows.length === 0) return null
+  const label = t(waiting.length > 0 ? 'guestUpdates:notIncluded' : 'guestUpdates:guests')
+  const turnOn = candidates.length > 0 && (
+    <Button size="small" onClick={() => setTurningOn(true)}>
+      {t('guestUpdates:turnOn')}
+    </Button>
+  )
+  return (
+    <Section label={label} action={turnOn || (waiting.length === 0 && <ScheduleLink list={list} />)}>
+      <DataTable
+        label={label}
+        rows={rows}
+        keyOf={({ key }) => key}
+        columns={[
+          { id: 'name', head: t('guestUpdates:guest'), width: '13rem', cell: ({ name }) => name },
+          {
+            id: 'reason',
+            head: t('guestUpdates:state'),
+            onPhone: 'below',
+            cell: ({ text }) => <div className="text-ink-2">{text}</div>,
+          },
+        ]}
+      />
+      {isTurningOn && <TurnOnDialog lines={candidates} onClose={() => setTurningOn(false)} />}
+    </Section>
+  )
+}

@@ -1,0 +1,94 @@
+import { useState } from 'react'
+import { useClusterId } from '../../cluster/index.ts'
+import { type T, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { joinSentences, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
+import { Button, ButtonLink, Crumbs, PageHead } from '../../ui/index.ts'
+import type { GuestUpdateList } from '../guest-updates/index.ts'
+import type { GuestChoice } from './use-node-lines.ts'
+import { describeEmptyUpdateList, type Updates } from './use-updates.ts'
+
+type Props = { found: Updates; guests: GuestUpdateList; isLoading: boolean; choice: GuestChoice }
+
+const nodeCountOf = ({ updates }: Updates): number => new Set(updates.flatMap(({ nodes }) => nodes)).size
+
+function titleOf({ found, guests: { waiting, unchecked, off } }: Props, t: T): string {
+  const [nodes, guests] = [nodeCountOf(found), waiting.length]
+  if (nodes > 0 && guests > 0)
+    return t('guestUpdates:bothHave', {
+      nodes: t('guestUpdates:nodes', { count: nodes }),
+      guests: t('updates:guests', { count: guests }),
+    })
+  if (guests > 0) return t('guestUpdates:guestsHave', { count: guests })
+  if (nodes > 0) return t('updates:nodesHave', { count: nodes })
+  const empty = describeEmptyUpdateList(found, t)
+  // Nothing is known about guests that were not checked.
+  return empty === t('updates:none') && unchecked.length + off.length > 0 ? t('guestUpdates:nodesUpToDate') : empty
+}
+
+function leadOf({ found: { updates, news }, guests: { waiting, unchecked } }: Props, t: T): string {
+  const count = waiting.reduce((sum, line) => sum + (line.count?.packages ?? 0), updates.length)
+  const onNodes = updates.filter(({ name }) => news.found.get(name)?.fixes.length).length
+  const secure = waiting.reduce((sum, line) => sum + (line.count?.security?.length ?? 0), onNodes)
+  const packages = `${t('updates:count', { count })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
+  return joinSentences([
+    ...(count > 0 ? [packages] : []),
+    ...(unchecked.length > 0 ? [t('guestUpdates:uncheckedCount', { count: unchecked.length })] : []),
+  ])
+}
+
+export function UpdatesHead(props: Props) {
+  const { found, guests, isLoading, choice } = props
+  const t = useT()
+  const cluster = useClusterId()
+  const offered = useOfferedRunbooks()
+  const [isRefreshing, setRefreshing] = useState(false)
+  const toCheck = guests.checkable.map(({ vmid }) => vmid)
+  const vmids = guests.selected.map(({ vmid }) => vmid)
+  const hasNodeUpdates = nodeCountOf(found) > 0
+
+  async function refresh() {
+    const title = t('updates:refresh')
+    setRefreshing(true)
+    if (offered.has('packages-refresh'))
+      await startOrConfirm(cluster, { runbook: 'packages-refresh', input: {} }, title)
+    if (toCheck.length > 0)
+      await startOrConfirm(cluster, { runbook: 'guest-update-check', input: { vmids: toCheck } }, title)
+    setRefreshing(false)
+  }
+
+  return (
+    <>
+      <Crumbs label={t('updates:title')}>{t('updates:title')}</Crumbs>
+      <PageHead
+        title={isLoading ? t('updates:checking') : titleOf(props, t)}
+        lead={leadOf(props, t) || '\u00a0'}
+        aside={
+          <span className="inline-flex flex-wrap gap-2">
+            {(offered.has('packages-refresh') || toCheck.length > 0) && (
+              <Button busy={isRefreshing} onClick={() => void refresh()}>
+                {t('updates:refresh')}
+              </Button>
+            )}
+            {offered.has('cluster-update') && (
+              <ButtonLink
+                variant={hasNodeUpdates && vmids.length === 0 ? 'primary' : 'plain'}
+                {...paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
+              >
+                {t('updates:all')}
+              </ButtonLink>
+            )}
+            {vmids.length > 0 && (
+              <ButtonLink
+                variant="primary"
+                {...paths.planRun(cluster, toPlanSearch({ runbook: 'guests-update', input: { vmids } }))}
+              >
+                {t('guestUpdates:updateSelected', { count: vmids.length })}
+              </ButtonLink>
+            )}
+          </span>
+        }
+      />
+    </>
+  )
+}
