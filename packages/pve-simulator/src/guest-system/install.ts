@@ -40,6 +40,7 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
   function install(): void {
     world.guestInstallations.set(guest.vmid, (world.guestInstallations.get(guest.vmid) ?? 0) + 1)
     const { packages = [], removals = [], installSeconds = 20, installFails } = guest.system
+    save({ isUnpacking: true })
     log('Reading package lists...', 'Calculating upgrade...', ...removals.map((name) => `Removing ${name} ...`))
     for (const [index, one] of packages.entries())
       later((installSeconds * (index + 1)) / (packages.length + 1), () => {
@@ -51,7 +52,7 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
       })
     later(installSeconds, () => {
       if (installFails) log('E: Sub-process /usr/bin/dpkg returned an error code (1)')
-      else guest.system = { ...guest.system, removals: [] }
+      guest.system = { ...guest.system, ...(installFails ? { refresh: 'interrupted' } : { removals: [] }) }
       end(installFails ? 'failed' : 'succeeded')
     })
   }

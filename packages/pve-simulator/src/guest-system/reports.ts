@@ -35,7 +35,9 @@ const rebootFact = (guest: Guest) => fact('reboot', needsReboot(guest) ? 'yes' :
 
 export function countReport(guest: Guest): string {
   const { id, name, version, manager } = distributionOf(guest)
-  const { locked, refresh = 'works' } = guest.system
+  const unfinished = Object.values(guest.system.installations).find((one) => one.isUnpacking && !one.result)
+  const locked = guest.system.locked || unfinished?.boot === guest.startedAt
+  const refresh = unfinished ? 'interrupted' : (guest.system.refresh ?? 'works')
   const system = section('system', [`NAME="${name}"`, ...(version ? [`VERSION_ID="${version}"`] : []), `ID=${id}`])
   if (!manager) return system + fact('unsupported', id === 'haos' ? 'appliance' : 'no-package-manager')
   const failure = locked ? ['locked', lockWords] : refresh === 'works' ? undefined : refreshFailures[refresh]

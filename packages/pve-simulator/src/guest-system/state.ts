@@ -4,6 +4,8 @@ export interface Installation {
   /** The start time of the guest when it began. Its process does not survive another start. */
   readonly boot: number
   readonly log: readonly string[]
+  /** It has the package manager's lock, and has begun to change packages. */
+  readonly isUnpacking?: boolean
   /** The lines that the script saves when it ends. */
   readonly result?: string
 }

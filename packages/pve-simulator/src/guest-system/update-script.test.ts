@@ -89,9 +89,22 @@ test('a stop cuts the installation off', async () => {
   await open({ packages: [nginx], installSeconds: 3000 })
   await update()
   expect(state()).toBe('running')
+  expect(run('count')).toContain('@failed locked')
   await task('qemu/100/status/stop')
   await task('qemu/100/status/start')
   expect(state()).toBe('cut-off')
+  expect(run('count')).toContain('@failed interrupted')
+})
+
+test('a frozen agent answers like one that runs no commands', async () => {
+  await open({})
+  const ask = (method: string, path: string, form?: string) =>
+    bench.ask(method, `/nodes/pve/qemu/100/agent/${path}`, { as: 'root', ...(form && { form }) })
+  await ask('POST', 'fsfreeze-freeze')
+  expect((await ask('POST', 'exec', 'command=/bin/true')).reason).toContain('guest-exec has been disabled')
+  expect((await ask('GET', 'info')).text).toContain('"name":"guest-exec","enabled":false')
+  await ask('POST', 'fsfreeze-thaw')
+  expect((await ask('POST', 'exec', 'command=/bin/true')).status).toBe(200)
 })
 
 test('the agent reports the end of a command once', async () => {

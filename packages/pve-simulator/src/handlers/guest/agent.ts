@@ -3,7 +3,7 @@ import { runUpdateScript } from '../../guest-system/update-script.ts'
 import { runScriptInGuest } from '../../guests/guest-commands.ts'
 import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
-import { serverError } from '../../protocol/errors.ts'
+import { ApiError, serverError } from '../../protocol/errors.ts'
 import { drivesOf, isAgentEnabled, isRunning, nameOf, type Guest } from '../../world/guest.ts'
 
 type Row = Record<string, unknown>
@@ -114,9 +114,12 @@ const osinfo = (guest: Guest): Row =>
 /** Red Hat's agent runs no commands by default. */
 const refuses = (guest: Guest) => guest.agent === 'refuses'
 
+/** A frozen agent cannot be told from one that refuses, except by `fsfreeze-status` (docs/dev/pve-behaviour.md §9.4). */
+const runsCommands = (guest: Guest) => !refuses(guest) && !guest.frozen
+
 function requireAllowed(guest: Guest, command: string): void {
-  if (refuses(guest)) throw serverError(`Agent error: Command ${command} has been disabled`)
-  if (guest.frozen) throw serverError(`Agent error: Command ${command} has been disabled: the agent is in frozen state`)
+  if (!runsCommands(guest))
+    throw serverError(`Agent error: Command ${command} has been disabled: the command is not allowed`)
 }
 
 async function exec(call: ApiCall): Promise<Row> {
@@ -124,10 +127,8 @@ async function exec(call: ApiCall): Promise<Row> {
   requireAllowed(guest, 'guest-exec')
   const { world } = call
   const command = call.list('command')
-  if (isWindows(guest) && command[0]?.startsWith('/'))
-    throw serverError(
-      "Agent error: Guest agent command failed, error was 'Failed to execute child process (No such file or directory)'",
-    )
+  // PVE fails to send the agent's error for a missing program (docs/dev/pve-behaviour.md §9.5).
+  if (isWindows(guest) && command[0]?.startsWith('/')) throw new ApiError(596, 'Broken pipe', { emptyBody: true })
   const script = call.text('input-data') ?? ''
   const report = script === '' ? undefined : runUpdateScript(world, guest, command)
   if (!report) runScriptInGuest(world, guest, script)
@@ -144,7 +145,7 @@ async function execStatus(call: ApiCall): Promise<Row> {
   requireAllowed(guest, 'guest-exec-status')
   const pid = call.number('pid') ?? 0
   const job = guest.execs.get(pid)
-  if (!job) throw serverError(`Agent error: Invalid parameter 'pid'`)
+  if (!job) throw serverError('Agent error: PID ld does not exist')
   if (call.world.now() < job.until) return { exited: 0 }
   // The agent forgets a command once it has reported its end (QEMU: qga/commands.c).
   guest.execs.delete(pid)
@@ -172,7 +173,7 @@ export const agentHandlers: Handlers = {
     supported_commands: ['guest-ping', 'guest-exec', 'guest-exec-status', 'guest-file-open', 'guest-file-read'].map(
       (name) => ({
         name,
-        enabled: name === 'guest-ping' || !refuses(guest),
+        enabled: name === 'guest-ping' || runsCommands(guest),
         'success-response': true,
       }),
     ),
