@@ -738,7 +738,7 @@ dnf_refresh() { dnf_with ask dnf --assumeno makecache --refresh; }
 dnf_ready() { :; }
 dnf_plan() {
   dnf_with ask dnf -C --assumeno upgrade || mentions '^Operation aborted' || return
-  plan=$(lines "$out" | sed -n '/^Transaction Summary/q; /^ *Package  *Arch/,$p' | grep -E '^ |:$' | tr -s ' ')
+  plan=$(lines "$out" | sed -n '/^Transaction Summary/q; /^ *Package\( \|$\)/,$p' | grep -E '^ |:$' | tr -s ' ')
   [ -n "$plan" ] || mentions '^Nothing to do'
 }
 dnf_details() {
@@ -765,7 +765,7 @@ zypper_plan() {
 }
 zypper_details() {
   ask zypper -n -x --no-refresh list-updates --all &&
-    section held 30000 "$(lines "$out" | sed -n 's/.*<update [^>]*name="\([^"]*\)".*/\1/p')"
+    section held 30000 "$(lines "$out" | tr '<' '\n' | sed -n 's/^update .*name="\([^"]*\)".*/\1/p')"
   ask zypper -n -x --no-refresh search -t patch && mentions '<solvable ' &&
     zypper_with ask zypper -n -x --no-refresh patch --dry-run --with-interactive --category security &&
     section security 100000 "$(zypper_changes)"
@@ -799,7 +799,7 @@ pacman_plan() {
   plan=$(lines "$out" | sed -n 's/^package //p' | sort)
 }
 pacman_details() {
-  section held 30000 "$(lines "$out" | sed -n 's/^warning: \([^ ]*\): ignoring package upgrade.*/\1/p')"
+  section held 30000 "$(pacman -Qu --dbpath "$pacman_copy" | sed -n 's/ .*\[ignored\]$//p')"
   section installed 100000 "$(pacman -Q)"
 }
 pacman_install() { cp -pR "$pacman_copy/sync" "$pacman_own/" && pacman -Su --noconfirm --noprogressbar; }
@@ -889,6 +889,7 @@ start() {
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
   deadline=$(($(now) + 300))
+  logged=$(wc -c <"$run/log")
   if ! "${manager}_ready" || ! "${manager}_plan"; then
     is_locked && return 1
     lines "$out"
@@ -901,7 +902,7 @@ try_install() {
     # From here on, something may have been installed.
     tried=failed
     result=failed
-    out=$(tail -n 3 "$run/log")
+    out=$(tail -c "+$((logged + 1))" "$run/log" | tail -n 8)
     ! is_locked
   fi
 }

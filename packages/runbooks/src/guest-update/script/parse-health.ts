@@ -12,7 +12,7 @@ type Unit = Map<string, string>
 
 /** Logins, consoles, one instance for each connection, and the update itself. */
 const passingUnit =
-  /^(?:user@|user-runtime-dir@|(?:serial-|container-|console-)?getty[@.]|autovt@|steward-update-)|@\d+-/
+  /^(?:user@|user-runtime-dir@|(?:serial-|container-|console-)?getty[@.]|autovt@|steward-update-)|@\d+-.*[:-]\d+\.service$/
 
 const isPassing = (unit: Unit) =>
   unit.get('Type') === 'oneshot' || unit.get('Transient') === 'yes' || passingUnit.test(unit.get('Id') ?? '')

@@ -47,13 +47,17 @@ const dnf: Parser = (plan, frame) => {
   const security = frame.section('security')
   const fixes = security && new Set(security.map(withoutArchitecture))
   let heading = ''
-  for (const line of plan.slice(1)) {
+  // The table's head takes several lines if a name is long.
+  const first = plan.findIndex((line) => !line.startsWith(' '))
+  for (const line of plan.slice(Math.max(0, first))) {
     const [name = '', second = '', version] = wordsOf(line)
+    // The second line of the heading "Skipping packages with conflicts".
+    if (line.startsWith('(add ')) continue
     if (!line.startsWith(' ')) heading = line
     // dnf 4 prints "replacing name.arch version", dnf 5 "replacing name arch version repository size".
     else if (name === 'replacing')
       changes.removals.push(wordsOf(line).length > 3 ? second : withoutArchitecture(second))
-    else if (/(?:groups|streams|profiles):$/i.test(heading)) continue
+    else if (/(?:groups|modules|streams|profiles):$/i.test(heading)) continue
     else if (version === undefined) return null
     else if (heading.startsWith('Removing')) changes.removals.push(name)
     else if (heading.startsWith('Skipping')) changes.held.push(name)

@@ -25,7 +25,7 @@ dnf_refresh() { dnf_with ask dnf --assumeno makecache --refresh; }
 dnf_ready() { :; }
 dnf_plan() {
   dnf_with ask dnf -C --assumeno upgrade || mentions '^Operation aborted' || return
-  plan=$(lines "$out" | sed -n '/^Transaction Summary/q; /^ *Package  *Arch/,$p' | grep -E '^ |:$' | tr -s ' ')
+  plan=$(lines "$out" | sed -n '/^Transaction Summary/q; /^ *Package\( \|$\)/,$p' | grep -E '^ |:$' | tr -s ' ')
   [ -n "$plan" ] || mentions '^Nothing to do'
 }
 dnf_details() {
@@ -52,7 +52,7 @@ zypper_plan() {
 }
 zypper_details() {
   ask zypper -n -x --no-refresh list-updates --all &&
-    section held 30000 "$(lines "$out" | sed -n 's/.*<update [^>]*name="\([^"]*\)".*/\1/p')"
+    section held 30000 "$(lines "$out" | tr '<' '\n' | sed -n 's/^update .*name="\([^"]*\)".*/\1/p')"
   ask zypper -n -x --no-refresh search -t patch && mentions '<solvable ' &&
     zypper_with ask zypper -n -x --no-refresh patch --dry-run --with-interactive --category security &&
     section security 100000 "$(zypper_changes)"
@@ -86,7 +86,7 @@ pacman_plan() {
   plan=$(lines "$out" | sed -n 's/^package //p' | sort)
 }
 pacman_details() {
-  section held 30000 "$(lines "$out" | sed -n 's/^warning: \([^ ]*\): ignoring package upgrade.*/\1/p')"
+  section held 30000 "$(pacman -Qu --dbpath "$pacman_copy" | sed -n 's/ .*\[ignored\]$//p')"
   section installed 100000 "$(pacman -Q)"
 }
 pacman_install() { cp -pR "$pacman_copy/sync" "$pacman_own/" && pacman -Su --noconfirm --noprogressbar; }

@@ -18,6 +18,7 @@ start() {
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
   deadline=$(($(now) + 300))
+  logged=$(wc -c <"$run/log")
   if ! "${manager}_ready" || ! "${manager}_plan"; then
     is_locked && return 1
     lines "$out"
@@ -30,7 +31,7 @@ try_install() {
     # From here on, something may have been installed.
     tried=failed
     result=failed
-    out=$(tail -n 3 "$run/log")
+    out=$(tail -c "+$((logged + 1))" "$run/log" | tail -n 8)
     ! is_locked
   fi
 }

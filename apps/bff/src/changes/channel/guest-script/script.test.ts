@@ -1,0 +1,149 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { guestScript, parseGuestHealth, parseInstallState, parseUpdateCount } from '@steward/runbooks'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { pollInRealTime } from '../../../testing/time.ts'
+
+/** The real script in a directory that stands in for a guest's `/`, with a stand-in for apt. */
+let top: string
+const id = '0123456789abcdef'
+const home = 'var/lib/steward-update'
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(top, path)), { recursive: true })
+  writeFileSync(join(top, path), text, { mode: 0o755 })
+}
+const program = (name: string, body: string) => write(`usr/bin/${name}`, `#!/bin/sh\ncd ${top}\n${body}\n`)
+const read = (path: string) => (existsSync(join(top, path)) ? readFileSync(join(top, path), 'utf8') : '')
+
+beforeEach(() => {
+  top = mkdtempSync(join(tmpdir(), 'steward-guest-'))
+  write('etc/os-release', 'ID=debian\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\n')
+  write('plan', 'Inst nginx [1.0] (1.1 Debian:13/stable [amd64]) []\n')
+  write('install', 'echo "Setting up nginx"; : >plan')
+  for (const name of ['dpkg', 'dpkg-query', 'sync']) program(name, ':')
+  program(
+    'apt-get',
+    `case "$*" in
+      *check) [ ! -e locked ] || { echo 'E: Could not get lock /var/lib/dpkg/lock-frontend'; exit 100; } ;;
+      *update) echo refresh >>calls; cat warning 2>/dev/null; : ;;
+      -s*) cat plan ;;
+      -y*) echo install >>calls; . ./install ;;
+    esac`,
+  )
+})
+afterEach(() => rmSync(top, { recursive: true, force: true }))
+
+test('the script fits into the guest agent’s input', () => {
+  expect(Buffer.byteLength(guestScript)).toBeLessThan(64 * 1024)
+})
+
+describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
+  const script = () =>
+    guestScript
+      .replace(/^PATH=.*$/m, `PATH=${top}/usr/bin:/usr/bin:/bin`)
+      .replace('\ntop=\n', `\ntop=${top}\n`)
+      .replace('sleep 3', 'sleep 0.1')
+  const run = (words: string[], input = script()) =>
+    spawnSync(shell, ['-s', '--', ...words], { input, encoding: 'utf8' })
+  const count = () => parseUpdateCount(run(['count']).stdout)
+  const state = () => parseInstallState(run(['state', id]).stdout)
+  function digest(): string {
+    const counted = count()
+    return counted.kind === 'counted' ? counted.digest : ''
+  }
+  async function ended() {
+    await pollInRealTime(() => state()?.state !== 'running', 'the end of the installation')
+    return state()
+  }
+
+  test('an ID installs once, without a refresh', async () => {
+    expect(state()?.state).toBe('none')
+    const start = ['start', id, digest()]
+    run(start)
+    run(start)
+    expect(await ended()).toMatchObject({ state: 'succeeded', remaining: 0, log: 'Setting up nginx' })
+    write('plan', 'Inst nginx [1.0] (1.1 Debian:13/stable [amd64])\n')
+    expect(parseInstallState(run(start).stdout)?.state).toBe('succeeded')
+    expect(read('calls')).toBe('refresh\ninstall\n')
+  })
+
+  test('it waits for a lock, and installs nothing that changed meanwhile', async () => {
+    const counted = digest()
+    write('locked', '')
+    run(['start', id, counted])
+    await pollInRealTime(() => state()?.log.includes('Could not get lock'), 'the wait for the lock')
+    write('plan', `${read('plan')}Remv postgresql [17]\n`)
+    rmSync(join(top, 'locked'))
+    expect((await ended())?.state).toBe('changed')
+    expect(read('calls')).toBe('refresh\n')
+  })
+
+  test('a lock that is never released ends it', async () => {
+    const counted = digest()
+    write('locked', '')
+    run(['start', id, counted], script().replace('+ 600', '+ 1'))
+    expect((await ended())?.state).toBe('locked')
+    expect(read('calls')).toBe('refresh\n')
+  })
+
+  test('a failed installation cannot claim success in its log', async () => {
+    write('install', 'printf "@state succeeded\\n@end"; exit 100')
+    run(['start', id, digest()])
+    expect(await ended()).toMatchObject({ state: 'failed', remaining: 1, log: '@state succeeded\n@end' })
+  })
+
+  test('an installation whose process is gone is cut off', async () => {
+    write('install', 'kill -9 $PPID')
+    run(['start', id, digest()])
+    expect((await ended())?.state).toBe('cut-off')
+  })
+
+  test('old installations are removed', async () => {
+    const [old, recent] = ['a', 'b'].map((letter) => `${home}/${letter.repeat(16)}`)
+    for (const folder of [old, recent]) write(`${folder}/log`, 'kept')
+    utimesSync(join(top, old ?? ''), 0, 0)
+    run(['start', id, digest()])
+    await ended()
+    expect([read(`${old}/log`), read(`${recent}/log`)]).toEqual(['', 'kept'])
+  })
+
+  test('a refresh that only warns has failed', () => {
+    write('warning', 'W: Some index files failed to download.\n')
+    expect(count()).toMatchObject({ kind: 'failed', reason: 'refresh' })
+  })
+
+  test('an appliance is left alone', () => {
+    write('etc/os-release', 'ID=haos\n')
+    expect(count()).toMatchObject({ kind: 'unsupported', reason: 'appliance' })
+    expect(read('calls')).toBe('')
+  })
+
+  test('kernels are compared in a VM only', () => {
+    program('uname', 'echo 6.12.9-amd64')
+    for (const version of ['6.12.9', '6.12.48']) write(`lib/modules/${version}-amd64/kernel/x`, '')
+    expect(count()).toMatchObject({ needsReboot: true })
+    write('proc/1/environ', 'TERM=linux\0container=lxc\0')
+    expect(count()).toMatchObject({ needsReboot: false })
+  })
+
+  test('a Docker daemon that is stopped is not asked', () => {
+    program(
+      'docker',
+      `echo docker >>calls; case $1 in ps) echo ${'a'.repeat(64)} ;; *) echo '/db running false healthy' ;; esac`,
+    )
+    expect(parseGuestHealth(run(['health']).stdout)?.containers).toEqual([])
+    expect(read('calls')).toBe('')
+    write('proc/812/comm', 'dockerd\n')
+    expect(parseGuestHealth(run(['health']).stdout)?.containers).toEqual([{ name: 'db', isHealthy: true }])
+  })
+
+  test('wrong arguments, and a script that was cut off, do nothing', () => {
+    for (const words of [[], ['count', 'x'], ['state', '../../../../etc/'], ['start', id], ['start', id, 'none']])
+      expect(run(words).status).toBe(2)
+    expect(run(['count'], script().slice(0, -60)).stdout).toBe('')
+    expect(read('calls')).toBe('')
+  })
+})
