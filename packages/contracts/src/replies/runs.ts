@@ -311,6 +311,7 @@ export const RunRow = z.object({
     .nullable()
     .describe('The node on which the user must run a shell command before the run continues.'),
   user: z.string(),
+  token: z.string().exactOptional().describe('The ID of the API token that acts on behalf of `user`.'),
   startedAt: z.number(),
   endedAt: z.number().nullable(),
   stepsDone: z.int(),

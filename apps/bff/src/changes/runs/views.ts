@@ -45,6 +45,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     pausedFor: record.pausedFor,
     waitsOn: record.pausedFor === 'person' ? nodeByHand(record) : null,
     user: ownerOf(record),
+    ...(ownerOf(record) !== record.user && { token: record.user }),
     startedAt: record.startedAt,
     endedAt: record.endedAt,
     stepsDone: record.steps.filter((step) => step.state === 'done' || step.state === 'skipped').length,

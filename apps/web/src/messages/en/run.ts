@@ -66,6 +66,8 @@ export const run = {
   headCancelledMany: 'Cancelled. {{what}}',
   headUndone: 'Undone',
   headGivenUp: 'Aborted. Completed steps were not undone.',
+  'head-token': 'PVE no longer accepts the API token {{token}}',
+  lostTokenWhy: 'This change cannot continue. Cancel it, and save its schedule again to get a new token.',
   'head-sign-in': 'Waiting for {{user}} to sign in',
   'head-root-sign-in': 'Next step: sign in as root@pam',
   'head-freeze': 'Waiting: changes are paused',

@@ -63,6 +63,8 @@ export const run = translationOf<typeof english>()({
   headCancelledMany: '已取消。{{what}}',
   headUndone: '已撤销',
   headGivenUp: '已中止，已完成的步骤未撤销。',
+  'head-token': 'PVE 不再接受 API 令牌 {{token}}',
+  lostTokenWhy: '此操作无法继续。请取消它，并重新保存其计划任务以获取新令牌。',
   'head-sign-in': '等待 {{user}} 登录',
   'head-root-sign-in': '下一步：以 root@pam 登录',
   'head-freeze': '等待中：操作已暂停',

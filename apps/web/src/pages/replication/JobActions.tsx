@@ -8,7 +8,7 @@ import { Menu } from '../../ui/index.ts'
 import type { ReplicationJob } from './use-replication-jobs.ts'
 
 export function JobActions({
-  job: { id, disable },
+  job: { id, disable, remove_job: removing },
   name,
   onEdit,
 }: {
@@ -25,6 +25,14 @@ export function JobActions({
   const toggle = t(isPaused ? 'replication:resume' : 'replication:pause')
   const removal = (keep: boolean): RunRequest => ({ runbook: 'replication-remove', input: { id, keep } })
   const link = 'tap cursor-pointer link-action'
+  const removeKeeping = () => confirmRun(cluster, removal(true), named(t('replication:removeKeep')))
+  // A removal waits for the target node. Keeping the replica ends it without that node.
+  if (removing !== undefined)
+    return (
+      <button type="button" className={link} aria-label={named(t('replication:removeKeep'))} onClick={removeKeeping}>
+        {t('replication:removeKeep')}
+      </button>
+    )
   return (
     <span className="flex items-center justify-end gap-3 whitespace-nowrap touch:gap-5">
       {!isPaused && (
@@ -56,7 +64,7 @@ export function JobActions({
             items: [
               {
                 label: t('replication:removeKeep'),
-                onChoose: () => confirmRun(cluster, removal(true), named(t('replication:removeKeep'))),
+                onChoose: removeKeeping,
               },
               {
                 label: t('replication:remove'),

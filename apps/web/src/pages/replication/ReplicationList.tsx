@@ -71,9 +71,7 @@ export function ReplicationList() {
         <div className="min-w-0">
           <JobStatus job={job} status={statusOf(job)} isOverdue={isOverdue} />
         </div>
-        {mayChange && job.remove_job === undefined && (
-          <JobActions job={job} name={name} onEdit={() => setOpen(job.id)} />
-        )}
+        {mayChange && job.remove_job !== 'local' && <JobActions job={job} name={name} onEdit={() => setOpen(job.id)} />}
       </li>
     )
   }

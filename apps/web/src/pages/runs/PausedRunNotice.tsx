@@ -13,7 +13,7 @@ import {
 import { useCluster, useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { currentStepIndex, translateRunMessage, StepCall } from '../../runs/index.ts'
+import { currentStepIndex, translateRunMessage, StepCall, TestTokenSetUp } from '../../runs/index.ts'
 import { ButtonLink, CodeLine, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { RollbackCountdown } from './RollbackCountdown.tsx'
 import { RootSignInForm } from './RootSignInForm.tsx'
@@ -30,7 +30,7 @@ export function PausedRunNotice({ run }: { run: RunReply }) {
     case 'root-sign-in':
       return run.may.signInAsRoot ? <RootSignInForm run={run} /> : null
     case 'sign-in':
-      return <SignIn run={run} />
+      return run.token ? <LostToken run={run} /> : <SignIn run={run} />
     case 'freeze':
       return <Frozen />
     case 'pve':
@@ -118,6 +118,15 @@ function SignIn({ run }: { run: RunReply }) {
           </div>
         )}
       </div>
+    </Section>
+  )
+}
+
+function LostToken({ run }: { run: RunReply }) {
+  const t = useT()
+  return (
+    <Section label={t('run:state-paused')} heavy>
+      {run.runbook === 'restore-test' ? <TestTokenSetUp /> : <p>{t('run:lostTokenWhy')}</p>}
     </Section>
   )
 }

@@ -22,6 +22,7 @@ type Said = Pick<
   | 'left'
   | 'children'
   | 'user'
+  | 'token'
   | 'planned'
   | 'runs'
   | 'returnsAt'
@@ -93,14 +94,14 @@ const isShort = <Run extends Pick<Said, 'state' | 'left'>>(
 ): run is Run & { left: NonNullable<Said['left']> } =>
   Boolean(run.left) && run.state !== 'running' && run.state !== 'paused' && run.state !== 'succeeded'
 
-function pausedHead(run: Pick<RunRow, 'pausedFor' | 'user'>, node: string | null, t: T): string {
+function pausedHead(run: Pick<RunRow, 'pausedFor' | 'user' | 'token'>, node: string | null, t: T): string {
   switch (run.pausedFor) {
     case 'person':
       return node === null ? t('run:head-by-hand') : t('run:head-person', { node })
     case 'confirmation':
       return t('run:head-confirmation')
     case 'sign-in':
-      return t('run:head-sign-in', { user: run.user })
+      return run.token ? t('run:head-token', { token: run.token }) : t('run:head-sign-in', { user: run.user })
     case 'root-sign-in':
       return t('run:head-root-sign-in')
     case 'freeze':

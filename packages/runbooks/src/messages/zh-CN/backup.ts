@@ -127,6 +127,6 @@ export const backup = translationOf<typeof english>()({
   'prune.nothing': '这些规则会保留所有备份',
   'prune.sum': '将删除 {{count}} 个备份（{{size}}），保留 {{kept}} 个',
   'prune.left': '本次只删除最早的备份。请再次清理以删除其余 {{count}} 个。',
-  'prune.only-damaged': '{{name}} 将只剩下验证失败的备份。请保留更多备份，或排除此客户机。',
+  'prune.only-damaged': '{{name}} 将只剩下校验失败的备份。请保留更多备份，或排除此客户机。',
   'prune.kept-gone': '{{name}} 本应保留的备份已被删除。请重新开始。',
 })
