@@ -51,7 +51,6 @@ import { createPermissionRefresher } from './users/access/permission-refresher.t
 import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
 import { createBoardServices } from './users/boards/services.ts'
 import { createBoardTokens } from './users/boards/tokens.ts'
-import { createUrlChecks } from './users/boards/url-checks.ts'
 import { createScriptTokens } from './users/sessions/script-tokens.ts'
 import { createSessions } from './users/sessions/sessions.ts'
 import { createSetupGate, createReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
@@ -134,7 +133,7 @@ export async function createServices(deps: AppDeps) {
   })
   const runs: Runs = await createRuns({
     ...deps,
-    isWebPageUp: createUrlChecks({ clock, proxy: config.playedOutside }).isUp,
+    proxy: config.playedOutside,
     audit,
     sessions,
     channel,

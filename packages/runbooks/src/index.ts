@@ -73,9 +73,11 @@ export { offerTitle } from './offer-titles.ts'
 export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
 export { execPrivilege, missingAgentReason, unsupportedReason } from './guest-update/access.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'
+export type { PageState } from './guest-update/health.ts'
 export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
 export {
   brokenBy,
+  holdsBack,
   isUpdateFailure,
   joinSome,
   lastInstalling,

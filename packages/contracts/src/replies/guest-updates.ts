@@ -27,8 +27,8 @@ export const GuestUpdateOutcome = z
     'rolled-back',
   ])
   .describe(
-    '`updated-unchecked`: nothing could be recorded to compare with. `held-back`: these versions broke the guest ' +
-      'before. `install-failed`: but nothing is known to be broken. `check-failed`: it is not known whether the guest works.',
+    '`updated-unchecked`: nothing could be recorded to compare with. `held-back`: the update before it ' +
+      'went wrong. `install-failed`: but nothing is known to be broken. `check-failed`: it is not known whether the guest works.',
   )
 export type GuestUpdateOutcome = z.infer<typeof GuestUpdateOutcome>
 
@@ -62,7 +62,7 @@ export const GuestUpdateRow = z.object({
       security: z.array(z.string()).nullable().describe('The packages with security fixes; null if unknown.'),
       needsReboot: z.boolean().nullable(),
       needsReview: z.boolean().describe('The update removes packages or changes the release, so it runs on its own.'),
-      brokeBefore: z.boolean().describe('The same versions have broken this guest, so only its own plan tries them.'),
+      brokeBefore: z.boolean().describe('The last update went wrong, so only the guest’s own plan starts another.'),
     })
     .nullable()
     .describe('The last successful check. It is out of date if there is an `obstacle`.'),

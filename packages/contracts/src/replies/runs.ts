@@ -207,8 +207,12 @@ export const RunImpact = z
   .object({
     downtime: z.enum(['none', 'restart', 'off', 'paused', 'for-good', 'maybe']),
     data: z
-      .enum(['none', 'identity', 'settings', 'unsaved-work', 'old-backups', 'if-alive', 'lost'])
-      .describe('`if-alive`: data is lost if a node that is believed to be off is still running.'),
+      .enum(['none', 'identity', 'settings', 'unsaved-work', 'old-backups', 'if-rolled-back', 'if-alive', 'lost'])
+
+      .describe(
+        '`if-rolled-back`: an automatic rollback would lose recent data. ' +
+          '`if-alive`: data is lost if a node that is believed to be off is still running.',
+      ),
     says: TranslatableMessage.nullable().describe('A further explanation, if there is one.'),
   })
   .describe("How a run affects the guest's users and its data.")

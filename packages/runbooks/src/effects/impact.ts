@@ -7,6 +7,7 @@ const losses: readonly RunImpact['data'][] = [
   'identity',
   'old-backups',
   'unsaved-work',
+  'if-rolled-back',
   'if-alive',
   'lost',
 ]

@@ -251,7 +251,7 @@ export function toPlannedSteps(
     ...(step.isNeeded && { conditional: true }),
     ...(step.mayDisconnect && { wayBack: step.mayDisconnect.back }),
     ...(step.confirmation && { confirmWithinSec: step.confirmation.withinSec }),
-    ...(step.act === null && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),
+    ...(step.act === null && !step.isNeeded && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),
   }))
 }
 

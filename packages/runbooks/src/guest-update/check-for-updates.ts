@@ -7,10 +7,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
 import { say } from '../say.ts'
 import { execPermissions, execPrivilege } from './access.ts'
-import { takeSample } from './check-steps.ts'
-import { countUpdates } from './count.ts'
-import { compareWithBaseline, isEmptyBaseline } from './health.ts'
-import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
+import { countUpdates, resolveIfRepaired } from './count.ts'
 
 export const GuestList = z.array(Vmid).min(1).max(1000)
 const Input = z.object({ vmids: GuestList })
@@ -76,16 +73,4 @@ async function whenOutOfReach(vmid: number, error: unknown, pve: PveReader): Pro
   const obstacle = say('guest-update.count-unreadable', { words: error.message })
   await pve.guestUpdate.saveCheck(vmid, { count: (await pve.guestUpdate.stored(vmid))?.count ?? null, obstacle })
   return obstacle
-}
-
-/** Ends the problem of a failed update once everything works again, however the user has repaired it. */
-async function resolveIfRepaired(guest: GuestNow, waiting: number, pve: PveReader): Promise<void> {
-  const report = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
-  if (!report?.before || !needsUser(report)) return
-  const { before } = report
-  // With nothing broken or nothing to compare, only a finished installation shows the repair.
-  const needsInstall = resultOfUpdate(report).outcome === 'install-failed' || isEmptyBaseline(before)
-  if (needsInstall && waiting > 0) return
-  const { kind } = compareWithBaseline(before, await takeSample(guest, before.webPage, pve))
-  if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
 }

@@ -4,15 +4,8 @@ import type { Step } from '../step.ts'
 import { baselineOf, compareWithBaseline, hasGivenUp, isEmptyBaseline, type Sample, type Verdict } from './health.ts'
 import { holdSec } from './order.ts'
 import { hasWork, joinSome, type CheckId, type UpdateReport } from './report.ts'
+import { takeSample } from './sample.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
-
-export async function takeSample(guest: GuestNow, webPage: string | null, pve: PveReader): Promise<Sample> {
-  const [health, answers] = await Promise.all([
-    pve.guestUpdate.health(guest),
-    webPage !== null && pve.guestUpdate.answers(webPage),
-  ])
-  return { health, webPage: answers ? webPage : null }
-}
 
 /** How long to wait for a guest that is booting or does not answer, before recording what there is. */
 const recordSec = 120
@@ -58,8 +51,13 @@ export function judge(watch: Watch, seen: Verdict, { now, grace }: { now: number
   return now - watch.since >= grace ? seen : null
 }
 
+const wasStoppedByTask = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
+  /^(?:qm|vz|ha)(?:stop|shutdown|suspend)$/.test((await pve.guest.lastTask(guest))?.type ?? '')
+
 export function checkStep(update: Update, id: CheckId, isNeeded: (report: UpdateReport) => boolean): Step {
   let watch: Watch | null = null
+  /** A guest that has been up since its boot, and is off now, was probably shut down on purpose. */
+  let hasAnswered = false
 
   async function look(report: UpdateReport, pve: PveReader): Promise<Verdict | null> {
     const { before } = report
@@ -68,11 +66,11 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     if (!guest) return { kind: 'unknown' }
     // A backup may freeze or pause the guest, which says nothing about the update.
     if (guest.lock !== null) return (watch = null)
-    const hasBooted = report.wasRebooted || report.wasRestarted
-    // Unless Steward has restarted it, a guest that is off may have been shut down on purpose.
-    const off: Verdict = hasBooted ? { kind: 'broken', lost: [guest.name] } : { kind: 'unknown' }
     const sample = guest.status === 'running' ? await takeSample(guest, before.webPage, pve) : null
-    const phase = sample && hasGivenUp(before, sample) ? 'givenUp' : hasBooted ? 'booting' : 'running'
+    hasAnswered ||= sample?.health?.isBooting === false
+    const isLeftOff = !sample && report.hasTriedBoot && !hasAnswered && !(await wasStoppedByTask(guest, pve))
+    const off: Verdict = isLeftOff ? { kind: 'broken', lost: [guest.name] } : { kind: 'unknown' }
+    const phase = !sample || hasGivenUp(before, sample) ? 'givenUp' : report.hasTriedBoot ? 'booting' : 'running'
     watch ??= { since: pve.now(), worksSince: null }
     return judge(watch, sample ? compareWithBaseline(before, sample) : off, { now: pve.now(), grace: graceSec[phase] })
   }

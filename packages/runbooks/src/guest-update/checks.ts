@@ -9,7 +9,7 @@ import { rollbackWithinSec } from './recovery-steps.ts'
 import { joinSome } from './report.ts'
 
 export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunCheck[] {
-  const { guest, settings, obstacle, webPage } = readings
+  const { guest, settings, obstacle, webPage, pending, self } = readings
   if (!guest) return [guestExistsCheck(readings)]
   if (!settings) return [block('settings', say('guest-update.off'))]
   if (obstacle) return [...notTemplateChecks(readings), block('access', obstacle)]
@@ -17,25 +17,28 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
     quorateCheck(readings),
     ...unlockedChecks(readings),
     ...packageChecks(input, readings),
+    ...historyChecks(input, readings),
     ...saveChecks(readings),
     ok('check', webPage === null ? say('guest-update.will-check') : say('guest-update.will-check-page', { webPage })),
     ...recoveryChecks(readings),
+    ...(pending.length > 0 && !self
+      ? [warn('pending', say('guest-update.pending', { names: joinSome(pending) }))]
+      : []),
   ]
 }
 
-function packageChecks({ by }: UpdateInput, { count, brokeBefore }: UpdateReadings): RunCheck[] {
+function packageChecks({ by }: UpdateInput, { count }: UpdateReadings): RunCheck[] {
   if (count?.manager === 'pacman' && by === 'schedule') return [block('packages', say('guest-update.pacman-by-hand'))]
   // A schedule decides by the fresh list, in its first step.
   if (by === 'schedule' || !count || count.packages.length === 0)
     return [ok('packages', say('guest-update.will-count'))]
   const { packages, removals, newRelease } = count
-  const removed = { names: joinSome(removals, 40) }
   const review = [
     ...(removals.length === 0
       ? []
       : by === 'user'
-        ? [warn('removals', say('guest-update.removes', removed))]
-        : [block('removals', say('guest-update.review-removals', removed))]),
+        ? removals.map((name) => warn(`removes-${name}`, say('guest-update.removes', { name })))
+        : [block('removals', say('guest-update.review-removals', { names: joinSome(removals) }))]),
     ...(newRelease === null
       ? []
       : by === 'user'
@@ -45,13 +48,21 @@ function packageChecks({ by }: UpdateInput, { count, brokeBefore }: UpdateReadin
   return [
     ok('packages', say('guest-update.packages', { count: packages.length, names: joinSome(packages) })),
     ...review,
-    ...(brokeBefore ? [(by === 'user' ? warn : block)('broke-before', say('guest-update.broke-before'))] : []),
   ]
+}
+
+function historyChecks({ by }: UpdateInput, { brokeBefore }: UpdateReadings): RunCheck[] {
+  if (!brokeBefore || by === 'schedule') return []
+  return by === 'user'
+    ? [warn('broke-before', say('guest-update.broke-before'))]
+    : [block('broke-before', say('guest-update.broke-before-batch'))]
 }
 
 function saveChecks({ save }: UpdateReadings): RunCheck[] {
   if (save.kind === 'snapshot') return [ok('save', say('guest-update.will-snapshot', { days: keepDays }))]
   if (save.storage === null) return [block('save', say('guest-update.no-way-back'))]
+  if (save.protectedLimit !== null)
+    return [block('save', say('guest-update.protected-limit', { storage: save.storage, limit: save.protectedLimit }))]
   return [
     ok('save', say('guest-update.will-back-up', { storage: save.storage, days: keepDays })),
     ...excludedDiskChecks(save),

@@ -14,7 +14,7 @@ import {
 import type { PveReader } from '../pve-reader.ts'
 import { say, timeParameter } from '../say.ts'
 import type { Step } from '../step.ts'
-import { needsUser } from './report.ts'
+import { mayHaveDamaged } from './report.ts'
 import { findUpdateBackup, isUpdateSnapshot, snapshotNameOf } from './save-steps.ts'
 import { findReport } from './update-context.ts'
 
@@ -34,13 +34,14 @@ async function read({ vmid, label }: Input, pve: PveReader): Promise<Readings> {
   const readings = await readSnapshots(vmid, pve)
   const { guest, snapshots } = readings
   const report = await findReport({ guest: { vmid }, label }, pve)
-  const storage = report?.backup?.split(':')[0]
-  const volid = guest && storage !== undefined ? await findUpdateBackup(guest, { storage, label }, pve) : null
+  const made = guest ? report?.backup : null
+  const isThere =
+    made && (await findUpdateBackup({ vmid, node: made.node }, { storage: locate(made).storage, label }, pve))
   return {
     ...readings,
     hasSnapshot: snapshots.some((one) => isUpdateSnapshot(one, label)),
-    backup: guest && volid !== null ? { node: guest.node, volid, takenAt: report?.savedAt ?? null } : null,
-    isKept: report !== null && needsUser(report),
+    backup: made && isThere ? { ...made, takenAt: report?.savedAt ?? null } : null,
+    isKept: report !== null && mayHaveDamaged(report),
   }
 }
 

@@ -2,6 +2,9 @@ import type { TranslatableMessage } from '@steward/contracts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { accessObstacle } from './access.ts'
+import { compareWithBaseline, isEmptyBaseline } from './health.ts'
+import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
+import { takeSample } from './sample.ts'
 import type { UpdateCount } from './script/reports.ts'
 
 export type CountResult = { count: StoredCount } | { obstacle: TranslatableMessage }
@@ -37,3 +40,15 @@ export const isUnsupported = ({ key }: TranslatableMessage): boolean => unsuppor
 /** Removals and a new release are only accepted by a user who has seen them in the guest's own plan. */
 export const needsReview = ({ removals, newRelease }: StoredCount): boolean =>
   removals.length > 0 || newRelease !== null
+
+/** Ends the problem of a failed update once everything works again, however the user has repaired it. */
+export async function resolveIfRepaired(guest: GuestNow, waiting: number, pve: PveReader): Promise<void> {
+  const report = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
+  if (!report?.before || !needsUser(report)) return
+  const { before } = report
+  // With nothing broken or nothing to compare, only a finished installation shows the repair.
+  const needsInstall = resultOfUpdate(report).outcome === 'install-failed' || isEmptyBaseline(before)
+  if (needsInstall && waiting > 0) return
+  const { kind } = compareWithBaseline(before, await takeSample(guest, before.webPage, pve))
+  if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
+}

@@ -13,7 +13,10 @@ const working: GuestHealth = {
     { name: 'sick', isHealthy: false },
   ],
 }
-const sample = (changes: Partial<GuestHealth> = {}): Sample => ({ health: { ...working, ...changes }, webPage: page })
+const sample = (changes: Partial<GuestHealth> = {}): Sample => ({
+  health: { ...working, ...changes },
+  page: { url: page, state: 'up' },
+})
 const before = baselineOf(sample({ ports: [80, 4711] }), sample())
 
 test('only what worked in both samples is recorded', () => {
@@ -39,10 +42,13 @@ test.each<[string, Sample, Verdict]>([
     sample({ containers: [{ name: 'db', isHealthy: false }] }),
     { kind: 'broken', lost: ['Docker db'] },
   ],
-  ['Docker is gone', sample({ containers: null }), { kind: 'broken', lost: ['Docker db'] }],
-  ['the page is down', { ...sample(), webPage: null }, { kind: 'broken', lost: [page] }],
+  ['Docker is down', sample({ containers: [] }), { kind: 'broken', lost: ['Docker db'] }],
+  ['Docker cannot be read', sample({ containers: null }), { kind: 'unknown' }],
+  ['the page shows an error', { ...sample(), page: { url: page, state: 'error' } }, { kind: 'broken', lost: [page] }],
+  ['only the page is out of reach', { ...sample(), page: { url: page, state: 'unreachable' } }, { kind: 'unknown' }],
+  ['neither guest nor page answers', { health: null, page: { url: page, state: 'unreachable' } }, { kind: 'unknown' }],
   ['the ports cannot be read', sample({ ports: null }), { kind: 'unknown' }],
-  ['only the page answers', { health: null, webPage: page }, { kind: 'unknown' }],
+  ['only the page answers', { ...sample(), health: null }, { kind: 'unknown' }],
 ])('the verdict when %s', (_, after, verdict) => {
   expect(compareWithBaseline(before, after)).toEqual(verdict)
 })

@@ -8,8 +8,11 @@ export type Baseline = {
   webPage: string | null
 }
 
-/** One look at a guest. `health` is null if the guest did not answer; `webPage` is the link if the page did. */
-export type Sample = { health: GuestHealth | null; webPage: string | null }
+/** `unreachable`: the cause may lie outside the guest, in DNS, the network or a reverse proxy. */
+export type PageState = 'up' | 'error' | 'unreachable'
+
+/** One look at a guest. `health` is null if the guest did not answer. */
+export type Sample = { health: GuestHealth | null; page: { url: string; state: PageState } | null }
 
 export type Verdict =
   | { kind: 'works' | 'nothing-recorded' | 'unknown' }
@@ -31,7 +34,7 @@ export function baselineOf(first: Sample, second: Sample): Baseline {
       if (!later || isHealthy === false || later.isHealthy === false) return []
       return [{ name, isHealthy: isHealthy === true && later.isHealthy === true }]
     }),
-    webPage: first.webPage === second.webPage ? first.webPage : null,
+    webPage: first.page?.state === 'up' && second.page?.state === 'up' ? first.page.url : null,
   }
 }
 
@@ -43,21 +46,22 @@ export const isEmptyBaseline = ({ units, ports, containers, webPage }: Baseline)
   units.length + ports.length + containers.length === 0 && webPage === null
 
 /** Anything that is seen not to work makes the guest broken. Otherwise, anything that cannot be seen makes it unknown. */
-export function compareWithBaseline(before: Baseline, { health, webPage }: Sample): Verdict {
+export function compareWithBaseline(before: Baseline, { health, page }: Sample): Verdict {
   const { units = null, ports = null, containers = null } = health ?? {}
   const isWorking = ({ name, isHealthy }: Baseline['containers'][number]) =>
     containers?.some((one) => one.name === name && (!isHealthy || one.isHealthy !== false))
   const lost = [
     ...(units ? before.units.filter((unit) => !units.active.includes(unit)) : []),
     ...(ports ? before.ports.filter((port) => !ports.includes(port)).map((port) => `TCP ${port}`) : []),
-    // A guest that answers but cannot list its containers has lost Docker itself.
-    ...(health ? before.containers.filter((one) => !isWorking(one)).map(({ name }) => `Docker ${name}`) : []),
-    ...(before.webPage !== null && webPage === null ? [before.webPage] : []),
+    ...(containers ? before.containers.filter((one) => !isWorking(one)).map(({ name }) => `Docker ${name}`) : []),
   ]
-  if (lost.length > 0) return { kind: 'broken', lost }
+  const lostPage = before.webPage !== null && page?.state !== 'up' ? [before.webPage] : []
+  if (lost.length > 0 || (lostPage.length > 0 && page?.state === 'error'))
+    return { kind: 'broken', lost: [...lost, ...lostPage] }
   const isUnseen =
+    lostPage.length > 0 ||
     (before.units.length > 0 && !units) ||
     (before.ports.length > 0 && !ports) ||
-    (before.containers.length > 0 && !health)
+    (before.containers.length > 0 && !containers)
   return { kind: isUnseen ? 'unknown' : 'works' }
 }

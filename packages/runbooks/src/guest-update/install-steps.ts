@@ -5,9 +5,9 @@ import type { PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output, path, text } from '../text.ts'
-import { countUpdates } from './count.ts'
-import { hasInstallEnded, hasWork, joinSome, lastInstalling, newReport, wouldRepeat } from './report.ts'
-import { retryWhileLocked } from './save-steps.ts'
+import { countUpdates, resolveIfRepaired } from './count.ts'
+import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport } from './report.ts'
+import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
@@ -21,11 +21,13 @@ export function countStep(update: Update): Step {
   let obstacle: TranslatableMessage | null = null
   async function count(pve: PveReader): Promise<TranslatableMessage | null> {
     const now = await pve.guest.find(guest.vmid)
-    const found = now ? await countUpdates(now, pve) : { obstacle: say('power.gone') }
+    if (!now) return say('power.gone')
+    const found = await countUpdates(now, pve)
     if ('obstacle' in found) return found.obstacle
     const { packages } = found.count
+    await resolveIfRepaired(now, packages.length, pve)
     const last = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
-    const isHeldBack = input.by === 'schedule' && last !== null && wouldRepeat(last, packages)
+    const isHeldBack = input.by !== 'user' && holdsBack(last, packages)
     const unseen = isHeldBack ? null : unseenChange(update, found.count)
     if (unseen) return unseen
     await pve.guestUpdate.saveReport(guest.vmid, newReport({ label, packages, isHeldBack, digest: found.count.digest }))
@@ -82,7 +84,7 @@ export function startStep(update: Update): Step {
     act: startAct(update),
     deletes: [...(seen?.removals ?? []), ...(seen?.newRelease ? [`release ${seen.newRelease}`] : [])],
     isNeeded: when(update, hasWork),
-    guard: (pve) => guestMovedReason(pve, guest),
+    guard: async (pve) => (await guestMovedReason(pve, guest)) ?? missingSnapshotReason(update, pve),
     // Until the guest says otherwise, the installation may be running.
     async capture(pve) {
       await addToReport(update, pve, { install: { state: 'running', remaining: null, needsReboot: null, log: '' } })
@@ -108,11 +110,12 @@ export function waitStep(update: Update): Step {
     id: 'wait',
     title: say('guest-update.step-wait'),
     act: null,
-    isNeeded: when(update, hasWork),
+    isNeeded: when(update, ({ install }) => install !== null),
     verify: polled(async (pve) => {
       const install = await watchInstall(update, pve)
-      if (install && install.state !== 'running') return null
-      const now = install ? null : await pve.guest.find(update.guest.vmid)
+      const now = await pve.guest.find(update.guest.vmid)
+      // During a backup, PVE would stop a container for its reboot and then refuse to start it.
+      if (install && install.state !== 'running' && !now?.lock) return null
       if (install || now?.lock || answeredAt === null) answeredAt = pve.now()
       const isLost = !install && (now?.status !== 'running' || pve.now() - answeredAt > longestSilenceSec)
       return isLost ? null : say('guest-update.still-installing')

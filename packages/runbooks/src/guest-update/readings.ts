@@ -8,7 +8,7 @@ import { excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-vo
 import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { accessObstacle, execPrivilege } from './access.ts'
-import { lastInstalling, wouldRepeat } from './report.ts'
+import { holdsBack, lastInstalling } from './report.ts'
 
 export const UpdateInput = z.object({
   vmid: Vmid,
@@ -19,8 +19,9 @@ export type UpdateInput = z.infer<typeof UpdateInput>
 
 export type SaveMethod =
   | { kind: 'snapshot' }
-  /** `storage` is null if no storage can take the backup. `suspends`: the container is paused for part of it. */
-  | ({ kind: 'backup'; storage: string | null; suspends: boolean } & ExcludedDisks)
+  /** `storage` is null if no storage can take the backup. `suspends`: the container is paused for part of it.
+   * `protectedLimit`: the storage's limit of protected backups, if the guest has reached it. */
+  | ({ kind: 'backup'; storage: string | null; suspends: boolean; protectedLimit: number | null } & ExcludedDisks)
 
 export type UpdateReadings = RollbackReadings & {
   /** Labels the update. The engine ignores `today` when it compares two plans. */
@@ -30,11 +31,13 @@ export type UpdateReadings = RollbackReadings & {
   obstacle: TranslatableMessage | null
   /** The last check, with the names of its packages only. */
   count: (Omit<StoredCount, 'packages'> & { packages: readonly string[] }) | null
-  /** The waiting versions have broken this guest before. */
+  /** The last update went wrong, and nothing has changed since. */
   brokeBefore: boolean
   save: SaveMethod
   /** Mounts whose data a rollback leaves as it is. */
   outsideSnapshot: readonly string[]
+  /** Settings that wait for the guest's next start. */
+  pending: readonly string[]
   webPage: string | null
 }
 
@@ -49,7 +52,6 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
   ])
   const { guest } = readings
   const count = stored?.count ?? null
-  const last = lastInstalling(reports)
   const known: UpdateReadings = {
     ...readings,
     today: labelAt(pve.now()),
@@ -57,13 +59,14 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     settings: stored?.settings ?? null,
     obstacle: null,
     count: count && { ...count, packages: count.packages.map(({ name }) => name) },
-    brokeBefore: count !== null && last !== null && wouldRepeat(last, count.packages),
+    brokeBefore: holdsBack(lastInstalling(reports), count?.packages ?? []),
     save: { kind: 'snapshot' },
     outsideSnapshot: [],
+    pending: [],
     webPage: pve.guestUpdate.webPage(vmid),
   }
   if (!guest || !stored) return known
-  const { values } = await pve.guest.config(guest)
+  const { values, pending } = await pve.guest.config(guest)
   const mayAsk = guest.kind === 'lxc' || Object.values(execPrivilege).some((one) => pve.may(`/vms/${vmid}`, one))
   return {
     ...known,
@@ -72,6 +75,7 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     save: (await pve.guest.canSnapshot(guest))
       ? known.save
       : await readBackupMethod(guest, values, stored.settings, pve),
+    pending: Object.keys(pending),
     outsideSnapshot: Object.keys((await pve.guest.atNextStart(guest)) ?? values).filter((key) =>
       /^(?:virtiofs\d+|lxc\.mount\.entry)$/.test(key),
     ),
@@ -93,9 +97,22 @@ async function readBackupMethod(
   return {
     kind: 'backup',
     storage: chosen?.storage ?? null,
+    protectedLimit: chosen ? await reachedProtectedLimit(guest, chosen.storage, pve) : null,
     suspends: await fallsBackToSuspend(guest, config, pve),
     ...excludedDisksIn(guest, config),
   }
+}
+
+/** pve-storage: src/PVE/Storage.pm, get_max_protected_backups */
+async function reachedProtectedLimit(
+  { node, vmid }: GuestNow,
+  storage: string,
+  pve: PveReader,
+): Promise<number | null> {
+  const configured = (await pve.storage.configs()).find(({ id }) => id === storage)?.settings['max-protected-backups']
+  const limit = Number(configured ?? (pve.may(`/storage/${storage}`, 'Datastore.Allocate') ? -1 : 5))
+  const count = (await pve.backup.files({ node, storage, vmid })).filter((file) => file.protected).length
+  return limit >= 0 && count >= limit ? limit : null
 }
 
 /** Steward cannot watch its own guest reboot or roll back, and a restore from a backup takes too long to do unasked. */

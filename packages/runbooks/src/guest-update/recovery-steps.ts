@@ -6,34 +6,69 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { checkStep } from './check-steps.ts'
 import type { UpdateReport } from './report.ts'
-import { retryWhileLocked, snapshotNameOf } from './save-steps.ts'
-import { addToReport, notingBeforeWrite, when, type Update } from './update-context.ts'
+import { snapshotNameOf } from './save-steps.ts'
+import { addToReport, notingBeforeWrite, reportOf, when, type Update } from './update-context.ts'
 
 /** A rollback loses what was written since the snapshot, so after this time the user decides. */
 export const rollbackWithinSec = 30 * 60
 
-/** A reboot that fails is no reason to stop: the check that follows sees what it has left. */
-const rebootOf = ({ guest }: Update): Step => ({
-  ...powerStep('reboot', guest, { optional: true }),
-  continuesAfterFailure: true,
-  undo: 'nothing-to-undo',
-})
+/** PVE's default of 60 s is short for a guest that has just been updated, and a VM that takes longer stays off. */
+const shutdownSec = 300
+
+/** A reboot or start that fails is no reason to stop: the check that follows sees what it has left. */
+function bootStep(update: Update, action: 'reboot' | 'start', success: Partial<UpdateReport>): Step {
+  const step = powerStep(action, update.guest, { config: 'present', optional: true })
+  const { act } = step
+  const patient = action === 'reboot' && act?.kind === 'pve'
+  return {
+    ...notingBeforeWrite(update, step, () => ({ hasTriedBoot: true })),
+    ...(patient && {
+      act: {
+        ...act,
+        parameters: { timeout: shutdownSec },
+        shell: [...(act.shell ?? []), '--timeout', String(shutdownSec)],
+      },
+    }),
+    async guard(pve) {
+      const isLocked = Boolean((await pve.guest.find(update.guest.vmid))?.lock)
+      return isLocked ? say('guest-update.waits-for-lock') : ((await step.guard?.(pve)) ?? null)
+    },
+    async remark(pve) {
+      await addToReport(update, pve, success)
+      return null
+    },
+    continuesAfterFailure: true,
+    undo: 'nothing-to-undo',
+  }
+}
 
 export const rebootStep = (update: Update): Step => ({
-  ...notingBeforeWrite(update, rebootOf(update), () => ({ wasRebooted: true })),
+  ...bootStep(update, 'reboot', { wasRebooted: true }),
   title: say('guest-update.step-reboot'),
   isNeeded: when(update, ({ install }) => install?.state === 'succeeded' && install.needsReboot === true),
 })
 
-export const restartSteps = (update: Update): Step[] => [
-  {
-    ...notingBeforeWrite(update, rebootOf(update), () => ({ wasRestarted: true })),
-    id: 'restart',
-    title: say('guest-update.step-restart'),
-    isNeeded: when(update, ({ verdicts }) => verdicts.check?.kind === 'broken'),
-  },
-  checkStep(update, 'check-restart', ({ verdicts }) => verdicts.check?.kind === 'broken'),
-]
+export function restartSteps(update: Update): Step[] {
+  const isBroken = ({ verdicts }: UpdateReport) => verdicts.check?.kind === 'broken'
+  const whenBrokenAnd = (status: string) => async (pve: PveReader) =>
+    isBroken(await reportOf(update, pve)) && (await pve.guest.find(update.guest.vmid))?.status === status
+  const success = { wasRebooted: true, wasRestarted: true }
+  return [
+    {
+      ...bootStep(update, 'reboot', success),
+      id: 'restart',
+      title: say('guest-update.step-restart'),
+      isNeeded: whenBrokenAnd('running'),
+    },
+    {
+      ...bootStep(update, 'start', success),
+      id: 'restart-off',
+      title: say('guest-update.step-restart-off'),
+      isNeeded: whenBrokenAnd('stopped'),
+    },
+    checkStep(update, 'check-restart', isBroken),
+  ]
+}
 
 const isInTime = ({ savedAt }: UpdateReport, pve: PveReader): boolean =>
   savedAt !== null && pve.now() >= savedAt && pve.now() - savedAt <= rollbackWithinSec
@@ -80,7 +115,6 @@ const titles: Readonly<Record<string, Step['title']>> = {
 
 const rollbackMembers = (update: Update, isDue: (pve: PveReader) => Promise<boolean>): Partial<Step> => ({
   guard: async (pve) => ((await isDue(pve)) ? null : say('guest-update.too-late')),
-  retry: retryWhileLocked,
   async remark(pve) {
     await addToReport(update, pve, { rollback: 'done' })
     return null

@@ -11,15 +11,17 @@ export type UpdateReport = {
   label: string
   packages: GuestPackage[]
   digest: string
-  /** The schedule does not try these versions again. */
+  /** The last update went wrong, and only a user may try again. */
   isHeldBack: boolean
   before: Baseline | null
   /** When the snapshot or backup was begun. A rollback loses everything since. */
   savedAt: number | null
-  /** The volume ID of the backup that stands in for a snapshot. */
-  backup: string | null
+  /** The backup that stands in for a snapshot, and the node that has made it. */
+  backup: { node: string; volid: string } | null
   /** The last state that was seen; null until the installation may have been started. */
   install: InstallState | null
+  /** A reboot was requested, whatever became of it. */
+  hasTriedBoot: boolean
   wasRebooted: boolean
   wasRestarted: boolean
   rollback: 'begun' | 'done' | null
@@ -34,6 +36,7 @@ export const newReport = (found: Pick<UpdateReport, 'label' | 'packages' | 'dige
   savedAt: null,
   backup: null,
   install: null,
+  hasTriedBoot: false,
   wasRebooted: false,
   wasRestarted: false,
   rollback: null,
@@ -89,14 +92,17 @@ export function resultOfUpdate(report: UpdateReport): UpdateResult {
   if (install.state !== 'succeeded' || (install.remaining ?? 0) > 0)
     return result('install-failed', 'guest-update.result-install-failed')
   if (kind === 'nothing-recorded') return result('updated-unchecked', 'guest-update.result-unchecked')
-  if (report.wasRestarted) return result('updated', 'guest-update.result-restarted')
+  if (report.wasRestarted && verdicts.check?.kind === 'broken')
+    return result('updated', 'guest-update.result-restarted')
   const needsReboot = install.needsReboot && !report.wasRebooted
   return result('updated', needsReboot ? 'guest-update.result-needs-reboot' : 'guest-update.result-updated')
 }
 
-/** Whether a user has to look at the guest. Its snapshot or backup is kept for them. */
-export const needsUser = (report: UpdateReport): boolean =>
-  !report.isResolved && ['broken', 'check-failed', 'install-failed'].includes(resultOfUpdate(report).outcome)
+/** Whether the update may have left the guest damaged. Its snapshot or backup then stays until a user deletes it. */
+export const mayHaveDamaged = (report: UpdateReport): boolean =>
+  ['broken', 'check-failed', 'install-failed'].includes(resultOfUpdate(report).outcome)
+
+export const needsUser = (report: UpdateReport): boolean => !report.isResolved && mayHaveDamaged(report)
 
 /** Whether an update broke the guest, and every version that it installed is still on offer. */
 export function wouldRepeat(report: UpdateReport, waiting: readonly GuestPackage[]): boolean {
@@ -104,6 +110,10 @@ export function wouldRepeat(report: UpdateReport, waiting: readonly GuestPackage
   const offered = new Set(waiting.map(({ name, to }) => `${name} ${to}`))
   return broke && report.packages.every(({ name, to }) => offered.has(`${name} ${to}`))
 }
+
+/** Another update would take a broken guest for normal, or break it again, so only the guest's own plan may start one. */
+export const holdsBack = (last: UpdateReport | null, waiting: readonly GuestPackage[]): boolean =>
+  last !== null && (needsUser(last) || wouldRepeat(last, waiting))
 
 /** The newest update that reached the guest. Later ones that installed nothing do not change what it did. */
 export const lastInstalling = <Report extends UpdateReport>(reports: readonly Report[]): Report | null =>

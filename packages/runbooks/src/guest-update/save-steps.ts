@@ -16,7 +16,7 @@ export const backupNotesOf = (label: string): string => `Steward, before update 
 export const isUpdateSnapshot = ({ name, description = '' }: SnapshotNow, label: string): boolean =>
   name === snapshotNameOf(label) && description.trim() === snapshotDescription
 
-/** A backup may begin at any time. Waiting ends well within the time for an automatic rollback. */
+/** A backup may begin at any time. */
 export const retryWhileLocked: NonNullable<Step['retry']> = async ({ words }) =>
   /is locked|can't lock file|fsfreeze|frozen|has been disabled/.test(words)
     ? { says: say('guest-update.waits-for-lock'), afterSec: 30, times: 20 }
@@ -72,12 +72,21 @@ function backupStep(update: Update, storage: string): Step {
       async volume(pve) {
         const backup = await find(pve)
         if (backup === null) throw new Error(`the new backup is not on ${storage}`)
-        await addToReport(update, pve, { backup })
+        await addToReport(update, pve, { backup: { node, volid: backup } })
         return backup
       },
     },
     undo: 'nothing-to-undo',
   }
+}
+
+/** A run that is retried may have discarded its snapshot, and a user may have deleted it. */
+export async function missingSnapshotReason({ guest, label, readings }: Update, pve: PveReader) {
+  if (readings.save.kind !== 'snapshot') return null
+  const snapshot = snapshotNameOf(label)
+  return (await pve.guest.snapshots(guest)).some(({ name }) => name === snapshot)
+    ? null
+    : say('snapshot.missing', { snapshot })
 }
 
 /** A snapshot that protects nothing is removed at once. */

@@ -43,7 +43,11 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       ...(save.kind === 'snapshot' ? [discardSnapshotStep(update)] : []),
     ]
   },
-  impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
+  impact: (_, readings) => ({
+    downtime: 'maybe',
+    data: rollsBackByItself(readings) ? 'if-rolled-back' : 'none',
+    says: say('guest-update.costs'),
+  }),
   confirm: ({ vmid, by }, { guest, count }) =>
     by === 'user' && count && (count.removals.length > 0 || count.newRelease !== null)
       ? displayName(vmid, guest)

@@ -1,4 +1,5 @@
 import type { GuestUpdateSettings, TranslatableMessage } from '@steward/contracts'
+import type { PageState } from '../guest-update/health.ts'
 import type { UpdateReport } from '../guest-update/report.ts'
 import type { GuestHealth, InstallState, UpdateCount } from '../guest-update/script/reports.ts'
 import type { GuestLocation } from './guest.ts'
@@ -36,5 +37,5 @@ export type GuestUpdateReader = GuestUpdateRecords & {
   installState(guest: GuestLocation, id: string): Promise<InstallState | null>
   /** The link to the guest's web page, if a user has confirmed it. */
   webPage(vmid: number): string | null
-  answers(url: string): Promise<boolean>
+  pageState(vmid: number, url: string): Promise<PageState>
 }

@@ -64,5 +64,5 @@ test('the owner of a container cannot use SSH access through an update', async (
 
 test('backups cannot be directed to a storage that the user may not fill', async () => {
   const refusal = await owner.refusal('saveGuestUpdateSettings', saving(vm, { backupStorage: 'local' }))
-  expect(refusal).toMatchObject({ status: 403, reason: { key: 'update-storage-forbidden' } })
+  expect(refusal).toMatchObject({ status: 403, reason: { key: 'update-setting-forbidden' } })
 })

@@ -15,7 +15,7 @@ import type { ShellReads } from '../runs/reader/shell-reads.ts'
 
 /** What a reader needs for guest updates, besides PVE and SSH access. */
 export type GuestUpdateSources = GuestUpdateRecords &
-  Pick<GuestUpdateReader, 'webPage' | 'answers' | 'mayEnterContainers'>
+  Pick<GuestUpdateReader, 'webPage' | 'pageState' | 'mayEnterContainers'>
 
 const refuse = () => Promise.reject(new ReadRefused('guests of another cluster cannot be updated from here'))
 export const noGuestUpdates: GuestUpdateSources = {
@@ -26,7 +26,7 @@ export const noGuestUpdates: GuestUpdateSources = {
   isUpdating: () => false,
   mayEnterContainers: false,
   webPage: () => null,
-  answers: refuse,
+  pageState: refuse,
 }
 
 type Call = { words: readonly string[]; command: ShellCommand; withinSec: number }

@@ -22,8 +22,8 @@ export type UpdateRecords = {
 type Deps = { clock: Clock; store: GuestUpdateStore; liveRun: (id: number) => RunRecord | null }
 
 export const keptReports = 5
-/** A clean-up finds the backup of an update by its report, so reports outlast the clean-up. */
-const keptAtLeastSec = 7 * 86_400
+/** A clean-up decides by the update's report, and may be scheduled up to 30 days late. */
+const keptAtLeastSec = 35 * 86_400
 
 const keyOf = ({ cluster, vmid }: { cluster: string; vmid: number }): string => `${cluster} ${vmid}`
 const keyIn = ({ record }: ClusterRef, vmid: number): string => keyOf({ cluster: record.id, vmid })

@@ -2,6 +2,7 @@ import type { GuestRow, GuestUpdateDetails, GuestUpdateResult, GuestUpdateRow } 
 import {
   estimateUpdate,
   execPrivilege,
+  holdsBack,
   isUnsupported,
   lastInstalling,
   looksCritical,
@@ -9,7 +10,6 @@ import {
   needsReview,
   resultOfUpdate,
   unsupportedReason,
-  wouldRepeat,
 } from '@steward/runbooks'
 import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
 import { hasPrivilege, mayUseSsh, type Viewer } from '../runs/actor.ts'
@@ -55,7 +55,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
           : null,
       needsReboot: count.needsReboot,
       needsReview: needsReview(count),
-      brokeBefore: installing !== null && wouldRepeat(installing, count.packages),
+      brokeBefore: holdsBack(installing, count.packages),
     },
     estimate: count && settings && estimateUpdate(kind, count, { reboot: settings.reboot && !runsSteward }),
     last: last ? toResult(last, records) : null,

@@ -32,13 +32,23 @@ export type GuestUpdateService = {
 
 type Deps = { clock: Clock; records: UpdateRecords; note: SettingsAuditor; clusters: () => readonly Cluster[] }
 
-/** Another user's schedule may make the backup, with a token that reaches more storages than this user does. */
-function assertMayBackUpTo(actor: Actor, settings: GuestUpdateSettings | null, before?: GuestUpdateSettings): void {
-  const storage = settings?.backupStorage
-  if (!storage || storage === before?.backupStorage) return
-  if (!hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }))
-    throw new AppError('forbidden', `You need Datastore.AllocateSpace on /storage/${storage}.`, {
-      reason: { key: 'update-storage-forbidden', params: { storage } },
+/** Another user's schedule acts on these settings, so nobody may allow with them what they could not do by hand. */
+function assertMayAllow(
+  actor: Actor,
+  vmid: number,
+  { now, before }: Record<'now' | 'before', GuestUpdateSettings | null>,
+) {
+  const path = `/vms/${vmid}`
+  const storage = now?.backupStorage === before?.backupStorage ? null : now?.backupStorage
+  const missing = [
+    ...(now && !before ? [{ path, privilege: 'VM.PowerMgmt' }] : []),
+    ...(now?.reboot && !before?.reboot ? [{ path, privilege: 'VM.PowerMgmt' }] : []),
+    ...(now?.rollBack && !before?.rollBack ? [{ path, privilege: 'VM.Snapshot' }] : []),
+    ...(storage ? [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
+  ].find((need) => !hasPrivilege(actor, need))
+  if (missing)
+    throw new AppError('forbidden', `This setting needs ${missing.privilege} on ${missing.path}.`, {
+      reason: { key: 'update-setting-forbidden', params: missing },
     })
 }
 
@@ -92,7 +102,7 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
           reason: { key: 'vm-updates-forbidden', params: { vmid: refused.vmid } },
         })
       for (const { vmid, settings } of guests)
-        assertMayBackUpTo(actor, settings, records.guest(cluster, vmid)?.settings)
+        assertMayAllow(actor, vmid, { now: settings, before: records.guest(cluster, vmid)?.settings ?? null })
       for (const { vmid, settings } of guests) await records.saveSettings(cluster, vmid, settings)
       await note('guest-update-settings', actor, JSON.stringify(guests), { cluster: cluster.record.id })
       service.check()

@@ -1,9 +1,9 @@
 import type { RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { UrlChecks } from '../../users/boards/url-checks.ts'
 import { mayUseSsh, ownerOf } from '../runs/actor.ts'
 import type { GuestUpdateSources } from './reader.ts'
 import type { UpdateRecords } from './records.ts'
+import { checkWebPage } from './web-page.ts'
 
 /** `id` is null for a plan. */
 export type GuestUpdateSourcesOf = (
@@ -12,13 +12,18 @@ export type GuestUpdateSourcesOf = (
 ) => GuestUpdateSources
 
 export const createSourcesOf =
-  (records: UpdateRecords, answers: UrlChecks['isUp']): GuestUpdateSourcesOf =>
-  (cluster, run) => ({
-    ...records.forRun(cluster, run.id),
-    mayEnterContainers: mayUseSsh(ownerOf(run)),
-    webPage(vmid) {
-      const guests = cluster.clusterView(run.user)?.view.rows('guests')
-      return guests?.find((guest) => guest.vmid === vmid)?.webPage ?? null
-    },
-    answers,
-  })
+  (records: UpdateRecords, proxy: string | null): GuestUpdateSourcesOf =>
+  (cluster, run) => {
+    const rowOf = (vmid: number) =>
+      cluster
+        .clusterView(run.user)
+        ?.view.rows('guests')
+        .find((guest) => guest.vmid === vmid)
+    return {
+      ...records.forRun(cluster, run.id),
+      mayEnterContainers: mayUseSsh(ownerOf(run)),
+      webPage: (vmid) => rowOf(vmid)?.webPage ?? null,
+      pageState: (vmid, url) =>
+        checkWebPage(url, { proxy, addresses: rowOf(vmid)?.addresses.map(({ text }) => text) ?? [] }),
+    }
+  }

@@ -138,6 +138,50 @@ test('the backup of a good update is deleted later', async () => {
   await passCleanUp(async () => (await backupsIn(world)).length === 0)
 })
 
+test('a storage that allows no further protected backup blocks the plan', async () => {
+  await open(bound)
+  await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/local', args: { 'max-protected-backups': 0 } })
+  const { checks } = await world.plan('guest-update', { vmid: bound })
+  expect(checks.find(({ level }) => level === 'block')?.says.key).toBe('guest-update.protected-limit')
+})
+
+test('the reboot waits for a backup that has begun during the installation', async () => {
+  await open(vm, { packages: [{ ...harmless, needsReboot: true }], installSeconds: 600 })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('wait'))
+  await world.simulator.event('guest-set', { vmid: vm, lock: 'backup' })
+  for (const seconds of [600, 10, 10]) await passTime(world, seconds)
+  expect(isAt('reboot')(await world.read(id))).toBe(false)
+  await world.simulator.event('guest-set', { vmid: vm, lock: null })
+  expect(await ended(world, id)).toMatchObject({ told: { key: 'guest-update.result-updated' } })
+})
+
+test('a reboot that fails is still reported as needed', async () => {
+  await open(vm, { packages: [{ ...harmless, needsReboot: true }] })
+  await world.simulator.event('guest-set', { vmid: vm, behaviour: 'ignores-acpi' })
+  expect(await update(world, vm)).toMatchObject({ told: { key: 'guest-update.result-needs-reboot' } })
+})
+
+test('a guest that a user stops after its reboot is not started or rolled back', async () => {
+  await open(vm, { packages: [{ ...harmless, needsReboot: true }] })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('check'))
+  await callAsRoot(world.simulator, { method: 'POST', path: `/nodes/pve/qemu/${vm}/status/stop`, args: {} })
+  const run = await ended(world, id)
+  expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-check-failed', ['take', 'install', 'reboot']])
+})
+
+test('an update cannot be exported, because a script would always roll back', async () => {
+  await open(vm)
+  for (const request of [
+    { runbook: 'guest-update', input: { vmid: vm } },
+    { runbook: 'guests-update', input: { vmids: [vm] } },
+  ])
+    expect(await world.root.refusal('exportRun', { params, body: { ...request, form: 'shell' } })).toMatchObject({
+      reason: { key: 'export-conditional' },
+    })
+})
+
 test('with neither a snapshot nor a backup storage, the plan is blocked', async () => {
   await open(bound, {}, { backupStorage: 'gone' })
   const { blocked, checks } = await world.plan('guest-update', { vmid: bound })

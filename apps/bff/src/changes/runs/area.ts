@@ -18,7 +18,6 @@ import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
-import type { UrlChecks } from '../../users/boards/url-checks.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
 import { createUpdateRecords } from '../guest-updates/records.ts'
@@ -54,7 +53,8 @@ type Deps = {
   sessions: Sessions
   channel: SshAccessService
   outside: ExternalClient
-  isWebPageUp: UrlChecks['isUp']
+  /** The HTTP proxy that simulates the network, in the demo and in tests. */
+  proxy: string | null
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
   /** The registry is passed as a function, because it is created after the runs. */
@@ -83,7 +83,7 @@ export async function createRuns(deps: Deps) {
     store: guestUpdateStore(database),
     liveRun: (id): RunRecord | null => executor.live(id),
   })
-  const guestUpdatesOf = createSourcesOf(updateRecords, deps.isWebPageUp)
+  const guestUpdatesOf = createSourcesOf(updateRecords, deps.proxy)
   const makePlan = createPlanner({
     guestUpdatesOf,
     testActorFor: testToken.actorFor,

@@ -68,13 +68,28 @@ test('a schedule rolls back unattended, skips the same versions, and tries newer
   expect(await updateProblems(world)).toEqual([])
 })
 
-test('the schedule’s token makes and later deletes snapshots and backups', async () => {
+test('a schedule does not update a guest that is still broken', async () => {
+  world = await openLab({ ssh: false })
+  await turnOn(world, [vm], { rollBack: false })
+  await setSystem(world, vm, { packages: [breaking] })
+  const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm] } })
+  await fire(id)
+  await setSystem(world, vm, { packages: [{ name: 'curl', from: '1', to: '2' }] })
+  await fire(id)
+  expect(await setSystem(world, vm)).toMatchObject({ installationsRun: 1 })
+  expect(await updateProblems(world)).toMatchObject([{ severity: 'critical' }])
+})
+
+test('the schedule’s token makes snapshots and backups, and its successor deletes them', async () => {
   world = await openLab()
   await turnOn(world, [vm, bound])
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm, bound] } })
   expect(await fire(id)).toMatchObject({ state: 'succeeded' })
   const saved = async () => [...(await snapshotsOf(world, vm)), ...(await backupsIn(world))]
   expect(await saved()).toHaveLength(2)
+  await passTime(world, 60)
+  // Another list of guests needs another token.
+  await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm, bound, dns] } }, { id })
   await world.root.call('pauseSchedule', { params: scheduleParams(id), body: { paused: true } })
   await passTime(world, 60)
   await skipDays(world, 2)

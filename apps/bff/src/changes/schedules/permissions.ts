@@ -61,7 +61,7 @@ type Circumstances = {
   hasCeph: boolean
   /** Without this, snapshots are taken without a check of the free space. */
   mayGrantOnStorages: boolean
-  /** Those on which the user may grant permissions. */
+  /** Those to which the user may back up. */
   backupStorages: readonly string[]
   isBefore9: boolean
 }

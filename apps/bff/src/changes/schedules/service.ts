@@ -145,6 +145,14 @@ export function createScheduleService(deps: Deps): ScheduleService {
     return { user, actor: runActor, results }
   }
 
+  /** The clean-ups after a schedule's runs would otherwise lose their token. */
+  async function handOverCleanUps({ cluster, user }: RecurringSchedule, to: Pick<RecurringSchedule, 'user' | 'actor'>) {
+    const cleanUps = scheduler
+      .all()
+      .filter((one) => one.follows !== null && one.cluster === cluster && one.user === user)
+    for (const cleanUp of cleanUps) await scheduler.edit(cleanUp, to, () => Promise.resolve())
+  }
+
   /** Resumes a schedule at its next time, or pauses it if PVE says that it may not act. */
   async function resumeIfAllowed(actor: Actor, id: number) {
     const access = await checkAccess(find(actor, id), actor.cluster)
@@ -195,7 +203,10 @@ export function createScheduleService(deps: Deps): ScheduleService {
     const id =
       visibleTo(actor).find(({ recurring }) => recurring.savedKey === key && recurring.owner === actor.user)?.id ?? 0
     await audit('schedule-saved', actor, { id, definition: settings.definition }, results)
-    if (replaces && replaces.user !== identity.user) await removeToken(actor, replaces)
+    if (replaces && replaces.user !== identity.user) {
+      await handOverCleanUps(replaces, identity)
+      await removeToken(actor, replaces)
+    }
     if (!replaces?.recurring.paused?.by) await resumeIfAllowed(actor, id)
     return rowOf(actor, id)
   }

@@ -25,9 +25,15 @@ export type TokenSetUp = { plan: TokenPlan; steps: AccountStep[]; grants: readon
 /** The same for planning and saving, so that the plan can show the token's name. */
 export const shortIdOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 6)
 
+const allocationPrivileges = [
+  ['/vms/', 'VM.Allocate'],
+  ['/pool/', 'Pool.Allocate'],
+  ['/storage/', 'Datastore.Allocate'],
+] as const
+
 /** pve-access-control: src/PVE/RPCEnvironment.pm, check_perm_modify */
 function mayGrant(actor: Actor, path: string): boolean {
-  const or = path.startsWith('/vms/') ? 'VM.Allocate' : path.startsWith('/pool/') ? 'Pool.Allocate' : null
+  const or = allocationPrivileges.find(([prefix]) => path.startsWith(prefix))?.[1]
   return hasPrivilege(actor, { path, privilege: 'Permissions.Modify', ...(or && { or }) })
 }
 
@@ -49,7 +55,9 @@ export async function planToken(
     confirmedGuests,
     hasCeph,
     mayGrantOnStorages: mayGrant(actor, '/storage'),
-    backupStorages: [...new Set(forBackups)].filter((storage) => mayGrant(actor, `/storage/${storage}`)).toSorted(),
+    backupStorages: [...new Set(forBackups)]
+      .filter((storage) => hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }))
+      .toSorted(),
     isBefore9: existing.get('Administrator')?.has('VM.Monitor') === true,
   })
   const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, wanted.grants)

@@ -115,6 +115,15 @@ export function runHandlers({
     exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
       const actor = await actorOf(request, params.cluster)
       const { title, runbook, steps, input } = await runs.plan(actor, wanted)
+      // A script would roll back every time.
+      if (steps.some(({ conditional }) => conditional))
+        throw new AppError(
+          'bad-input',
+          'This change decides as it goes, so it cannot be exported. Start it through the API.',
+          {
+            reason: { key: 'export-conditional' },
+          },
+        )
       const api = actor.cluster.api(actor.auth)
       const concerned = [
         ...vmsClonedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })),

@@ -15,14 +15,12 @@ export type UrlChecks = {
   answers: (url: string, isOpened: boolean) => boolean | null
   /** Checks an address at once, and returns the obstacle if there is one. */
   tryNow: (url: string, isOpened: boolean) => Promise<UrlTestReply>
-  /** Whether a guest's confirmed web page answers now. It may have a private address. */
-  isUp: (url: string) => Promise<boolean>
 }
 
 type Known = { works: boolean | null; failures: number; checkedAt: number; requestedAt: number; isBusy: boolean }
 
 /** Whether a status means that the service works: it may ask for a sign-in first. */
-const isAnswer = (status: number) => status < 400 || status === 401 || status === 403
+export const isAnswer = (status: number) => status < 400 || status === 401 || status === 403
 
 export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string | null }): UrlChecks {
   const known = new Map<string, Known>()
@@ -43,10 +41,6 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
   }
 
   return {
-    isUp: (url) =>
-      createWebClient({ hosts: [URL.parse(url)?.hostname ?? ''], proxy, timeoutMs })
-        .status(url)
-        .then(isAnswer, () => false),
     answers(url, isOpened) {
       const now = unixSeconds(clock)
       for (const [key, { requestedAt }] of known) if (now - requestedAt > forgetSec) known.delete(key)

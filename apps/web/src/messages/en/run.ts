@@ -332,6 +332,7 @@ export const run = {
   'data-settings': 'Settings of the node are replaced',
   'data-unsaved-work': 'Unsaved data in the guest is lost',
   'data-old-backups': 'Older backups are deleted',
+  'data-if-rolled-back': 'After a rollback, data written during the update is lost',
   'data-if-alive': 'Data is destroyed if an offline node is in fact still running',
   'data-lost': 'Data is lost permanently',
   missing: 'Missing permissions',

@@ -310,6 +310,7 @@ export const run = translationOf<typeof english>()({
   'data-settings': '节点的设置会被替换',
   'data-unsaved-work': '客户机内未保存的数据会丢失',
   'data-old-backups': '会删除较旧的备份',
+  'data-if-rolled-back': '如发生回滚，更新期间写入的数据会丢失',
   'data-if-alive': '如果离线的节点实际仍在运行，数据会被破坏',
   'data-lost': '数据会永久丢失',
   missing: '缺少的权限',

@@ -67,13 +67,17 @@ function ScheduleLink({ list }: { list: GuestUpdateList }) {
     .toSorted((a, b) => (a.next?.at ?? Infinity) - (b.next?.at ?? Infinity))
   if (next?.next)
     return (
-      <Link {...paths.scheduleForm(cluster, { id: String(next.id) })}>
+      <Link {...paths.scheduleForm(cluster, { id: String(next.id) })} className="tap link-action">
         {t('guestUpdates:nextUpdate', { time: formatDateTime(next.next.at, locale) })}
       </Link>
     )
   if (list.checkable.length === 0) return null
   const vmids = list.checkable.map(({ vmid }) => vmid).join()
-  return <Link {...paths.scheduleForm(cluster, { action: 'guest-updates', vmids })}>{t('guestUpdates:schedule')}</Link>
+  return (
+    <Link {...paths.scheduleForm(cluster, { action: 'guest-updates', vmids })} className="tap link-action">
+      {t('guestUpdates:schedule')}
+    </Link>
+  )
 }
 
 /** Longer lists end with a count. */

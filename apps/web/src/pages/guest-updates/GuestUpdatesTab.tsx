@@ -155,7 +155,7 @@ function Settings({ guest, details: { settings, mayConfigure } }: Props) {
     enabled: settings !== null,
     retry: false,
   })
-  if (!settings || feature.isLoading) return null
+  if (!settings) return null
   const canSnapshot = feature.data?.data.hasFeature !== 0
   const schedule = mayConfigure && (
     <ButtonLink size="small" {...paths.scheduleForm(cluster, { action: 'guest-updates', vmids: vmid })}>
@@ -164,7 +164,7 @@ function Settings({ guest, details: { settings, mayConfigure } }: Props) {
   )
   return (
     <Section label={t('guestUpdates:settings')} action={schedule}>
-      <SettingFields {...{ guest, settings, mayConfigure, canSnapshot }} />
+      {feature.isLoading ? <Loading rows={3} /> : <SettingFields {...{ guest, settings, mayConfigure, canSnapshot }} />}
     </Section>
   )
 }

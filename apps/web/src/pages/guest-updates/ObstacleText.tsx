@@ -20,13 +20,13 @@ export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdate
       ? translateRunMessage(t, obstacle)
       : t('guestUpdates:notCheckedYet')
   const wayOut = aboutSsh.test(obstacle?.key ?? '') ? (
-    <Link {...paths.nodeShell(cluster)} data-apart className="relative z-1">
+    <Link {...paths.nodeShell(cluster)} data-apart className="relative z-1 link-action">
       {t('guestUpdates:sshLink')}
     </Link>
   ) : (
     !isSupported &&
     guest.webPage !== null && (
-      <a href={guest.webPage} target="_blank" rel="noreferrer" className="relative z-1">
+      <a href={guest.webPage} target="_blank" rel="noreferrer" className="relative z-1 link-action">
         {t('guestUpdates:openWebPage')}
       </a>
     )
@@ -34,7 +34,7 @@ export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdate
   if (!isSupported || !settings)
     return (
       <>
-        {reason} {wayOut}
+        {reason} <span className="ms-1">{wayOut}</span>
       </>
     )
   return (

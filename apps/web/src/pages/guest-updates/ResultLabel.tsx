@@ -32,7 +32,7 @@ export function ResultLabel({ result, isPast = false }: { result: GuestUpdateRes
       <span>
         {says ? translateRunMessage(t, says) : t('guestUpdates:updating')}{' '}
         {isResolved && `${t('guestUpdates:resolved')} `}
-        <Link {...paths.run(cluster, run)} data-apart className="relative z-1 whitespace-nowrap">
+        <Link {...paths.run(cluster, run)} data-apart className="relative z-1 link-action">
           {runLabel(run)}
         </Link>
       </span>

@@ -86,7 +86,10 @@ export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; 
       {chosen.some(({ guest }) => guest.kind === 'qemu') && <Notice tone="warn">{t('guestUpdates:rootInVms')}</Notice>}
       {chosen.some(({ guest }) => guest.kind === 'lxc') && (
         <Notice>
-          {t('guestUpdates:containersNeedSsh')} <Link {...paths.nodeShell(cluster)}>{t('guestUpdates:sshLink')}</Link>
+          {t('guestUpdates:containersNeedSsh')}{' '}
+          <Link {...paths.nodeShell(cluster)} className="link">
+            {t('guestUpdates:sshLink')}
+          </Link>
         </Notice>
       )}
       {plan?.blocked && (

@@ -80,7 +80,7 @@ export function guestColumns(list: GuestUpdateList, { t, cluster, now }: { t: T;
       id: 'pick',
       head: t('guests:selectAll'),
       headCell: selectable.length > 0 && (
-        <label className={pickClass}>
+        <label className={cx(pickClass, '-mb-1')}>
           <input
             type="checkbox"
             aria-label={t('guests:selectAll')}
@@ -128,7 +128,10 @@ export function guestColumns(list: GuestUpdateList, { t, cluster, now }: { t: T;
       head: t('guestUpdates:checked'),
       onPhone: 'never',
       from: 'md',
-      cell: ({ count }) => count && <span className="text-ink-2">{formatAge(now - count.at, localeOf(t))}</span>,
+      cell: ({ count }) =>
+        count && (
+          <span className="text-ink-2">{t('guestUpdates:ago', { age: formatAge(now - count.at, localeOf(t)) })}</span>
+        ),
     },
     {
       id: 'order',

@@ -1,3 +1,4 @@
+export { GuestPackageLinks, LastGuestUpdates } from './GuestLists.tsx'
 export { GuestUpdatesSection } from './GuestUpdatesSection.tsx'
 export { GuestUpdatesTab } from './GuestUpdatesTab.tsx'
 export { UpdateOfRun } from './UpdateDetails.tsx'

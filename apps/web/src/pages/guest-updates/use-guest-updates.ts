@@ -16,6 +16,7 @@ export function useGuestUpdateList() {
   const groups = groupGuests(lines)
   return {
     ...groups,
+    lines,
     atOnce: query.data?.atOnce ?? 1,
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,

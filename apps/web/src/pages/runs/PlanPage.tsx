@@ -150,7 +150,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
         </div>
       </Section>
       {!showsValues && steps}
-      {plan.steps.length > 0 && (
+      {plan.steps.length > 0 && !plan.steps.some(({ conditional }) => conditional) && (
         <Section label={t('run:exportTitle')}>
           <ExportSection runRequest={runRequest} />
         </Section>

@@ -3,7 +3,7 @@ import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
 import { PageTabs, Section, Segmented, sortRows } from '../../ui/index.ts'
-import { GuestUpdatesSection, useGuestUpdateList } from '../guest-updates/index.ts'
+import { GuestPackageLinks, GuestUpdatesSection, LastGuestUpdates, useGuestUpdateList } from '../guest-updates/index.ts'
 import { NodeTable } from './NodeTable.tsx'
 import { PackageList } from './PackageList.tsx'
 import { RepositoriesSection } from './RepositoriesSection.tsx'
@@ -28,8 +28,9 @@ export function UpdatesPage() {
   const found = useUpdates(nodes)
   const guests = useGuestUpdateList()
   const [choice, setChoice] = useState<GuestChoice>('migrate')
+  const inGuests = guests.waiting.reduce((sum, { count }) => sum + (count?.packages ?? 0), 0)
   const tabs = tabsOfUpdates(t, cluster).map((one) =>
-    one.key === 'packages' ? { ...one, count: found.updates.length } : one,
+    one.key === 'packages' ? { ...one, count: found.updates.length + inGuests } : one,
   )
   const options = choices.map((value) => ({ value, label: t(`updates:guests-${value}`) }))
   return (
@@ -57,10 +58,12 @@ export function UpdatesPage() {
         )}
         {tab === 'available' && <GuestUpdatesSection list={guests} />}
         {tab === 'packages' && <PackageList found={found} />}
+        {tab === 'packages' && <GuestPackageLinks list={guests} />}
         {tab === 'repositories' &&
           nodes
             .filter(({ state }) => state === 'online')
             .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
+        {tab === 'history' && <LastGuestUpdates list={guests} />}
         {tab === 'history' && <UpdateHistory />}
       </ClusterFrame>
     </>

@@ -10,7 +10,7 @@ export const guestUpdate = {
   'guest-update.off': 'Updates are turned off for this guest. Turn them on in its Updates tab.',
   'guest-update.windows': 'Windows has its own updater. Use Windows Update in the guest.',
   'guest-update.oci': 'This container was made from an OCI image. Recreate it from a newer image.',
-  'guest-update.appliance': '{{system}} has its own updater. Use its web page.',
+  'guest-update.appliance': '{{system}} has its own updater',
   'guest-update.no-package-manager':
     '{{system}} has none of apt, dnf, zypper, apk and pacman. Update it with its own tools.',
   'guest-update.read-only': '{{system}} has a read-only system. Update it with its own tools.',
@@ -42,7 +42,7 @@ export const guestUpdate = {
     '{{count}} package was waiting at the last check: {{names}}. Newer updates are installed too.',
   'guest-update.packages':
     '{{count}} packages were waiting at the last check: {{names}}. Newer updates are installed too.',
-  'guest-update.removes': 'The update removes these packages: {{names}}',
+  'guest-update.removes': 'The update removes {{name}}',
   'guest-update.changes-release': 'The update moves the system to another release: {{release}}',
   'guest-update.review-removals': 'The update would remove {{names}}. Update this guest on its own to accept that.',
   'guest-update.review-release':
@@ -50,7 +50,12 @@ export const guestUpdate = {
   'guest-update.pacman-by-hand':
     'Systems with pacman are only updated by hand, because their updates can need manual steps',
   'guest-update.broke-before':
-    'The same versions broke this guest at the last update. They are only tried again in its own plan.',
+    'The last update of this guest went wrong. The same versions may break it again, and what is broken now will not be noticed.',
+  'guest-update.broke-before-batch': 'Its last update went wrong. Update this guest on its own to try again.',
+  'guest-update.protected-limit':
+    '{{storage}} allows {{limit}} protected backups of a guest, and the backup before an update is one. Unprotect another one, or raise the limit.',
+  'guest-update.pending': 'A reboot applies these pending settings, and a rollback discards them: {{names}}',
+  'guest-update.step-restart-off': 'If a reboot has left it off: start it',
   'guest-update.will-snapshot': 'A snapshot is taken first, and deleted after {{days}} days',
   'guest-update.will-back-up':
     'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned, and this one is deleted after {{days}} days.',
@@ -106,7 +111,8 @@ export const guestUpdate = {
   'guest-update.not-checked': 'Could not be checked',
   'guest-update.too-late': 'Too much time has passed for an automatic rollback',
   'guest-update.result-up-to-date': 'Already up to date',
-  'guest-update.result-held-back': 'Not updated: the same versions broke this guest before',
+  'guest-update.result-held-back':
+    'Not updated, because the last update went wrong. The guest must work, and have newer versions waiting.',
   'guest-update.result-not-installed': 'Nothing was installed',
   'guest-update.result-locked': 'Nothing was installed, because another process did not release the package manager',
   'guest-update.result-changed': 'Nothing was installed, because the waiting packages changed after they were counted',
