@@ -14,7 +14,7 @@ export const execPermissions = (guest: Pick<GuestNow, 'kind' | 'vmid'> | null): 
 /** Why a guest is never updated this way, as far as its configuration tells. */
 export function unsupportedReason(kind: GuestKind, config: ConfigValues): TranslatableMessage | null {
   if (kind === 'lxc') return 'entrypoint' in config ? say('guest-update.oci') : null
-  return /^w/.test(config['ostype'] ?? '') ? say('guest-update.windows') : null
+  return config['ostype']?.startsWith('w') ? say('guest-update.windows') : null
 }
 
 export const missingAgentReason = (kind: GuestKind, config: ConfigValues): TranslatableMessage | null =>
@@ -29,6 +29,8 @@ export async function accessObstacle(guest: GuestNow, pve: PveReader): Promise<T
   if (guest.kind === 'lxc' && !pve.guestUpdate.mayEnterContainers) return say('guest-update.root-only')
   if (guest.kind === 'lxc') return containerObstacle(guest.node, pve)
   const runs = await pve.guest.agentRuns(guest)
+  // An agent that a backup has frozen answers like one that may not run commands.
+  if (!runs && guest.lock !== null) return say('guest-update.waits-for-lock')
   return runs ? null : say(runs === null ? 'guest-update.agent-silent' : 'guest-update.agent-blocked')
 }
 

@@ -33,7 +33,7 @@ export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
       leftOut: skippedGuestsOf(judged),
     }
   },
-  title: ({ vmids }, { guests = [] }) =>
+  title: ({ vmids }, { guests = [] }: Partial<Readings>) =>
     say('guest-update.title-check', {
       count: guests.length || vmids.length,
       name: guests[0]?.name ?? vmids.join(', '),

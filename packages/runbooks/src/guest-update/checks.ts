@@ -12,7 +12,8 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
   const { guest, settings, obstacle, webPage, pending, self } = readings
   if (!guest) return [guestExistsCheck(readings)]
   if (!settings) return [block('settings', say('guest-update.off'))]
-  if (obstacle) return [...notTemplateChecks(readings), block('access', obstacle)]
+  if (obstacle)
+    return [...notTemplateChecks(readings), ...(guest.lock ? unlockedChecks(readings) : [block('access', obstacle)])]
   return [
     quorateCheck(readings),
     ...unlockedChecks(readings),

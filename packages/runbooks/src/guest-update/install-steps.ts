@@ -38,8 +38,8 @@ export function countStep(update: Update): Step {
     title: say('guest-update.step-count'),
     act: null,
     verify: polled(async (pve) => (obstacle = await count(pve))),
-    // The guest's own daily update holds the lock for a few minutes.
-    abortReason: async () => (obstacle?.key === 'guest-update.count-locked' ? null : obstacle),
+    // The guest's own daily update holds the package manager's lock for a few minutes, and a backup the guest's.
+    abortReason: async () => (/\.(?:count-locked|waits-for-lock)$/.test(obstacle?.key ?? '') ? null : obstacle),
     waitSec: 600,
     outputs: { digest: async (pve) => (await reportOf(update, pve)).digest },
     undo: 'nothing-to-undo',
@@ -70,7 +70,11 @@ function startAct({ guest: { kind, node, vmid }, label }: Update): Act {
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */
 async function watchInstall(update: Update, pve: PveReader) {
   const install = await pve.guestUpdate.installState(update.guest, installIdOf(update.label))
-  if (install) await addToReport(update, pve, { install })
+  if (!install) return null
+  // The lock may have been taken between two packages.
+  const isPartial =
+    install.state === 'locked' && (install.remaining ?? Infinity) < (await reportOf(update, pve)).packages.length
+  await addToReport(update, pve, { install: isPartial ? { ...install, state: 'failed' } : install })
   return install
 }
 

@@ -34,7 +34,7 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
       leftOut: skippedGuestsOf(judged),
     }
   },
-  title: ({ vmids }, { guests = [] }) =>
+  title: ({ vmids }, { guests = [] }: Partial<Readings>) =>
     say('guest-update.title-many', { count: guests.length || vmids.length, name: guests[0]?.name ?? vmids.join(', ') }),
   checks: (_, { guests, leftOut }) => [
     ...(guests.length > 0 ? orderChecks(guests) : [block('guests', say('many.none-can'))]),

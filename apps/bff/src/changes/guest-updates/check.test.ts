@@ -54,6 +54,14 @@ test('a failed refresh keeps the last count and says why, and a stopped guest st
   expect(await detailsOf(world, vm)).toMatchObject({ isSupported: false, obstacle: { key: 'guest-update.appliance' } })
 })
 
+test('Windows is recognised by its agent, whatever the configuration says', async () => {
+  world = await openLab({ ssh: false })
+  await turnOn(world, [vm])
+  await setSystem(world, vm, { os: 'windows' })
+  await check(world, vm)
+  expect(await detailsOf(world, vm)).toMatchObject({ isSupported: false, count: null })
+})
+
 test('a container needs SSH access, and root’s consent on its node', async () => {
   world = await openLab({ ssh: false })
   await turnOn(world, [container])

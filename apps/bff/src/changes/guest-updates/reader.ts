@@ -4,30 +4,13 @@ import {
   parseGuestHealth,
   parseInstallState,
   parseUpdateCount,
-  ReadRefused,
   type GuestLocation,
   type GuestUpdateReader,
-  type GuestUpdateRecords,
   type ShellCommand,
 } from '@steward/runbooks'
 import type { ReaderContext } from '../runs/reader/reader-context.ts'
 import type { ShellReads } from '../runs/reader/shell-reads.ts'
-
-/** What a reader needs for guest updates, besides PVE and SSH access. */
-export type GuestUpdateSources = GuestUpdateRecords &
-  Pick<GuestUpdateReader, 'webPage' | 'pageState' | 'mayEnterContainers'>
-
-const refuse = () => Promise.reject(new ReadRefused('guests of another cluster cannot be updated from here'))
-export const noGuestUpdates: GuestUpdateSources = {
-  stored: async () => null,
-  reports: async () => [],
-  saveCheck: refuse,
-  saveReport: refuse,
-  isUpdating: () => false,
-  mayEnterContainers: false,
-  webPage: () => null,
-  pageState: refuse,
-}
+import type { GuestUpdateSources } from './reader-sources.ts'
 
 type Call = { words: readonly string[]; command: ShellCommand; withinSec: number }
 
@@ -35,6 +18,10 @@ const firstPollMs = 300
 const longestPollMs = 3000
 /** The script limits its output, but a guest can send anything. */
 const mostCharacters = 512 * 1024
+
+/** When the agent cannot start a program, PVE's daemon drops the connection, and its proxy answers 596. */
+const isAgentFailure = (error: unknown): boolean =>
+  error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
 
 export function guestUpdateReader(
   { api, asked, clock }: ReaderContext,
@@ -53,7 +40,7 @@ export function guestUpdateReader(
       }
       return null
     } catch (error) {
-      if (error instanceof PveError && ['failed', 'timeout', 'too-large'].includes(error.kind)) return null
+      if (isAgentFailure(error)) return null
       throw error
     }
   }
@@ -66,14 +53,33 @@ export function guestUpdateReader(
     return output === null || output === undefined ? null : parse(output)
   }
 
+  /** A VM's `ostype` may be wrong, and Windows has no shell for the script. */
+  async function windowsName({ kind, node, vmid }: GuestLocation): Promise<string | null> {
+    if (kind !== 'qemu') return null
+    const reply = await asked(() =>
+      api()
+        .call('agentOsinfo', { node, vmid })
+        .catch((error: unknown) => (isAgentFailure(error) ? null : Promise.reject(error))),
+    )
+    const system = reply?.data.result
+    return system && 'id' in system && system.id === 'mswindows'
+      ? (system['pretty-name'] ?? 'Windows').slice(0, 80)
+      : null
+  }
+
   return {
     ...sources,
-    count: (guest) =>
-      run(
-        guest,
-        { words: ['count'], command: { name: 'guest-updates-count', vmid: guest.vmid }, withinSec: 330 },
-        parseUpdateCount,
-      ),
+    async count(guest) {
+      const name = await windowsName(guest)
+      if (name !== null) return { kind: 'unsupported', reason: 'appliance', system: { id: 'windows', name } }
+      const call: Call = {
+        words: ['count'],
+        command: { name: 'guest-updates-count', vmid: guest.vmid },
+        withinSec: 330,
+      }
+      // A busy agent drops single calls, and unlike the other commands this one is not polled.
+      return (await run(guest, call, parseUpdateCount)) ?? run(guest, call, parseUpdateCount)
+    },
     health: (guest) =>
       run(
         guest,

@@ -158,8 +158,10 @@ test('the reboot waits for a backup that has begun during the installation', asy
 
 test('a reboot that fails is still reported as needed', async () => {
   await open(vm, { packages: [{ ...harmless, needsReboot: true }] })
-  await world.simulator.event('guest-set', { vmid: vm, behaviour: 'ignores-acpi' })
-  expect(await update(world, vm)).toMatchObject({ told: { key: 'guest-update.result-needs-reboot' } })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('install'))
+  await world.simulator.event('guest-lock-file-hold', { vmid: vm })
+  expect(await ended(world, id)).toMatchObject({ told: { key: 'guest-update.result-needs-reboot' } })
 })
 
 test('a guest that a user stops after its reboot is not started or rolled back', async () => {

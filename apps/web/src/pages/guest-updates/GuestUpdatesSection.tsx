@@ -3,9 +3,18 @@ import { type ReactNode, useState } from 'react'
 import { useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
-import { useLocale, useT } from '../../messages/index.ts'
+import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, cx, DataTable, Loading, sanitizeInlineName, Section, WithRunStrings } from '../../ui/index.ts'
+import {
+  Button,
+  type Column,
+  cx,
+  DataTable,
+  Loading,
+  sanitizeInlineName,
+  Section,
+  WithRunStrings,
+} from '../../ui/index.ts'
 import type { GuestLine } from './groups.ts'
 import { guestColumns, GuestName, phaseClasses, phases } from './guest-columns.tsx'
 import { ObstacleText } from './ObstacleText.tsx'
@@ -26,6 +35,21 @@ export function GuestUpdatesSection({ list }: { list: GuestUpdateList }) {
   )
 }
 
+function noteOf({ last, count }: GuestLine, t: T): ReactNode {
+  if (last && isNoteworthy(last))
+    return (
+      <div className="sm:ps-9">
+        <ResultLabel result={last} />
+      </div>
+    )
+  if (!count?.needsReview && !count?.brokeBefore) return null
+  return (
+    <p className="text-ink-2 sm:ps-9">
+      {t(count.needsReview ? 'guestUpdates:needsReview' : 'guestUpdates:brokeBefore')}
+    </p>
+  )
+}
+
 function Waiting({ list }: { list: GuestUpdateList }) {
   const t = useT()
   const cluster = useClusterId()
@@ -37,15 +61,7 @@ function Waiting({ list }: { list: GuestUpdateList }) {
         rows={list.waiting}
         keyOf={({ guest }) => guest.id}
         columns={guestColumns(list, { t, cluster, now })}
-        detailOf={({ last, count }) =>
-          last && isNoteworthy(last) ? (
-            <div className="sm:ps-9">
-              <ResultLabel result={last} />
-            </div>
-          ) : count?.needsReview ? (
-            <p className="text-ink-2 sm:ps-9">{t('guestUpdates:needsReview')}</p>
-          ) : null
-        }
+        detailOf={(line) => noteOf(line, t)}
       />
       <p className="flex flex-wrap justify-end gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3 max-lg:hidden">
         {phases.map((phase) => (
@@ -82,6 +98,16 @@ function ScheduleLink({ list }: { list: GuestUpdateList }) {
 
 /** Longer lists end with a count. */
 const namesAtMost = 30
+
+const reasonColumns = (t: T): Column<{ key: string; name: ReactNode; text: ReactNode }>[] => [
+  { id: 'name', head: t('guestUpdates:guest'), width: '13rem', cell: ({ name }) => name },
+  {
+    id: 'reason',
+    head: t('guestUpdates:state'),
+    onPhone: 'below',
+    cell: ({ text }) => <div className="text-ink-2">{text}</div>,
+  },
+]
 
 function NotIncluded({ list }: { list: GuestUpdateList }) {
   const t = useT()
@@ -139,20 +165,7 @@ function NotIncluded({ list }: { list: GuestUpdateList }) {
   )
   return (
     <Section label={label} action={turnOn || (waiting.length === 0 && <ScheduleLink list={list} />)}>
-      <DataTable
-        label={label}
-        rows={rows}
-        keyOf={({ key }) => key}
-        columns={[
-          { id: 'name', head: t('guestUpdates:guest'), width: '13rem', cell: ({ name }) => name },
-          {
-            id: 'reason',
-            head: t('guestUpdates:state'),
-            onPhone: 'below',
-            cell: ({ text }) => <div className="text-ink-2">{text}</div>,
-          },
-        ]}
-      />
+      <DataTable label={label} rows={rows} keyOf={({ key }) => key} columns={reasonColumns(t)} />
       {isTurningOn && <TurnOnDialog lines={candidates} onClose={() => setTurningOn(false)} />}
     </Section>
   )

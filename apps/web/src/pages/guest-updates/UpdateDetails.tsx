@@ -1,8 +1,26 @@
 import type { GuestPackageRow, GuestUpdateDetails } from '@steward/contracts'
 import { useLayoutEffect, useRef } from 'react'
-import { useT } from '../../messages/index.ts'
-import { DataTable, Disclosure, Section, Tag, UntrustedText } from '../../ui/index.ts'
+import { type T, useT } from '../../messages/index.ts'
+import { type Column, DataTable, Disclosure, Section, Tag, UntrustedText } from '../../ui/index.ts'
 import { useGuestUpdateDetails } from './use-guest-updates.ts'
+
+const packageColumns = (t: T): Column<GuestPackageRow>[] => [
+  {
+    id: 'name',
+    head: t('guestUpdates:package'),
+    cell: ({ name, isSecurity }) => (
+      <>
+        <UntrustedText text={name} max={80} /> {isSecurity && <Tag text={t('updates:security')} />}
+      </>
+    ),
+  },
+  {
+    id: 'version',
+    head: t('guestUpdates:version'),
+    onPhone: 'below',
+    cell: ({ from, to }) => <UntrustedText text={from === null ? to : `${from} → ${to}`} max={120} mono />,
+  },
+]
 
 export function PackageTable({ packages }: { packages: readonly GuestPackageRow[] }) {
   const t = useT()
@@ -12,23 +30,7 @@ export function PackageTable({ packages }: { packages: readonly GuestPackageRow[
       rows={packages.toSorted((a, b) => Number(b.isSecurity) - Number(a.isSecurity))}
       keyOf={({ name, to }) => `${name} ${to}`}
       dense
-      columns={[
-        {
-          id: 'name',
-          head: t('guestUpdates:package'),
-          cell: ({ name, isSecurity }) => (
-            <>
-              <UntrustedText text={name} max={80} /> {isSecurity && <Tag text={t('updates:security')} />}
-            </>
-          ),
-        },
-        {
-          id: 'version',
-          head: t('guestUpdates:version'),
-          onPhone: 'below',
-          cell: ({ from, to }) => <UntrustedText text={from === null ? to : `${from} → ${to}`} max={120} mono />,
-        },
-      ]}
+      columns={packageColumns(t)}
     />
   )
 }

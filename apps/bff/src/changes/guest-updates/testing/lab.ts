@@ -100,8 +100,8 @@ export async function skipDays(world: RunWorld, days: number) {
 }
 
 export async function updateProblems(world: RunWorld) {
-  // A problem ends 30 s after the first evaluation that lacks it.
-  for (const seconds of [5, 35]) await passTime(world, seconds)
+  // The rules see a new input with the next poll, and a problem ends 30 s after the first one that lacks it.
+  for (const seconds of [35, 35, 35]) await passTime(world, seconds)
   const { rows } = await world.root.call('listFindings', { params })
   return rows.filter(({ rule, state }) => state !== 'resolved' && /^guest-(?:update|security)/.test(rule))
 }

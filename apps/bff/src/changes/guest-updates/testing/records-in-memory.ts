@@ -1,5 +1,5 @@
 import type { UpdateReport } from '@steward/runbooks'
-import { noGuestUpdates, type GuestUpdateSources } from '../reader.ts'
+import { noGuestUpdates, type GuestUpdateSources } from '../reader-sources.ts'
 
 /** Updates are turned on for every guest, and only the last report is kept. */
 export function recordsInMemory(): GuestUpdateSources {

@@ -12,7 +12,7 @@ import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import type { GuestUpdateSources } from '../../guest-updates/reader.ts'
+import type { GuestUpdateSources } from '../../guest-updates/reader-sources.ts'
 import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
 

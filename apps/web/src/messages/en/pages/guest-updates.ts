@@ -39,6 +39,7 @@ export const guestUpdates = {
   needsReboot: 'Needs a reboot',
   rebootLeft: 'Up to date, but needs a reboot',
   needsReview: 'Removes packages or changes the release. Open the guest to review the update.',
+  brokeBefore: 'The same versions broke this guest. Open it to try them again.',
   removals: 'The update removes {{names}}',
   newRelease: 'The update moves the system to {{release}}',
   held: 'Held back by the package manager: {{names}}',

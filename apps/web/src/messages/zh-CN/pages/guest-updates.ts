@@ -38,6 +38,7 @@ export const guestUpdates = translationOf<typeof english>()({
   needsReboot: '需要重启',
   rebootLeft: '已是最新，但需要重启',
   needsReview: '会移除软件包或更改发行版。请打开该客户机查看此更新。',
+  brokeBefore: '相同的版本损坏过此客户机。如要重试，请打开它。',
   removals: '此更新会移除 {{names}}',
   newRelease: '此更新会将系统切换到 {{release}}',
   held: '被软件包管理器保留：{{names}}',
