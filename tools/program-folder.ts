@@ -53,7 +53,8 @@ function copySqlite(to: string, architectures: readonly string[]) {
     'lib/**/*.js',
     ...architectures.map((name) => `prebuilds/linux-${name}.node`),
   ]
-  for (const name of globSync(wanted, { cwd: from })) {
+  // These are entry points for bundlers; `lib/index.js` finds the binary by itself.
+  for (const name of globSync(wanted, { cwd: from, exclude: ['lib/*-{x64,arm64}.js'] })) {
     mkdirSync(dirname(join(to, name)), { recursive: true })
     cpSync(join(from, name), join(to, name))
     chmodSync(join(to, name), 0o644)

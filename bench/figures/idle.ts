@@ -1,5 +1,6 @@
 import { peakMib, cpuSecondsUsed } from '../process-load.ts'
 import { resultWithMaximum, type Benchmark } from '../result.ts'
+import { saveTenSchedules } from '../schedules.ts'
 import { startSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { withSimulator } from '../world.ts'
@@ -18,6 +19,7 @@ const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
     withSimulator(scenario, async (simulator) => {
       const steward = await startSteward(simulator)
       await waitForInitialScan(steward)
+      if (scenario === 'home-lab') await saveTenSchedules(steward)
       await wait(2 * minute)
       const before = cpuSecondsUsed(steward.pid)
       await wait(measuredMin * minute)
@@ -40,6 +42,7 @@ export const homeLabMemoryBenchmark: Benchmark = {
     withSimulator('home-lab', async (simulator) => {
       const steward = await startSteward(simulator, { stored: ['cluster'] })
       const start = Date.now()
+      await saveTenSchedules(steward)
       const browser = await launchBrowser()
       try {
         const page = await openSignedInContext(browser, steward.url, await steward.cookie())

@@ -1,6 +1,7 @@
 import { get } from 'node:http'
 import { residentMib } from '../process-load.ts'
 import { resultWithMaximum, median, type Benchmark } from '../result.ts'
+import { saveTenSchedules } from '../schedules.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 
@@ -63,6 +64,7 @@ export const pveRequestRateBenchmark: Benchmark = {
       withSimulator('home-lab', async (simulator) => {
         const steward = await startSteward(simulator)
         const begin = Date.now()
+        await saveTenSchedules(steward)
         const close = await openPeople(steward, browsers)
         await wait(begin + 7 * minute - Date.now())
         const from = (await simulator.ask<{ total: number }>('/requests')).total

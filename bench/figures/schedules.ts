@@ -1,25 +1,17 @@
-import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { RunReply, ScheduleDefinition, SchedulePlan, ScheduleRow } from '@steward/contracts'
+import type { RunReply, ScheduleRow } from '@steward/contracts'
 import { placeholderPlan } from '../../apps/bff/src/changes/schedules/service.ts'
 import { waitingAfter } from '../../apps/bff/src/changes/runs/schedule/next-run.ts'
 import { openDatabase } from '../../apps/bff/src/data/store/database.ts'
 import { runStore } from '../../apps/bff/src/data/store/tables/runs.ts'
 import { scheduleStore, type Recurring } from '../../apps/bff/src/data/store/tables/schedules.ts'
 import { median, resultWithMaximum, type Benchmark } from '../result.ts'
+import { dailySnapshotAt, openScheduleClient } from '../schedules.ts'
 import { startSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 
 const stored = 1000
 const due = [201, 202, 203, 204, 205]
-
-function dailyAt(vmid: number, atMs: number): ScheduleDefinition {
-  const at = new Date(atMs)
-  return {
-    action: { kind: 'snapshot', guests: { vmids: [vmid] }, keepCount: 3, keepDays: null },
-    recurrence: { cron: `${at.getUTCMinutes()} ${at.getUTCHours()} * * *`, timeZone: 'UTC' },
-  }
-}
 
 /** Stores the schedules that are not due during the measurement, and so need no token. */
 async function storeOthers(dataDir: string) {
@@ -29,7 +21,7 @@ async function storeOthers(dataDir: string) {
   for (let index = due.length; index < stored; index += 1) {
     const key = `stored${index}`
     const recurring: Recurring = {
-      definition: dailyAt(101, (now + (120 + index) * 60) * 1000),
+      definition: dailySnapshotAt(101, (now + (120 + index) * 60) * 1000),
       owner,
       savedAt: now,
       savedKey: key,
@@ -73,23 +65,7 @@ export const scheduleDelayBenchmark: Benchmark = {
       }))
       await simulator.ask('/world', { guests })
       const steward = await startSteward(simulator, { fill: storeOthers })
-      const cookie = await steward.cookie()
-
-      async function ask<T>(path: string, body?: object): Promise<T> {
-        const response = await fetch(`${steward.url}/api/clusters/cluster${path}`, {
-          headers: { cookie, 'x-steward': '1', ...(body && { 'content-type': 'application/json' }) },
-          ...(body && { method: 'POST', body: JSON.stringify(body) }),
-        })
-        const text = await response.text()
-        if (!response.ok) throw new Error(`${path}: ${response.status} ${text}`)
-        return JSON.parse(text)
-      }
-
-      async function save(vmid: number, atMs: number): Promise<ScheduleRow> {
-        const request = { ...dailyAt(vmid, atMs), key: randomBytes(16).toString('hex') }
-        const { hash } = await ask<SchedulePlan>('/schedules/plan', request)
-        return ask('/schedules', { ...request, hash })
-      }
+      const { ask, save } = await openScheduleClient(steward)
 
       async function delayOf({ next }: ScheduleRow): Promise<number> {
         if (!next) throw new Error('the schedule is paused')
@@ -101,7 +77,7 @@ export const scheduleDelayBenchmark: Benchmark = {
 
       const dueMs = Math.ceil((Date.now() + 20_000) / 60_000) * 60_000
       const rows: ScheduleRow[] = []
-      for (const vmid of due) rows.push(await save(vmid, dueMs))
+      for (const vmid of due) rows.push(await save(dailySnapshotAt(vmid, dueMs)))
       const delays = await Promise.all(rows.map(delayOf))
       const { length: started } = (await ask<ScheduleRow[]>('/schedules')).filter(({ results: [result] }) =>
         ['running', 'succeeded'].includes(result?.state ?? ''),
