@@ -1,6 +1,6 @@
-import { defineRule } from '../../engine/define-rule.ts'
-import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { defineRule } from '../../../engine/define-rule.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 
 const daySec = 86_400
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, subjectsOf, testReading } from '../../testing/inputs.ts'
+import { guest, subjectsOf, testReading } from '../../../testing/inputs.ts'
 import { guestUpdateFailed } from './guest-update-failed.ts'
 
 test('a failed update is reported for as long as its guest exists', () => {

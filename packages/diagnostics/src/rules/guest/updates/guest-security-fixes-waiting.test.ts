@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, now, subjectsOf, testReading } from '../../testing/inputs.ts'
+import { guest, now, subjectsOf, testReading } from '../../../testing/inputs.ts'
 import { guestSecurityFixesWaiting } from './guest-security-fixes-waiting.ts'
 
 test('only fixes that have waited long in a running guest are reported', () => {

@@ -1,6 +1,6 @@
-import { defineRule } from '../../engine/define-rule.ts'
-import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { defineRule } from '../../../engine/define-rule.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 
 /** The last update of a guest broke it, was rolled back, did not finish, or could not be checked. */
 export const guestUpdateFailed = defineRule({
