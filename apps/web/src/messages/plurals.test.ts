@@ -16,7 +16,7 @@ const texts: StringTree = { ...en, ...pages, channel, history, quorum, run, vers
 /** Between a value and a word that ends in "s", these show that the value is a name: "{{node}} is", "{{name}} as". */
 const afterNames = new Set(
   `accepts afterwards already and answers are as becomes cannot changes contains counts differs disappears does drops exists
-  expires for gets has hangs holds in is its keeps lacks left less loses may ms needs now on or reaches receives removes
+  expires for gets has have hangs holds in is its keeps lacks left less loses may ms needs now on or reaches receives removes
   runs signs starts stays still stops that to unless until uses was with`.split(/\s+/),
 )
 

@@ -34,7 +34,7 @@ function sampleOf(schema: JsonSchema | JsonSchema['items'], name = ''): unknown 
   if (schema.enum || 'const' in schema) return schema.enum?.[0] ?? schema.const
   if (schema.type === 'object')
     return Object.fromEntries((schema.required ?? []).map((key) => [key, sampleOf(schema.properties?.[key], key)]))
-  if (name in known) return known[name]
+  if (name in known) return schema.type === 'integer' ? Number(known[name]) : known[name]
   if (schema.type === 'array') return Array.from({ length: schema.minItems ?? 0 }, () => sampleOf(schema.items))
   if (schema.type === 'boolean') return false
   if (schema.type === 'integer') return schema.minimum ?? 1

@@ -5,6 +5,7 @@
 const words: Readonly<Record<string, string>> = {
   'QEMU answers': 'QEMU 是否响应',
   'QNetd host': 'QNetd 主机',
+  'security fixes': '安全修复',
   'agent ping': 'Guest Agent 响应',
   'asked at': '查询时间',
   'backup jobs': '备份作业',

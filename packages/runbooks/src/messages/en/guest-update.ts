@@ -51,23 +51,23 @@ export const guestUpdate = {
     'Systems with pacman are only updated by hand, because their updates can need manual steps',
   'guest-update.broke-before':
     'The last update of this guest went wrong. The same versions may break it again, and what is broken now will not be noticed.',
-  'guest-update.broke-before-batch': 'Its last update went wrong. Update this guest on its own to try again.',
+  'guest-update.broke-before-batch': 'The last update went wrong. Update this guest on its own to retry.',
   'guest-update.protected-limit':
-    '{{storage}} allows {{limit}} protected backups of a guest, and the backup before an update is one. Unprotect another one, or raise the limit.',
+    'This guest has reached the limit of protected backups on {{storage}} ({{limit}}), and the backup before an update is protected. Unprotect another one, or raise the limit.',
   'guest-update.pending': 'A reboot applies these pending settings, and a rollback discards them: {{names}}',
   'guest-update.step-restart-off': 'If a reboot has left it off: start it',
-  'guest-update.will-snapshot': 'A snapshot is taken first, and deleted after {{days}} days',
+  'guest-update.will-snapshot': 'A snapshot is taken first, and deleted after {{days}} d',
   'guest-update.will-back-up':
-    'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned, and this one is deleted after {{days}} days.',
+    'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned, and this one is deleted after {{days}} d.',
   'guest-update.no-way-back':
     'This guest cannot have a snapshot, and no backup storage is available for it. Choose one in its Updates tab.',
   'guest-update.will-check': 'Services, ports and Docker containers that work now must work for a minute afterwards',
   'guest-update.will-check-page':
     'Services, ports, Docker containers and {{webPage}} must work for a minute afterwards, if they work now',
   'guest-update.will-roll-back':
-    'If the update breaks the guest, it is rebooted once and then rolled back, at most {{minutes}} minutes after the snapshot. Everything written since the snapshot is lost.',
+    'If the update breaks the guest, it is rebooted once and then rolled back, at most {{minutes}} min after the snapshot. Everything written since the snapshot is lost.',
   'guest-update.not-rolled-back':
-    'A rollback does not take back data on network shares or in other guests, such as a migrated database',
+    'A rollback does not restore data on network shares or in other guests, such as a migrated database',
   'guest-update.outside-snapshot': 'The snapshot does not contain {{names}}',
   'guest-update.will-ask': 'If the update breaks the guest, it is rebooted once. You decide about a rollback.',
   'guest-update.will-offer-restore':
@@ -135,7 +135,7 @@ export const guestUpdate = {
   'guest-update.review': 'Review the update',
   'guest-update.offer-rollback': 'Roll back to before the update',
   'guest-update.offer-restore': 'Restore the backup from before the update',
-  'guest-update.kept': 'It is kept, because the update may have left the guest broken',
-  'guest-update.nothing-to-clean': 'It is gone, or someone has edited it to keep it',
+  'guest-update.kept': 'The snapshot or backup is kept, because the update may have left the guest broken',
+  'guest-update.nothing-to-clean': 'The snapshot or backup is gone, or a user has edited it to keep it',
   'guest-update.own-backup': 'Steward made {{volid}} for the update',
 } as const

@@ -14,10 +14,10 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.appliance': '{{system}} 有自己的更新程序',
   'guest-update.no-package-manager': '{{system}} 没有 apt、dnf、zypper、apk 或 pacman。请用其自带工具更新。',
   'guest-update.read-only': '{{system}} 的系统是只读的。请用其自带工具更新。',
-  'guest-update.no-agent': '客户机代理未启用。请在虚拟机中安装 qemu-guest-agent，并在“选项”中启用。',
-  'guest-update.agent-silent': '客户机代理无响应。请在虚拟机中启动 qemu-guest-agent。',
+  'guest-update.no-agent': 'Guest Agent 未启用。请在虚拟机中安装 qemu-guest-agent，并在“选项”中启用。',
+  'guest-update.agent-silent': 'Guest Agent 无响应。请在虚拟机中启动 qemu-guest-agent。',
   'guest-update.agent-blocked':
-    '客户机代理不允许运行命令。如需允许，请在虚拟机中编辑 /etc/sysconfig/qemu-ga 并重启代理。',
+    'Guest Agent 不允许运行命令。如需允许，请在虚拟机中编辑 /etc/sysconfig/qemu-ga 并重启代理。',
   'guest-update.not-running': '客户机未运行',
   'guest-update.root-only': '容器通过 SSH 访问进行更新，只有 root@pam 可以使用',
   'guest-update.no-ssh': '容器通过 SSH 访问进行更新，而 {{node}} 没有可用的 SSH 访问。请在“设置”中配置或测试。',
@@ -28,7 +28,8 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.count-repository-changed': '某个软件源的来源或发行版已变更。请在客户机中查看并确认：{{words}}',
   'guest-update.count-locked': '另一个进程正在使用软件包管理器：{{words}}',
   'guest-update.count-interrupted': '之前的安装被中断。请在客户机中完成它：{{words}}',
-  'guest-update.count-confined': 'SELinux 阻止客户机代理使用软件包管理器。请手动更新此虚拟机，或修改其策略：{{words}}',
+  'guest-update.count-confined':
+    'SELinux 阻止 Guest Agent 使用软件包管理器。请手动更新此虚拟机，或修改其策略：{{words}}',
   'guest-update.count-unreadable': '无法读取响应：{{words}}',
   'guest-update.is-updating': '客户机正在更新',
   'guest-update.check-only': '逐个刷新客户机中的软件包列表。不安装任何内容，也不启动任何客户机。',
@@ -115,6 +116,6 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.offer-rollback': '回滚到更新前',
   'guest-update.offer-restore': '还原更新前的备份',
   'guest-update.kept': '予以保留，因为更新可能损坏了客户机',
-  'guest-update.nothing-to-clean': '它已不存在，或有人编辑过它以便保留',
+  'guest-update.nothing-to-clean': '快照或备份已不存在，或用户已编辑它以便保留',
   'guest-update.own-backup': '{{volid}} 是 Steward 为此次更新创建的',
 })

@@ -29,7 +29,7 @@ export const guestUpdates = {
   lastUpdates: 'Last update of each guest',
   waiting: 'Waiting updates',
   updating: 'Updating',
-  resolved: 'It works again now.',
+  resolved: 'The guest works again now.',
   couldNotCheck: 'Could not be checked. {{reason}}',
   notRunning: 'The guest is not running.',
   notCheckedYet: 'Not checked yet',

@@ -76,7 +76,7 @@ export const guestUpdates = translationOf<typeof english>()({
   backupStorage: '更新前的备份',
   backupStorageWhy: '此客户机无法创建快照。其备份不会自动还原。',
   backupStorageAuto: '与上次备份相同的位置',
-  rootInVms: '虚拟机通过客户机代理更新。所需权限等同于虚拟机内的 root，每日检查会获得一个具有该权限的 API 令牌。',
+  rootInVms: '虚拟机通过 Guest Agent 更新。所需权限等同于虚拟机内的 root，每日检查会获得一个具有该权限的 API 令牌。',
   containersNeedSsh: '容器需要对其节点的 SSH 访问，并在该节点上启用容器更新。',
   dailyToken: '每日检查的 API 令牌',
   noDailyCheck: '将不会有每日检查：',
