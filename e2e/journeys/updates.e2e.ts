@@ -4,7 +4,7 @@ import { expect, test } from '../world.ts'
 test('security fixes come first, and all nodes are updated one after another', async ({ page, signIn, simulator }) => {
   await signIn(page)
   await page.getByRole('navigation', { name: 'Main menu' }).getByRole('link', { name: 'Updates' }).click()
-  await expect(page.getByText('3 packages, 2 with security fixes')).toBeVisible()
+  await expect(page.getByText('3 packages, 2 security fixes')).toBeVisible()
   await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 2 min off/)
   await page.getByRole('radio', { name: 'Shut down for a reboot' }).click()
   await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 5 min off/)

@@ -136,6 +136,7 @@ export const run = {
   'cancelEnds-task': 'This stops the running task in PVE. A guest that it has shut down stays off.',
   'cancelEnds-waiting': 'This stops waiting.',
   'cancelThen-keeps': 'Completed steps are kept.',
+  cancelUpdate: 'An installation that has started goes on, with no further check or rollback.',
   'cancelThen-removes': 'Then Steward cleans up: {{how}}.',
   'cancelThen-asks': 'Then you decide: finish, or undo ({{how}}).',
   retry: 'Retry',

@@ -128,6 +128,7 @@ export const run = translationOf<typeof english>()({
   'cancelEnds-task': '这会停止 PVE 中正在运行的任务，已被它关机的客户机将保持关机。',
   'cancelEnds-waiting': '将停止等待。',
   'cancelThen-keeps': '已完成的步骤会保留。',
+  cancelUpdate: '已开始的安装会继续，但之后不再检查或回滚。',
   'cancelThen-removes': '随后自动清理：{{how}}。',
   'cancelThen-asks': '随后由您决定：继续完成，或撤销（{{how}}）。',
   retry: '重试',

@@ -78,8 +78,9 @@ function Waiting({ list }: { list: GuestUpdateList }) {
 function ScheduleLink({ list }: { list: GuestUpdateList }) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
-  const [next] = useDailyCheck()
-    .all.filter(({ definition }) => definition.action.kind === 'guest-updates')
+  const { all, isLoading } = useDailyCheck()
+  const [next] = all
+    .filter(({ definition }) => definition.action.kind === 'guest-updates')
     .toSorted((a, b) => (a.next?.at ?? Infinity) - (b.next?.at ?? Infinity))
   if (next?.next)
     return (
@@ -87,7 +88,7 @@ function ScheduleLink({ list }: { list: GuestUpdateList }) {
         {t('guestUpdates:nextUpdate', { time: formatDateTime(next.next.at, locale) })}
       </Link>
     )
-  if (list.checkable.length === 0) return null
+  if (isLoading || list.checkable.length === 0) return null
   const vmids = list.checkable.map(({ vmid }) => vmid).join()
   return (
     <Link {...paths.scheduleForm(cluster, { action: 'guest-updates', vmids })} className="tap link-action">
@@ -100,7 +101,7 @@ function ScheduleLink({ list }: { list: GuestUpdateList }) {
 const namesAtMost = 30
 
 const reasonColumns = (t: T): Column<{ key: string; name: ReactNode; text: ReactNode }>[] => [
-  { id: 'name', head: t('guestUpdates:guest'), width: '13rem', cell: ({ name }) => name },
+  { id: 'name', head: t('guestUpdates:guest'), width: '12rem', cell: ({ name }) => name },
   {
     id: 'reason',
     head: t('guestUpdates:state'),

@@ -34,7 +34,7 @@ export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdate
   if (!isSupported || !settings)
     return (
       <>
-        {reason} <span className="ms-1">{wayOut}</span>
+        <span className="me-1">{reason}</span> {wayOut}
       </>
     )
   return (

@@ -43,6 +43,8 @@ export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; 
       settings: { ...options, isCritical: looksCritical, backupStorage: null },
     }))
     await api.saveGuestUpdateSettings({ params: { cluster }, body: { guests } })
+    // Otherwise the page behind the dialog would still say that updates are off.
+    await invalidate('readGuestUpdates', 'listGuestUpdates')
     onClose()
     await invalidate('listSchedules')
     await startOrConfirm(cluster, { runbook: 'guest-update-check', input: { vmids } }, t('guestUpdates:check'))

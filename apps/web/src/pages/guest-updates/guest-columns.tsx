@@ -103,22 +103,31 @@ export function guestColumns(list: GuestUpdateList, { t, cluster, now }: { t: T;
           </label>
         ),
     },
-    { id: 'name', head: t('guestUpdates:guest'), cell: (line) => <GuestName line={line} cluster={cluster} /> },
+    // The widths line up with the nodes' table above.
+    {
+      id: 'name',
+      head: t('guestUpdates:guest'),
+      width: '10rem',
+      cell: (line) => <GuestName line={line} cluster={cluster} />,
+    },
     {
       id: 'system',
       head: t('guestUpdates:system'),
+      width: '9.5rem',
       onPhone: 'never',
       cell: ({ count }) => count && <UntrustedText text={count.system} max={32} />,
     },
     {
       id: 'count',
       head: t('updates:packages'),
+      width: '7rem',
       onPhone: 'below',
       cell: ({ count }) => count && t('updates:count', { count: count.packages }),
     },
     {
       id: 'security',
       head: t('updates:securityFixes'),
+      width: '9.5rem',
       onPhone: 'below',
       cell: ({ count }) => count && <SecurityFixes names={count.security} t={t} />,
     },

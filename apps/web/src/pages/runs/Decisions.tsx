@@ -62,7 +62,10 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
         )}
       </Button>
       {run.cancels && !cancels && (
-        <p className="w-full text-xs whitespace-pre-line text-ink-3">{whatCancels(run.cancels, t)}</p>
+        <p className="w-full text-xs whitespace-pre-line text-ink-3">
+          {whatCancels(run.cancels, t)}
+          {run.runbook === 'guest-update' && `\n${t('run:cancelUpdate')}`}
+        </p>
       )}
       {run.children && !isAhead && !cancels && <p className="w-full text-xs text-ink-3">{leads}</p>}
       <FormError error={submit.error} />

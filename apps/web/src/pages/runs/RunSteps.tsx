@@ -98,8 +98,10 @@ function Found({ step: { found } }: { step: RunStepView }) {
   ))
 }
 
-function Problem({ step: { problem, words: pveMessage, state, act } }: { step: RunStepView }) {
+function Problem({ step: { problem, words, state, act } }: { step: RunStepView }) {
   const t = useT()
+  // The answer of the update script in a guest is meant for Steward. The log below still has it.
+  const pveMessage = state === 'done' && words?.startsWith('@steward ') ? null : words
   if (!problem && pveMessage === null) return null
   const isSaid = alreadyQuotesPveMessage({ problem, words: pveMessage })
   // A read-only step shows what it found, and a clone step shows how to sign in.

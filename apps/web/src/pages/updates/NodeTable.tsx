@@ -18,6 +18,8 @@ export function NodeTable({ nodes, found, choice }: Props) {
   const cluster = useClusterId()
   const lines = useNodeLines(nodes, found, choice)
   const total = lines.reduce((sum, { estimate }) => sum + (estimate ? totalMinutesOf(estimate) : 0), 0)
+  // The plans arrive one after another, and the sum of the first is not the total.
+  const isEstimating = lines.some(({ hasWork, estimate, hasNoPlan }) => hasWork && !estimate && !hasNoPlan)
   const versions = new Set(lines.flatMap(({ after }) => after ?? []))
   return (
     <div className="grid grid-cols-1 gap-3">
@@ -25,7 +27,7 @@ export function NodeTable({ nodes, found, choice }: Props) {
         label={t('updates:nodes')}
         rows={lines}
         keyOf={({ node }) => node.id}
-        columns={nodeColumns(t, cluster, total)}
+        columns={nodeColumns(t, cluster, isEstimating ? 0 : total)}
       />
       {found.missed.map(({ node, repository }) => (
         <StatusLabel key={node} mark="warn" tone="warn" wrap>
@@ -37,7 +39,7 @@ export function NodeTable({ nodes, found, choice }: Props) {
           {t('updates:differ')}
         </StatusLabel>
       )}
-      {total > 0 && (
+      {(total > 0 || isEstimating) && (
         <p className="flex flex-wrap items-center gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3">
           <span className="me-auto">{t('updates:estimated')}</span>
           {phases.map((kind) => (

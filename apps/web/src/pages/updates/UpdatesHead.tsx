@@ -28,8 +28,9 @@ function titleOf({ found, guests: { waiting, unchecked, off } }: Props, t: T): s
 
 function leadOf({ found: { updates, news }, guests: { waiting, unchecked } }: Props, t: T): string {
   const count = waiting.reduce((sum, line) => sum + (line.count?.packages ?? 0), updates.length)
-  const onNodes = updates.filter(({ name }) => news.found.get(name)?.fixes.length).length
-  const secure = waiting.reduce((sum, line) => sum + (line.count?.security?.length ?? 0), onNodes)
+  const onNodes = updates.flatMap(({ name }) => (news.found.get(name)?.fixes.length ? name : []))
+  // As on the overview, a fix counts once, however many machines wait for it.
+  const secure = new Set([...onNodes, ...waiting.flatMap((line) => line.count?.security ?? [])]).size
   const packages = `${t('updates:count', { count })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
   return joinSentences([
     ...(count > 0 ? [packages] : []),

@@ -23,7 +23,7 @@ function sayOutage({ guests, minutes }: GuestOutage, t: T): string {
 }
 
 function Lane({ line: { estimate, startsAt }, total }: { line: NodeLine; total: number }) {
-  if (!estimate) return null
+  if (!estimate || total === 0) return null
   const share = (minutes: number) => `${(minutes / total) * 100}%`
   return (
     <span aria-hidden="true" className="flex h-2.5 gap-px" style={{ paddingInlineStart: share(startsAt) }}>
@@ -37,12 +37,12 @@ function Lane({ line: { estimate, startsAt }, total }: { line: NodeLine; total: 
   )
 }
 
-/** `total`: the minutes that all nodes take. */
+/** `total`: the minutes that all nodes take, or 0 while that is not known. */
 export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLine>[] => [
   {
     id: 'node',
     head: t('nodes:node'),
-    width: '8rem',
+    width: '12rem',
     cell: ({ node: { name } }) => (
       <Link {...paths.node(cluster, name, 'updates')}>
         <UntrustedText text={name} max={63} />
@@ -70,7 +70,7 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     id: 'count',
     head: t('updates:packages'),
     onPhone: 'beside',
-    width: '8rem',
+    width: '7rem',
     cell: ({ node, count, isUnread, isOld, isUnrefreshed }) => {
       if (count === 0 && (isOld || isUnrefreshed))
         return <UnknownValue why={t(isOld ? 'updates:old' : 'updates:unrefreshed')} />
@@ -83,10 +83,10 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     id: 'secure',
     head: t('updates:securityFixes'),
     onPhone: 'below',
-    width: '11rem',
-    cell: ({ secure }) =>
+    width: '9.5rem',
+    cell: ({ secure, isReadingFixes }) =>
       secure.length === 0 ? (
-        <span className="text-ink-3 max-sm:hidden">–</span>
+        <span className="text-ink-3 max-sm:hidden">{isReadingFixes ? '…' : '–'}</span>
       ) : (
         <span className="flex flex-wrap items-center gap-1">
           {secure.slice(0, tagsAtMost).map((name) => (

@@ -14,6 +14,8 @@ export type NodeLine = {
   count: number | null
   /** The packages with security fixes. */
   secure: readonly string[]
+  /** Until all of its changelogs are read, an empty `secure` says nothing. */
+  isReadingFixes: boolean
   isUnread: boolean
   /** The node's last refresh did not reach every repository. */
   isOld: boolean
@@ -84,6 +86,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
           ),
         ),
       ],
+      isReadingFixes: found.news.isReading && updatesOf(node).some(({ name }) => !found.news.found.has(name)),
       isUnread: found.failed.includes(node.name),
       isOld: found.missed.some((one) => one.node === node.name),
       isUnrefreshed: found.unrefreshed.includes(node.name),

@@ -4,7 +4,7 @@ import type { updates as english } from '../../en/pages/updates.ts'
 export const updates = translationOf<typeof english>()({
   title: '更新',
   count_other: '{{count}} 个软件包',
-  secure_other: '，其中 {{count}} 个含安全修复',
+  secure_other: '，{{count}} 个安全修复',
   upToDate: '已是最新',
   unread: '无法读取更新',
   old: '更新未知：软件包列表是旧的',
