@@ -7,9 +7,17 @@ import type { ClusterRef, UpdateRecords } from './records.ts'
 export type UpdateProblems = InternalRuleInput['guestUpdates']['value']
 export const noUpdateProblems: UpdateProblems = { failed: [], securityFixes: [] }
 
-/** A notification has room for the end of the log; the rest is on the run's page. */
-const logLines = 6
-const logCharacters = 500
+/** A notification cuts off every value after this length. The whole log is on the run's page. */
+const logCharacters = 120
+
+/** The last whole lines that fit into a notification, or the start of the last line if that alone is too long. */
+export function endOfLog(log: string): string {
+  const text = log.trim()
+  if (text.length <= logCharacters) return text
+  const lineBreak = text.indexOf('\n', text.length - logCharacters - 1)
+  const start = (lineBreak === -1 ? text.lastIndexOf('\n') : lineBreak) + 1
+  return text.slice(start, start + logCharacters)
+}
 
 /** The rule input of one cluster. */
 export function updateProblemsOf(
@@ -34,7 +42,7 @@ export function updateProblemsOf(
         reason: inEnglish(says),
         broken: joinSome(brokenBy(report), 4),
         packages: joinSome(report.packages.map(({ name, to }) => `${name} ${to}`)),
-        log: (report.install?.log ?? '').trim().split('\n').slice(-logLines).join('\n').slice(-logCharacters),
+        log: endOfLog(report.install?.log ?? ''),
       }
     }),
     securityFixes: enabled.flatMap(({ vmid, count }) => {
