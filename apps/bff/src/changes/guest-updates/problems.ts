@@ -28,10 +28,11 @@ export function updateProblemsOf(
   const enabled = guests.flatMap(({ vmid }) => records.guest(cluster, vmid) ?? [])
   return {
     failed: enabled.flatMap(({ vmid, count }) => {
-      const reports = records.reports(cluster, vmid)
+      // While another update runs, the result of the one before it stands.
+      const reports = records.reports(cluster, vmid).filter((one) => !records.isRunning(one))
       const report = lastInstalling(reports.map((one) => one.report))
       const stored = reports.find((one) => one.report === report)
-      if (!report || !stored || records.isRunning(stored)) return []
+      if (!report || !stored) return []
       const { outcome, says } = resultOfUpdate(report)
       const isHeldBack = outcome === 'rolled-back' && wouldRepeat(report, count?.packages ?? report.packages)
       if (!isHeldBack && !needsUser(report)) return []

@@ -79,6 +79,15 @@ test.each([
   expect(await updateProblems(world)).toEqual([])
 })
 
+test('the problem of a failed update is not resolved by starting another', async () => {
+  await open(vm, { packages: [breaking] })
+  const first = await update(world, vm)
+  await setSystem(world, vm, { installSeconds: 600 })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('wait'))
+  expect(await updateProblems(world)).toMatchObject([{ params: { run: first.id } }])
+})
+
 test('a restart that helps makes the rollback unnecessary', async () => {
   await open(vm, { packages: [{ ...breaking, healedByRestart: true }] })
   const run = await update(world, vm)
