@@ -1,11 +1,11 @@
-import type { RunCheck } from '@steward/contracts'
+import { updateTimeline, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
-import { say } from '../say.ts'
+import { say, type RunMessageKey } from '../say.ts'
 import { GuestList } from './check-for-updates.ts'
 import { compareUpdateOrder, estimateUpdate, updatesAtOnce, type QueuedGuest } from './order.ts'
 import { breakageKeys } from './report.ts'
@@ -13,7 +13,7 @@ import { guestUpdate } from './update.ts'
 
 const Input = z.object({ vmids: GuestList, by: z.enum(['batch', 'schedule']).default('batch') })
 type Input = z.infer<typeof Input>
-type Queued = QueuedGuest & { name: string; totalSec: number; downSec: number }
+type Queued = QueuedGuest & { name: string; totalSec: number; downSec: number; rollsBack: boolean; isBackedUp: boolean }
 type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
 
 const mostBroken = 2
@@ -37,7 +37,9 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
   title: ({ vmids }, { guests = [] }: Partial<Readings>) =>
     say('guest-update.title-many', { count: guests.length || vmids.length, name: guests[0]?.name ?? vmids.join(', ') }),
   checks: (_, { guests, leftOut }) => [
-    ...(guests.length > 0 ? orderChecks(guests) : [block('guests', say('many.none-can'))]),
+    ...(guests.length > 0
+      ? [...orderChecks(guests), ...recoveryChecks(guests)]
+      : [block('guests', say('many.none-can'))]),
     ...skippedGuestChecks(leftOut),
   ],
   steps: () => [],
@@ -67,21 +69,41 @@ async function readGuest(input: { vmid: number; by: Input['by'] }, pve: PveReade
   const { isCritical, reboot } = stored.settings
   const estimate = stored.count && estimateUpdate(guest.kind, stored.count, { reboot: reboot && !isOwn })
   const totalSec = Object.values(estimate ?? {}).reduce((sum: number, seconds) => sum + Number(seconds), 0)
-  return { found: { vmid, name: guest.name, isOwn, isCritical, totalSec, downSec: estimate?.rebootSec ?? 0 }, checks }
+  const downSec = estimate?.rebootSec ?? 0
+  const planSays = (key: RunMessageKey) => checks.some(({ says }) => says.key === key)
+  const wayBack = {
+    rollsBack: planSays('guest-update.will-roll-back'),
+    isBackedUp: planSays('guest-update.will-back-up'),
+  }
+  return { found: { vmid, name: guest.name, isOwn, isCritical, totalSec, downSec, ...wayBack }, checks }
 }
 
 function orderChecks(guests: readonly Queued[]): RunCheck[] {
   const minutesOf = (seconds: number) => Math.max(1, Math.round(seconds / 60))
-  const sumOf = (some: readonly Queued[]) => some.reduce((sum, { totalSec }) => sum + totalSec, 0)
   const last = guests.filter(isAlone)
-  const first = guests.filter((guest) => !isAlone(guest))
   const down = guests.filter(({ downSec }) => downSec > 0)
-  const minutes = minutesOf(sumOf(first) / Math.max(1, Math.min(updatesAtOnce, first.length)) + sumOf(last))
+  const queue = guests.map((guest) => ({ ...guest, isAlone: isAlone(guest) }))
+  const minutes = minutesOf(updateTimeline(queue, updatesAtOnce).totalSec)
   const downtime = { names: joinGuestNames(down), minutes: minutesOf(Math.max(0, ...down.map((one) => one.downSec))) }
   return [
     ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
     ...(last.length > 0 ? [ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) }))] : []),
     ok('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
     ...(guests.length > mostBroken ? [ok('stops', say('guest-update.stops-after'))] : []),
+  ]
+}
+
+/** Sums up what the plan of each guest says about its way back. */
+function recoveryChecks(guests: readonly Queued[]): RunCheck[] {
+  const rolledBack = guests.filter(({ rollsBack }) => rollsBack)
+  const backedUp = guests.filter(({ isBackedUp }) => isBackedUp)
+  return [
+    ...(rolledBack.length > 0
+      ? [
+          ok('recovery', say('guest-update.many-roll-back', { names: joinGuestNames(rolledBack) })),
+          ok('not-rolled-back', say('guest-update.not-rolled-back')),
+        ]
+      : []),
+    ...(backedUp.length > 0 ? [ok('save', say('guest-update.many-back-up', { names: joinGuestNames(backedUp) }))] : []),
   ]
 }

@@ -25,6 +25,8 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   read: readForUpdate,
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
   checks: updateChecks,
+  // A reboot of the node would interrupt the installation, and make the guest look broken.
+  locks: (_, readings) => [{ kind: 'node', id: requireGuest(readings).node, shared: true }],
   steps(input, readings) {
     const { self, settings, save, today: label } = readings
     const update: Update = { input, readings, label, guest: requireGuest(readings) }

@@ -2,7 +2,19 @@ import os from 'node:os'
 import { afterEach, expect, test, vi } from 'vitest'
 import { callAsRoot, eventually, guestsOf, passTime } from '../../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from '../runs/testing/world.ts'
-import { breaking, dns, ended, harmless, openLab, setSystem, turnOn, update, vm } from './testing/lab.ts'
+import {
+  bound,
+  breaking,
+  container,
+  dns,
+  ended,
+  harmless,
+  openLab,
+  setSystem,
+  turnOn,
+  update,
+  vm,
+} from './testing/lab.ts'
 
 let world: RunWorld
 afterEach(async () => {
@@ -46,4 +58,24 @@ test('Steward’s own guest comes last, and is neither rebooted nor rolled back'
   ])
   const { steps } = await world.read(runs[1]?.id ?? 0)
   expect(steps.filter(({ id }) => /reboot|restart|rollback/.test(id))).toEqual([])
+})
+
+test('the plan for several guests says which are rolled back, and which get a backup', async () => {
+  world = await openLab()
+  await turnOn(world, [vm, container])
+  await turnOn(world, [bound], { backupStorage: 'local' })
+  await turnOn(world, [dns], { rollBack: false })
+  const { checks } = await world.plan('guests-update', { vmids: [vm, container, bound, dns] })
+  const namesIn = (id: string) => checks.find((check) => check.id === id)?.says.params?.['names']
+  expect([namesIn('recovery'), namesIn('save')]).toEqual(['web, wiki', 'media'])
+})
+
+test('a node cannot be rebooted while one of its guests is being updated', async () => {
+  world = await openLab({ ssh: false })
+  await turnOn(world, [vm])
+  const reboot = () => world.plan('node-power', { node: 'pve', command: 'reboot' })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  expect((await reboot()).busyWith).toBe(id)
+  await ended(world, id)
+  expect((await reboot()).busyWith).toBeNull()
 })

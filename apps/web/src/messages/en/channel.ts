@@ -21,6 +21,7 @@ export const channel = {
     'read and replace corosync.conf, read and extend /etc/network/interfaces, set a timer that reverts a network change',
   'can-ghost': 'list and remove the configuration of a removed node',
   'can-packages': 'show and replace APT sources, show and install updates',
+  'can-guestUpdates': 'count and install updates inside containers, only if root has enabled this on the node',
   'can-snippets': 'read, write and remove cloud-init snippets named steward-*.yaml',
   'can-look': 'show host keys, time, temperatures, the ZFS snapshots of guests, and whether a path exists and its type',
   cannot: 'Restrictions',

@@ -20,6 +20,7 @@ export const channel = translationOf<typeof english>()({
   'can-files': '读取和替换 corosync.conf，读取和追加 /etc/network/interfaces，设置用于还原网络更改的定时器',
   'can-ghost': '列出和删除已移除节点的残留配置',
   'can-packages': '查看和替换 APT 源，查看和安装更新',
+  'can-guestUpdates': '统计并安装容器内的更新（仅当 root 已在节点上启用此功能）',
   'can-snippets': '读取、写入和删除名为 steward-*.yaml 的 cloud-init 片段',
   'can-look': '查看主机密钥、时间、温度、客户机的 ZFS 快照，以及路径是否存在及其类型',
   cannot: '限制',

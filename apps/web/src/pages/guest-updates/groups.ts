@@ -1,4 +1,4 @@
-import type { GuestRow, GuestUpdateEstimate, GuestUpdateRow } from '@steward/contracts'
+import { type GuestRow, type GuestUpdateEstimate, type GuestUpdateRow, updateTimeline } from '@steward/contracts'
 
 export type GuestLine = GuestUpdateRow & { guest: GuestRow }
 
@@ -36,16 +36,12 @@ export const mayJoinBatch = (line: GuestLine): boolean =>
 export const totalSecOf = (estimate: GuestUpdateEstimate | null): number =>
   estimate ? estimate.saveSec + estimate.installSec + estimate.rebootSec + estimate.checkSec : 0
 
-/** When each update would start, in seconds from the first, and when the last would end. */
-export function timelineOf(lines: readonly GuestLine[], atOnce: number) {
-  let freeAt = Array.from({ length: atOnce }, () => 0)
-  const startsAt = new Map<number, number>()
-  for (const { vmid, estimate, settings, guest } of lines) {
-    const isAlone = settings?.isCritical === true || guest.runsSteward === true
-    const start = isAlone ? Math.max(...freeAt) : Math.min(...freeAt)
-    const end = start + totalSecOf(estimate)
-    startsAt.set(vmid, start)
-    freeAt = isAlone ? freeAt.map(() => end) : freeAt.with(freeAt.indexOf(start), end)
-  }
-  return { startsAt, totalSec: Math.max(0, ...freeAt) }
-}
+export const timelineOf = (lines: readonly GuestLine[], atOnce: number) =>
+  updateTimeline(
+    lines.map(({ vmid, estimate, settings, guest }) => ({
+      vmid,
+      totalSec: totalSecOf(estimate),
+      isAlone: settings?.isCritical === true || guest.runsSteward === true,
+    })),
+    atOnce,
+  )

@@ -75,6 +75,9 @@ export const guestUpdate = {
   'guest-update.own-guest': 'Steward runs in this guest, so it is neither rebooted nor rolled back automatically',
   'guest-update.order': 'Order: {{names}}. Estimated total: {{minutes}} min.',
   'guest-update.order-alone': 'Last, and each on its own: {{names}}',
+  'guest-update.many-roll-back':
+    'Rolled back automatically if the update breaks them, which loses everything written since the snapshot: {{names}}',
+  'guest-update.many-back-up': 'Backed up instead of a snapshot, and never restored automatically: {{names}}',
   'guest-update.downtime': 'Expected reboots of up to {{minutes}} min: {{names}}',
   'guest-update.no-downtime': 'No reboot is expected',
   'guest-update.stops-after': 'No further update starts once two guests have broken or could not be checked',

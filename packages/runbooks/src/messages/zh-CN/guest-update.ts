@@ -61,6 +61,8 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.own-guest': 'Steward 运行在此客户机中，因此不会自动重启或回滚',
   'guest-update.order': '顺序：{{names}}。预计共 {{minutes}} 分钟。',
   'guest-update.order-alone': '最后逐个单独更新：{{names}}',
+  'guest-update.many-roll-back': '以下客户机若被更新损坏，将自动回滚，快照之后写入的所有内容都会丢失：{{names}}',
+  'guest-update.many-back-up': '以下客户机以备份代替快照，且不会自动恢复：{{names}}',
   'guest-update.downtime': '预计重启，最长 {{minutes}} 分钟：{{names}}',
   'guest-update.no-downtime': '预计无需重启',
   'guest-update.stops-after': '一旦有两个客户机损坏或无法检查，就不再开始新的更新',

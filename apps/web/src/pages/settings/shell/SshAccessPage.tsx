@@ -74,7 +74,18 @@ function Nodes({ cluster }: { cluster: string }) {
   )
 }
 
-const can = ['unlock', 'move', 'services', 'pvecm', 'files', 'ghost', 'packages', 'snippets', 'look'] as const
+const can = [
+  'unlock',
+  'move',
+  'services',
+  'pvecm',
+  'files',
+  'ghost',
+  'packages',
+  'guestUpdates',
+  'snippets',
+  'look',
+] as const
 const cannot = ['shell', 'kill', 'self', 'root', 'proof'] as const
 
 /** Explains the purpose of SSH access, its fixed list of commands, and its limits. */
