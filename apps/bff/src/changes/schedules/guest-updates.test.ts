@@ -147,3 +147,27 @@ test('another administrator can schedule VMs, but no container', async () => {
   const installed = async (vmid: number) => (await setSystem(world, vmid)).installationsRun
   expect([await installed(vm), await installed(container)]).toEqual([1, 0])
 })
+
+test('a run that has lost its token stays a problem until it ends, even if the schedule gets a new one', async () => {
+  world = await openLab({ ssh: false })
+  await setSystem(world, vm, { installSeconds: 600 })
+  await turnOn(world, [vm])
+  const action = { kind: 'guest-updates' as const, guests: { vmids: [vm] } }
+  const { id, token, next } = await saveHourly(world, action)
+  const run = next?.run ?? 0
+  await passToNextTime(world, id)
+  const [child] = (await untilRun(world, run, ({ runs }) => runs.length > 0)).runs
+  await untilRun(world, child?.id ?? 0, isAt('wait'))
+  const path = `/access/users/${token.replace('!', '/token/')}`
+  await callAsRoot(world.simulator, { method: 'DELETE', path, args: {} })
+  await untilRun(world, run, ({ pausedFor }) => pausedFor === 'sign-in')
+
+  await saveHourly(world, action, { id })
+  expect((await readSchedule(world, id)).problem).toMatchObject({ key: 'schedule.run-waits' })
+
+  for (const one of [run, child?.id])
+    for (const what of ['cancel', 'take-over'] as const)
+      await world.root.call('decideRun', { params: { cluster, run: String(one) }, body: { what } })
+  await ended(world, run)
+  expect(await readSchedule(world, id)).toMatchObject({ problem: null, results: [{ run, state: 'skipped' }] })
+})

@@ -13,7 +13,7 @@ import type { ScheduleEdit } from '../runs/schedule/start-check.ts'
 import { createStableInputs } from '../stable-inputs.ts'
 import type { AccessCheck } from './access.ts'
 import { joinNames, targetOf } from './guests.ts'
-import { problemOf } from './rows.ts'
+import { isWaitingForUser, problemOf } from './rows.ts'
 import { pausedBySteward } from './start-check.ts'
 
 /** Looks after recurring schedules between their times. */
@@ -37,6 +37,8 @@ type Deps = {
 /** A smaller step back keeps the next time, so that nothing runs twice. */
 const clockSetBackSec = 86_400
 
+const isOpen = (result: ScheduleResult): boolean => result.state === 'running' || isWaitingForUser(result)
+
 export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, findCluster }: Deps): ScheduleMonitor {
   const inputs = createStableInputs<InternalRuleInput['schedules']['value']>(clock, [])
   const checks = new PQueue({ concurrency: 1 })
@@ -50,21 +52,23 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
   }
 
   async function withEnd(result: ScheduleResult, cluster: string): Promise<ScheduleResult> {
-    if (result.state !== 'running' || result.run === null) return result
+    if (!isOpen(result) || result.run === null) return result
+    const hasWaited = isWaitingForUser(result)
     const run = (await runs.find(cluster, result.run))?.record
-    if (!run) return { ...result, state: 'failed' }
+    if (!run) return { ...result, state: 'failed', ...(hasWaited && { says: null }) }
     const children = (await runs.childrenOf(run.id)).map(({ record }) => record)
     // A schedule has nobody who could sign in again or type a command.
     if (run.pausedFor === 'sign-in' || children.some(({ pausedFor }) => pausedFor === 'person'))
-      return { ...result, state: 'failed', says: say('schedule.run-waits', { id: run.id }) }
-    return run.state === 'running' || run.state === 'paused' ? result : { ...result, ...endOf(run, children, result) }
+      return hasWaited ? result : { ...result, state: 'failed', says: say('schedule.run-waits', { id: run.id }) }
+    if (run.state === 'running' || run.state === 'paused') return result
+    return { ...result, ...endOf(run, children, hasWaited ? null : result.says) }
   }
 
   async function update(schedule: RecurringSchedule) {
     const { recurring, cluster } = schedule
     const now = unixSeconds(clock)
     if (recurring.calculatedAt > now + clockSetBackSec) return edit(schedule, waitingAfter(recurring, now, now))
-    if (!recurring.results.some(({ state }) => state === 'running')) return
+    if (!recurring.results.some(isOpen)) return
     const results = await Promise.all(recurring.results.map((result) => withEnd(result, cluster)))
     if (results.some((result, at) => result !== recurring.results[at]))
       await edit(schedule, { recurring: { ...recurring, results } })
@@ -114,7 +118,7 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
 function endOf(
   run: RunRecord,
   children: readonly RunRecord[],
-  { says: omitted }: ScheduleResult,
+  omitted: ScheduleResult['says'],
 ): Pick<ScheduleResult, 'state' | 'says'> {
   const test = run.runbook === 'restore-test' ? outcomeOfTest(run) : null
   if (run.state === 'cancelled') return { state: 'skipped', says: run.problem }

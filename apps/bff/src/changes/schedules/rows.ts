@@ -1,4 +1,4 @@
-import type { ScheduleRow, TranslatableMessage } from '@steward/contracts'
+import type { ScheduleResult, ScheduleRow, TranslatableMessage } from '@steward/contracts'
 import { blamesBackup, isUpdateFailure, say } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { isAdmin, mayUseSsh, type Viewer } from '../runs/actor.ts'
@@ -31,11 +31,15 @@ export function problemOf({ window, recurring }: RecurringSchedule, now: number)
   const waitSec = kind === 'restore-test' ? catchUpSec[kind] + overdueSec : overdueSec
   if (now - window.from > waitSec || last?.state === 'running')
     return { kind: 'stopped', says: say('schedule.overdue') }
+  // A new token does not reach a run that has begun.
+  if (last?.says && isWaitingForUser(last)) return { kind: 'failed', says: last.says }
   // Editing the schedule is the usual fix, and the next time may be weeks away.
   if (!last || last.dueAt + last.lateSec < recurring.savedAt || (last.state !== 'failed' && last.state !== 'missed'))
     return null
   return last.says && hasOwnProblem(last.says) ? null : { kind: 'failed', says: last.says ?? say('schedule.missed') }
 }
+
+export const isWaitingForUser = ({ says }: ScheduleResult): boolean => says?.key === 'schedule.run-waits'
 
 export function toScheduleRow(schedule: RecurringSchedule, viewer: Viewer, now: number): ScheduleRow {
   const { id, user, window, run, recurring } = schedule

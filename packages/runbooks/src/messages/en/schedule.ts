@@ -56,7 +56,8 @@ export const schedule = {
   'schedule.busy': 'Not started: another change was still running',
   'schedule.overdue': 'The schedule has been waiting for hours',
   'schedule.state-unknown': 'Left out, because their node is not responding: {{names}}',
-  'schedule.run-waits': 'R-{{id}} is waiting for a token or a manual step',
+  'schedule.run-waits':
+    'R-{{id}} is waiting for a token or a manual step. If the token is gone, cancel the change and take it over.',
   'schedule.title-guest-updates': 'Update {{target}}',
   'schedule.title-guest-updates_all': 'Update all guests',
   'schedule.title-guest-updates_tag': 'Update guests tagged {{target}}',

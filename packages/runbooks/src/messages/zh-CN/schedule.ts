@@ -54,7 +54,7 @@ export const schedule = translationOf<typeof english>()({
   'schedule.busy': '未开始：另一项操作仍在执行',
   'schedule.overdue': '计划任务已等待数小时',
   'schedule.state-unknown': '已跳过（其节点无响应）：{{names}}',
-  'schedule.run-waits': 'R-{{id}} 正在等待令牌或手动步骤',
+  'schedule.run-waits': 'R-{{id}} 正在等待令牌或手动步骤。如果令牌已不存在，请取消此变更并接管。',
   'schedule.title-guest-updates': '更新 {{target}}',
   'schedule.title-guest-updates_all': '更新所有客户机',
   'schedule.title-guest-updates_tag': '更新带有标签 {{target}} 的客户机',
