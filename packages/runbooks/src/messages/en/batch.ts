@@ -38,6 +38,7 @@ export const many = {
   'many.some-failed_notStarted': '{{done}} done, {{failed}} failed, {{left}} not started',
   'many.some-failed_onlyNotStarted': '{{done}} done, {{left}} not started',
   'many.cancelled': '{{done}} done, {{left}} not started',
+  'many.interrupted': '{{done}} done, {{interrupted}} cancelled partway, {{failed}} failed, {{left}} not started',
   'many.cancelled-failed': '{{done}} done, {{failed}} failed, {{left}} not started',
   'many.cancelled-half_one': '{{count}} guest exists without its settings, {{left}} not created',
   'many.cancelled-half_other': '{{count}} guests exist without their settings, {{left}} not created',

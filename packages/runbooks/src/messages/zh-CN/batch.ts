@@ -31,6 +31,7 @@ export const many = translationOf<typeof english>()({
   'many.some-failed_notStarted': '{{done}} 项已完成，{{failed}} 项失败，{{left}} 项未开始',
   'many.some-failed_onlyNotStarted': '{{done}} 项已完成，{{left}} 项未开始',
   'many.cancelled': '{{done}} 项已完成，{{left}} 项未开始',
+  'many.interrupted': '{{done}} 项已完成，{{interrupted}} 项中途取消，{{failed}} 项失败，{{left}} 项未开始',
   'many.cancelled-failed': '{{done}} 项已完成，{{failed}} 项失败，{{left}} 项未开始',
   'many.cancelled-half_other': '{{count}} 台客户机已创建但缺少设置，{{left}} 台未创建',
   'many.cancelled-clones_other': '{{count}} 台克隆已创建但缺少设置，{{left}} 台未创建',

@@ -20,8 +20,24 @@ test.each([
   [['succeeded', 'cancelled'], '1 done, 2 not started'],
 ])('a batch of three whose child runs are %j says "%s"', async (states, expected) => {
   const record = { id: 1, state: 'running', steps: [] } as unknown as RunRecord
-  const children = states.map((state) => ({ record: { state } }) as StoredRun)
+  const children = states.map((state) => ({ record: { state, steps: [] } }) as unknown as StoredRun)
   await finishBatch({ record, children, total: 3 }, deps)
   expect(record.state).toBe('partly')
   expect(record.problem && inEnglish(record.problem)).toBe(expected)
+})
+
+test.each([
+  [true, 'cancelled'],
+  [false, 'partly'],
+])('a child run that was cancelled after a write counts as begun (batch cancelled: %s)', async (cancelling, state) => {
+  const record = { id: 1, state: 'running', steps: [], cancelling } as unknown as RunRecord
+  const children = [
+    { record: { state: 'cancelled', steps: [{ state: 'done', changed: true }] } },
+    { record: { state: 'cancelled', steps: [{ state: 'done', changed: false }] } },
+  ] as unknown as StoredRun[]
+  await finishBatch({ record, children, total: 2 }, deps)
+  expect([record.state, record.problem && inEnglish(record.problem)]).toEqual([
+    state,
+    '0 done, 1 cancelled partway, 0 failed, 1 not started',
+  ])
 })

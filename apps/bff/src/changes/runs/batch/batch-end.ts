@@ -12,6 +12,15 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
   if (done === total) return { state: 'succeeded', problem: null }
   if (states.length === total && states.every(({ state }) => state === 'undone'))
     return { state: 'undone', problem: null }
+  const half = states.filter(({ state, problem }) => state === 'needs-attention' && isHalfMade(problem))
+  // Child runs that never began, ended before their first write, or were undone do not count.
+  const begun = states.filter(({ state }) => state !== 'cancelled' && state !== 'undone').length
+  const interrupted = states.filter(wasInterrupted).length
+  if (interrupted > 0 && half.length === 0) {
+    const failed = (record.cancelling ? begun : states.filter(({ state }) => state !== 'cancelled').length) - done
+    const counts = { done, failed, interrupted, left: total - done - failed - interrupted }
+    return { state: record.cancelling ? 'cancelled' : 'partly', problem: say('many.interrupted', counts) }
+  }
   if (!record.cancelling) {
     // A child run that was refused, or skipped after one that it depends on, has no record.
     const left = total - states.filter(({ state }) => state !== 'cancelled').length
@@ -20,9 +29,6 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
     const params = { failed, count: total, ...notStarted }
     return { state: 'partly', problem: say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
   }
-  const half = states.filter(({ state, problem }) => state === 'needs-attention' && isHalfMade(problem))
-  // Child runs that never began, ended before their first write, or were undone do not count.
-  const begun = states.filter(({ state }) => state !== 'cancelled' && state !== 'undone').length
   const left = total - begun
   if (half.length > 0) {
     const what = half.every(({ runbook }) => runbook === 'guest-clone') ? 'clones' : 'half'
@@ -34,6 +40,10 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
     problem: failed > 0 ? say('many.cancelled-failed', { done, failed, left }) : say('many.cancelled', { done, left }),
   }
 }
+
+/** Cancelled, but what its first steps changed was kept. */
+const wasInterrupted = ({ state, steps }: RunRecord): boolean =>
+  state === 'cancelled' && steps.some((step) => step.state === 'done' && step.changed)
 
 const isHalfMade = (problem: RunRecord['problem']) => problem?.key === 'engine.cancelled-made'
 
