@@ -2,19 +2,14 @@ import { expect, test } from '../world.ts'
 
 test.use({ withPast: true })
 
+const soon = { timeout: 90_000 }
+
 test('a visitor enters with one press, breaks three things and repairs each', async ({ page }) => {
   const headline = page.getByRole('heading', { level: 1 })
-  const soon = { timeout: 90_000 }
   const toOverview = () => page.getByRole('link', { name: 'Overview', exact: true }).click()
   await page.goto('/')
   await page.getByRole('button', { name: 'Enter the demo' }).click()
   await expect(headline).toHaveText('No problems', soon)
-
-  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('Take snapshots of home-assistant', soon)
-  await page.getByRole('link', { name: 'Backups', exact: true }).click()
-  await page.getByRole('link', { name: 'Restore tests' }).click()
-  await expect(page.getByRole('row', { name: /pihole/ })).toContainText('Proven: the copy booted', soon)
-  await toOverview()
 
   await page.getByRole('button', { name: 'Fill a storage' }).click()
   await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
@@ -39,4 +34,13 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await expect(headline).toHaveText(/: done$/, soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
+})
+
+test('the demo has schedules and past restore tests', async ({ page }) => {
+  await page.goto('/')
+  await page.getByRole('button', { name: 'Enter the demo' }).click()
+  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('Take snapshots of home-assistant', soon)
+  await page.getByRole('link', { name: 'Backups', exact: true }).click()
+  await page.getByRole('link', { name: 'Restore tests' }).click()
+  await expect(page.getByRole('row', { name: /pihole/ })).toContainText('Proven: the copy booted', soon)
 })
