@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
@@ -16,8 +17,8 @@ export default defineConfig({
   testDir: 'journeys',
   testMatch: '**/*.e2e.ts',
   fullyParallel: true,
-  // Some workers are always waiting for a simulated cluster.
-  workers: 5,
+  // One worker is usually waiting for a simulated cluster. More would only slow each test down.
+  workers: Math.min(5, availableParallelism() + 1),
   retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   timeout: 180_000,
