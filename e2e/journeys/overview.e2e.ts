@@ -32,7 +32,8 @@ test('a node that dies while the page is open is shown without a reload', async 
   await simulator.advance(15)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
   await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
-  await expect(page.getByText('unknown').first()).toBeVisible()
+  const row = page.getByRole('row', { name: /frigate/ })
+  await expect(row.getByRole('cell', { name: 'state unknown, was running' })).toBeVisible()
 })
 
 test('the demo banner switches the scenario, and the same user stays signed in', async ({ page, signIn }) => {
