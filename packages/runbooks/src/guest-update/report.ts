@@ -16,7 +16,7 @@ export type UpdateReport = {
   before: Baseline | null
   /** When the snapshot or backup was begun. A rollback loses everything since. */
   savedAt: number | null
-  /** The backup that stands in for a snapshot, and the node that has made it. */
+  /** The backup made instead of a snapshot, and the node that made it. */
   backup: { node: string; volid: string } | null
   /** The last state that was seen; null until the installation may have been started. */
   install: InstallState | null

@@ -6,7 +6,7 @@ import { guestScript, parseGuestHealth, parseInstallState, parseUpdateCount } fr
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { pollInRealTime } from '../../../testing/time.ts'
 
-/** The real script in a directory that stands in for a guest's `/`, with a stand-in for apt. */
+/** Runs the real script with a temporary directory as the guest’s `/`, and a fake apt. */
 let top: string
 const id = '0123456789abcdef'
 const home = 'var/lib/steward-update'
