@@ -4,32 +4,33 @@ test.use({ scenario: 'home-lab' })
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
 
-test('a template becomes three running guests, each with a name and an address of its own', async ({
-  page,
-  openSignedIn,
-}) => {
-  await openSignedIn(page, '/c/home-lab/guests/900')
-  await page.getByRole('link', { name: 'Clone', exact: true }).click()
-  await page.getByLabel('Name', { exact: true }).fill('web-#')
-  await page.getByLabel('Number of clones').fill('3')
-  await page.getByRole('button', { name: 'Next' }).click()
-  await page.getByLabel('Boot disk').fill('8')
-  await page.getByRole('button', { name: 'Next' }).click()
-  await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
-  await expect(page.getByText('does not have enough addresses')).toBeVisible()
-  await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
-  const result = page.getByRole('complementary', { name: 'Result' })
-  await expect(result.getByRole('listitem').filter({ hasText: 'web-3' })).toContainText('192.168.1.152')
-  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Boot disk 8')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  // A guest without any way to sign in would be useless.
-  await expect(page.getByText('No way to sign in').first()).toBeVisible()
-  await page.getByLabel('SSH public keys').fill(key)
-  await expect(result).toContainText('No other guest is configured with these addresses')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
-  await page.waitForURL(/\/runs\/\d+$/)
-  await expect(page.getByText('3 of 3 finished')).toBeVisible({ timeout: 60_000 })
-  await page.goto('/c/home-lab/guests?q=web-')
-  await expect(page.getByRole('row', { name: /web-2.*192\.168\.1\.151/ })).toBeVisible({ timeout: 60_000 })
-})
+test(
+  'a template becomes three running guests, each with a name and an address of its own',
+  { tag: '@main' },
+  async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests/900')
+    await page.getByRole('link', { name: 'Clone', exact: true }).click()
+    await page.getByLabel('Name', { exact: true }).fill('web-#')
+    await page.getByLabel('Number of clones').fill('3')
+    await page.getByRole('button', { name: 'Next' }).click()
+    await page.getByLabel('Boot disk').fill('8')
+    await page.getByRole('button', { name: 'Next' }).click()
+    await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
+    await expect(page.getByText('does not have enough addresses')).toBeVisible()
+    await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
+    const result = page.getByRole('complementary', { name: 'Result' })
+    await expect(result.getByRole('listitem').filter({ hasText: 'web-3' })).toContainText('192.168.1.152')
+    await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Boot disk 8')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    // A guest without any way to sign in would be useless.
+    await expect(page.getByText('No way to sign in').first()).toBeVisible()
+    await page.getByLabel('SSH public keys').fill(key)
+    await expect(result).toContainText('No other guest is configured with these addresses')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
+    await page.waitForURL(/\/runs\/\d+$/)
+    await expect(page.getByText('3 of 3 finished')).toBeVisible({ timeout: 60_000 })
+    await page.goto('/c/home-lab/guests?q=web-')
+    await expect(page.getByRole('row', { name: /web-2.*192\.168\.1\.151/ })).toBeVisible({ timeout: 60_000 })
+  },
+)

@@ -6,7 +6,7 @@ test.use({ serviceWorkers: 'allow' })
 
 test.setTimeout(600_000)
 
-test('a quick check on the phone: overview, a guest, and back', async ({ page, signIn }) => {
+test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }, async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).last().tap()

@@ -40,24 +40,28 @@ test('a cluster that has gone silent is not shown as healthy based on its last v
 
 test.describe('one of two is off', () => {
   test.use({ scenario: 'two-nodes-one-down' })
-  test('the page shows what works, what to do, and the QDevice commands for this cluster', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum')
-    await expect(page.getByText('Start, create, clone, restore, migrate')).toBeVisible()
-    await expect(page.getByText('enough: 2 of 2 votes')).toBeVisible()
-    await expect(page.getByText('south is unreachable, but may still be running')).toBeVisible()
-    await expect(page.getByRole('button', { name: /expected/ })).toHaveCount(0)
-    await page.getByRole('link', { name: 'Set up QDevice' }).click()
-    // A command that is meant to be copied must not contain shell metacharacters from the input.
-    await page.getByLabel('Address of the external host').fill('192.0.2.77; reboot')
-    await page.getByRole('button', { name: 'Show plan' }).click()
-    await expect(page.getByText('Enter an IP address, for example')).toBeVisible()
-    await page.getByLabel('Address of the external host').fill('192.0.2.77')
-    await page.getByRole('button', { name: 'Show plan' }).click()
-    await expect(page.getByText('All nodes must be online. Offline: south')).toBeVisible()
-    expect(await accessibilityViolations(page)).toEqual([])
-  })
+  test(
+    'the page shows what works, what to do, and the QDevice commands for this cluster',
+    { tag: '@main' },
+    async ({ page, signIn }) => {
+      await signIn(page)
+      await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+      await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum')
+      await expect(page.getByText('Start, create, clone, restore, migrate')).toBeVisible()
+      await expect(page.getByText('enough: 2 of 2 votes')).toBeVisible()
+      await expect(page.getByText('south is unreachable, but may still be running')).toBeVisible()
+      await expect(page.getByRole('button', { name: /expected/ })).toHaveCount(0)
+      await page.getByRole('link', { name: 'Set up QDevice' }).click()
+      // A command that is meant to be copied must not contain shell metacharacters from the input.
+      await page.getByLabel('Address of the external host').fill('192.0.2.77; reboot')
+      await page.getByRole('button', { name: 'Show plan' }).click()
+      await expect(page.getByText('Enter an IP address, for example')).toBeVisible()
+      await page.getByLabel('Address of the external host').fill('192.0.2.77')
+      await page.getByRole('button', { name: 'Show plan' }).click()
+      await expect(page.getByText('All nodes must be online. Offline: south')).toBeVisible()
+      expect(await accessibilityViolations(page)).toEqual([])
+    },
+  )
 })
 
 test.describe('a network split', () => {

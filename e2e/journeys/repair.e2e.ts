@@ -47,23 +47,27 @@ test.describe('a node is dead, on a phone', () => {
 test.describe('one of two nodes is off', () => {
   test.use({ scenario: 'two-nodes-one-down' })
 
-  test('the other node regains quorum alone once the first is declared off', async ({ page, signIn, simulator }) => {
-    await signIn(page)
-    await page
-      .getByRole('link', { name: /^(Open quorum|What to do)$/ })
-      .first()
-      .click()
-    await expect(headline(page)).toHaveText('No quorum: nothing can be started or changed')
-    await page.getByRole('link', { name: 'Lower expected votes' }).click()
-    await expect(headline(page)).toHaveText('Lower expected votes to 1')
-    await page.getByLabel('Type south to confirm').fill('south')
-    await page.getByRole('button', { name: 'Lower expected votes to 1' }).click()
-    await expect(headline(page)).toHaveText('Run one command on north to continue')
-    await expect(page.getByText('pvecm expected 1').first()).toBeVisible()
-    await simulator.event('quorum-expected', { node: 'north', votes: 1 })
-    await expect(headline(page)).toHaveText('Lower expected votes to 1: done', { timeout: 60_000 })
-    await expect(page.getByText('Do not restart corosync on north').first()).toBeVisible()
-  })
+  test(
+    'the other node regains quorum alone once the first is declared off',
+    { tag: '@main' },
+    async ({ page, signIn, simulator }) => {
+      await signIn(page)
+      await page
+        .getByRole('link', { name: /^(Open quorum|What to do)$/ })
+        .first()
+        .click()
+      await expect(headline(page)).toHaveText('No quorum: nothing can be started or changed')
+      await page.getByRole('link', { name: 'Lower expected votes' }).click()
+      await expect(headline(page)).toHaveText('Lower expected votes to 1')
+      await page.getByLabel('Type south to confirm').fill('south')
+      await page.getByRole('button', { name: 'Lower expected votes to 1' }).click()
+      await expect(headline(page)).toHaveText('Run one command on north to continue')
+      await expect(page.getByText('pvecm expected 1').first()).toBeVisible()
+      await simulator.event('quorum-expected', { node: 'north', votes: 1 })
+      await expect(headline(page)).toHaveText('Lower expected votes to 1: done', { timeout: 60_000 })
+      await expect(page.getByText('Do not restart corosync on north').first()).toBeVisible()
+    },
+  )
 })
 
 test.describe('a node is permanently dead', () => {

@@ -11,36 +11,42 @@ const inMainMenu = (page: Page, name: string) => page.getByRole('navigation').ge
 test.describe('a hung shutdown, on a phone', () => {
   test.use({ scenario: 'hung-shutdown', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a guest that ignores the power button is found stuck and rescued in three taps', async ({ page, signIn }) => {
-    await signIn(page, 'lena@pve')
-    await inMainMenu(page, 'Guests').tap()
-    await page.waitForURL('**/guests')
-    await page.getByRole('link', { name: 'web', exact: true }).first().tap()
-    await expect(page.getByText(/^shutdown hangs for/)).toBeVisible()
-    // The button is on the first screen and large enough for a finger.
-    const force = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop', exact: true })
-    const box = await force.boundingBox()
-    expect(box?.height).toBeGreaterThanOrEqual(44)
-    expect((box?.y ?? 9999) + (box?.height ?? 0)).toBeLessThan(844)
-    await force.tap()
-    // Checks and consequences are shown before the button is pressed.
-    await expect(
-      page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
-    ).toBeVisible()
-    await expect(page.getByText('Unsaved data in the guest is lost').first()).toBeVisible()
-    await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
-    expect(await fitsViewportWidth(page)).toBe(true)
-    await page.getByRole('button', { name: 'Force stop web' }).tap()
-    // The page stays, shows the result, and offers the next action.
-    await expect(progress(page)).toContainText('Force stop web Done')
-    expect(await fitsViewportWidth(page)).toBe(true)
-    expect(await accessibilityViolations(page)).toEqual([])
-    await page.getByRole('button', { name: 'Start web' }).tap()
-    await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
-    await progress(page).getByRole('link', { name: 'Details' }).last().tap()
-    await expect(headline(page)).toHaveText('Start web: done')
-    await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
-  })
+  test(
+    'a guest that ignores the power button is found stuck and rescued in three taps',
+    { tag: '@main' },
+    async ({ page, signIn }) => {
+      await signIn(page, 'lena@pve')
+      await inMainMenu(page, 'Guests').tap()
+      await page.waitForURL('**/guests')
+      await page.getByRole('link', { name: 'web', exact: true }).first().tap()
+      await expect(page.getByText(/^shutdown hangs for/)).toBeVisible()
+      // The button is on the first screen and large enough for a finger.
+      const force = page
+        .getByRole('group', { name: 'Actions' })
+        .getByRole('button', { name: 'Force stop', exact: true })
+      const box = await force.boundingBox()
+      expect(box?.height).toBeGreaterThanOrEqual(44)
+      expect((box?.y ?? 9999) + (box?.height ?? 0)).toBeLessThan(844)
+      await force.tap()
+      // Checks and consequences are shown before the button is pressed.
+      await expect(
+        page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
+      ).toBeVisible()
+      await expect(page.getByText('Unsaved data in the guest is lost').first()).toBeVisible()
+      await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
+      expect(await fitsViewportWidth(page)).toBe(true)
+      await page.getByRole('button', { name: 'Force stop web' }).tap()
+      // The page stays, shows the result, and offers the next action.
+      await expect(progress(page)).toContainText('Force stop web Done')
+      expect(await fitsViewportWidth(page)).toBe(true)
+      expect(await accessibilityViolations(page)).toEqual([])
+      await page.getByRole('button', { name: 'Start web' }).tap()
+      await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
+      await progress(page).getByRole('link', { name: 'Details' }).last().tap()
+      await expect(headline(page)).toHaveText('Start web: done')
+      await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
+    },
+  )
 
   test('a shutdown that is requested here and ignored offers the next step', async ({ page, signIn }) => {
     await signIn(page, 'lena@pve')
@@ -68,38 +74,42 @@ test.describe('a hung shutdown, on a phone', () => {
 test.describe('locks', () => {
   test.use({ scenario: 'stale-locks' })
 
-  test('a left-over lock is proven, and cleared by root@pam for just this run', async ({
-    page,
-    openSignedIn,
-    simulator,
-  }) => {
-    await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
-    await page.getByRole('link', { name: 'Unlock' }).click()
-    await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
-    await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
-    const start = page.getByRole('button', { name: 'Unlock backup-killed' })
-    await expect(start).toHaveAttribute('aria-disabled', 'true')
-    await page.getByLabel('Password of root@pam').fill('not it')
-    await start.click()
-    await expect(page.getByRole('alert')).toBeVisible()
-    const root = simulator.accounts.find(({ username }) => username === 'root@pam')
-    await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
-    await start.click()
-    await expect(headline(page)).toHaveText('Unlock backup-killed: done')
-    await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
-  })
+  test(
+    'a left-over lock is proven, and cleared by root@pam for just this run',
+    { tag: '@main' },
+    async ({ page, openSignedIn, simulator }) => {
+      await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
+      await page.getByRole('link', { name: 'Unlock' }).click()
+      await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
+      await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
+      const start = page.getByRole('button', { name: 'Unlock backup-killed' })
+      await expect(start).toHaveAttribute('aria-disabled', 'true')
+      await page.getByLabel('Password of root@pam').fill('not it')
+      await start.click()
+      await expect(page.getByRole('alert')).toBeVisible()
+      const root = simulator.accounts.find(({ username }) => username === 'root@pam')
+      await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
+      await start.click()
+      await expect(headline(page)).toHaveText('Unlock backup-killed: done')
+      await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
+    },
+  )
 
-  test('a running backup’s lock is not cleared, and its owner is named', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/stale-locks/guests/102')
-    await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
-    await page.getByRole('menuitem', { name: 'Unlock' }).click()
-    await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
-    const start = page.getByRole('button', { name: 'Unlock backup-alive' })
-    await expect(start).toHaveAttribute('aria-disabled', 'true')
-    await start.click({ force: true })
-    await page.goto('/c/stale-locks/runs')
-    await expect(page.getByText('No changes yet')).toBeVisible()
-  })
+  test(
+    'a running backup’s lock is not cleared, and its owner is named',
+    { tag: '@main' },
+    async ({ page, openSignedIn }) => {
+      await openSignedIn(page, '/c/stale-locks/guests/102')
+      await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
+      await page.getByRole('menuitem', { name: 'Unlock' }).click()
+      await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
+      const start = page.getByRole('button', { name: 'Unlock backup-alive' })
+      await expect(start).toHaveAttribute('aria-disabled', 'true')
+      await start.click({ force: true })
+      await page.goto('/c/stale-locks/runs')
+      await expect(page.getByText('No changes yet')).toBeVisible()
+    },
+  )
 
   test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/108')

@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
 
-test('a cloud image becomes a tested template, without a shell', async ({ page, openSignedIn }) => {
+test('a cloud image becomes a tested template, without a shell', { tag: '@main' }, async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'New template' }).click()
