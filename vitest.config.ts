@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { compileCacheDirectory } from './packages/testing/src/compile-cache.ts'
@@ -50,6 +50,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     environment: 'node',
     env: { NODE_COMPILE_CACHE: compileCacheDirectory },
+    setupFiles: [join(import.meta.dirname, 'tools/testing/record-cost.ts')],
     sequence: { sequencer: LongestFirst },
     // Most tests wait for a simulated cluster, not for the processor.
     maxWorkers: Math.max(4, availableParallelism()),
