@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
+import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { chromium } from '@playwright/test'
+import { chooseBrowser } from './choose-browser.ts'
 
 /**
  * Finds or installs Chromium, trying in order: CHROMIUM_PATH, an installed browser, the system's package manager, and
@@ -20,6 +22,9 @@ const macPaths = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
 ]
 
+/** The path of the browser that this program last saw start. It is empty for Playwright's own. */
+const choiceFile = join(import.meta.dirname, 'node_modules/.chosen-browser')
+
 /** The path of a working browser; null lets Playwright use its own. */
 export function findBrowser(env: NodeJS.ProcessEnv = process.env): string | null {
   const given = env['CHROMIUM_PATH']
@@ -28,8 +33,16 @@ export function findBrowser(env: NodeJS.ProcessEnv = process.env): string | null
       throw new Error(`CHROMIUM_PATH is ${given}, which is not a program. Set it to a Chromium, or leave it out.`)
     return given
   }
-  const onPath = (env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)))
-  return [...onPath, ...macPaths].find((file) => isProgram(file) && starts(file)) ?? null
+  const chosen = existsSync(choiceFile) ? readFileSync(choiceFile, 'utf8') : null
+  if (chosen === '') return null
+  if (chosen !== null && isProgram(chosen)) return chosen
+  return installedBrowsers(env).find(printsVersion) ?? null
+}
+
+function installedBrowsers(env: NodeJS.ProcessEnv): string[] {
+  const directories = (env['PATH'] ?? '').split(delimiter)
+  const onPath = names.flatMap((name) => directories.map((directory) => join(directory, name)))
+  return [...onPath, ...macPaths].filter(isProgram)
 }
 
 function isProgram(file: string): boolean {
@@ -42,7 +55,19 @@ function isProgram(file: string): boolean {
 }
 
 /** Ubuntu's chromium is a stub that only points to the snap, so check that the browser can print its version. */
-const starts = (file: string) => spawnSync(file, ['--version'], { timeout: 20_000 }).status === 0
+const printsVersion = (file: string) => spawnSync(file, ['--version'], { timeout: 20_000 }).status === 0
+
+async function startError(path: string | null): Promise<string | null> {
+  try {
+    const browser = await chromium.launch({ ...(path !== null && { executablePath: path }), timeout: 60_000 })
+    await browser.newPage().finally(() => browser.close())
+    return null
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error)
+    // The browser's own complaint, such as a missing library, is deep in Playwright's log.
+    return /\[err\] (.+)/.exec(message)?.[1] ?? /^.*?: \W*(.+)/.exec(message)?.[1] ?? message
+  }
+}
 
 function isDebian(): boolean {
   return existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
@@ -51,8 +76,10 @@ function isDebian(): boolean {
 function run(command: string, args: readonly string[]): boolean {
   console.log(`$ ${command} ${args.join(' ')}`)
   return (
-    spawnSync(command, args, { stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
-      .status === 0
+    spawnSync(command, args, {
+      stdio: ['ignore', 'inherit', 'inherit'],
+      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
+    }).status === 0
   )
 }
 
@@ -63,25 +90,29 @@ function installWithApt(): boolean {
   return either() || (run('apt-get', ['update']) && either())
 }
 
-/** Downloads Playwright's own Chromium, unless it is already there. */
-const downloadOwn = () =>
-  run(process.execPath, [
-    join(import.meta.dirname, 'node_modules/@playwright/test/cli.js'),
-    'install',
-    '--with-deps',
-    'chromium',
-  ]) ||
-  run(process.execPath, [join(import.meta.dirname, 'node_modules/@playwright/test/cli.js'), 'install', 'chromium'])
-
-function main() {
-  if (findBrowser() !== null) return
-  const asRoot = process.getuid?.() === 0
-  if (asRoot && isDebian() && installWithApt() && findBrowser() !== null) return
-  if (downloadOwn()) return
-  console.error(
-    '\nNo Chromium could be found or installed. Install one (for example: sudo apt-get install chromium) or set CHROMIUM_PATH, and try again.\n',
-  )
-  process.exit(1)
+function download({ withLibraries }: { withLibraries: boolean }): void {
+  const playwright = join(import.meta.dirname, 'node_modules/@playwright/test/cli.js')
+  run(process.execPath, [playwright, 'install', ...(withLibraries ? ['--with-deps'] : []), '--only-shell', 'chromium'])
 }
 
-if (process.argv[1] !== undefined && import.meta.filename === process.argv[1]) main()
+async function main(): Promise<void> {
+  const givenPath = process.env['CHROMIUM_PATH']
+  const chosen = await chooseBrowser({
+    givenPath,
+    isRoot: process.getuid?.() === 0,
+    isDebian: isDebian(),
+    installedBrowsers: () => installedBrowsers(process.env),
+    startError,
+    installWithApt,
+    download,
+  })
+  if (!givenPath) writeFileSync(choiceFile, chosen ?? '')
+}
+
+if (import.meta.filename === process.argv[1])
+  main().catch((error: unknown) => {
+    console.error(`
+${error instanceof Error ? error.message : String(error)}
+`)
+    process.exitCode = 1
+  })
