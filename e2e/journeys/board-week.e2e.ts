@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { measuredTest as test } from '../measured-test.ts'
 
 const dist = join(import.meta.dirname, '../../apps/web/dist')
 const stepMs = 3 * 3600_000
