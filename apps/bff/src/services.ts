@@ -157,6 +157,7 @@ export async function createServices(deps: AppDeps) {
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
+    damagedBackups: (cluster) => runs.restoreTests.damagedBackups(cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),
   })

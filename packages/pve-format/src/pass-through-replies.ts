@@ -1,3 +1,4 @@
+import type { BackupMarks } from './backup-marks.ts'
 import type { ImportMetadata } from './guest/appliance.ts'
 import type { ConfigValues } from './guest/config.ts'
 import type { MappingRow, PciRow, UsbRow } from './guest/devices.ts'
@@ -128,7 +129,7 @@ export type PackageUpdate = {
   Origin?: string | undefined
 }
 
-export type StorageVolume = {
+export type StorageVolume = BackupMarks & {
   volid: string
   content: string
   format?: string | undefined

@@ -14,6 +14,7 @@ export const GuestBackup = z.object({
     .string()
     .nullable()
     .describe('The verification result from Proxmox Backup Server ("ok", "failed"); null if not verified.'),
+  failedRestoreTest: z.literal(true).exactOptional().describe('Present if a restore test has found it damaged.'),
   formerVmid: z
     .int()
     .exactOptional()

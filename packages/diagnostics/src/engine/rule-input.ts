@@ -81,7 +81,7 @@ export type CephStatus = {
 export type PvestatdStatus = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
-/** The time of each guest's newest backup on one storage that has not failed verification (Unix seconds). */
+/** The time of each guest's newest backup on one storage that is not damaged (Unix seconds). */
 export type NewestBackups = readonly { vmid: number; takenAt: number }[]
 /** A pool with the output of `zpool status`, if that could be read. */
 export type ZfsPoolStatus = ZfsPool & {

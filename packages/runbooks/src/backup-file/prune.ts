@@ -68,7 +68,7 @@ type Pruned = {
   /** Oldest first. */
   deleted: readonly Pick<BackupFile, 'volid' | 'takenAt' | 'bytes'>[]
   kept: readonly string[]
-  /** All backups that stay have failed verification, and a deleted one has not. */
+  /** All backups that stay are damaged, and a deleted one is not. */
   keepsOnlyDamaged: boolean
 }
 type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; left: number; timeZone?: string | null }
@@ -156,6 +156,8 @@ const stepsOf = ({ node: at, storage: name }: Input, guest: Pruned): Step[] =>
     async guard(pve) {
       const now = await pve.backup.files({ node: at, storage: name, vmid: guest.vmid })
       const isAsPlanned = guest.kept.every((kept) => now.some((file) => file.volid === kept))
-      return isAsPlanned ? null : say('prune.kept-gone', { name: guest.name })
+      if (!isAsPlanned) return say('prune.kept-gone', { name: guest.name })
+      const isIntact = (id: string) => now.some((file) => file.volid === id && !file.damaged)
+      return isIntact(volid) && !guest.kept.some(isIntact) ? say('prune.only-damaged', { name: guest.name }) : null
     },
   }))

@@ -47,7 +47,7 @@ export type SnapshotNow = {
   description?: string
 }
 
-/** A backup of a guest. `damaged`: its verification has failed. */
+/** A backup of a guest. `damaged`: it has failed verification or a restore test. */
 export type BackupNow = { storage: string; volid: string; takenAt: number; damaged?: true }
 
 /** A file system inside a guest. `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */

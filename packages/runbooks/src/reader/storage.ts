@@ -36,7 +36,7 @@ export type FileNow = {
   vmid: number | null
   /** A backup that PVE does not delete by itself. */
   protected: boolean
-  /** A backup whose verification has failed. */
+  /** A backup that has failed verification or a restore test. */
   damaged?: true
 }
 

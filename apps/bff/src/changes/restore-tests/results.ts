@@ -1,7 +1,13 @@
 import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
-import { isConclusive, type NewRestoreTest, type RestoreTestStore } from '../../data/store/tables/restore-tests.ts'
+import {
+  isConclusive,
+  damagedBackupsIn,
+  type NewRestoreTest,
+  type RestoreTestStore,
+  type DamagedBackups,
+} from '../../data/store/tables/restore-tests.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -22,6 +28,8 @@ export type RestoreTestResults = {
   catchUp(): Promise<void>
   /** The results of the guests that have their VMIDs now, newest first. */
   ofCluster(cluster: Cluster): Promise<RestoreTestRow[]>
+  /** Includes the archives of guests that no longer exist. */
+  damagedBackups(cluster: string): Promise<DamagedBackups>
   list(viewer: Viewer): Promise<RestoreTestsReply>
   screenshot(viewer: Viewer, id: number): Promise<Buffer>
   check(): Promise<void>
@@ -57,10 +65,10 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
   async function add(cluster: string, test: NewRestoreTest) {
     await store.add(cluster, test)
     cached.set(cluster, await store.list(cluster))
+    const connected = clusters().find(({ record }) => record.id === cluster)
+    await connected?.reloadDamagedBackups()
     await results.check()
-    clusters()
-      .find(({ record }) => record.id === cluster)
-      ?.publishChange('runs')
+    connected?.publishChange('runs')
   }
 
   const runningIn = ({ record }: Cluster) =>
@@ -101,6 +109,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
     },
     ofCluster: async ({ record, identities }) =>
       (await stored(record.id)).filter(({ vmid, at }) => at >= identities.originOf(String(vmid)).since),
+    damagedBackups: async (cluster) => damagedBackupsIn(await stored(cluster)),
     async list(viewer) {
       const { cluster, clusterView } = viewer
       const isVisible = (vmid: number, at: number) =>

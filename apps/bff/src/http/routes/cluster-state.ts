@@ -106,6 +106,7 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
         )
       return readBackups({
         isHidden,
+        catalog: clusterView.poller.gathered().backups,
         api: cluster.api(auth),
         storages: storages.values(),
         access,
@@ -173,6 +174,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
           path,
           query: plainQuery(request.query),
           clock: deps.clock,
+          catalog: cluster.clusterView(user)?.poller.gathered().backups,
           onAddress(vmid, devices) {
             const gathered = cluster.clusterView(user)?.poller.gathered()
             if (gathered) recordGuestAddresses(gathered, String(vmid), { devices, at: unixSeconds(deps.clock) })

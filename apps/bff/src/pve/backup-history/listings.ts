@@ -48,7 +48,9 @@ export async function listBackupStorages(request: ListingRequest): Promise<Liste
       const fresh = api && usable.get(id) ? await readListing(row, api, request) : null
       if (fresh && listsAll) await store.saveListing(cluster, id, fresh)
       const known = fresh ?? stored.get(id)
-      const backups = known?.backups.filter(({ vmid, formerVmid = vmid }) => mayList(formerVmid)) ?? []
+      const backups = (known?.backups ?? [])
+        .filter(({ vmid, formerVmid = vmid }) => mayList(formerVmid))
+        .map((backup) => ({ ...backup, ...poller.gathered().backups.marksOf(backup) }))
       return {
         row,
         // The node that listed a shared storage may be off by now.

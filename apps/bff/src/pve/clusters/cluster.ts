@@ -24,6 +24,7 @@ import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
 import type { FreezeStore } from '../../data/store/tables/freezes.ts'
 import type { GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
+import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
 import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -61,6 +62,7 @@ export type ClusterDeps = {
   /** Rule input from Steward itself, in addition to the token's readings. */
   own(cluster: string): InternalRuleInput
   renumbered(cluster: string): Promise<readonly RenumberedGuest[]>
+  damagedBackups(cluster: string): Promise<DamagedBackups>
   /** Called after the rules have evaluated new readings: a notification may be due at once. */
   onJudged(): void
   /** The newest ticket of a user who is signed in to this cluster. */
@@ -134,6 +136,8 @@ export type Cluster = {
   noteWritten(vmid: string): void
   /** Rebuilds the cluster state at once, after a change to data that Steward adds to the rows. */
   showChange(): void
+  /** Applies the result of a restore test to all plans and lists. */
+  reloadDamagedBackups(): Promise<void>
   /** Sends a changed run to everybody who has this cluster open. */
   publishRun(record: RunRecord): void
   /** Tells open pages to reload this data. */
@@ -181,6 +185,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   })
   const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
   const webPages = await createConfirmedWebPages(id, deps.webPages, guestSince)
+  let damagedBackups = await deps.damagedBackups(id)
   const pollers = createPollers({
     clock,
     log,
@@ -194,6 +199,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     userAccess,
     confirmedPage: webPages.confirmed,
     guestSince,
+    damagedBackups: () => damagedBackups,
     record: () => record,
     own: () => deps.own(id),
     renumbered: () => deps.renumbered(id),
@@ -238,6 +244,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       retryRecoveredNodes(transport, name, seen)
     }
     identities.unconfirmed(poller)
+    poller.gathered().backups.update()
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
@@ -382,6 +389,12 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     showChange() {
       for (const poller of pollers.all()) poller.showNow()
+    },
+    async reloadDamagedBackups() {
+      damagedBackups = await deps.damagedBackups(id)
+      for (const poller of pollers.all()) poller.gathered().backups.update()
+      cluster.showChange()
+      cluster.publishChange('backups')
     },
     publishRun: createRunUpdatePublisher((message) => views.publish('', message)),
     publishChange: (topic) => views.publish('', { type: 'changed', topic }),

@@ -4,6 +4,7 @@ import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
+import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { guestAgentPrivileges, hasPrivilegeAt } from '../../users/access/visibility.ts'
@@ -35,6 +36,7 @@ type Deps = {
   renumbered(): Promise<readonly RenumberedGuest[]>
   confirmedPage: (vmid: string) => string | null
   guestSince: (vmid: string) => number
+  damagedBackups: () => DamagedBackups
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
@@ -76,6 +78,7 @@ export function createPollers(deps: Deps) {
       agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, guestAgentPrivileges),
       confirmedPage: deps.confirmedPage,
       guestSince: deps.guestSince,
+      damagedBackups: deps.damagedBackups,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
       renumbered: () => deps.renumbered(),
       onHistory: () => deps.onHistory(prefix),

@@ -4,6 +4,7 @@ import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
+import { emptyRoundResults } from '../readers/round-results.ts'
 import { readNewestBackups } from '../readers/rounds/newest-backups.ts'
 import type { RoundContext } from '../readers/scheduler/round.ts'
 import { readBackups } from './backups.ts'
@@ -36,7 +37,7 @@ const api = { call } as unknown as PveApi
 
 async function listed(of: { vmid?: number }) {
   const asked = { api, storages, access: {} as AccessFilter, alive: ['ash', 'birch'], renumbered: await renumbered() }
-  return (await readBackups({ ...asked, ...of })).rows
+  return (await readBackups({ ...asked, ...of, catalog: emptyRoundResults().backups })).rows
 }
 
 test('a guest keeps its backups when a join changes its VMID, and the guest with its old VMID does not get them', async () => {
@@ -50,7 +51,7 @@ test('a guest keeps its backups when a join changes its VMID, and the guest with
 
 test('the rules get the newest backup of each guest under its present VMID', async () => {
   const clusterState = { storages: new Map(storages.map((row) => [row.id, row])) }
-  const gathered = { backupListings: new Map() }
+  const gathered = emptyRoundResults()
   const nowSec = () => 3000
   const context = { clusterState, backupViewerOf: () => api, renumbered, gathered, nowSec } as unknown as RoundContext
   expect(await readNewestBackups('nas', context)).toEqual([

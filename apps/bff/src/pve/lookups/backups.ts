@@ -2,6 +2,7 @@ import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import { currentVmidOfBackup, type RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
+import type { BackupCatalog } from '../backup-catalog/catalog.ts'
 
 type Asked = {
   api: PveApi
@@ -10,6 +11,7 @@ type Asked = {
   /** The nodes that are responding. */
   alive: readonly string[]
   renumbered: readonly RenumberedGuest[]
+  catalog: BackupCatalog
   /** Limits the list to one guest. */
   vmid?: number
   /** Whether PVE silently leaves out the backups on this storage for lack of permissions. */
@@ -45,7 +47,8 @@ export async function readBackups(asked: Asked): Promise<BackupListing> {
       }
     }),
   )
-  return { rows: lists.flat().toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
+  const rows = lists.flat().map((backup) => ({ ...backup, ...asked.catalog.marksOf(backup) }))
+  return { rows: rows.toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
 }
 
 export function toGuestBackups(

@@ -1,5 +1,6 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
+import { isDamagedBackup } from '@steward/pve-format'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import {
   disksOfConfig,
@@ -49,7 +50,14 @@ export async function readNodeRecoveryOptions({
     readNodeLiveness(api, node, clusterState.quorum.views, endpoints),
     readGuestConfigSummaries(api),
     readReplicas(api, clusterView),
-    readBackups({ api, storages, access: clusterView.view.access, alive, renumbered }),
+    readBackups({
+      api,
+      storages,
+      access: clusterView.view.access,
+      alive,
+      renumbered,
+      catalog: poller.gathered().backups,
+    }),
   ])
   const last = poller.gathered().inputs.guestConfigs.read
   const { state } = clusterState.quorum
@@ -83,9 +91,10 @@ export async function readNodeRecoveryOptions({
   }
 }
 
-/** The list starts with the newest backup. */
+/** The list starts with the newest backup. Like the restore, this takes a damaged one only if there is no other. */
 function newestOf({ rows }: BackupListing, vmid: number): Backup | null {
-  const found = rows.find((one) => one.vmid === vmid)
+  const own = rows.filter((backup) => backup.vmid === vmid)
+  const found = own.find((backup) => !isDamagedBackup(backup)) ?? own[0]
   if (!found) return null
   const { node, storage, takenAt, volid, formerVmid } = found
   return { node, storage, takenAt, ...(formerVmid !== undefined && { archive: volid }) }

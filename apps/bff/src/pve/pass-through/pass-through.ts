@@ -3,17 +3,14 @@ import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
 import { type GuestInterface, type PassThroughReplies, stripStoragePrefix } from '@steward/pve-format'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { BackupCatalog } from '../backup-catalog/catalog.ts'
 
 type Params = { node: string; kind: 'qemu' | 'lxc'; vmid: number; storage: string; upid: string }
 type Query = Record<string, string>
-type Read<Data> = (
-  api: PveApi,
-  params: Params,
-  query: Query,
-  onAddress: GuestAddressListener,
-) => Promise<PveReply<Data>>
+type Read<Data> = (api: PveApi, params: Params, query: Query, context: ReadContext) => Promise<PveReply<Data>>
 /** Addresses that a user has just read from a guest are newer than those in the lists. */
 export type GuestAddressListener = (vmid: number, devices: readonly GuestInterface[]) => void
+type ReadContext = { onAddress: GuestAddressListener; catalog?: BackupCatalog | undefined }
 
 const timeframe = (query: Query) => {
   const known = (['hour', 'day', 'week', 'month', 'year'] as const).find((name) => name === query['timeframe'])
@@ -43,14 +40,14 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
     api.call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid }),
   guestHistory: (api, { node, kind, vmid }, query) =>
     api.call(kind === 'qemu' ? 'qemuRrd' : 'lxcRrd', { node, vmid, ...timeframe(query) }),
-  async guestAgentNetwork(api, { node, vmid }, _, onAddress) {
+  async guestAgentNetwork(api, { node, vmid }, _, { onAddress }) {
     const reply = await api.call('agentNetworkInterfaces', { node, vmid })
     // If the agent fails, the reply contains its error instead of a list.
     if (Array.isArray(reply.data.result)) onAddress(vmid, reply.data.result)
     return reply
   },
   guestAgentOs: (api, { node, vmid }) => api.call('agentOsinfo', { node, vmid }),
-  async containerInterfaces(api, { node, vmid }, _, onAddress) {
+  async containerInterfaces(api, { node, vmid }, _, { onAddress }) {
     const reply = await api.call('lxcInterfaces', { node, vmid })
     onAddress(vmid, reply.data ?? [])
     return reply
@@ -85,8 +82,11 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   nodeRepositories: (api, { node }) => api.call('nodeAptRepositories', { node }),
   nodeSubscription: (api, { node }) => api.call('nodeSubscription', { node }),
   nodeHistory: (api, { node }, query) => api.call('nodeRrd', { node, ...timeframe(query) }),
-  storageContent: (api, { node, storage }, query) =>
-    api.call('storageContent', { node, storage, content: query['content'], vmid: whole(query['vmid'], 999_999_999) }),
+  async storageContent(api, { node, storage }, query, { catalog }) {
+    const vmid = whole(query['vmid'], 999_999_999)
+    const reply = await api.call('storageContent', { node, storage, content: query['content'], vmid })
+    return { ...reply, data: reply.data.map((volume) => ({ ...volume, ...catalog?.marksOf(volume) })) }
+  },
   importMetadata: (api, { node, storage }, query) =>
     api.call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(query['volume'] ?? '') }),
   storageStatus: (api, { node, storage }) => api.call('storageStatus', { node, storage }),
@@ -168,7 +168,7 @@ const isKey = (key: string): key is keyof Params => key in segment
 /** Reads with the user's own ticket. */
 export async function forwardReadToPve(
   api: PveApi,
-  request: { path: string; query: Query; clock: Clock; onAddress: GuestAddressListener },
+  request: { path: string; query: Query; clock: Clock } & ReadContext,
 ): Promise<PassThroughReply> {
   const match = matchPassThrough(request.path)
   if (!match) throw new AppError('not-found', 'Steward does not forward this call.')
@@ -178,7 +178,7 @@ export async function forwardReadToPve(
     throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not forwarded.`, {
       fields: { [stray.slice(0, 40)]: 'not allowed' },
     })
-  const reply = await reads[match.name](api, match.params, request.query, request.onAddress).catch((error: unknown) => {
+  const reply = await reads[match.name](api, match.params, request.query, request).catch((error: unknown) => {
     // A new guest has no RRD files yet: its history is empty, which is not an error.
     if (error instanceof PveError && /^RRD error: .*No such file/.test(error.reason))
       return { data: [], via: error.via ?? '', ms: 0 }

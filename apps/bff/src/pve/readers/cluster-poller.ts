@@ -1,6 +1,7 @@
 import type { ClusterStatus, NodeLoadSeries } from '@steward/contracts'
 import { parseManagerVersion, type ClusterState, type ClusterReadings } from '@steward/cluster-state'
 import { idleIntervalMs, unixSeconds } from '../../runtime/clock.ts'
+import type { CatalogSources } from '../backup-catalog/catalog.ts'
 import { createClusterListReader, noteError, type ListDeps } from './cluster-lists.ts'
 import { createConfirmedGuestStates } from './confirmed-guests.ts'
 import { createConnectionTracker } from './connection.ts'
@@ -28,20 +29,21 @@ const initialScanPollMs = 200
 /** Far longer than one turn of the reading loop takes, with all its timeouts and pauses. */
 const stalledMs = 2 * 60_000
 
-export type PollerDeps = Omit<ListDeps, 'onClusterState'> & {
-  /** Called for a new cluster state, and when only the time of reading has changed. */
-  onClusterState(poller: ClusterPoller): void
-  onHistory(): void
-  backupViewerOf: RoundContext['backupViewerOf']
-  agentViewerOf?: RoundContext['agentViewerOf']
-  isRuleOff?: RoundContext['isRuleOff']
-  renumbered?: RoundContext['renumbered']
-  restored: {
-    clusterState: ClusterState
-    readAt: number
-    gathered: Pick<RoundResults, 'guestConfigs' | 'reportedAddresses'>
-  } | null
-}
+export type PollerDeps = Omit<ListDeps, 'onClusterState'> &
+  CatalogSources & {
+    /** Called for a new cluster state, and when only the time of reading has changed. */
+    onClusterState(poller: ClusterPoller): void
+    onHistory(): void
+    backupViewerOf: RoundContext['backupViewerOf']
+    agentViewerOf?: RoundContext['agentViewerOf']
+    isRuleOff?: RoundContext['isRuleOff']
+    renumbered?: RoundContext['renumbered']
+    restored: {
+      clusterState: ClusterState
+      readAt: number
+      gathered: Pick<RoundResults, 'guestConfigs' | 'reportedAddresses'>
+    } | null
+  }
 
 /** Polls one cluster with one account and keeps the cluster state up to date, however many browsers are open. */
 export type ClusterPoller = {
@@ -93,7 +95,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const endOfPause = () => AbortSignal.any([stop.signal, wakeUp.signal])
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
-  const gathered = emptyRoundResults()
+  const gathered = emptyRoundResults(deps)
   const sections = createSectionStates([
     ...sectionReaders.map(({ section }) => section),
     ...pollingRounds.flatMap(({ section }) => section ?? []),

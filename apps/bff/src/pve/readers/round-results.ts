@@ -2,6 +2,7 @@ import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { BackupLog, PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
+import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../backup-catalog/catalog.ts'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
 /** Lists that are read only for the settings history, by call name. */
@@ -54,6 +55,7 @@ export type RoundResults = {
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
   backupRuns: ReadingSet<readonly FinishedBackupTask[]>
+  backups: BackupCatalog
   /** Complete lists of backups by storage, until the backup history has stored them. */
   backupListings: Map<string, { listedAt: number; backups: readonly GuestBackup[] }>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
@@ -69,8 +71,9 @@ export type RoundResults = {
   history: Map<string, { from: number; step: number; cpu: (number | null)[]; memory: (number | null)[] }>
 }
 
-export const emptyRoundResults = (): RoundResults => ({
-  inputs: createReadingStore(),
+export const emptyRoundResults = (sources: CatalogSources = {}, inputs = createReadingStore()): RoundResults => ({
+  inputs,
+  backups: createBackupCatalog(inputs, sources),
   readingChanges: new Map(),
   versioned: {
     acl: emptyReadingSet(),

@@ -1,4 +1,4 @@
-import { parseBackupName } from '@steward/pve-format'
+import { parseBackupName, isDamagedBackup } from '@steward/pve-format'
 import type { FormContext } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -55,10 +55,11 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
         <option value="">{t(isReading ? 'common:asking' : rows.length > 0 ? 'run:choose' : 'run:noChoice')}</option>
       )}
       {value !== '' && !isKnown && <option value={value}>{sanitizeInlineName(value, 80)}</option>}
-      {rows.map(({ volid, ctime, size, notes = '' }) => (
+      {rows.map(({ volid, ctime, size, notes = '', ...file }) => (
         <option key={volid} value={volid}>
           {[
             ctime === undefined ? sanitizeInlineName(volid, 80) : `${formatDay(ctime, locale)} ${formatClock(ctime)}`,
+            isDamagedBackup(file) && t('run:backupDamaged'),
             vmid === undefined && nameOf(volid),
             size !== undefined && formatSize(size),
             sanitizeInlineName(volid.split(':')[0] ?? '', 40),

@@ -4,6 +4,7 @@ export const runForms = {
   askLead: 'Nothing is changed yet. The plan with all checks is shown before the start.',
   optional: 'optional',
   startAfter: 'Start afterwards',
+  backupDamaged: 'damaged',
   noChoice: 'none available',
   'noChoice-vmid': 'select the VM first',
   'noChoice-node': 'select the node first',

@@ -6,6 +6,7 @@ export const runForms = translationOf<typeof english>()({
   askLead: '不会立即更改，开始前会显示执行计划和各项检查。',
   optional: '可选',
   startAfter: '完成后启动',
+  backupDamaged: '已损坏',
   noChoice: '没有可用项',
   'noChoice-vmid': '请先选择虚拟机',
   'noChoice-node': '请先选择节点',

@@ -57,10 +57,14 @@ export function OpenBackups({ name, guest, events }: Props) {
   )
 }
 
-const describe = (t: T, { bytes, storage, verified, isProtected, isEncrypted }: GuestBackup): string =>
+const describe = (
+  t: T,
+  { bytes, storage, verified, failedRestoreTest, isProtected, isEncrypted }: GuestBackup,
+): string =>
   [
     t('backups:sizeOn', { size: bytes === null ? '?' : formatSize(bytes), storage: sanitizeInlineName(storage, 63) }),
     verified !== null && t(verified === 'ok' ? 'guest:backupVerified' : 'guest:backupBroken'),
+    failedRestoreTest && t('guest:backupFailedTest'),
     isProtected && t('guest:backupProtected'),
     isEncrypted && t('guest:backupEncrypted'),
   ]

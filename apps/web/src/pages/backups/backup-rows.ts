@@ -6,6 +6,7 @@ import type {
   GuestBackupHistory,
   GuestRow,
 } from '@steward/contracts'
+import { isDamagedBackup } from '@steward/pve-format'
 import { sortRows } from '../../ui/index.ts'
 
 /** A backup that exists, or the result of one that does not. */
@@ -76,7 +77,7 @@ function toRow(
   const events = [
     ...history.backups.map((backup): BackupEvent => ({
       at: backup.takenAt,
-      state: backup.verified === 'failed' ? 'damaged' : 'kept',
+      state: isDamagedBackup(backup) ? 'damaged' : 'kept',
       backup,
     })),
     ...history.attempts.map((attempt): BackupEvent => ({ at: attempt.at, state: attempt.state, attempt })),

@@ -20,7 +20,9 @@ export const guestNameOf = ({ guest }: Pick<BackupRow, 'guest'>): string =>
   sanitizeInlineName(guest.name ?? guest.id, 63)
 
 export const failureText = (t: T, event: BackupEvent): string =>
-  'backup' in event ? t('backups:damaged') : sanitizeInlineName(event.attempt.line ?? t('backups:noLine'), 400)
+  'backup' in event
+    ? t(event.backup.failedRestoreTest ? 'backups:failedTest' : 'backups:damaged')
+    : sanitizeInlineName(event.attempt.line ?? t('backups:noLine'), 400)
 
 const guestsIn = (rows: readonly BackupRow[]) => new Set(rows.map(({ guest }) => guest.id)).size
 

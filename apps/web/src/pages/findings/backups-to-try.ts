@@ -1,12 +1,13 @@
-import type { StorageVolume } from '@steward/pve-format'
-type Backup = Pick<StorageVolume, 'volid' | 'ctime'>
+import { isDamagedBackup, type StorageVolume } from '@steward/pve-format'
+type Backup = Pick<StorageVolume, 'volid' | 'ctime' | 'verification' | 'failedRestoreTest'>
 
 /** The number of backups that are offered. */
 const most = 5
 
-/** Orders the backups to offer: newest first, but the one that has just failed last. */
+/** Orders the backups to offer: newest first, but the one that has just failed last. Other damaged ones are left out. */
 export function backupsToTry(all: readonly Backup[], failed: string): (Backup & { hasFailed: boolean })[] {
   const newest = all
+    .filter((backup) => backup.volid === failed || !isDamagedBackup(backup))
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))
     .map((one) => ({ ...one, hasFailed: one.volid === failed }))
   return [

@@ -1,4 +1,4 @@
-import type { StorageVolume } from '@steward/pve-format'
+import { isDamagedBackup, type StorageVolume } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { formatAge, formatDateTime, formatSize, sizeQuantity } from '../../format/index.ts'
@@ -100,9 +100,9 @@ function Marks({ volume }: { volume: StorageVolume }) {
           <Tag text={word} />
         </span>
       ))}
-      {verified === 'failed' && (
+      {isDamagedBackup(volume) && (
         <StatusLabel mark="critical" tone="critical">
-          {t('storage:verifyFailed')}
+          {t(volume.failedRestoreTest ? 'guest:backupFailedTest' : 'storage:verifyFailed')}
         </StatusLabel>
       )}
     </>

@@ -31,7 +31,7 @@ export const backup = {
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',
   'guest-backup-old.says_one': '{{name}}: newest good backup is {{days, plural}} day old',
-  'guest-backup-old.detail': '{{name}} is in backup job {{job}}. Backups that failed verification do not count.',
+  'guest-backup-old.detail': '{{name}} is in backup job {{job}}. Damaged backups do not count.',
   'guest-backup-old.cost': 'A restore loses all changes since then',
   'backup-failed.title': 'Backup failed',
   'backup-failed.says': 'Backup failed on {{node}}: {{about}}',

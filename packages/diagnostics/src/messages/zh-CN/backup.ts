@@ -23,7 +23,7 @@ export const backup = {
   'guests-not-backed-up.cost': '没有备份，丢失的数据无法还原',
   'guest-backup-old.title': '最新备份过旧',
   'guest-backup-old.says': '{{name}} 最新的有效备份已是 {{days}} 天前',
-  'guest-backup-old.detail': '备份作业 {{job}} 包含 {{name}}。校验失败的备份不计在内。',
+  'guest-backup-old.detail': '备份作业 {{job}} 包含 {{name}}。已损坏的备份不计在内。',
   'guest-backup-old.cost': '还原会丢失此后的所有更改',
   'backup-failed.title': '备份失败',
   'backup-failed.says': '{{node}} 上备份失败：{{about}}',

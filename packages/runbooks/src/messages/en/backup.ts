@@ -28,7 +28,7 @@ export const backup = {
   'backup.same-storage':
     'Disks of this guest are on {{storage}} too: if that storage fails, the backup is lost with them',
   'check.backup-old': 'The last visible backup is old: {{day}} on {{storage}}',
-  'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} failed verification',
+  'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} is damaged',
   'backup.left-out': 'Not in the backup: {{disks}}',
   'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
   'backup.suspends':
@@ -141,7 +141,6 @@ export const backup = {
   'prune.sum': '{{count}} backups are deleted ({{size}}). Kept: {{kept}}',
   'prune.left_one': 'Only the oldest backups are deleted now. Prune again for {{count}} more backup.',
   'prune.left': 'Only the oldest backups are deleted now. Prune again for {{count}} more backups.',
-  'prune.only-damaged':
-    '{{name}} would only keep backups that failed verification. Keep more, or leave this guest out.',
+  'prune.only-damaged': '{{name}} would only keep damaged backups. Keep more, or leave this guest out.',
   'prune.kept-gone': 'A backup of {{name}} that should stay has been deleted meanwhile. Start again.',
 } as const

@@ -22,9 +22,9 @@ export const safety = {
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
   'safety.zfs-other-tools':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
-  'safety.damaged': 'This backup failed verification. The restore may fail, or restore damaged data.',
+  'safety.damaged': 'This backup failed verification or a restore test. The restore may fail, or restore damaged data.',
   'safety.damaged-replaces':
-    'This backup failed verification. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
+    'This backup failed verification or a restore test. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
   'safety.ha-unknown':
     'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',
   'safety.ha-resets_one':

@@ -24,7 +24,7 @@ export const backup = translationOf<typeof english>()({
   'backup.costs': '备份期间客户机和所在节点会变慢',
   'backup.same-storage': '此客户机的磁盘也在 {{storage}} 上：该存储损坏时，备份会一同丢失',
   'check.backup-old': '可见的最近备份已很旧：{{day}}，位于 {{storage}}',
-  'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份未通过校验',
+  'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份已损坏',
   'backup.left-out': '不在备份中：{{disks}}',
   'backup.left-out-bind': '不在备份中，因为是节点上的目录（绑定挂载）：{{disks}}',
   'backup.suspends': '该容器无法创建快照。PVE 会改为短暂暂停容器，并需要空间存放一份未压缩的副本。',
@@ -127,6 +127,6 @@ export const backup = translationOf<typeof english>()({
   'prune.nothing': '这些规则会保留所有备份',
   'prune.sum': '将删除 {{count}} 个备份（{{size}}），保留 {{kept}} 个',
   'prune.left': '本次只删除最早的备份。请再次清理以删除其余 {{count}} 个。',
-  'prune.only-damaged': '{{name}} 将只剩下校验失败的备份。请保留更多备份，或排除此客户机。',
+  'prune.only-damaged': '{{name}} 将只剩下已损坏的备份。请保留更多备份，或排除此客户机。',
   'prune.kept-gone': '{{name}} 本应保留的备份已被删除。请重新开始。',
 })

@@ -1,5 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import type { BackupReader, JobOptions } from '@steward/runbooks'
+import { backupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 export const backupReader = ({ api, asked, clusterView }: ReaderContext): BackupReader => ({
@@ -38,10 +39,10 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
   files: (place) =>
     asked(async () =>
       (await api().call('storageContent', { ...place, content: 'backup' })).data
-        .flatMap(({ volid, vmid, ctime: takenAt, size: bytes = null, verification, ...file }) => {
+        .flatMap((file) => {
+          const { volid, vmid, ctime: takenAt, size: bytes = null } = file
           if (vmid === undefined || takenAt === undefined) return []
-          const damaged = verification?.state === 'failed' && { damaged: true as const }
-          return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...damaged }]
+          return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...backupFlags(file, clusterView()) }]
         })
         .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
     ),

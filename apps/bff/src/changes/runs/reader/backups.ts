@@ -1,6 +1,12 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { isSameGuest, parseGuestConfigFile, type ConfigValues } from '@steward/pve-format'
-import type { BackupNow } from '@steward/runbooks'
+import {
+  isSameGuest,
+  parseGuestConfigFile,
+  isDamagedBackup,
+  type ConfigValues,
+  type StorageVolume,
+} from '@steward/pve-format'
+import type { BackupNow, FileNow } from '@steward/runbooks'
 import type { ReaderView } from './reader-context.ts'
 
 type Deps = {
@@ -19,6 +25,12 @@ const mostKnown = 500
  * rely on.
  */
 const mostCompared = 10
+
+/** What plans need to know about a file in PVE's list, if it is a backup. */
+export function backupFlags(file: StorageVolume, { poller }: ReaderView): Pick<FileNow, 'damaged'> {
+  const marks = poller.gathered().backups.marksOf(file)
+  return isDamagedBackup({ ...file, ...marks }) ? { damaged: true } : {}
+}
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
   const clusterState = () => clusterView().poller.clusterState()
@@ -51,11 +63,12 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
       stores.map(async ({ storage }) => {
         try {
           const { data } = await api().call('storageContent', { node: node ?? '', storage, content: 'backup', vmid })
-          return data.map(({ volid, ctime = 0, verification }): BackupNow => ({
+          const view = clusterView()
+          return data.map((file): BackupNow => ({
             storage,
-            volid,
-            takenAt: ctime,
-            ...(verification?.state === 'failed' && { damaged: true }),
+            volid: file.volid,
+            takenAt: file.ctime ?? 0,
+            ...backupFlags(file, view),
           }))
         } catch {
           // A storage that cannot be listed counts as one without backups, so that no plan relies on them.

@@ -6,7 +6,7 @@ import {
   stripStoragePrefix,
 } from '@steward/pve-format'
 import { ReadRefused, type StorageReader } from '@steward/runbooks'
-import type { backupReads } from './backups.ts'
+import { backupFlags, type backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
@@ -81,7 +81,7 @@ export const storageReader = (
         takenAt: file.ctime ?? null,
         vmid: file.vmid ?? null,
         protected: file.protected === 1,
-        ...(file.verification?.state === 'failed' && { damaged: true as const }),
+        ...backupFlags(file, clusterView()),
       })),
     ),
   keepRules: ({ node, storage }) =>

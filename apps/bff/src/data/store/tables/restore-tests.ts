@@ -20,6 +20,17 @@ const keptPerGuest = 5
 export const isConclusive = ({ result }: Pick<RestoreTestRow, 'result'>): boolean =>
   result !== 'skipped' && result !== 'unchecked'
 
+/** The tests that have found an archive damaged, by its volume ID. */
+export type DamagedBackups = ReadonlyMap<string, Pick<RestoreTestRow, 'id' | 'vmid' | 'backupAt'>>
+
+/** `tests` are newest first. Only a later verdict on the same archive clears its damage. */
+export const damagedBackupsIn = (tests: readonly RestoreTestRow[]): DamagedBackups =>
+  new Map(
+    [...Map.groupBy(tests.filter(isConclusive), ({ volume }) => volume)].flatMap(([volume, [last]]) =>
+      volume !== null && last?.says.key === 'restore-test.damaged' ? [[volume, last] as const] : [],
+    ),
+  )
+
 export function restoreTestStore(database: Database): RestoreTestStore {
   const tests = (cluster: string) => database.selectFrom('restore_tests').where('restore_tests.cluster', '=', cluster)
   const withScreenshots = (cluster: string) =>
@@ -27,11 +38,12 @@ export function restoreTestStore(database: Database): RestoreTestStore {
       join.onRef('shots.mark', '=', 'restore_tests.mark').on('shots.cluster', '=', cluster),
     )
 
-  /** A series of skipped tests must not push out the last verdict. */
+  /** A series of skipped tests must not push out the last verdict, nor any test the record of a damaged archive. */
   async function dropOldest(cluster: string, vmid: number) {
     const rows = await tests(cluster).selectAll().where('vmid', '=', vmid).orderBy('id', 'desc').execute()
     const verdict = rows.find(isConclusive)
-    for (const { id, mark } of rows.slice(keptPerGuest).filter((row) => row !== verdict)) {
+    const damage = new Set([...damagedBackupsIn(await store.list(cluster)).values()].map(({ id }) => id))
+    for (const { id, mark } of rows.slice(keptPerGuest).filter((row) => row !== verdict && !damage.has(row.id))) {
       await database.deleteFrom('restore_tests').where('id', '=', id).execute()
       await database
         .deleteFrom('restore_test_screenshots')
@@ -41,7 +53,7 @@ export function restoreTestStore(database: Database): RestoreTestStore {
     }
   }
 
-  return {
+  const store: RestoreTestStore = {
     async list(cluster) {
       const rows = await withScreenshots(cluster)
         .selectAll('restore_tests')
@@ -76,4 +88,5 @@ export function restoreTestStore(database: Database): RestoreTestStore {
       await database.deleteFrom('restore_test_screenshots').where('cluster', '=', cluster).execute()
     },
   }
+  return store
 }

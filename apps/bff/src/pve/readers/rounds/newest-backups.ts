@@ -31,8 +31,5 @@ export async function readNewestBackups(id: string, context: RoundContext): Prom
   const listedAt = context.nowSec()
   const backups = toGuestBackups(await listAllBackups(row, context), row, renumbered)
   context.gathered.backupListings.set(id, { listedAt, backups })
-  const newest = new Map<number, number>()
-  for (const { vmid, takenAt, verified } of backups)
-    if (verified !== 'failed') newest.set(vmid, Math.max(takenAt, newest.get(vmid) ?? 0))
-  return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))
+  return context.gathered.backups.setListing(id, backups)
 }

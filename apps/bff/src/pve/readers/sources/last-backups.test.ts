@@ -33,3 +33,8 @@ test('what was known before a restart stays until it has been read again', () =>
 test('a guest does not inherit the backups of a former one with its VMID', () => {
   expect(judged({ since: 500, archivedAt: 120, runs: [run(200, false)], stored: { at: 120, failed: true } })).toBeNull()
 })
+
+test('a task does not count if its archive failed a restore test', () => {
+  const runs = [run(100, true), run(200, true)]
+  expect(judged({ runs, damagedAt: [210], stored: { at: 250, failed: false } })?.at).toBe(150)
+})

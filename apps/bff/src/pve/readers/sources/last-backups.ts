@@ -14,16 +14,28 @@ export type BackupEvidence = {
   stored: LastBackup | null
   /** Earlier backups belong to a former guest with this VMID. */
   since: number
+  /** When the archives were taken that failed a restore test. */
+  damagedAt?: readonly number[]
 }
 
 /** Archives are the better evidence, but only a signed-in user sees them, and only tasks show failures. */
-export function lastBackupOf({ archivedAt, listedAt, runs, stored, since }: BackupEvidence): LastBackup | null {
+export function lastBackupOf({
+  archivedAt,
+  listedAt,
+  runs,
+  stored,
+  since,
+  damagedAt = [],
+}: BackupEvidence): LastBackup | null {
   const own = runs.filter(({ startedAt }) => startedAt >= since).toSorted((a, b) => b.at - a.at)
   const archived = archivedAt !== null && archivedAt >= since ? archivedAt : 0
-  const good = own.find(({ isOk }) => isOk)
+  const damagedRuns = own.filter((run) => damagedAt.some((time) => time >= run.startedAt && time <= run.at))
+  const good = own.find((run) => run.isOk && !damagedRuns.includes(run))
   // The archive of a task that ended before the listing has been removed since, or is damaged.
   const isUnlisted = good !== undefined && archived < good.startedAt && good.at >= (listedAt ?? 0)
-  const remembered = listedAt === null && (stored?.at ?? 0) >= since ? (stored?.at ?? 0) : 0
+  const storedAt = stored?.at ?? 0
+  const isStoredDamaged = [...damagedAt, ...damagedRuns.map((run) => run.at)].includes(storedAt)
+  const remembered = listedAt === null && storedAt >= since && !isStoredDamaged ? storedAt : 0
   const at = Math.max(archived, isUnlisted ? good.at : 0, remembered)
   const [latest] = own
   const failed = latest
@@ -53,7 +65,7 @@ export function createLastBackups({
   let listing: { storages: unknown; at: number | null } = { storages: null, at: null }
 
   function update() {
-    const version = backupRuns.version + store.newestBackups.version
+    const version = backupRuns.version + store.newestBackups.version + gathered.backups.version()
     const { storages } = clusterState()
     if (version === index.version && storages === listing.storages) return
     const times = [...backupStorages({ storages }).keys()].map((id) => store.newestBackups.read.get(id)?.readAt ?? 0)
@@ -75,6 +87,7 @@ export function createLastBackups({
       runs: index.runs.get(vmid) ?? [],
       stored: stored.get(vmid) ?? null,
       since: from,
+      damagedAt: gathered.backups.damagedTimes(Number(vmid)),
     })
     results.set(vmid, { since: from, backup })
     return backup

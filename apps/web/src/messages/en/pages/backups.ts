@@ -42,6 +42,7 @@ export const backups = {
   verifiedYes: 'yes',
   verifiedNotYet: 'not yet',
   needsServer: 'needs PBS',
+  failedTest: 'A restore test found the backup damaged',
   damaged: 'The backup failed verification',
   noLine: 'The reason is in the task log',
   showLog: 'Show log',

@@ -136,6 +136,7 @@ export const guest = {
   backupProtected: 'protected',
   backupEncrypted: 'encrypted',
   backupVerified: 'verified',
+  backupFailedTest: 'failed its restore test',
   backupBroken: 'verification failed',
   noSnapshots: 'No snapshots',
   snapNow: 'NOW',

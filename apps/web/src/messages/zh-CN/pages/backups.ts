@@ -38,6 +38,7 @@ export const backups = translationOf<typeof english>()({
   verifiedYes: '是',
   verifiedNotYet: '尚未校验',
   needsServer: '需要 PBS',
+  failedTest: '还原测试发现备份已损坏',
   damaged: '备份校验失败',
   noLine: '原因见任务日志',
   showLog: '查看日志',

@@ -132,6 +132,7 @@ export const guest = translationOf<typeof english>()({
   backupProtected: '受保护',
   backupEncrypted: '已加密',
   backupVerified: '已校验',
+  backupFailedTest: '未通过还原测试',
   backupBroken: '校验失败',
   noSnapshots: '暂无快照',
   snapNow: '当前',

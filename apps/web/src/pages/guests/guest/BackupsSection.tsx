@@ -85,7 +85,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
 function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const { t, locale } = useLocale()
   const now = useNow()
-  const { takenAt, storage, bytes, notes, isProtected, isEncrypted, verified } = backup
+  const { takenAt, storage, bytes, notes, isProtected, isEncrypted, verified, failedRestoreTest } = backup
   const about = [
     t('guest:snapAge', { age: formatAge(now - takenAt, locale) }),
     bytes !== null && formatSize(bytes),
@@ -100,9 +100,9 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
       </time>
       <span className="min-w-0 flex-1 text-ink-2">
         <UntrustedText text={storage} max={60} /> · {about.join(' · ')}{' '}
-        {verified !== null && verified !== 'ok' && (
+        {(failedRestoreTest || (verified !== null && verified !== 'ok')) && (
           <StatusLabel mark="critical" tone="critical">
-            {t('guest:backupBroken')}
+            {t(failedRestoreTest ? 'guest:backupFailedTest' : 'guest:backupBroken')}
           </StatusLabel>
         )}
         {/* Jobs write the guest's name into the notes. */}

@@ -1,4 +1,5 @@
 import type { GuestRow, StorageRow } from '@steward/contracts'
+import { isDamagedBackup } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../../api/index.ts'
 import { useClusterId, useStorages } from '../../../cluster/index.ts'
@@ -6,7 +7,7 @@ import { useClusterId, useStorages } from '../../../cluster/index.ts'
 export type RecentBackups = {
   /** The storages that were asked. */
   storages: readonly string[]
-  /** Newest first; null: not known. Backups that failed verification are left out. */
+  /** Newest first; null: not known. Damaged backups are left out. */
   backups: readonly { time: number; storage: string }[] | null
   /** The number of the guest's backups, if all storages of its node were queried. */
   count: number | null
@@ -37,8 +38,8 @@ export function useRecentBackups(guest: GuestRow): RecentBackups {
   if (replies.some(({ data }) => data === undefined)) return { storages, backups: null, count: null }
   const files = storages.flatMap((storage, at) => (replies[at]?.data?.data ?? []).map((file) => ({ ...file, storage })))
   const isAll = all.every(({ storage, shared, node }) => storages.includes(storage) || !(shared || node === guest.node))
-  const backups = files.flatMap(({ ctime, storage, verification }) =>
-    ctime === undefined || verification?.state === 'failed' ? [] : [{ time: ctime, storage }],
+  const backups = files.flatMap(({ ctime, storage, ...file }) =>
+    ctime === undefined || isDamagedBackup(file) ? [] : [{ time: ctime, storage }],
   )
   return { storages, backups: backups.toSorted((a, b) => b.time - a.time), count: isAll ? files.length : null }
 }
