@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { publicNamesOfRelease } from '../apps/bff/src/testing/compatibility/names.ts'
 import { replayRequests, type ApiRequestStep } from '../apps/bff/src/testing/compatibility/replay-requests.ts'
 import { type ResponseShape, responseShapeOf } from '../apps/bff/src/testing/compatibility/shape.ts'
-import { dataFixtureSteps, apiClientSteps } from './testing/record-steps.ts'
+import { dataFixtureSteps, apiClientSteps, unattendedWorkSteps } from './testing/record-steps.ts'
 import { createStepClient, placeholderValues, startProgram } from './testing/release-session.ts'
 
 /**
@@ -50,7 +50,7 @@ await replayRequests(apiClientSteps, given, send, (step, { status, body }) => {
   if (status < 400) answers.push({ step, status, shape: responseShapeOf(body) })
 })
 let last: unknown = null
-await replayRequests(dataFixtureSteps, given, send, (step, { status, body }) => {
+await replayRequests([...unattendedWorkSteps, ...dataFixtureSteps], given, send, (step, { status, body }) => {
   note(step, status, body)
   if (status >= 400) throw new Error(`refused after ${JSON.stringify(last)}`)
   last = body

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { replayRequests, type ApiRequestStep } from '../../apps/bff/src/testing/compatibility/replay-requests.ts'
 import '../bundle.ts'
-import { dataFixtureSteps, apiClientSteps } from '../testing/record-steps.ts'
+import { dataFixtureSteps, apiClientSteps, unattendedWorkSteps } from '../testing/record-steps.ts'
 import { createStepClient, placeholderValues, startProgram } from '../testing/release-session.ts'
 
 /**
@@ -61,6 +61,8 @@ async function check() {
   const refused: string[] = []
   const note = ({ call }: ApiRequestStep, { status }: { status: number }) => void (status >= 400 && refused.push(call))
   await replayRequests(apiClientSteps, given, send, note)
+  const hasGuestUpdates = !refused.some((call) => call.includes('/guest-updates/'))
+  if (hasGuestUpdates) await replayRequests(unattendedWorkSteps, given, send, note)
   await replayRequests(dataFixtureSteps, given, send, note)
   const [boards, targets] = await Promise.all(['/api/boards', '/api/notifications/targets'].map(read))
   const runsBefore = Object.keys(await runs(send))
@@ -69,6 +71,8 @@ async function check() {
 
   const second = await start(join(root, 'steward.mjs'), /(opens a read-only view|code):\s+\S+\n/)
   await send('POST', '/api/session/sign-in', account)
+  // Lets the guest's installation end.
+  if (hasGuestUpdates) await send('EVENT', '/time/advance', { seconds: 300 })
   const now = await endOf(send)
   step('updated in the middle of changes', {
     'boards are as before': keeps(await read('/api/boards'), boards),
@@ -117,7 +121,7 @@ async function runs(send: Send): Promise<Record<string, string>> {
 /** Waits until no change is running. */
 async function endOf(send: Send) {
   let all = await runs(send)
-  for (let tries = 0; tries < 60 && Object.values(all).includes('running'); tries += 1) {
+  for (let tries = 0; tries < 300 && Object.values(all).includes('running'); tries += 1) {
     await new Promise((done) => setTimeout(done, 1000))
     all = await runs(send)
   }

@@ -29,6 +29,14 @@ const schedule = (key: string, runbook: string, input: object): ApiRequestStep[]
   },
 ]
 
+function recurring(key: string, action: object, cron: string): ApiRequestStep[] {
+  const body = { action, recurrence: { cron, timeZone: 'Europe/Berlin' }, key: key.padEnd(20, '0') }
+  return [
+    { call: `POST ${at}/schedules/plan`, body, keep: { hash: 'hash' } },
+    { call: `POST ${at}/schedules`, body: { ...body, hash: '{hash}' }, keep: { schedule: 'id', run: 'next.run' } },
+  ]
+}
+
 /** Triggers an event in the simulated world. */
 const event = (type: string, values: object): ApiRequestStep => ({ call: 'EVENT /event', body: { type, ...values } })
 
@@ -153,6 +161,37 @@ export const apiClientSteps: readonly ApiRequestStep[] = [
   get(`${at}/save-points`),
   get(`${at}/versions?days=7`),
   get(`${at}/versions/guest?id=101`),
+
+  // These routes exist since commit 2dd7c124.
+  get(`${at}/restore-test-token`),
+  { call: `POST ${at}/restore-test-token` },
+  get(`${at}/restore-tests`),
+  ...recurring('shutdown', { kind: 'shutdown', guests: { vmids: [103] } }, '0 23 * * *'),
+  { call: `PUT ${at}/schedules/{schedule}/pause`, body: { paused: true } },
+  get(`${at}/schedules`),
+  {
+    call: `POST ${at}/guest-updates/settings`,
+    body: {
+      guests: [{ vmid: 103, settings: { rollBack: true, reboot: true, isCritical: false, backupStorage: null } }],
+    },
+  },
+  get(`${at}/guest-updates/103`),
+]
+
+/** For releases with guest updates: schedules, a restore test, and an update that installs for five minutes. */
+export const unattendedWorkSteps: readonly ApiRequestStep[] = [
+  get('/api/connections', { keep: { cluster: '0.id' } }),
+  ...recurring('restoretest', { kind: 'restore-test', guests: { vmids: [101] } }, '0 5 1 7 *'),
+  ...recurring('snapshot', { kind: 'snapshot', guests: { vmids: [110] }, keepCount: 7, keepDays: null }, '0 4 1 7 *'),
+  { call: `POST ${at}/runs/{run}/decide`, body: { what: 'start-now' } },
+  get(`${at}/runs/{run}`, { until: 'endedAt' }),
+  // A test is refused around the time of a backup.
+  event('backup-jobs-remove', {}),
+  { call: `POST ${at}/runs/plan`, body: { runbook: 'restore-test', input: { vmid: 101 } }, until: 'steps.0' },
+  ...run('tested', 'restore-test', { vmid: 101 }),
+  get(`${at}/restore-tests`, { until: 'tests.0' }),
+  { call: 'EVENT /guest-system', body: { vmid: 103, set: { installSeconds: 6000 } } },
+  ...run('installing', 'guest-update', { vmid: 103 }, 'steps.3.endedAt'),
 ]
 
 /** Steps that fill the data directory with runs in every state, including an interrupted one. */

@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { findRunbook, outputLookupFor, upgradeRun } from '@steward/runbooks'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { eventually, guestsOf, startSteward, testClock, type TestSteward } from '../steward.ts'
+import { eventually, guestsOf, startSteward, testClock, type TestBrowser, type TestSteward } from '../steward.ts'
 import { publicNamesOfRelease } from './names.ts'
 import { replayRequests, type ApiRequestStep } from './replay-requests.ts'
 import { findBreakingChanges, type ResponseShape, responseShapeOf } from './shape.ts'
@@ -131,7 +131,7 @@ describe.each(releases)('since release %s', (name) => {
     simulator = await acquireSimulator(['--speed', '20'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
     for (const [file, text] of Object.entries(files)) writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
-    const stored = moved(dataDir, simulator)
+    const { stored, scheduled } = moved(dataDir, simulator)
     const clock = testClock()
     clock.jump(recordedAt + 600 - clock.now() / 1000)
     steward = await startSteward({}, dataDir, {}, clock)
@@ -159,7 +159,7 @@ describe.each(releases)('since release %s', (name) => {
       return runs.every((run) => run.state !== 'running') && runs
     }, 'the runs to go on')
     expect(new Set(settled.map(({ id }) => id))).toEqual(
-      new Set(stored.flatMap(({ id, record }) => (record.parent === null ? [id] : []))),
+      new Set([...scheduled, ...stored.flatMap(({ id, record }) => (record.parent === null ? [id] : []))]),
     )
     for (const { id, record } of stored) {
       const run = await root.call('readRun', { params: { cluster, run: String(id) } })
@@ -174,9 +174,11 @@ describe.each(releases)('since release %s', (name) => {
     expect((await root.call('listBoards')).map((board) => board.name)).toEqual(hadBoards ? ['Home'] : [])
     expect((await root.call('listTargets')).map((target) => target.name)).toEqual(hadBoards ? ['Phone'] : [])
 
+    if (answers.some(({ step }) => step.call.endsWith('/schedules'))) await expectUnattendedWork(root, cluster)
+
     clock.jump(3600)
     await root.signIn(cluster)
-    for (const { id } of stored.filter(({ record }) => record.planned?.hasBegun === false)) {
+    for (const id of scheduled) {
       const run = { cluster, run: String(id) }
       const end = () =>
         eventually(async () => {
@@ -193,6 +195,24 @@ describe.each(releases)('since release %s', (name) => {
   })
 })
 
+async function expectUnattendedWork(root: TestBrowser, cluster: string) {
+  const params = { cluster }
+  const schedules = (await root.call('listSchedules', { params })).toSorted((a, b) => a.id - b.id)
+  expect(schedules).toMatchObject([
+    { definition: { action: { kind: 'shutdown' }, recurrence: { cron: '0 23 * * *' } }, paused: { by: 'root@pam' } },
+    { definition: { action: { kind: 'restore-test', guests: { vmids: [101] } } } },
+    { definition: { action: { kind: 'snapshot', keepCount: 7 } }, results: [{ run: expect.any(Number) }] },
+  ])
+  expect((await root.call('listRestoreTests', { params })).tests).toMatchObject([{ vmid: 101, result: 'proven' }])
+  const { guests } = await root.call('listGuestUpdates', { params })
+  expect(guests.filter(({ settings }) => settings)).toMatchObject([{ vmid: 103, settings: { rollBack: true } }])
+  const update = (await root.call('listRuns', { params })).find(({ runbook }) => runbook === 'guest-update')
+  const { steps, state } = await root.call('readRun', { params: { cluster, run: String(update?.id) } })
+  expect(steps.find(({ id }) => id === 'install')).toMatchObject({ state: 'done' })
+  // The guest of this simulated cluster has never installed anything.
+  expect(state).not.toBe('succeeded')
+}
+
 type StoredRun = {
   id: number
   record: {
@@ -205,7 +225,7 @@ type StoredRun = {
 }
 
 /** Adapts the data directory to the ports and certificates of the new simulated cluster. Returns the runs. */
-function moved(dataDir: string, { nodes }: Simulator): StoredRun[] {
+function moved(dataDir: string, { nodes }: Simulator): { stored: StoredRun[]; scheduled: number[] } {
   const database = new SQLite(join(dataDir, 'steward.db'))
   const { endpoints } = database.prepare('select endpoints from connections').get() as { endpoints: string }
   const now = (JSON.parse(endpoints) as object[]).map((endpoint, at) => {
@@ -214,6 +234,11 @@ function moved(dataDir: string, { nodes }: Simulator): StoredRun[] {
   })
   database.prepare('update connections set endpoints = ?').run(JSON.stringify(now))
   const rows = database.prepare('select id, record from runs order by id').all() as { id: number; record: string }[]
+  const stored: StoredRun[] = rows.map(({ id, record }) => ({ id, record: JSON.parse(record) }))
+  // Earlier releases stored a scheduled change as a run.
+  const scheduled = database.prepare("select 1 from sqlite_master where name = 'schedules'").get()
+    ? (database.prepare('select run from schedules where recurring is null').pluck().all() as number[])
+    : stored.flatMap(({ id, record }) => (record.planned?.hasBegun === false ? id : []))
   database.close()
-  return rows.map(({ id, record }) => ({ id, record: JSON.parse(record) }))
+  return { stored, scheduled }
 }
