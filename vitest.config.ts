@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os'
 import { basename, join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { compileCacheDirectory } from './packages/testing/src/compile-cache.ts'
 
 const packages = [
   'contracts',
@@ -49,7 +48,6 @@ const projects = process.argv.some((arg) => arg.startsWith('--project'))
 export default defineConfig(({ mode }) => ({
   test: {
     environment: 'node',
-    env: { NODE_COMPILE_CACHE: compileCacheDirectory },
     setupFiles: [join(import.meta.dirname, 'tools/testing/record-cost.ts')],
     sequence: { sequencer: LongestFirst },
     // Most tests wait for a simulated cluster, not for the processor.
@@ -66,7 +64,10 @@ export default defineConfig(({ mode }) => ({
         extends: true as const,
         test: {
           name,
-          ...(name === 'web' && { setupFiles: ['apps/web/src/testing/setup.ts'] }),
+          ...(name === 'web'
+            ? { setupFiles: ['apps/web/src/testing/setup.ts'] }
+            : // Node's own loader runs TypeScript and caches the result, but knows neither JSX nor `vi.mock`.
+              { experimental: { viteModuleRunner: false, nodeLoader: false } }),
           include: folders.map((folder) => `${folder}/${mode === 'attack' ? attacks : '**/*.test.{ts,tsx}'}`),
           exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
         },

@@ -2,7 +2,9 @@ import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseCLI, startVitest } from 'vitest/node'
+import { compileCacheDirectory } from '@steward/testing/compile-cache'
 
+process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory
 // OpenSSL reads its configuration at process start, so it is set here for the workers rather than in Vitest's
 // configuration.
 process.env['OPENSSL_CONF'] = join(import.meta.dirname, 'testing/tls.cnf')

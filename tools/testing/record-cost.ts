@@ -1,5 +1,10 @@
+import { flushCompileCache } from 'node:module'
 import { afterAll, expect } from 'vitest'
 import { recordCost } from '@steward/testing/cpu-time'
 
 // Vitest runs this before each test file.
-afterAll(() => recordCost(expect.getState().testPath ?? ''))
+afterAll(() => {
+  // Workers are killed, so they would never write it.
+  flushCompileCache()
+  recordCost(expect.getState().testPath ?? '')
+})
