@@ -13,7 +13,9 @@ export {
 } from './acts.ts'
 export { nodesJoinedByRun } from './cluster/join.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
-export { formOf, validationMessages, withoutSecrets } from './form/form.ts'
+export type { FormContext } from './form/fields.ts'
+export { serializePlanIdentity } from './engine/plan.ts'
+export { fieldsOf, formOf, toTyped, validationMessages, withoutSecrets } from './form/form.ts'
 export { containsPrivateKey } from './form/private-key.ts'
 export { configFixesByRule } from './guest/config/fixes.ts'
 export {

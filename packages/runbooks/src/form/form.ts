@@ -48,7 +48,8 @@ function describe(name: string, schema: z.core.$ZodType): FormField[] {
   return [{ ...field, name, optional: left.success, standard: left.success ? toTyped(left.data) : null }]
 }
 
-function toTyped(value: unknown): FieldValue | null {
+/** A value of an input as its form holds it. */
+export function toTyped(value: unknown): FieldValue | null {
   if (typeof value === 'string' || typeof value === 'boolean') return value
   if (typeof value === 'number') return String(value)
   return Array.isArray(value) ? value.map(String) : null

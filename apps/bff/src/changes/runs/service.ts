@@ -25,6 +25,9 @@ import { throwUnavailable } from './execute/errors.ts'
 import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
 import { recordFromPlan } from './plan/from-plan.ts'
+import { isIgnoredFieldBlock } from './plan/ignored-fields/checks.ts'
+import { reviewIgnoredFields } from './plan/ignored-fields/review.ts'
+import type { IgnoredField } from './plan/ignored-fields/unknown.ts'
 import { hasPermissionsNow } from './plan/missing-permissions.ts'
 import { assertMayOverride } from './plan/override.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
@@ -35,7 +38,11 @@ import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
 import { toRunReply, toRunRow } from './views.ts'
 
-export type StartRequest = PlanRequest & {
+type ClientRequest = PlanRequest & {
+  /** Set for requests over HTTP. Only those are checked for ignored fields, so that stored inputs keep working. */
+  unknownFields?: readonly IgnoredField[]
+}
+export type StartRequest = ClientRequest & {
   hash: string
   key: string
   confirm?: string | undefined
@@ -46,7 +53,7 @@ export type StartRequest = PlanRequest & {
 export type ChildStart = StartedChild & Pick<PlanRequest, 'override'> & { parent: number; shared: SharedGuests }
 
 export type RunService = {
-  plan(actor: Actor, wanted: PlanRequest): Promise<RunPlan>
+  plan(actor: Actor, wanted: ClientRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(actor: Actor, start: StartRequest): Promise<{ id: number }>
   /** Starts one child run of a batch, which is checked again but not shown. */
@@ -77,10 +84,14 @@ export function createRunService(deps: Deps): RunService {
   const { clock, store, executor, roots, tokens, scheduler, scheduled, makePlan } = deps
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(actor: Actor, wanted: PlanRequest): Promise<PreparedPlan> {
+  async function planNow(actor: Actor, { unknownFields, ...wanted }: ClientRequest): Promise<PreparedPlan> {
     const made = await makePlan(actor, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(actor.cluster.record.id, made.locks, made.since)
-    return other === null ? made : makePlan(actor, wanted).catch(throwUnavailable)
+    const current = other === null ? made : await makePlan(actor, wanted).catch(throwUnavailable)
+    if (!unknownFields) return current
+    return reviewIgnoredFields(current, { input: wanted.input, unknownFields }, { actor, makePlan }).catch(
+      throwUnavailable,
+    )
   }
 
   type From = { key: string; parent: number | null; root?: TicketAuth | undefined }
@@ -309,7 +320,14 @@ const tooLate = () => new AppError('run-decision-late', 'The run is no longer in
 const changedSince = () =>
   new AppError('run-plan-changed', 'Something has changed since this plan was made. Review the new plan.')
 
+/** A client does not see the plan that a start or an export makes, so the error names the field. */
+export function refuseIgnoredLimit({ checks }: RunPlan): void {
+  const check = checks.find(isIgnoredFieldBlock)
+  if (check) throw new AppError('run-blocked', inEnglish(check.says))
+}
+
 function refuseUnless(plan: RunPlan, { hash, confirm }: { hash: string; confirm: string | undefined }) {
+  refuseIgnoredLimit(plan)
   if (plan.blocked) throw new AppError('run-blocked', 'A check failed. Review the plan again.')
   if (plan.hash !== hash) throw changedSince()
   if (plan.confirm !== null && confirm?.trim() !== plan.confirm)

@@ -9,6 +9,7 @@ import type { UpdateRecords } from '../guest-updates/records.ts'
 import { missingTokenCheck, noReadingTokenCheck } from '../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../restore-tests/token.ts'
 import { canSeeGuest, hasPrivilege, mayUseSsh, type Actor } from '../runs/actor.ts'
+import { ignoredFieldChecks } from '../runs/plan/ignored-fields/checks.ts'
 import { assertValidRecurrence, timesBetween } from '../runs/schedule/recurrence.ts'
 import type { AccessCheck } from './access.ts'
 import { guestsOnNodes } from './fire-node-updates.ts'
@@ -47,6 +48,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   const viewer = { ...actor, clusterView: cluster.clusterView(user) ?? actor.clusterView }
   const times = timesBetween(recurrence, { after: unixSeconds(deps.clock), most: 5 })
   const checks = [
+    ...ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
     ...(times.length === 0 ? [block('times', say('schedule.never'))] : []),
     ...(cluster.sharedPoller() ? [] : [noReadingTokenCheck]),
     ...permissionChecks(viewer, action),

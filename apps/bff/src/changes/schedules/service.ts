@@ -25,7 +25,7 @@ import { permissionChecks, planSchedule, type PlanDeps, type PreparedSchedule } 
 import { mayEdit, maySee, toScheduleRow } from './rows.ts'
 import { shortIdOf, type ScheduleRequest } from './token.ts'
 
-type Request = ScheduleDefinition & { key: string; id?: number | undefined }
+type Request = ScheduleDefinition & { key: string; id?: number | undefined } & Pick<ScheduleRequest, 'unknownFields'>
 
 /** Recurring schedules as users manage them. Each is visible to its owner and to administrators. */
 export type ScheduleService = {
@@ -69,7 +69,8 @@ export function createScheduleService(deps: Deps): ScheduleService {
     })
   }
 
-  const requestOf = (actor: Actor, { id, action, recurrence, key }: Request): ScheduleRequest => ({
+  const requestOf = (actor: Actor, { id, action, recurrence, key, unknownFields = [] }: Request): ScheduleRequest => ({
+    unknownFields,
     action,
     recurrence,
     key,

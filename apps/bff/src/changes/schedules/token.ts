@@ -1,3 +1,4 @@
+import type { IgnoredField } from '../runs/plan/ignored-fields/unknown.ts'
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
@@ -17,7 +18,11 @@ import { hasPrivilege, type Actor } from '../runs/actor.ts'
 import type { AccessCheck } from './access.ts'
 import { tokenPermissionsFor } from './permissions.ts'
 
-export type ScheduleRequest = ScheduleDefinition & { key: string; replaces: RecurringSchedule | null }
+export type ScheduleRequest = ScheduleDefinition & {
+  unknownFields?: readonly IgnoredField[]
+  key: string
+  replaces: RecurringSchedule | null
+}
 
 /** `steps` are those that the user may send. */
 export type TokenSetUp = { plan: TokenPlan; steps: AccountStep[]; grants: readonly Grant[]; editedRole: string | null }

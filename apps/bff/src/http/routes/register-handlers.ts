@@ -2,7 +2,12 @@ import { isRouteName, routes, type RouteName } from '@steward/contracts'
 import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
-export type HandlerContext = { request: FastifyRequest; reply: FastifyReply }
+export type HandlerContext = {
+  request: FastifyRequest
+  reply: FastifyReply
+  /** The body before its schema has dropped unknown fields. */
+  sentBody: unknown
+}
 /** Handles one route. It receives parsed arguments, and returns the contract's response or already serialized JSON. */
 export type Handler<N extends RouteName> = (
   args: HandlerArgs<N>,
@@ -45,6 +50,7 @@ const rateLimitOf = (name: RouteName) =>
 
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
+  const sentBodies = new WeakMap<FastifyRequest, unknown>()
   for (const name of Object.keys(handlers)) {
     if (!isRouteName(name) || name === 'live' || name === 'sendFile' || name === 'downloadBackupFile') continue
     const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
@@ -58,8 +64,12 @@ export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
       },
       config: { rateLimit: rateLimitOf(name) },
       ...(bodyLimits[name] !== undefined && { bodyLimit: bodyLimits[name] }),
+      preValidation(request, _, done) {
+        if (request.body !== undefined) sentBodies.set(request, request.body)
+        done()
+      },
       handler: async (request, reply) => {
-        const result = await call(handlers, name, { request, reply })
+        const result = await call(handlers, name, { request, reply, sentBody: sentBodies.get(request) })
         return Buffer.isBuffer(result) ? reply.type('application/json; charset=utf-8').send(result) : reply.send(result)
       },
     })

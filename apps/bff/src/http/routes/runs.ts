@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify'
+import { contract } from '@steward/contracts/schemas'
 import {
   vmsClonedBy,
   isRunbookOffered,
@@ -15,7 +16,8 @@ import { inEnglish } from '../../changes/runs/english-messages.ts'
 import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
-import type { RunService } from '../../changes/runs/service.ts'
+import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
+import { refuseIgnoredLimit, type RunService } from '../../changes/runs/service.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
@@ -46,6 +48,9 @@ type Deps = {
   audit: AuditLog
   wake: () => void
 }
+
+/** Clients may send one body to plan, export and start, so the fields of each are valid for all three. */
+const RunRequest = contract.startRun.body.extend(contract.exportRun.body.shape)
 
 export function runHandlers({
   requestAuth,
@@ -111,10 +116,16 @@ export function runHandlers({
       return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
     },
     listRuns: async ({ params }, { request }) => runs.list(await viewerOf(requestAuth, request, params.cluster)),
-    planRun: async ({ params, body }, { request }) => runs.plan(await actorOf(request, params.cluster), body),
-    exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
+    planRun: async ({ params, body }, { request, sentBody }) =>
+      runs.plan(await actorOf(request, params.cluster), {
+        ...body,
+        unknownFields: unknownFields(RunRequest, sentBody),
+      }),
+    exportRun: async ({ params, body: { form, ...wanted } }, { request, sentBody }) => {
       const actor = await actorOf(request, params.cluster)
-      const { title, runbook, steps, input } = await runs.plan(actor, wanted)
+      const plan = await runs.plan(actor, { ...wanted, unknownFields: unknownFields(RunRequest, sentBody) })
+      refuseIgnoredLimit(plan)
+      const { title, runbook, steps, input } = plan
       // A script would roll back every time.
       if (steps.some(({ conditional }) => conditional))
         throw new AppError(
@@ -140,14 +151,18 @@ export function runHandlers({
       const { exportPlan } = await import('@steward/runbooks/export')
       return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
     },
-    startRun: async ({ params, body: { root, ...body } }, { request }) => {
+    startRun: async ({ params, body: { root, ...body } }, { request, sentBody }) => {
       const actor = await actorOf(request, params.cluster)
       if (root && actor.kind === 'token')
         throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.', {
           reason: { key: 'token-no-root' },
         })
       const auth = root && (await signInAsRoot(actor, root, body.runbook))
-      return runs.start(actor, { ...body, ...(auth && { root: auth }) })
+      return runs.start(actor, {
+        ...body,
+        unknownFields: unknownFields(RunRequest, sentBody),
+        ...(auth && { root: auth }),
+      })
     },
     readRun: async ({ params }, { request }) =>
       runs.read(await viewerOf(requestAuth, request, params.cluster), Number(params.run)),

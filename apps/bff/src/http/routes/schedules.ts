@@ -1,3 +1,5 @@
+import { contract } from '@steward/contracts/schemas'
+import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
 import type { FastifyRequest } from 'fastify'
 import type { Runs } from '../../changes/runs/area.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
@@ -19,6 +21,8 @@ type Names =
   | 'removeRestoreTestToken'
 type Deps = { requestAuth: RequestAuth; runs: Runs; note: SettingsAuditor }
 
+const unknownIn = (sentBody: unknown) => ({ unknownFields: unknownFields(contract.saveSchedule.body, sentBody) })
+
 export function scheduleHandlers({ requestAuth, runs, note }: Deps): Pick<Handlers, Names> {
   const { schedules, restoreTests, testToken } = runs
   const userOf = (request: FastifyRequest, cluster: string) => signedInActor(requestAuth, request, cluster)
@@ -30,8 +34,10 @@ export function scheduleHandlers({ requestAuth, runs, note }: Deps): Pick<Handle
   return {
     listSchedules: async ({ params }, { request }) =>
       schedules.list(await viewerOf(requestAuth, request, params.cluster)),
-    planSchedule: ({ params, body }, { request }) => schedules.plan(userOf(request, params.cluster), body),
-    saveSchedule: ({ params, body }, { request }) => schedules.save(userOf(request, params.cluster), body),
+    planSchedule: ({ params, body }, { request, sentBody }) =>
+      schedules.plan(userOf(request, params.cluster), { ...body, ...unknownIn(sentBody) }),
+    saveSchedule: ({ params, body }, { request, sentBody }) =>
+      schedules.save(userOf(request, params.cluster), { ...body, ...unknownIn(sentBody) }),
     pauseSchedule: ({ params, body }, { request }) =>
       schedules.setPaused(userOf(request, params.cluster), Number(params.schedule), body.paused),
     removeSchedule: async ({ params }, { request }) => ({
