@@ -41,7 +41,6 @@ function creating<Input extends { node: string }>(given: {
       return [
         online,
         ...(taken ? [block('name', say('network.taken', { name: made.name }))] : []),
-        ...(made.name.length > 15 ? [block('name', say('network.too-long', { name: made.name }))] : []),
         ...interfaceSettingsChecks(made, readings),
       ]
     },

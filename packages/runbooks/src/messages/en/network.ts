@@ -57,7 +57,6 @@ export const network = {
   'network.mode-broadcast-why': 'Sends everything on all cards. For special cases only.',
 
   'network.taken': '{{name}} already exists',
-  'network.too-long': '{{name}} is longer than 15 characters',
   'network.missing': '{{name}} not found',
   'network.not-ours': '{{name}} has the type {{type}}. Edit it in PVE.',
   'network.wireless':

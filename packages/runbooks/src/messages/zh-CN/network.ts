@@ -56,7 +56,6 @@ export const network = translationOf<typeof english>()({
   'network.mode-broadcast-why': '在所有网卡上发送全部数据，仅用于特殊场合。',
 
   'network.taken': '{{name}} 已存在',
-  'network.too-long': '{{name}} 超过 15 个字符',
   'network.missing': '{{name}} 不存在',
   'network.not-ours': '{{name}} 的类型是 {{type}}，请在 PVE 中编辑。',
   'network.wireless':
