@@ -169,8 +169,11 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup
       }),
       isAlreadyDone: async (pve) => (await isMember(pve, node)) === null,
       // Once the node is listed as a member, it has the cluster's certificate and cannot be asked to join again.
-      guard: async (pve) =>
-        (await pve.cluster.membership())?.members.some(({ name }) => name === node) ? isMember(pve, node) : null,
+      async guard(pve) {
+        const now = await pve.cluster.membership()
+        const member = now?.members.find(({ name }) => name === node)
+        return now && member ? memberProblem(member, now.quorate) : null
+      },
       verify: (pve) => isMember(pve, node),
       outputs: { name: () => Promise.resolve(node) },
       explainFailure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),
@@ -194,11 +197,14 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup
 async function isMember(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   const now = await pve.cluster.membership()
   const member = now?.members.find(({ name }) => name === node)
-  if (!member) return say('join.not-member', { node })
-  if (!member.online) return say('join.not-online', { node })
+  return now && member ? memberProblem(member, now.quorate) : say('join.not-member', { node })
+}
+
+function memberProblem({ name: node, online, fingerprint }: MemberNow, quorate: boolean): TranslatableMessage | null {
+  if (!online) return say('join.not-online', { node })
   // The node's certificate is read last; before that, only the node itself can be reached.
-  if (member.fingerprint === null) return say('join.no-certificate', { node })
-  return now?.quorate ? null : say('join.no-quorum-yet')
+  if (fingerprint === null) return say('join.no-certificate', { node })
+  return quorate ? null : say('join.no-quorum-yet')
 }
 
 /** Asks each member for its own view; the joining node's answer alone proves nothing. */
