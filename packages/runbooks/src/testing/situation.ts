@@ -1,0 +1,202 @@
+import { parseDisks } from '@steward/pve-format'
+import { guest as runningVm } from '../guest/testing/guest.ts'
+import type { BackupFile, GuestNow, LiveTask, NodeWithKvm, PveReader, StorageWithUsage } from '../pve-reader.ts'
+import { readerWith } from '../reader/testing.ts'
+import type { Outputs } from '../text.ts'
+import { backup, containerConfig, gib, nic, nodeNames, now, vmConfig } from './samples.ts'
+
+type Group = Exclude<keyof PveReader, 'at' | 'may' | 'user' | 'entry' | 'trustFor' | 'self' | 'now'>
+type Call = { [G in Group]: `${G}.${keyof PveReader[G] & string}` }[Group]
+type Answer<Method> = Method extends (...args: infer Args) => Promise<infer Result>
+  ? Result | ((...args: Args) => Result)
+  : Method
+/** What the reader returns, such as `'guest.snapshots': []`. A function gets the call's arguments. */
+type Answers = {
+  [C in Call]?: C extends `${infer G extends Group}.${infer Name}`
+    ? Answer<PveReader[G][Name & keyof PveReader[G]]>
+    : never
+}
+
+const storageNames = ['local', 'fast', 'nas'] as const
+
+/**
+ * A request, and how the cluster differs from a healthy one: the nodes alder, beech and cedar, the storages local
+ * (directory), fast (thin pool) and nas (NFS), and VM 101, which runs on alder and has one backup. null removes a thing.
+ */
+export type Situation = Answers &
+  Partial<Pick<PveReader, 'at' | 'may' | 'self' | 'entry'>> & {
+    [Name in (typeof nodeNames)[number]]?: Partial<NodeWithKvm> | null
+  } & { [Name in (typeof storageNames)[number]]?: Partial<StorageWithUsage> | null } & {
+    input?: Record<string, unknown>
+    overrides?: string[]
+    hasSiblings?: boolean
+    /** What earlier steps have found. */
+    outputs?: Partial<Outputs>
+    guest?: Partial<GuestNow> | null
+    /** Adds a second guest, by default under the first free VMID, 102. */
+    other?: Partial<GuestNow> | null
+    config?: Record<string, string | null>
+    pending?: Record<string, string>
+    files?: BackupFile[]
+    tasks?: LiveTask[]
+    quorate?: boolean | null
+    elapsedSec?: number
+  }
+
+const mergedFields = ['input', 'guest', 'other', 'config', ...nodeNames, ...storageNames] as const
+
+/** Applies changes to a situation, in order. */
+export const combine = (...situations: Situation[]): Situation =>
+  situations.reduce((before, change) => {
+    const merged = mergedFields.flatMap((key) => (change[key] ? [[key, { ...before[key], ...change[key] }]] : []))
+    return { ...before, ...change, ...Object.fromEntries(merged) }
+  })
+
+const synchronous = new Set(['backup.timeZone', 'storage.kind', 'safety.knownConfigs', 'guestUpdate.webPage'])
+
+export function readerFor(situation: Situation): PveReader {
+  const answers = { ...guestAnswers(situation), ...nodeAnswers(situation), ...storageAnswers(situation), ...situation }
+  const methods = Object.entries(answers).flatMap(([call, answer]: [string, unknown]) => {
+    const [group = '', name] = call.split('.')
+    const method = async (...args: unknown[]) => (typeof answer === 'function' ? answer(...args) : answer)
+    const isPlain = synchronous.has(call) || call === 'guestUpdate.mayEnterContainers'
+    return name === undefined ? [] : [{ [group]: { [name]: isPlain ? answer : method } }]
+  })
+  const { may = () => true, self = { vmid: null, node: null }, entry = null, elapsedSec = 0 } = situation
+  const at = situation.at ?? (async () => readerFor(situation))
+  return readerWith(...methods, { at, may, self, entry, user: 'lena@pve', now: () => now + elapsedSec })
+}
+
+function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situation): Answers {
+  const guests = [
+    ...(guest === null ? [] : [{ ...runningVm, ...guest }]),
+    ...(other ? [{ ...runningVm, vmid: 102, name: 'mail', ...other }] : []),
+  ]
+  const usual = guest?.kind === 'lxc' ? containerConfig : vmConfig
+  const values = Object.fromEntries(Object.entries({ ...usual, ...config }).filter(([, line]) => line !== null))
+  const disks = parseDisks(values).map(({ key, volume, role }) => ({ key, volid: volume, cdrom: role === 'cdrom' }))
+  const filed = guests.map((found) => ({ ...found, disks, ran: found.status === 'running', isProtected: false }))
+  const find = (wanted: number) => guests.find(({ vmid }) => vmid === wanted) ?? null
+  return {
+    'guest.find': find,
+    'guest.ownerOf': find,
+    'guest.filed': (wanted) => filed.find(({ vmid }) => vmid === wanted) ?? null,
+    'guest.config': { digest: JSON.stringify(values), values, pending },
+    'guest.disks': disks,
+    'guest.atNextStart': values,
+    'guest.snapshotConfig': values,
+    'guest.snapshots': [],
+    'guest.canSnapshot': true,
+    'guest.lockFile': null,
+    'guest.stuck': { verdict: 'cannot-tell', params: {}, missing: [] },
+    'guest.tasks': tasks,
+    'guest.lastTask': null,
+    'guest.agent': null,
+    'guest.pool': null,
+    'guest.vcpus': 1,
+    'guest.cloudInitWaiting': [],
+    'guest.migration': { refused: {}, localDisks: [], localDevices: [], mappedDevices: [], together: [] },
+    'guest.replicatedTo': [],
+    'guest.replication': [],
+    'guest.replicas': [],
+    'guest.runningBeside': [],
+    'node.activeTasks': (node) => (node === 'alder' ? tasks : []),
+    'node.guests': (name) => guests.filter(({ node }) => node === name),
+    'node.filedGuests': (name) => filed.filter(({ node }) => node === name),
+    'backup.guests': guests.map((found) => ({ ...found, pool: null, isRunning: found.status === 'running' })),
+    'storage.backupConfig': usual,
+    'safety.config': values,
+    'safety.knownConfigs': () => [],
+    'cluster.freeVmid': 102,
+    'cluster.freeVmids': [102],
+    'cluster.vmidRange': null,
+    'cluster.pools': ['family'],
+    'cluster.usedAddresses': { used: [], unread: [] },
+    'outside.greeting': null,
+  }
+}
+
+function nodeAnswers(situation: Situation): Answers {
+  const { quorate = true } = situation
+  const healthy = { online: true, memoryFree: 16 * gib, cpus: 8, version: '9.2.1', maintenance: false, hvm: true }
+  const nodes = nodeNames.flatMap((name, at) =>
+    situation[name] === null ? [] : [{ name, address: `192.0.2.${at + 1}`, ...healthy, ...situation[name] }],
+  )
+  const find = (node: string) => nodes.find(({ name }) => name === node)
+  const online = nodes.flatMap((node) => (node.online ? [node.name] : []))
+  const members = nodes.map((node) => ({ ...node, votes: 1, links: { 0: node.address }, fingerprint: 'AA' }))
+  return {
+    'cluster.nodes': nodes,
+    'cluster.quorate': quorate,
+    'cluster.membership': { name: 'home', version: 3, quorate: quorate === true, members },
+    'cluster.sharedVersion': 3,
+    'cluster.ownName': 'alder',
+    'cluster.qdevice': null,
+    'cluster.shutdownPolicy': 'conditional',
+    'cluster.haRulesOf': [],
+    'node.life': (node) => (online.includes(node) ? 'online' : 'silent'),
+    'node.side': {
+      quorate: quorate === true,
+      members: nodes.map(({ name }) => ({ node: name, votes: 1 })),
+      online,
+      ha: [],
+    },
+    'node.version': (node) => find(node)?.version ?? null,
+    'node.addresses': (node) => [
+      { address: find(node)?.address ?? '', prefix: 24, on: 'vmbr0', gateway: true, changes: false },
+    ],
+    'node.bridges': { all: [nic('vmbr0', 'bridge')], isFresh: true },
+    'node.uptime': 9000,
+    'node.printed': null,
+    'node.cpuFlags': null,
+    'node.dns': null,
+    'safety.votes': { present: online.length, needed: Math.floor(nodes.length / 2) + 1, ofNode: {} },
+    'safety.ha': { resources: [], watched: [] },
+    'safety.ceph': 'none',
+    'safety.entryNodes': ['alder'],
+    'safety.problems': { open: [], unchecked: [] },
+  }
+}
+
+const storageKinds = {
+  local: { kind: 'dir', shared: false, content: ['iso', 'vztmpl', 'import'] },
+  fast: { kind: 'lvmthin', shared: false, content: ['images', 'rootdir'] },
+  nas: { kind: 'nfs', shared: true, content: ['backup', 'images', 'rootdir'] },
+}
+
+function storageAnswers(situation: Situation): Answers {
+  const { files = [backup(19)] } = situation
+  const healthy = { active: true, free: 500 * gib, filled: 0.5 }
+  const rows = storageNames.flatMap((storage) =>
+    situation[storage] === null ? [] : [{ storage, ...healthy, ...storageKinds[storage], ...situation[storage] }],
+  )
+  const find = (id: string) => rows.find(({ storage }) => storage === id)
+  const filesOn = ({ storage, vmid }: { storage: string; vmid?: number }) =>
+    files.filter((file) => file.volid.startsWith(`${storage}:`) && (vmid === undefined || file.vmid === vmid))
+  return {
+    'storage.on': (node) => rows.map((row) => ({ ...row, node })),
+    'storage.kind': (_, id) => find(id)?.kind ?? null,
+    'storage.content': (id) => find(id)?.content ?? null,
+    'storage.settings': rows.map((row) => ({ ...row, place: row.storage, nodes: null, chained: false })),
+    'storage.configs': rows.map(({ storage, kind }) => ({ id: storage, settings: { type: kind ?? '' }, key: null })),
+    'storage.files': filesOn,
+    'storage.findVolume': 'there',
+    'storage.usersOf': [],
+    'storage.guestsOn': [],
+    'storage.keepRules': {},
+    'guest.lastBackup': files[0] ? { ...files[0], storage: 'nas' } : null,
+    'backup.files': filesOn,
+    'backup.timeZone': () => null,
+    'backup.defaults': {},
+    'backup.nextRuns': [now + 3600],
+    'cluster.backupJobs': [],
+    'safety.storageTraits': new Map(
+      rows.map(({ storage, kind }) => [
+        storage,
+        { kind: kind ?? '', sparse: true, chained: kind === 'lvm', pool: 'tank' },
+      ]),
+    ),
+    'safety.usage': new Map(rows.map(({ storage, free, filled }) => [storage, { free: free ?? 0, filled }])),
+    'safety.thinMetadata': null,
+  }
+}

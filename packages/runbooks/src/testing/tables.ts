@@ -1,0 +1,76 @@
+import type { RunbookId } from '@steward/contracts'
+import { assert, describe, expect, test } from 'vitest'
+import { withSafetyChecks } from '../effects/guards.ts'
+import { makePlan } from '../engine/plan.ts'
+import { findRunbook } from '../registry.ts'
+import type { RunMessageKey } from '../say.ts'
+import type { Step } from '../step.ts'
+import type { OutputLookup } from '../text.ts'
+import { expectBlock, expectReason } from './assertions.ts'
+import { combine, readerFor, type Situation } from './situation.ts'
+
+/** A condition, how it differs from the table's situation, and the message that refuses it; null if it is allowed. */
+export type Row = readonly [condition: string, change: Situation, refusal: RunMessageKey | null]
+
+async function planIn(id: RunbookId, situation: Situation) {
+  const book = findRunbook(id)
+  assert(book)
+  const input = book.input.parse(situation.input ?? {})
+  const { overrides = [], hasSiblings = false } = situation
+  return { book, input, plan: await makePlan(book, input, readerFor(situation), { overrides, hasSiblings }) }
+}
+
+/** Tests that a runbook can be planned in a situation, and what each row's change does to the plan. */
+export function testChecks(id: RunbookId, situation: Situation, rows: readonly Row[]): void {
+  describe(`the plan of ${id}`, () => {
+    for (const [condition, change, key] of [['nothing is wrong', {}, null] as const, ...rows])
+      test(`is ${key ? 'blocked' : 'allowed'} if ${condition}`, async () => {
+        const { checks, blocked } = (await planIn(id, combine(situation, change))).plan
+        // A change of many guests shows what blocks one of them as a warning under its VMID.
+        const reasons = checks.filter((check) => check.level === 'block' || (blocked && /^\d+\//.test(check.id)))
+        expectReason(
+          reasons.map(({ says }) => says),
+          key,
+        )
+        expect(blocked).toBe(key !== null)
+      })
+  })
+}
+
+/** A step as the engine runs it, from a plan that is not blocked. */
+export async function plannedStep(id: RunbookId, stepId: string, situation: Situation): Promise<Step> {
+  const { book, input, plan } = await planIn(id, situation)
+  expectBlock(plan.checks, null)
+  const known: OutputLookup = ({ output, usual }) => {
+    const value = situation.outputs?.[output] ?? usual
+    if (value === undefined) throw new TypeError(`the situation has no output ${output}`)
+    return value
+  }
+  const steps = withSafetyChecks(book.steps(input, plan.readings, known), { overrides: situation.overrides ?? [] })
+  const step = steps.find((candidate) => candidate.id === stepId)
+  assert(step, `no step ${stepId} in ${steps.map((other) => other.id).join(', ')}`)
+  return step
+}
+
+/** `atStep` is what the earlier steps have changed by the time that the guard runs. */
+type GuardSituation = Situation & { atStep?: Situation }
+
+const guardTable =
+  (label: string, ownerOf: (step: Step) => Pick<Step, 'guard'>) =>
+  (id: RunbookId, stepId: string, situation: GuardSituation, rows: readonly Row[]): void => {
+    describe(`${label} ${stepId} of ${id}`, () => {
+      for (const [condition, change, key] of [['nothing else has changed', {}, null] as const, ...rows])
+        test(`${key ? 'is refused' : 'goes ahead'} if, after the plan, ${condition}`, async () => {
+          const owner = ownerOf(await plannedStep(id, stepId, situation))
+          assert(owner.guard, 'there is no guard')
+          const refusal = await owner.guard(readerFor(combine(situation, situation.atStep ?? {}, change)))
+          expectReason(refusal ? [refusal] : [], key)
+        })
+    })
+  }
+
+/** Plans a runbook in a situation, then applies each row's change and asks the guard of one step. */
+export const testGuard = guardTable('step', (step) => step)
+export const testUndoGuard = guardTable('the undo of step', ({ undo }) =>
+  typeof undo === 'object' && 'act' in undo ? undo : {},
+)
