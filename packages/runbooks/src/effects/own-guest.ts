@@ -31,9 +31,9 @@ export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, p
     if (!stop) continue
     const { vmid, name, kind, node } = stop.guest
     const after = stop.kind === 'stops-guest' ? stop.after : undefined
+    const later = source.effects?.slice(source.effects.indexOf(stop) + 1) ?? []
     const startsAgain =
-      after === 'restarts' ||
-      (source.effects ?? []).some((one) => one.kind === 'starts-guest' && one.guest?.vmid === vmid)
+      after === 'restarts' || later.some((effect) => effect.kind === 'starts-guest' && effect.guest?.vmid === vmid)
     const isUnfinished =
       after === 'more-steps' || hasSiblings || sources.slice(index + 1).some(({ act }) => act !== null)
     if (!startsAgain && isUnfinished) return [refusal(steps, { name, node })]
