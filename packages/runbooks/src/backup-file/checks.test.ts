@@ -1,0 +1,43 @@
+import { archive, backup } from '../testing/samples.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testChecks, testGuard } from '../testing/tables.ts'
+
+testChecks('backup-delete', { input: { node: 'alder', volid: archive } }, [
+  ['only another backup exists', { files: [backup(18)] }, 'backup-file.not-found'],
+  ['the backup is protected', { files: [backup(19, { protected: true })] }, 'backup-file.protected'],
+])
+
+const damaged = (day: number) => backup(day, { damaged: true })
+
+const oldest = backup(17)
+
+const prune: Situation = {
+  input: { node: 'alder', storage: 'nas', last: 2 },
+  files: [backup(19), backup(18), oldest],
+  'backup.toPrune': [oldest.volid],
+}
+const ofOtherGuest = backup(19, { vmid: 102 })
+
+testChecks('backup-prune', prune, [
+  ['the storage is inactive', { nas: { active: false } }, 'backup.inactive'],
+  ['the storage takes no backups', { nas: { content: ['images'] } }, 'backup.inactive'],
+  ['the rules keep everything', { 'backup.toPrune': [] }, 'prune.nothing'],
+  ['the expired backup is protected', { files: [backup(19), { ...oldest, protected: true }] }, 'prune.nothing'],
+  ['only another guest is chosen', { input: { guests: [102] } }, 'prune.nothing'],
+  ['only damaged backups would stay', { files: [damaged(19), damaged(18), oldest] }, 'prune.only-damaged'],
+  ['only another guest keeps an intact one', { files: [ofOtherGuest, damaged(19), oldest] }, 'prune.only-damaged'],
+  [
+    'one of the deleted backups is the last intact one',
+    { files: [damaged(19), damaged(18), oldest], 'backup.toPrune': [backup(18).volid, oldest.volid] },
+    'prune.only-damaged',
+  ],
+  ['one intact backup stays', { files: [damaged(19), backup(18), oldest] }, null],
+  ['the deleted backup is damaged too', { files: [damaged(19), damaged(17)] }, null],
+])
+
+testGuard('backup-prune', 'delete-101-1', prune, [
+  ['one of the backups to keep is deleted', { files: [backup(19), oldest] }, 'prune.kept-gone'],
+  ['all backups to keep fail verification', { files: [damaged(19), damaged(18), oldest] }, 'prune.only-damaged'],
+  ['one of them fails verification', { files: [damaged(19), backup(18), oldest] }, null],
+  ['the backup to delete fails too', { files: [damaged(19), damaged(18), damaged(17)] }, null],
+])
