@@ -84,9 +84,14 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>(
           parameters,
         }),
         isAlreadyDone: isMarked,
-        // A migration swaps source and target.
-        guard: async (pve) =>
-          (await findJob(pve, id))?.target === readings.job?.target ? null : say('put-back.changed', { id }),
+        async guard(pve) {
+          const { job, guest, offline } = await readJob({ id }, pve)
+          // A migration swaps source and target.
+          if (job?.target !== readings.job?.target) return say('put-back.changed', { id })
+          return !keep && guest && offline.includes(guest.node)
+            ? say('replication.only-copy', { node: guest.node })
+            : null
+        },
         verify: async (pve) => ((await isMarked(pve)) ? null : say('replication.still', { id })),
         remark: async (pve) => ((await findJob(pve, id)) ? say('replication.removing', { id }) : null),
         atomic: true,
