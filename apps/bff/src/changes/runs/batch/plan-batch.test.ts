@@ -1,6 +1,7 @@
 import { uncheckedRequest } from '@steward/contracts'
 import type { RunPlan } from '@steward/contracts'
 import { findRunbook, batchRunbookId, say } from '@steward/runbooks'
+import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { expect, test } from 'vitest'
 import { planBatch } from './batch.ts'
 
@@ -32,11 +33,11 @@ test('a plan for many guests distinguishes guests that other runs use from those
     })
     const input = { runs: [], perNode: 4 }
     const whole = { book, own: planOf(0, {}), input, readings: null, atOnce: 4 }
-    return planBatch(whole, children).plan.checks.find(({ id }) => id === 'many')
+    return planBatch(whole, children).plan.checks.filter(({ id }) => id === 'many')
   }
-  expect(judged({ busyWith: 7 }, { busyWith: 7 })).toMatchObject({ level: 'block', says: { key: 'many.busy' } })
-  expect(judged({ busyWith: 7 }, { blocked: true })).toMatchObject({ level: 'block', says: { key: 'many.none-can' } })
-  expect(judged({ busyWith: 7 }, {})).toMatchObject({ level: 'ok' })
+  expectBlock(judged({ busyWith: 7 }, { busyWith: 7 }), 'many.busy')
+  expectBlock(judged({ busyWith: 7 }, { blocked: true }), 'many.none-can')
+  expect(judged({ busyWith: 7 }, {})).toMatchObject([{ level: 'ok' }])
 })
 
 test('backups of one node are made one by one, as PVE always does', () => {

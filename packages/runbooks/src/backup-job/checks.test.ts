@@ -1,0 +1,57 @@
+import { noQuorum } from '../testing/rows.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+
+const job = (options: object = {}): Situation => ({
+  'backup.job': { options: { storage: 'nas', schedule: '02:30', vmid: '101', ...options }, lists: [] },
+})
+
+const request = (input: object = {}): Situation => ({ ...job(), input: { id: 'nightly', ...input } })
+
+const jobRows: Row[] = [noQuorum, ['the job does not exist', { 'backup.job': null }, 'job.not-found']]
+const settingRows: Row[] = [
+  ['the storage does not exist', { nas: null }, 'backup.no-storage'],
+  ['the storage takes no backups', { nas: { content: ['images'] } }, 'backup.no-content'],
+  ['PVE refuses the schedule', { 'backup.nextRuns': null }, 'job.schedule-invalid'],
+  ['the schedule never fires', { 'backup.nextRuns': [] }, 'job.schedule-never'],
+]
+
+testChecks('backup-job-create', { input: { storage: 'nas', time: '02:30' } }, [noQuorum, ...settingRows])
+
+testChecks('backup-job-edit', request({ storage: 'nas', schedule: '03:00' }), [
+  ...jobRows,
+  ...settingRows,
+  ['the pool does not exist', { input: { pool: 'work' } }, 'job.no-pool'],
+])
+
+testChecks('backup-job-edit', request({ comment: 'new' }), [
+  ['a storage that it does not change is gone', { nas: null }, null],
+  ['a schedule that it does not change never fires', { 'backup.nextRuns': [] }, null],
+])
+
+testGuard('backup-job-edit', 'update', request({ schedule: '03:00' }), [
+  ['the same option is edited', job({ schedule: '04:00' }), 'job.edited-meanwhile'],
+  ['another option is edited', job({ mode: 'stop' }), null],
+])
+
+const onlyOnBeech = { storage: 'nas', place: 'nas', content: ['backup'], nodes: ['beech'], chained: false }
+testChecks('backup-job-add-guest', request({ vmid: 101 }), [
+  ...jobRows,
+  ['the guest does not exist', { guest: null }, 'job.no-guest'],
+  ['the job selects a pool', job({ pool: 'family' }), 'job.by-pool'],
+  ['the job is for another node', job({ node: 'beech' }), 'job.other-node'],
+  ['the guest’s node lacks the storage', { 'storage.settings': [onlyOnBeech] }, 'job.not-everywhere'],
+])
+
+testChecks('backup-job-run', request(), [
+  ...jobRows,
+  ['the only guest’s node is offline', { alder: { online: false } }, 'job.no-guests'],
+  ['the storage is inactive', { nas: { active: false } }, 'job.no-guests'],
+])
+
+testChecks('backup-job-remove', request(), jobRows)
+
+testGuard('backup-job-remove', 'remove', request(), [
+  ['a guest is added', job({ vmid: '101,102' }), 'job.edited-meanwhile'],
+  ['an option is added', job({ mode: 'stop' }), 'job.edited-meanwhile'],
+])

@@ -1,0 +1,128 @@
+import { ReadRefused } from '../engine/ports.ts'
+import type { MemberNow } from '../pve-reader.ts'
+import { archive, backup, disk, now, otherIdentity, password, stopped, task } from '../testing/samples.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+
+const fingerprint = Array(32).fill('AB').join(':')
+
+const common: Situation = {
+  guest: null,
+  'node.clock': now,
+  'node.reaches': true,
+  'cluster.ownSettings': { users: [], groups: [], roles: [], permissions: [], pools: [], jobs: [] },
+}
+const newcomer: Situation = {
+  ...common,
+  'cluster.membership': null,
+  'cluster.ownName': 'cedar',
+  'node.service': 'stopped',
+  'node.filedElsewhere': [],
+}
+
+/** Changes the node that joins, cedar, instead of the cluster. */
+const onNewcomer = (...changes: Situation[]): Situation => ({
+  at: async (target) => readerFor('stranger' in target ? combine(newcomer, ...changes) : common),
+})
+
+const refusing = (address: string): Situation => ({
+  async at(target) {
+    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused('authentication failure')
+    return readerFor(newcomer)
+  },
+})
+
+const clusterOf = (member: Partial<MemberNow>, quorate = true): Situation => {
+  const members = [{ name: 'cedar', votes: 1, links: {}, address: null, fingerprint, online: true, ...member }]
+  return { 'cluster.membership': { name: 'home', version: 4, quorate, members } }
+}
+const withAddress = (address: string) =>
+  onNewcomer({ 'node.addresses': [{ address, prefix: 24, on: 'vmbr0', gateway: true, changes: false }] })
+
+const leftBehind = await readerFor({}).node.filedGuests('alder')
+
+const join: Situation = {
+  ...common,
+  ...onNewcomer(),
+  input: { address: '192.0.2.3', fingerprint, password, clusterPassword: password },
+  entry: { address: '192.0.2.1', port: 8006, fingerprint: 'AA' },
+  cedar: null,
+  'node.leftGuests': [],
+}
+
+testChecks('cluster-join', join, [
+  ['there is no cluster', { 'cluster.membership': null }, 'join.no-cluster'],
+  ['quorum is lost', { quorate: false }, 'join.no-quorum'],
+  ['the cluster refuses the password', refusing('192.0.2.1'), 'join.password-refused'],
+  [
+    'the cluster has a QDevice',
+    { at: async () => readerFor({ ...newcomer, 'cluster.qdevice': { host: 'pi', state: 'Connected' } }) },
+    'join.qdevice',
+  ],
+  ['the node refuses the password', refusing('192.0.2.3'), 'join.away'],
+  ['the node is in another cluster', onNewcomer(clusterOf({})), 'cluster.member'],
+  ['it was removed from this one', onNewcomer(clusterOf({ name: 'alder', links: { 0: '192.0.2.1' } })), 'join.former'],
+  ['it runs corosync', onNewcomer({ 'node.service': 'running' }), 'join.corosync'],
+  ['a member has its name', onNewcomer({ 'cluster.ownName': 'Beech' }), 'join.name-taken'],
+  ['a former node of its name left guests', { 'node.leftGuests': ['web'] }, 'join.name-left'],
+  ['it has guests', onNewcomer({ guest: { node: 'cedar' } }), 'join.guests'],
+  ['it has guests under another node’s name', onNewcomer({ 'node.filedElsewhere': leftBehind }), 'join.filed'],
+  ['it has another major version', onNewcomer({ cedar: { version: '8.4.1' } }), 'join.version-major'],
+  ['its clock is 60 s ahead', onNewcomer({ 'node.clock': now + 60 }), null],
+  ['its clock is 61 s behind', onNewcomer({ 'node.clock': now - 61 }), 'join.clock'],
+  ['it cannot reach the cluster', onNewcomer({ 'node.reaches': false }), 'join.reach-not'],
+  ['the cluster cannot reach it', { 'node.reaches': false }, 'join.reach-not'],
+  ['it is in another network', withAddress('198.51.100.3'), 'join.link-missing'],
+  ['it has a member’s address', withAddress('192.0.2.2'), 'join.link-taken'],
+])
+
+testGuard('cluster-join', 'join-cedar', join, [
+  ['the node is listed but offline', clusterOf({ online: false }), 'join.not-online'],
+  ['it is listed without a certificate', clusterOf({ fingerprint: null }), 'join.no-certificate'],
+  ['it is listed without quorum', clusterOf({}, false), 'join.no-quorum-yet'],
+])
+
+const withGuest = (change: Situation) =>
+  onNewcomer({ guest: { ...stopped, node: 'cedar' }, 'guest.pool': 'family' }, change)
+
+const bring = combine(join, withGuest({}), { input: { bring: true }, outputs: { volume: archive } })
+
+const refusesDisks: Row = [
+  'the cluster’s storage takes no VMs',
+  { fast: { content: ['rootdir'] } },
+  'bring.refused-qemu',
+]
+const nas = { storage: 'nas', place: 'nas', content: ['backup'], nodes: null, chained: false }
+
+testChecks('cluster-join', bring, [
+  refusesDisks,
+  ['the cluster lacks the backup storage', { nas: null }, 'bring.no-storage'],
+  ['its storage of that name is another one', { 'storage.settings': [{ ...nas, place: 'other' }] }, 'bring.no-storage'],
+  [
+    'it restricts the storage to other nodes',
+    { 'storage.settings': [{ ...nas, nodes: ['alder'] }] },
+    'bring.no-storage',
+  ],
+  ['it keeps no backups there', { nas: { content: ['images'] } }, 'bring.no-storage'],
+  ['the cluster lacks the disks’ storage', { fast: null }, 'bring.missing'],
+  ['a disk is excluded from backups', withGuest({ config: { scsi0: `${disk},backup=0` } }), 'bring.unsaved'],
+  ['a disk is unused', withGuest({ config: { unused0: 'fast:vm-101-disk-1' } }), 'bring.unsaved'],
+  ['a disk is missing', withGuest({ 'storage.findVolume': 'missing' }), 'bring.no-backup'],
+  ['the guest is protected', withGuest({ config: { protection: '1' } }), 'bring.protected'],
+  ['the guest is locked', withGuest({ guest: { lock: 'backup' } }), 'bring.locked'],
+])
+
+testGuard('cluster-join', 'remove-cedar-101', bring, [
+  refusesDisks,
+  ['the guest’s pool is removed', { 'cluster.pools': [] }, 'bring.pool-gone'],
+  ['the node joins', { cedar: {} }, 'bring.joined'],
+  ['the backup cannot be read', withGuest({ 'storage.backupConfig': null }), 'bring.unreadable'],
+  ['the backup is another guest’s', withGuest({ config: otherIdentity }), 'bring.unreadable'],
+  ['the guest has run since the backup', withGuest({ 'guest.lastTask': task('qmstart') }), 'bring.newer'],
+  [
+    'its last task is the backup',
+    withGuest({ 'guest.lastTask': task('vzdump', { startedAt: backup(19).takenAt }) }),
+    null,
+  ],
+  ['the guest runs', withGuest({ guest: { status: 'running' } }), 'delete.changed'],
+])

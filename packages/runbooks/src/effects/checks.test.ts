@@ -1,0 +1,117 @@
+import type { CephNow, ProblemNow } from '../pve-reader.ts'
+import { archive, disk, gib, nodeNames } from '../testing/samples.ts'
+import { combine, type Situation } from '../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+
+const shutdown: Situation = { input: { node: 'alder', command: 'shutdown' } }
+const haOn = (node: string): Situation => ({ 'safety.ha': { resources: [{ sid: 'vm:102', node }], watched: [] } })
+
+const votes = (present: number, ofNode = {}): Situation => ({ 'safety.votes': { present, needed: 2, ofNode } })
+
+const ceph = (changes: Partial<CephNow>): Situation => ({
+  'safety.ceph': { osds: [0], monitors: [], hosts: [...nodeNames], degraded: 0, noout: false, ...changes },
+})
+
+const objects: Situation = { 'safety.cephMayStop': { reason: 'too few replicas' } }
+const withHaAndCeph = combine(shutdown, haOn('beech'), ceph({}), {
+  other: { node: 'beech' },
+  'safety.cephMayStop': { reason: null },
+})
+
+const nodeStopRows: Row[] = [
+  ['quorum needs the node’s vote', votes(2), 'safety.ha-resets'],
+  ['quorum needs its two votes', votes(3, { alder: 2 }), 'safety.ha-resets'],
+  ['it has no vote', votes(2, { alder: 0 }), null],
+  ['its HA guests would move to a node that resets', { ...votes(2), ...haOn('alder') }, 'safety.ha-resets'],
+  [
+    'an idle node’s watchdog is armed',
+    { ...votes(2), 'safety.ha': { resources: [], watched: ['cedar'] } },
+    'safety.ha-resets-empty',
+  ],
+  ['quorum would be lost without HA', { ...votes(2), 'safety.ha': { resources: [], watched: [] } }, null],
+  ['quorum is lost already', votes(1), null],
+  ['Ceph needs its OSDs', objects, 'safety.ceph-unsafe'],
+  ['Ceph needs its monitor', { ...objects, ...ceph({ osds: [], monitors: ['alder'] }) }, 'safety.ceph-unsafe'],
+  [
+    'Ceph needs its metadata server',
+    { ...objects, ...ceph({ osds: [], metadataServers: ['alder'] }) },
+    'safety.ceph-unsafe',
+  ],
+  ['Ceph reports errors', ceph({ errors: 'OSD_FULL' }), 'safety.ceph-errors'],
+  [
+    'Ceph has errors and gives no verdict',
+    { ...ceph({ errors: 'OSD_FULL' }), 'safety.cephMayStop': null },
+    'safety.ceph-errors',
+  ],
+]
+
+testChecks('node-power', withHaAndCeph, nodeStopRows)
+
+testGuard('node-power', 'shutdown', withHaAndCeph, nodeStopRows)
+
+testGuard('node-power', 'shutdown', { ...withHaAndCeph, overrides: ['ceph:alder', 'ha-reset:beech'] }, [
+  ['an overridden check blocks', objects, null],
+  ['a check blocks that was overridden for another node', votes(2), 'safety.ha-resets'],
+])
+
+const problem = (changes: Partial<ProblemNow>): Situation => {
+  const found = {
+    id: 'p1',
+    rule: 'zfs-pool-degraded',
+    guide: '',
+    subject: { kind: 'node', id: 'alder' },
+    params: {},
+  } as const
+  return {
+    'safety.problems': {
+      open: [{ ...found, blocks: true, isListed: true, isVisible: true, ...changes }],
+      unchecked: [],
+    },
+  }
+}
+
+testChecks('node-power', shutdown, [
+  ['an open problem blocks the effect', problem({}), 'safety.problem'],
+  ['the problem only warns', problem({ blocks: false }), null],
+  ['the problem is overridden', { ...problem({}), overrides: ['p1'] }, null],
+  ['the user may not see the problem', problem({ isVisible: false }), 'safety.problem-hidden'],
+  ['a hidden problem is overridden', { ...problem({ isVisible: false }), overrides: ['p1'] }, 'safety.problem-hidden'],
+])
+
+const self = { vmid: 101, node: 'alder' }
+testChecks('guest-power', { input: { vmid: 101, action: 'shutdown' }, self }, [
+  ['Steward would stop itself in the middle of a batch', { hasSiblings: true }, 'check.self-by-hand'],
+])
+
+testChecks('guest-restore', { input: { vmid: 101, archive, from: 'alder', over: true } }, [
+  ['Steward would stop itself before the last step', { self }, 'check.self-by-hand'],
+])
+
+testChecks('guest-agent', { input: { vmid: 101 } }, [
+  ['Steward would stop itself, and no command does the rest', { self }, 'check.self-refused'],
+])
+
+const addDisk: Situation = { input: { vmid: 101, storage: 'fast', gib: 8 } }
+const metadata = (filled: number): Situation => ({ 'safety.thinMetadata': new Map([['fast', filled]]) })
+
+const oldMachine: Row = [
+  'the machine is too old for volume chains',
+  { config: { machine: 'pc-q35-9.2' } },
+  'safety.machine-too-old',
+]
+
+testChecks('guest-disk-add', addDisk, [
+  ['the thin pool is 94.9 % full', { fast: { filled: 0.949 } }, null],
+  ['the thin pool is 95.1 % full', { fast: { filled: 0.951 } }, 'safety.pool-full'],
+  ['a full pool cannot be read again', { fast: { filled: 0.96 }, 'safety.usage': null }, 'safety.pool-full'],
+  ['its metadata is 94.9 % full', metadata(0.949), null],
+  ['its metadata is 95.1 % full', metadata(0.951), 'safety.metadata-full'],
+])
+
+testChecks('guest-disk-add', { ...addDisk, fast: { kind: 'lvm' } }, [oldMachine])
+
+const chained: Situation = { fast: { kind: 'lvm', free: 8 * gib }, config: { scsi0: `${disk}.qcow2,size=8G` } }
+testChecks('guest-snapshot', { ...chained, input: { vmid: 101, name: 'before' } }, [
+  oldMachine,
+  ['it reserves more than is free', { fast: { free: 8 * gib - 1 } }, 'safety.reserved-too-much'],
+])

@@ -1,0 +1,58 @@
+import type { LocalDisk, MigrationNow, MigrationObstacles } from '../../pve-reader.ts'
+import { frozen, guestLeft, guestRows, haError, poolFull } from '../../testing/rows.ts'
+import { disk, file, gib, managed, stopped } from '../../testing/samples.ts'
+import type { Situation } from '../../testing/situation.ts'
+import { testChecks, testGuard } from '../../testing/tables.ts'
+
+const localDisk = { volid: disk, size: 8 * gib, cdrom: false, cloudInit: false, memory: false, snapshots: [] }
+const reported = (found: Partial<MigrationNow>): Situation => ({
+  'guest.migration': { refused: {}, localDisks: [], localDevices: [], mappedDevices: [], together: [], ...found },
+})
+
+const withDisk = (changes: Partial<LocalDisk>) => reported({ localDisks: [{ ...localDisk, ...changes }] })
+
+const refused = (why: Partial<MigrationObstacles>) =>
+  reported({ refused: { beech: { storages: [], devices: [], ha: [], ...why } } })
+
+const migration: Situation = { input: { vmid: 101, target: 'beech' }, ...withDisk({}) }
+
+testChecks('guest-migrate', migration, [
+  ...guestRows,
+  frozen,
+  haError,
+  poolFull,
+  ['the guest is on the target', { input: { target: 'alder' } }, 'migrate.same'],
+  ['the target does not exist', { beech: null }, 'migrate.no-target'],
+  ['the target is offline', { beech: { online: false } }, 'migrate.away'],
+  ['PVE misses a storage there', refused({ storages: ['tank'] }), 'migrate.no-storage'],
+  ['PVE misses a mapping there', refused({ devices: ['gpu'] }), 'migrate.no-mapping'],
+  ['an HA rule forbids the target', refused({ ha: ['vm:102'] }), 'migrate.ha-blocks'],
+  [
+    'HA would have to change the storage',
+    { guest: managed('started'), input: { storage: 'nas' } },
+    'migrate.ha-storage',
+  ],
+  ['a local device is attached', reported({ localDevices: ['usb0'] }), 'migrate.local-device'],
+  ['a mapped device is in use', reported({ mappedDevices: ['usb0'] }), 'migrate.mapped-device'],
+  ['the chosen storage does not exist', { input: { storage: 'tank' } }, 'migrate.no-storage'],
+  ['the chosen storage takes no disks', { input: { storage: 'local' } }, 'migrate.no-content'],
+  ['it is replicated to another node', { 'guest.replicatedTo': ['cedar'] }, 'migrate.replicated'],
+  ['it is replicated to the target', { 'guest.replicatedTo': ['beech'] }, null],
+  ['it uses a disk of the node', withDisk({ volid: '/dev/sdb' }), 'migrate.mount'],
+  ['a local ISO is inserted', withDisk({ cdrom: true }), 'migrate.local-iso'],
+  ['it is a linked clone', withDisk({ volid: 'fast:base-900-disk-0/vm-101-disk-0' }), 'migrate.clone'],
+  ['it runs with local snapshots', withDisk({ snapshots: ['before'] }), 'migrate.snapshots-running'],
+])
+
+testChecks(
+  'guest-migrate',
+  { ...migration, guest: stopped, fast: { kind: 'zfspool' }, ...withDisk({ snapshots: ['a'] }) },
+  [['the storage cannot send snapshots', { fast: { kind: 'lvmthin' } }, 'migrate.snapshots']],
+)
+
+const base = 'fast:base-101-disk-0'
+testChecks('guest-migrate', { ...migration, guest: { ...stopped, template: true }, ...withDisk({ volid: base }) }, [
+  ['a linked clone needs the template', { files: [file(`${base}/vm-102-disk-0`)] }, 'migrate.base'],
+])
+
+testGuard('guest-migrate', 'migrate', migration, guestLeft)

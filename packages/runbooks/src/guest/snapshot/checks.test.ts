@@ -1,0 +1,81 @@
+import { frozen, guestRows } from '../../testing/rows.ts'
+import { now, printed, snapshot } from '../../testing/samples.ts'
+import type { Situation } from '../../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
+
+const take: Situation = { input: { vmid: 101, name: 'before', memory: true, within: 60 } }
+const template: Row = ['the guest is a template', { guest: { template: true } }, 'snapshot.template']
+
+testChecks('guest-snapshot', take, [
+  ...guestRows,
+  frozen,
+  template,
+  ['PVE cannot take one', { 'guest.canSnapshot': false }, 'snapshot.not-able'],
+  ['a disk is missing', { 'storage.findVolume': 'missing' }, 'power.no-volume'],
+  ['the name is taken', { 'guest.snapshots': [snapshot('before')] }, 'snapshot.name-taken'],
+  ['the name is reserved', { input: { name: 'Pending' } }, 'snapshot.name-reserved'],
+  ['a container’s memory is wanted', { guest: { kind: 'lxc' } }, 'snapshot.no-memory-lxc'],
+  ['a device keeps memory from being saved', { config: { hostpci0: '0000:01:00' } }, 'snapshot.memory-devices'],
+  ['the thin pool is nearly full', { fast: { filled: 0.96 } }, 'savepoint.full'],
+])
+
+testGuard('guest-snapshot', 'take', take, [
+  ['the time limit is reached', { elapsedSec: 60 }, null],
+  ['the time limit has passed', { elapsedSec: 61 }, 'snapshot.too-late'],
+])
+
+const existing: Situation = { input: { vmid: 101, name: 'before' }, 'guest.snapshots': [snapshot('before')] }
+const missing: Row = ['only another snapshot exists', { 'guest.snapshots': [snapshot('other')] }, 'snapshot.missing']
+const withNewer: Situation = {
+  'guest.snapshots': [snapshot('before'), snapshot('after', { parent: 'before', takenAt: now })],
+}
+
+testChecks('guest-snapshot-delete', existing, [...guestRows, frozen, missing])
+
+testChecks('guest-rollback', existing, [
+  ...guestRows,
+  template,
+  missing,
+  [
+    'the snapshot is unfinished',
+    { 'guest.snapshots': [snapshot('before', { state: 'prepare' })] },
+    'savepoint.unfinished',
+  ],
+  ['another guest uses the disk', { 'storage.usersOf': [102] }, 'safety.rollback-others'],
+  ['only the guest itself uses the disk', { 'storage.usersOf': [101] }, null],
+  ['a thin pool has a newer snapshot', withNewer, null],
+  ['a volume chain has a newer snapshot', { ...withNewer, fast: { kind: 'lvm' } }, 'snapshot.not-newest'],
+])
+
+const onZfs = (...names: string[]): Situation => ({
+  'node.printed': printed(names.map((name) => `tank/vm-101-disk-0@${name}`).join('\n')),
+})
+
+testChecks('guest-rollback', { ...existing, fast: { kind: 'zfspool' } }, [
+  ['ZFS has a newer snapshot', withNewer, 'snapshot.not-newest'],
+  ['another tool took a newer one', onZfs('before', 'sanoid'), 'safety.zfs-newer'],
+  ['another tool took an older one', onZfs('sanoid', 'before'), null],
+  ['replication took a newer one', onZfs('before', '__replicate_101-0'), null],
+])
+
+const expired = snapshot('auto-abcd-1', { description: 'Steward schedule abcd. Edit this text to keep the snapshot.' })
+
+const rotate: Situation = {
+  input: { vmid: 101, series: 'abcd', label: '2', keepCount: 1 },
+  'guest.snapshots': [expired],
+}
+
+testChecks('guest-snapshot-rotate', rotate, guestRows)
+
+testGuard('guest-snapshot-rotate', 'delete-auto-abcd-1', rotate, [
+  [
+    'its description is edited',
+    {
+      'guest.snapshots': [
+        { ...expired, description: 'keep' },
+        { ...expired, name: 'auto-abcd-2' },
+      ],
+    },
+    'snapshot.other',
+  ],
+])

@@ -1,0 +1,154 @@
+import { editCorosync } from '../cluster/corosync-text.ts'
+import { guestLeft, isTemplate, noGuest, noQuorum } from '../testing/rows.ts'
+import { corosyncText, disk, file, managed, printed, stopped } from '../testing/samples.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+
+const failed = (input: object): Situation => ({ input: { ...input }, alder: { online: false } })
+
+const alive: Row[] = [
+  ['the node is online', { 'node.life': 'online' }, 'off.online'],
+  ['the node is cut off but answers', { 'node.life': 'answers' }, 'off.answers'],
+]
+const returns: Row[] = [
+  ['the node comes back', { 'node.life': 'online' }, 'off.back'],
+  ['the node answers, though cut off', { 'node.life': 'answers' }, 'off.back-alone'],
+]
+const targetRows: Row[] = [
+  noGuest,
+  noQuorum,
+  ['the target does not exist', { beech: null }, 'migrate.no-target'],
+  ['the target is offline', { beech: { online: false } }, 'migrate.away'],
+]
+const takeOverRows: Row[] = [
+  ...alive,
+  ['the guest is on the target', { guest: { node: 'beech' } }, 'migrate.same'],
+  ['HA manages the guest', { guest: managed('fence') }, 'elsewhere.ha'],
+]
+
+testChecks('node-wake', failed({ node: 'alder' }), alive)
+
+const elsewhere: Situation = { ...failed({ vmid: 101, target: 'beech' }), files: [file(disk)] }
+testChecks('guest-start-elsewhere', elsewhere, [
+  ...targetRows,
+  ...takeOverRows,
+  isTemplate,
+  ['the target lacks the disk', { files: [file('fast:vm-101-disk-1')] }, 'elsewhere.disks-gone'],
+  ['the disk’s storage is inactive', { fast: { active: false } }, 'elsewhere.disks-gone'],
+  ['a migration may have copied half the disk', { guest: { lock: 'migrate' } }, 'elsewhere.partial'],
+])
+
+testGuard('guest-start-elsewhere', 'move', elsewhere, [...returns, ...guestLeft])
+
+testGuard('guest-start-elsewhere', 'start', { ...elsewhere, atStep: { guest: { node: 'beech' } } }, [
+  ...returns,
+  ...guestLeft,
+])
+
+testChecks('node-start-elsewhere', failed({ node: 'alder', guests: [{ vmid: 101, target: 'beech' }] }), [
+  ...alive,
+  ['the guest was stopped before', { guest: stopped }, 'elsewhere.none-ran'],
+])
+
+testChecks('guest-restore-elsewhere', failed({ vmid: 101, target: 'beech' }), [
+  ...targetRows,
+  ['there is no backup', { files: [] }, 'restore.none'],
+])
+
+const discard = combine(failed({ vmid: 101, by: 'beech' }), { guest: { ...stopped, template: true } })
+
+testChecks('guest-discard', discard, [
+  noGuest,
+  noQuorum,
+  ...takeOverRows,
+  [
+    'a linked clone needs it',
+    { files: [file('nas:101/base-101-disk-0.qcow2/102/vm-102-disk-0.qcow2')] },
+    'delete.needed',
+  ],
+])
+
+testGuard('guest-discard', 'move', discard, returns)
+
+testGuard('guest-discard', 'destroy', { ...discard, atStep: { guest: { node: 'beech' } } }, [
+  ['the guest starts', { guest: { status: 'running' } }, 'delete.changed'],
+  ['the guest moves', { guest: { node: 'cedar' } }, 'delete.changed'],
+])
+
+const minority: Situation = { ...failed({ node: 'beech' }), cedar: { online: false }, quorate: false }
+const secondNode = (life: 'online' | 'answers'): Situation => ({
+  'node.life': (node) => (node === 'cedar' ? life : 'silent'),
+})
+
+const noSide: Row = ['the remaining node does not answer', { 'node.side': null }, 'expected.silent']
+
+testChecks('cluster-expected', minority, [
+  noSide,
+  ['there is quorum', { quorate: true }, 'expected.quorate'],
+  ['no node is missing', { alder: { online: true }, cedar: { online: true } }, 'expected.complete'],
+  ['one of the missing nodes answers', secondNode('answers'), 'off.answers'],
+])
+
+testGuard('cluster-expected', 'expected', minority, [
+  noSide,
+  ...returns,
+  ['one of the missing nodes answers', secondNode('answers'), 'off.back-alone'],
+  ['the node sees another member', { cedar: { online: true }, 'node.life': 'silent' }, 'expected.changed'],
+])
+
+const mentions = {
+  replications: ['101-0'],
+  storages: [],
+  backups: [],
+  orphans: [],
+  services: [],
+  rules: [],
+  groups: [],
+}
+const removal: Situation = { ...failed({ node: 'alder' }), 'node.mentions': mentions }
+const noMember: Row = ['the node is no member', { alder: null }, 'remove.no-member']
+
+testChecks('node-remove', removal, [
+  noQuorum,
+  noMember,
+  ...alive,
+  ['HA still has guests there', { 'node.mentions': { ...mentions, services: ['vm:101'] } }, 'remove.ha'],
+])
+
+testGuard('node-remove', 'replication-101-0', removal, returns)
+
+testGuard('node-remove', 'remove', removal, returns)
+
+const directory: Situation = { input: { node: 'alder' }, alder: null }
+const isMember: Row = ['the node is a member', { alder: { online: false } }, 'folder.member']
+
+testChecks('node-folder-remove', directory, [
+  noQuorum,
+  isMember,
+  ...alive,
+  ['the members are unknown', { 'cluster.membership': null }, 'folder.member'],
+  ['there is no directory', { 'node.printed': printed('there is no folder') }, 'folder.none'],
+  ['nothing shows that there is one', { guest: null }, 'folder.unseen'],
+])
+
+testGuard('node-folder-remove', 'remove', directory, [isMember, ...returns])
+
+const repair: Situation = { input: { node: 'cedar' }, cedar: { online: false }, 'node.printed': printed(corosyncText) }
+const moved = { address: '192.0.2.9', prefix: 24, on: 'vmbr0', gateway: true, changes: false }
+
+testChecks('corosync-repair', repair, [
+  noQuorum,
+  ['the node is no member', { cedar: null }, 'remove.no-member'],
+  ['the node is online', { cedar: { online: true } }, 'off.online'],
+  ['no other node is online', { alder: { online: false }, beech: { online: false } }, 'corosync-repair.nobody'],
+  ['the file cannot be parsed', { 'node.printed': printed('totem {') }, 'corosync.unread'],
+  ['the node has none of its links’ addresses', { 'node.addresses': [moved] }, 'corosync-repair.foreign'],
+])
+
+for (const step of ['shared', 'local'])
+  testGuard('corosync-repair', step, repair, [['the node comes back', { cedar: { online: true } }, 'off.back']])
+
+const repaired = editCorosync(corosyncText, (await readerFor({}).cluster.membership())?.members ?? []) ?? ''
+testGuard('corosync-repair', 'restart', { ...repair, atStep: { 'node.printed': printed(repaired) } }, [
+  ['the node has the old file again', { 'node.printed': printed(corosyncText) }, 'corosync.changed'],
+])

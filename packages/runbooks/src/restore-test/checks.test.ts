@@ -1,0 +1,100 @@
+import { testPool, testVmids } from './copy.ts'
+import { noQuorum } from '../testing/rows.ts'
+import { archive, backup, disk, gib, managed, now } from '../testing/samples.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+
+const vmid = testVmids.first
+const backupIn = (seconds: number): Situation => ({
+  'restoreTest.backupActivity': { isRunning: false, nextAt: now + seconds },
+})
+
+const request: Situation = {
+  input: { vmid: 101, storage: 'fast' },
+  outputs: { vmid, mark: '101-abc' },
+  ...backupIn(86_400),
+}
+const memoryRows: Row[] = [
+  ['the copy leaves the node 256 MiB', { alder: { memoryFree: 1.25 * gib } }, null],
+  ['the copy leaves the node less', { alder: { memoryFree: 1.25 * gib - 1 } }, 'restore-test.no-memory'],
+]
+
+testChecks('restore-test', request, [
+  noQuorum,
+  ...memoryRows,
+  ['free memory is unknown', { alder: { memoryFree: null } }, 'restore-test.memory-unknown'],
+  ['the guest does not exist', { guest: null }, 'schedule.guest-unknown'],
+  ['it has no backup', { files: [] }, 'restore-test.no-backup'],
+  [
+    'the chosen backup is another guest’s',
+    { input: { volume: archive }, files: [backup(19, { volid: archive, vmid: 102 })] },
+    'restore.gone',
+  ],
+  ['the copy fills the storage to 89 %', { fast: { free: 19 * gib, filled: 0.81 } }, null],
+  ['the copy fills the storage to 91 %', { fast: { free: 17 * gib, filled: 0.83 } }, 'restore-test.no-space'],
+  ['free space is unknown', { fast: { free: null } }, 'restore-test.no-space'],
+  [
+    'a backup is running',
+    { 'restoreTest.backupActivity': { isRunning: true, nextAt: null } },
+    'restore-test.backup-running',
+  ],
+  ['a backup starts during the test', backupIn(610), 'restore-test.backup-soon'],
+  ['a backup starts after the test', backupIn(630), null],
+])
+
+testChecks('restore-test', { ...request, guest: { kind: 'lxc' } }, [
+  ['a volume has no size limit', { 'storage.backupConfig': { rootfs: `${disk},size=0` } }, 'restore-test.no-size'],
+])
+
+testGuard('restore-test', 'restore', request, [
+  ['a hidden guest takes the VMID', { 'guest.ownerOf': { name: null } }, 'template.vmid-taken'],
+])
+
+const atStep: Situation = {
+  other: { vmid, name: 'restore-test-101' },
+  'guest.pool': testPool,
+  config: { description: 'Temporary copy: 101-abc', scsi0: `fast:vm-${vmid}-disk-0`, net0: null },
+}
+const notOurs: Row[] = [
+  ['the copy is removed', { other: null }, 'restore-test.not-ours'],
+  ['the guest is in another pool', { 'guest.pool': 'family' }, 'restore-test.not-ours'],
+  [
+    'the guest has another test’s mark',
+    { config: { description: 'Temporary copy: 101-xyz' } },
+    'restore-test.not-ours',
+  ],
+  ['the guest has no mark', { config: { description: null } }, 'restore-test.not-ours'],
+]
+
+for (const step of ['disconnect', 'stop', 'remove']) testGuard('restore-test', step, { ...request, atStep }, notOurs)
+
+const connections: [string, string][] = [
+  ['scsi0', 'local-lvm:vm-101-disk-0'],
+  ['scsi0', `local-lvm:vm-${vmid}0-disk-0`],
+  ['scsi0', 'local-lvm:base-101-disk-0'],
+  ['scsi0', `nas:101/vm-${vmid}-disk-0.raw`],
+  ['mp0', 'tank:subvol-101-disk-0,mp=/data'],
+  ['efidisk0', disk],
+  ['tpmstate0', disk],
+  ['unused0', disk],
+  ['net0', 'virtio,bridge=vmbr0'],
+  ['usb0', 'host=1-1'],
+  ['hostpci0', '0000:01:00'],
+  ['virtiofs0', 'dirid=media'],
+  ['dev0', '/dev/sdb'],
+  ['args', '-S'],
+]
+
+testGuard('restore-test', 'start', { ...request, atStep }, [
+  ...notOurs,
+  ...memoryRows,
+  ...connections.map(([key, line]): Row => [
+    `the copy has ${key}: ${line}`,
+    { config: { [key]: line } },
+    'restore-test.not-isolated',
+  ]),
+  ['a network card is pending', { pending: { net0: 'virtio,bridge=vmbr0' } }, 'restore-test.not-isolated'],
+  ['HA manages the copy', { other: managed('started') }, 'restore-test.not-isolated'],
+  ['the storage is 93 % full', { fast: { filled: 0.93 } }, null],
+  ['the storage is 94 % full', { fast: { filled: 0.94 } }, 'restore-test.storage-full'],
+])

@@ -1,0 +1,53 @@
+import { savePointDescription, savePointNameAt } from './naming.ts'
+import { guestRows, locked, noQuorum } from '../testing/rows.ts'
+import { now, snapshot } from '../testing/samples.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testChecks, type Row } from '../testing/tables.ts'
+
+const name = savePointNameAt(now - 3600)
+
+const own = snapshot(name, { description: savePointDescription({ label: 'before', until: now }) })
+
+const existing: Situation = { input: { name, vmids: [101] }, 'guest.snapshots': [own] }
+const existingRows: Row[] = [
+  noQuorum,
+  locked,
+  ['no guest has the snapshot', { 'guest.snapshots': [] }, 'savepoint.none-there'],
+  [
+    'the user has edited its description',
+    { 'guest.snapshots': [{ ...own, description: 'keep' }] },
+    'savepoint.foreign',
+  ],
+]
+
+testChecks(
+  'save-point',
+  {
+    input: { label: 'before', vmids: [101] },
+    'node.network': { interfaces: [], changes: null, address: null, guests: {} },
+  },
+  [
+    ...guestRows,
+    ['no guest can have a snapshot', { 'guest.canSnapshot': false }, 'savepoint.none-able'],
+    ['the storage is 84 % full', { fast: { filled: 0.84 } }, null],
+    ['the storage is 86 % full', { fast: { filled: 0.86 } }, 'savepoint.full'],
+    ['a ZFS pool is 86 % full', { fast: { kind: 'zfspool', filled: 0.86 } }, 'savepoint.full'],
+    ['thin metadata is 86 % full', { 'safety.thinMetadata': new Map([['fast', 0.86]]) }, 'savepoint.metadata-full'],
+  ],
+)
+
+testChecks('save-point-remove', existing, existingRows)
+
+const newerPoint = { ...own, name: savePointNameAt(now - 60), takenAt: now - 60, parent: name }
+const byUser = snapshot('mine', { takenAt: now, parent: newerPoint.name })
+
+testChecks(
+  'save-point-return',
+  { ...existing, fast: { kind: 'zfspool' }, 'cluster.savedWith': { networks: {}, running: [] } },
+  [
+    ...existingRows,
+    ['Steward runs in the guest', { self: { vmid: 101, node: 'alder' } }, 'savepoint.self'],
+    ['only a newer save point is in the way', { 'guest.snapshots': [own, newerPoint] }, null],
+    ['the user’s own snapshot is in the way', { 'guest.snapshots': [own, newerPoint, byUser] }, 'snapshot.not-newest'],
+  ],
+)
