@@ -28,7 +28,7 @@ function newResources({ title, steps, words, configs }: ExportInput): ExportResu
   const resources = lasting && providerResourcesOf(lasting, configs)
   if (!lasting || !resources) return null
   const { images, vms, secrets } = resources
-  const block = (head: string, given: ProviderArguments) => [`${head} {`, ...bodyOf(given, '  '), '}', '']
+  const printBlock = (head: string, given: ProviderArguments) => [`${head} {`, ...bodyOf(given, '  '), '}', '']
   const lines = [
     commentLine(words(title)),
     'terraform {',
@@ -47,8 +47,10 @@ function newResources({ title, steps, words, configs }: ExportInput): ExportResu
       '}',
       '',
     ]),
-    ...images.flatMap(({ name, arguments: given }) => block(`resource "proxmox_download_file" "${name}"`, given)),
-    ...vms.flatMap(({ name, arguments: given }) => block(`resource "proxmox_virtual_environment_vm" "${name}"`, given)),
+    ...images.flatMap(({ name, arguments: given }) => printBlock(`resource "proxmox_download_file" "${name}"`, given)),
+    ...vms.flatMap(({ name, arguments: given }) =>
+      printBlock(`resource "proxmox_virtual_environment_vm" "${name}"`, given),
+    ),
   ]
   return { text: `${lines.join('\n').trimEnd()}\n`, notes: [...commonNotes(steps), ...providerNotes(lasting)] }
 }
