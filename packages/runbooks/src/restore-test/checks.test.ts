@@ -1,8 +1,9 @@
+import { expect, test } from 'vitest'
 import { testPool, testVmids } from './copy.ts'
 import { noQuorum } from '../testing/rows.ts'
-import { archive, backup, disk, gib, managed, now } from '../testing/samples.ts'
+import { archive, backup, disk, gib, managed, now, vmConfig } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const vmid = testVmids.first
 const backupIn = (seconds: number): Situation => ({
@@ -98,3 +99,11 @@ testGuard('restore-test', 'start', { ...request, atStep }, [
   ['the storage is 93 % full', { fast: { filled: 0.93 } }, null],
   ['the storage is 94 % full', { fast: { filled: 0.94 } }, 'restore-test.storage-full'],
 ])
+
+test.each(['hookscript', 'args', 'ivshmem', 'parallel0', 'dev0'])(
+  'a copy that keeps %s is not started',
+  async (key) => {
+    const situation = { ...request, 'storage.backupConfig': { ...vmConfig, [key]: 'x' } }
+    await expect(plannedStep('restore-test', 'start', situation)).rejects.toThrow('no step start')
+  },
+)

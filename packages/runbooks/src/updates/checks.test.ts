@@ -1,7 +1,8 @@
+import { expect, test } from 'vitest'
 import { nodeOffline, noQuorum } from '../testing/rows.ts'
 import { nodeNames, printed, stopped, task } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { readerFor, type Situation } from '../testing/situation.ts'
+import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const waiting = (name: string, to: string): Situation => ({ 'node.updates': [{ name, from: '9.2.1', to }] })
 
@@ -62,3 +63,12 @@ const withCeph: Situation = {
   'safety.cephMayStop': { reason: null },
 }
 testGuard('node-update', 'noout', withCeph, [['Ceph cannot be read', { 'safety.ceph': null }, 'ceph.unread']])
+
+test.each([
+  ['Remv vim [9.1]', null],
+  ['Remv proxmox-ve [9.2.1]', 'update.removes-pve'],
+])('an upgrade whose preview has "%s" is refused with %s', async (line, key) => {
+  const step = await plannedStep('node-update', 'packages', update)
+  const pve = readerFor({ 'node.printed': printed(`${line}\ndigest ${'a'.repeat(64)}`) })
+  expect((await step.verify(pve, null))?.key ?? null).toBe(key)
+})
