@@ -2,6 +2,8 @@ import { findRunbook } from '@steward/runbooks'
 import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { assert, expect, onTestFinished, test, vi } from 'vitest'
 import { fakeActor } from '../testing/fake-actor.ts'
+import { ignoredFieldChecks, inputNamesOf } from './ignored-fields/checks.ts'
+import { unknownFields } from './ignored-fields/unknown.ts'
 import { createPlanner } from './plans.ts'
 
 const planner = createPlanner({
@@ -37,4 +39,16 @@ test.each([
   const { plan } = await planner(fakeActor({ hasReadingToken }), { runbook: 'restore-test', input: { vmid: 101 } })
   expectBlock(plan.checks, key)
   expect(plan.blocked).toBe(true)
+})
+
+test.each([
+  ['cluster-update', {}, null],
+  ['cluster-update', { node: 'alder' }, 'engine.field-unknown-limit'],
+  ['packages-refresh', {}, null],
+  ['packages-refresh', { node: 'alder' }, 'engine.field-no-effect-limit'],
+] as const)('the fields of %s with %j are refused with %s', (runbook, input, key) => {
+  const schema = findRunbook(runbook)?.input
+  assert(schema)
+  const fields = unknownFields(schema, input, ['input'])
+  expectBlock(ignoredFieldChecks(fields, { subject: 'cluster', inputNames: inputNamesOf(schema) }), key)
 })
