@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { test } from '@playwright/test'
 import { recordCost } from '@steward/testing/cpu-time'
 
@@ -6,9 +7,10 @@ export const measuredTest = test.extend<{ cost: void }>({
   // An automatic fixture is set up first, so it ends after the page has closed.
   cost: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern
-    async ({}, use, { file }) => {
+    async ({}, use, { project, titlePath: [file = ''] }) => {
       await use()
-      recordCost(file)
+      // A crawl's tests are declared in a helper, but their title begins with the journey's file.
+      recordCost(join(project.testDir, file))
     },
     { auto: true },
   ],

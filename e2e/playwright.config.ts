@@ -8,7 +8,6 @@ process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory
 process.env['OPENSSL_CONF'] = join(import.meta.dirname, '../tools/testing/tls.cnf')
 
 const executablePath = findBrowser()
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 /** Quiet hours, a board's night colours and the date in a time must not depend on when the tests run. */
 const hoursPastNoon = new Date().getUTCHours() - 12
 const zoneAtNoon = `Etc/GMT${hoursPastNoon < 0 ? '' : '+'}${hoursPastNoon}`
@@ -26,6 +25,7 @@ export default defineConfig({
   reporter: [['list']],
   outputDir: 'test-results',
   use: {
+    viewport: { width: 1440, height: 900 },
     locale: 'en-GB',
     timezoneId: zoneAtNoon,
     reducedMotion: 'reduce',
@@ -42,9 +42,4 @@ export default defineConfig({
       ],
     },
   },
-  projects: [
-    // The phone tests go first, because one of them is among the longest.
-    { name: 'phone', testMatch: '**/*.phone.e2e.ts', use: phone },
-    { name: 'desktop', testIgnore: '**/*.phone.e2e.ts', use: { viewport: { width: 1440, height: 900 } } },
-  ],
 })

@@ -67,7 +67,6 @@ export const routes = [
   '/settings/clusters/{cluster}/shell',
   '/settings/boards',
   '/settings/boards/new',
-  '/board',
   '/settings/notifications',
   '/settings/notifications/new',
   '/settings/backup',
@@ -78,6 +77,7 @@ export const routes = [
   '/certificate',
   '/sign-in',
   '/setup',
+  '/board',
 ]
 
 export const fillRouteParams = (route: string, values: Record<string, string>) =>

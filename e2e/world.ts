@@ -14,6 +14,8 @@ export { expect } from '@playwright/test'
 /** Matches the overview's headline while no problem is known. The first full scan takes a while. */
 export const noProblemsHeadline = /^(Checking|No problems)/
 
+export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+
 export type Server = { url: string; output: () => string; stop(): Promise<void> }
 
 const settings = (dataDir: string) => ({
@@ -89,12 +91,69 @@ async function tellHost(env: Record<string, string>): Promise<string> {
   }
 }
 
-type World = {
+type WorldOptions = {
   /** The simulator's scenario; set it with `test.use({ scenario })`. */
   scenario: string
   speed: number
   /** Whether the home lab gets the history that it has in the demo. */
   withPast: boolean
+  /** Whether the scenario's backups, reboots and downloads run. They would race with most tests. */
+  withBackgroundActivity: boolean
+}
+
+const defaults: WorldOptions = { scenario: 'home-lab', speed: 20, withPast: false, withBackgroundActivity: false }
+
+export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator> {
+  const { scenario, speed, withPast, withBackgroundActivity } = { ...defaults, ...options }
+  // As in the demo, each simulated node has an SSH server.
+  const dispatcher = join(import.meta.dirname, '../apps/bff/src/changes/channel/steward-dispatch.sh')
+  const args = ['--scenario', scenario, '--speed', String(speed), '--dispatcher', dispatcher]
+  if (withPast) args.push('--with-past')
+  if (!withBackgroundActivity) args.push('--quiet')
+  return acquireSimulator(args)
+}
+
+/** Starts Steward in demo mode, connected to the simulator. A worker has one at a time. */
+export async function openServer(simulator: Simulator): Promise<Omit<Server, 'output'>> {
+  const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
+  return {
+    url: await tellHost({ ...settings(dataDir), STEWARD_DEMO_CONTROL_URL: simulator.control }),
+    async stop() {
+      await tellHost({})
+      rmSync(dataDir, { recursive: true, force: true })
+    },
+  }
+}
+
+export async function signInByApi(page: Page, simulator: Simulator, user = 'root@pam'): Promise<void> {
+  const password = simulator.accounts.find((account) => account.username === user)?.password
+  const [username, realm] = user.split('@')
+  const response = await page.request.post('/api/session/sign-in', {
+    headers: { 'x-steward': '1' },
+    data: { cluster: simulator.scenario, username, realm, password },
+  })
+  base.expect(response.ok(), await response.text()).toBe(true)
+  // A test must not depend on whether the browser or the first poll is faster.
+  await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [100] }).toBe(200)
+}
+
+/** Returns a list that grows with each logged error and each violation of the content security policy. */
+export async function collectPageErrors(page: Page): Promise<string[]> {
+  const errors: string[] = []
+  await page.addInitScript(() =>
+    document.addEventListener('securitypolicyviolation', (event) =>
+      console.error(`CSP: ${event.violatedDirective} ${event.blockedURI}`),
+    ),
+  )
+  page.on('console', (message) => {
+    // The browser itself logs failed requests. Tests that provoke one check the page instead.
+    if (message.type() === 'error' && !/Failed to load resource/.test(message.text())) errors.push(message.text())
+  })
+  page.on('pageerror', (error) => errors.push(error.message))
+  return errors
+}
+
+type World = WorldOptions & {
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
@@ -109,44 +168,24 @@ type World = {
 }
 
 export const test = base.extend<World>({
-  scenario: ['home-lab', { option: true }],
-  speed: [20, { option: true }],
-  withPast: [false, { option: true }],
-  simulator: async ({ scenario, speed, withPast }, use) => {
-    // As in the demo, each simulated node has an SSH server.
-    const dispatcher = join(import.meta.dirname, '../apps/bff/src/changes/channel/steward-dispatch.sh')
-    const args = [
-      '--scenario',
-      scenario,
-      '--speed',
-      String(speed),
-      '--dispatcher',
-      dispatcher,
-      ...(withPast ? ['--with-past'] : []),
-    ]
-    const simulator = await acquireSimulator(args)
+  scenario: [defaults.scenario, { option: true }],
+  speed: [defaults.speed, { option: true }],
+  withPast: [defaults.withPast, { option: true }],
+  withBackgroundActivity: [defaults.withBackgroundActivity, { option: true }],
+  simulator: async ({ scenario, speed, withPast, withBackgroundActivity }, use) => {
+    const simulator = await openSimulator({ scenario, speed, withPast, withBackgroundActivity })
     await use(simulator)
     await simulator.stop()
   },
   server: async ({ simulator }, use) => {
-    const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
-    const url = await tellHost({ ...settings(dataDir), STEWARD_DEMO_CONTROL_URL: simulator.control })
-    await use({ url })
-    await tellHost({})
-    rmSync(dataDir, { recursive: true, force: true })
+    const server = await openServer(simulator)
+    await use(server)
+    await server.stop()
   },
   baseURL: async ({ server }, use) => use(server.url),
-  openSignedIn: async ({ simulator, scenario }, use) => {
-    await use(async (page, path, user = 'root@pam') => {
-      const password = simulator.accounts.find((account) => account.username === user)?.password
-      const [username, realm] = user.split('@')
-      const response = await page.request.post('/api/session/sign-in', {
-        headers: { 'x-steward': '1' },
-        data: { cluster: scenario, username, realm, password },
-      })
-      base.expect(response.ok(), await response.text()).toBe(true)
-      // A test must not depend on whether the browser or the first poll is faster.
-      await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [50] }).toBe(200)
+  openSignedIn: async ({ simulator }, use) => {
+    await use(async (page, path, user) => {
+      await signInByApi(page, simulator, user)
       await page.goto(path)
     })
   },
@@ -164,18 +203,8 @@ export const test = base.extend<World>({
   },
   // Every test also verifies that nothing violates the content security policy, and that no error is logged.
   page: async ({ page }, use) => {
-    const complaints: string[] = []
-    await page.addInitScript(() =>
-      document.addEventListener('securitypolicyviolation', (event) =>
-        console.error(`CSP: ${event.violatedDirective} ${event.blockedURI}`),
-      ),
-    )
-    page.on('console', (message) => {
-      // The browser itself logs failed requests. Tests that provoke one check the page instead.
-      if (message.type() === 'error' && !/Failed to load resource/.test(message.text())) complaints.push(message.text())
-    })
-    page.on('pageerror', (error) => complaints.push(error.message))
+    const errors = await collectPageErrors(page)
     await use(page)
-    base.expect(complaints).toEqual([])
+    base.expect(errors).toEqual([])
   },
 })

@@ -1,4 +1,4 @@
-import { fitsViewportWidth } from '../every-route.ts'
+import { fitsViewportWidth } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ withPast: true })

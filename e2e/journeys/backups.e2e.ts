@@ -1,4 +1,5 @@
-import { fitsViewportWidth } from '../every-route.ts'
+import { fitsViewportWidth } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test('a guest is restored in place from its backup, after its name was typed', async ({ page, openSignedIn }) => {
@@ -17,20 +18,17 @@ test('a guest is restored in place from its backup, after its name was typed', a
 
 test('a deleted guest is restored from its backup, on another node and with its old VMID', async ({
   page,
-  signIn,
   simulator,
+  openSignedIn,
 }) => {
-  await signIn(page)
   await simulator.event('guest-power-off-inside', { vmid: 110 })
   const input = encodeURIComponent(JSON.stringify({ vmid: 110 }))
-  await expect(async () => {
-    await page.goto(`/c/home-lab/runs/new?runbook=guest-delete&input=${input}`)
-    await page.getByRole('textbox').fill('minecraft', { timeout: 5_000 })
-  }).toPass({ timeout: 60_000 })
+  await openSignedIn(page, `/c/home-lab/runs/new?runbook=guest-delete&input=${input}`)
+  await page.getByRole('textbox').fill('minecraft')
   await page.getByRole('button', { name: /minecraft/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 60_000 })
 
-  await page.goto('/c/home-lab/storage/alder/nas')
+  await navigate(page, '/c/home-lab/storage/alder/nas')
   await page.getByRole('link', { name: 'Content', exact: true }).click()
   await page
     .getByRole('link', { name: /^Restore .*-110-/ })
@@ -41,6 +39,6 @@ test('a deleted guest is restored from its backup, on another node and with its 
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: /^Restore minecraft as guest 110/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
-  await page.goto('/c/home-lab/guests/110')
+  await navigate(page, '/c/home-lab/guests/110')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('minecraft')
 })

@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })

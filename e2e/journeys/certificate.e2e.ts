@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { findProgram } from '@steward/testing/find-program'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { waitForOfflineCache } from '../offline-cache.ts'
+import { inGuestList, inMainMenu } from '../locators.ts'
 import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
 
 const isWanted = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('certutil')
@@ -62,8 +63,8 @@ test('a browser that trusts only the root certificate opens Steward without a wa
     await waitForOfflineCache(trusted)
     await trusting.setOffline(true)
     await trusted.goto('/')
-    await trusted.getByRole('link', { name: 'Guests' }).first().click()
-    await expect(trusted.getByRole('link', { name: 'jellyfin' }).first()).toBeVisible()
+    await inMainMenu(trusted, 'Guests').click()
+    await expect(inGuestList(trusted, 'jellyfin')).toBeVisible()
     await trusting.close()
   } finally {
     await server.stop()

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
-import { expect, test } from '../world.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { headline } from '../locators.ts'
+import { navigate } from '../navigate.ts'
+import { expect, phone, test } from '../world.ts'
 
-test.setTimeout(150_000)
 test.use({ scenario: 'stale-locks' })
 
-const headline = (page: Page) => page.getByRole('heading', { level: 1 })
 const node = (page: Page, name: string) => page.getByRole('region', { name: new RegExp(`^${name}`) })
 const channel = '/settings/clusters/stale-locks/shell'
 
@@ -14,7 +14,6 @@ const channel = '/settings/clusters/stale-locks/shell'
  */
 async function proveAttic(page: Page) {
   const attic = node(page, 'attic')
-  await page.goto(channel)
   await attic.getByRole('button', { name: 'Show host key' }).click()
   await attic.getByLabel('The host key on the node is the same').check()
   await attic.getByRole('button', { name: 'Confirm host key' }).click()
@@ -63,19 +62,27 @@ test('SSH access is set up, and a container’s leftover lock is removed without
   await expect(probes.getByText('failed', { exact: true })).toHaveCount(0)
   expect(await accessibilityViolations(page)).toEqual([])
 
-  await page.goto('/c/stale-locks/guests/108')
+  await navigate(page, '/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
   await expect(headline(page)).toHaveText('Unlock ct-backup: done')
+
+  // Disconnecting the cluster names the nodes that keep SSH access, with the commands.
+  await navigate(page, '/settings/clusters/stale-locks')
+  await page.getByRole('button', { name: 'Disconnect', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('key and script stay on attic.')
+  await expect(dialog).toContainText('rm -f /etc/ssh/sshd_config.d/steward.conf')
+  await expect(dialog).toContainText('Snapshots of save points stay')
 })
 
 test('a changed host key is refused with advice, and a run waits for a user again', async ({
   page,
-  signIn,
   simulator,
+  openSignedIn,
 }) => {
-  await signIn(page)
+  await openSignedIn(page, channel)
   await proveAttic(page)
   await simulator.event('ssh-host-key-renew', { node: 'attic' })
   const attic = node(page, 'attic')
@@ -86,7 +93,7 @@ test('a changed host key is refused with advice, and a run waits for a user agai
   await expect(attic.getByText('the connection may be intercepted', { exact: false })).toBeVisible()
   expect(await accessibilityViolations(page)).toEqual([])
 
-  await page.goto('/c/stale-locks/guests/108')
+  await navigate(page, '/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
   await expect(headline(page)).toHaveText('Run one command on attic to continue')
@@ -102,7 +109,7 @@ test('a changed host key is refused with advice, and a run waits for a user agai
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use(phone)
 
   test('a server that does not answer says so, and nothing is wider than the window', async ({
     page,
@@ -119,16 +126,10 @@ test.describe('on a phone', () => {
   })
 })
 
-test('a user who may not change the cluster sees which permission is missing', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, channel, 'mia@pve')
-  await expect(page.getByText('requires Sys.Modify on / of this cluster', { exact: false })).toBeVisible()
-  await expect(node(page, 'attic')).toHaveCount(0)
-})
-
-test('a QDevice is set up by SSH, votes, and is removed before another node joins', async ({ page, signIn }) => {
-  await signIn(page)
+test('a QDevice is set up by SSH, votes, and is removed before another node joins', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, channel)
   await proveAttic(page)
-  await page.goto('/c/stale-locks/quorum')
+  await navigate(page, '/c/stale-locks/quorum')
   await page.getByRole('link', { name: 'Set up QDevice' }).click()
   await page.getByLabel('Address of the external host').fill('192.168.1.9')
   await page.getByRole('button', { name: 'Show plan' }).click()
@@ -138,24 +139,10 @@ test('a QDevice is set up by SSH, votes, and is removed before another node join
   await page.getByRole('button', { name: 'Set up QDevice on 192.168.1.9' }).click()
   await expect(headline(page)).toHaveText('Set up QDevice on 192.168.1.9: done')
 
-  await page.goto('/c/stale-locks/quorum')
+  await navigate(page, '/c/stale-locks/quorum')
   await expect(page.getByText('QDevice connected and voting')).toBeVisible({ timeout: 60_000 })
   await page.getByRole('link', { name: 'Remove QDevice' }).click()
   await page.getByLabel('Type “pvecm qdevice remove” to confirm').fill('pvecm qdevice remove')
   await page.getByRole('button', { name: 'Remove QDevice' }).click()
   await expect(headline(page)).toHaveText('Remove QDevice: done')
-})
-
-test('disconnecting a cluster names the nodes that keep SSH access, with the commands', async ({
-  page,
-  openSignedIn,
-}) => {
-  await openSignedIn(page, channel)
-  await proveAttic(page)
-  await page.goto('/settings/clusters/stale-locks')
-  await page.getByRole('button', { name: 'Disconnect', exact: true }).click()
-  const dialog = page.getByRole('dialog')
-  await expect(dialog).toContainText('key and script stay on attic.')
-  await expect(dialog).toContainText('rm -f /etc/ssh/sshd_config.d/steward.conf')
-  await expect(dialog).toContainText('Snapshots of save points stay')
 })

@@ -1,3 +1,4 @@
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'home-lab' })
@@ -30,7 +31,7 @@ test(
     await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
     await page.waitForURL(/\/runs\/\d+$/)
     await expect(page.getByText('3 of 3 finished')).toBeVisible({ timeout: 60_000 })
-    await page.goto('/c/home-lab/guests?q=web-')
+    await navigate(page, '/c/home-lab/guests?q=web-')
     await expect(page.getByRole('row', { name: /web-2.*192\.168\.1\.151/ })).toBeVisible({ timeout: 60_000 })
   },
 )

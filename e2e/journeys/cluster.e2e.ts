@@ -1,11 +1,11 @@
-import type { Page } from '@playwright/test'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { headline } from '../locators.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(240_000)
 test.use({ scenario: 'joinable' })
 
-const headline = (page: Page) => page.getByRole('heading', { level: 1 })
 const password = 'steward-demo'
 
 test('a standalone node becomes a cluster, and another one joins it with its guest', async ({
@@ -51,15 +51,15 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByRole('button', { name: 'Join second to cluster home' }).click()
   await expect(headline(page)).toHaveText('Join second to cluster home: done', { timeout: 120_000 })
 
-  await page.goto('/c/joinable/guests/101')
+  await navigate(page, '/c/joinable/guests/101')
   await expect(headline(page)).toContainText('pihole')
   await expect(page.getByRole('link', { name: 'second' }).first()).toBeVisible()
 
   // The connection of the single node is now part of the cluster's.
-  await page.goto('/settings/clusters')
+  await navigate(page, '/settings/clusters')
   await expect(page.getByRole('link', { name: 'joinable' })).toBeVisible()
   await expect(page.getByRole('link', { name: 'second' })).toHaveCount(0)
 
-  await page.goto('/c/joinable/quorum')
+  await navigate(page, '/c/joinable/quorum')
   await expect(headline(page)).toHaveText(/^Quorate/)
 })

@@ -1,4 +1,5 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ speed: 1 })
@@ -14,7 +15,7 @@ test('the screen of a guest is shown, and what is typed arrives there', async ({
   expect(await accessibilityViolations(page)).toEqual([])
   expect(await fitsViewportWidth(page)).toBe(true)
 
-  await page.goto('/c/home-lab/nodes/alder')
+  await navigate(page, '/c/home-lab/nodes/alder')
   await page.getByRole('link', { name: 'Shell' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'connected' })).toBeVisible()
 })

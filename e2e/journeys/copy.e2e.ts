@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'ghost-node' })
@@ -7,7 +8,7 @@ test('a downloaded copy of the cluster contains no names', async ({ page, signIn
   await signIn(page)
   await expect(page.getByRole('main').getByText('walnut was removed').first()).toBeVisible()
 
-  await page.goto('/about')
+  await navigate(page, '/about')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download copy' }).click(),
@@ -19,7 +20,7 @@ test('a downloaded copy of the cluster contains no names', async ({ page, signIn
   expect(world.guests.map(({ vmid }: { vmid: number }) => vmid)).toEqual([101, 102, 301, 302])
 
   // The demo does not offer to start another demo.
-  await page.goto('/c/ghost-node/quorum')
+  await navigate(page, '/c/ghost-node/quorum')
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorate')
   await expect(page.getByText('on a copy')).toHaveCount(0)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from '../world.ts'
 
-test.use({ withPast: true })
+test.use({ withPast: true, withBackgroundActivity: true })
 
 const soon = { timeout: 90_000 }
 

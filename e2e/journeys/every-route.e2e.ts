@@ -1,42 +1,72 @@
-import type { Page } from '@playwright/test'
-import { fitsViewportWidth, onEveryRoute, accessibilityViolations } from '../every-route.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { expect, type Page } from '@playwright/test'
+import { crawl, type Visit } from '../crawl.ts'
+import { measuredTest } from '../measured-test.ts'
+import { accessibilityViolations, fitsViewportWidth, smallTouchTargets } from '../page-checks.ts'
+import { homeLabRouteParams as params, routes } from '../routes.ts'
+import { phone, test } from '../world.ts'
 
-test.setTimeout(600_000)
-// These are the longest tests. Run serially, they would hold up the end of the suite.
-test.describe.configure({ mode: 'parallel' })
+const desktop = { width: 1440, height: 900 }
+const narrowWidths = [1024, 820, 320]
 
-/**
- * Opening a page is the slowest step, so each is checked in one visit, in both themes or languages and at all widths.
- */
-async function look(page: Page, route: string, themes: readonly ('light' | 'dark')[]) {
-  for (const colorScheme of themes) {
-    await page.emulateMedia({ colorScheme })
-    const about = themes.length === 1 ? 'words' : colorScheme === 'light' ? 'all' : 'colours'
-    expect(await accessibilityViolations(page, about), `${route}, ${colorScheme}`).toEqual([])
-  }
-  const wide = page.viewportSize() ?? { width: 1440, height: 900 }
-  for (const width of [1024, 820, 320]) {
+async function expectToFit(page: Page, widths: readonly number[]) {
+  for (const width of widths) {
     await page.setViewportSize({ width, height: 800 })
     // Charts resize a moment after the window.
-    await expect.poll(() => fitsViewportWidth(page), { message: `${route} at ${width}`, timeout: 5_000 }).toBe(true)
+    await expect.poll(() => fitsViewportWidth(page), `${page.url()} at ${width}`).toBe(true)
   }
-  await page.setViewportSize(wide)
 }
 
-test('axe finds nothing serious on any route in either theme, and none is wider than the window', async ({
-  page,
-  signIn,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await onEveryRoute(page, (route) => look(page, route, ['light', 'dark']))
+/** Changes between English in the light theme and Chinese in the dark one. Colors do not depend on the language. */
+async function switchLanguageAndTheme({ page, loaded }: Visit) {
+  const html = page.locator('html')
+  const locale = (await html.getAttribute('lang')) === 'en' ? 'zh-CN' : 'en'
+  await page.emulateMedia({ colorScheme: locale === 'en' ? 'light' : 'dark' })
+  // The menu stays closed, because opening it would take the focus from the page.
+  const choice = page.locator(`[role=radio][lang=${locale}]`).first()
+  await choice.dispatchEvent('click')
+  await expect(choice).toHaveAttribute('aria-checked', 'true')
+  await loaded()
+}
+
+crawl('in both languages and themes, axe finds nothing serious, and nothing is wider than the window', {
+  params,
+  routes: routes.filter((route) => route !== '/board'),
+  async check(visit) {
+    const { page, path } = visit
+    expect(await accessibilityViolations(page), path).toEqual([])
+    await expectToFit(page, narrowWidths)
+    await switchLanguageAndTheme(visit)
+    await expectToFit(page, narrowWidths.toReversed())
+    await page.setViewportSize(desktop)
+    expect(await accessibilityViolations(page), path).toEqual([])
+  },
 })
 
-test.describe('in Chinese', () => {
-  test.use({ locale: 'zh-CN' })
-  test('axe finds nothing serious on any route, and none is wider than the window', async ({ page, signIn }) => {
-    await signIn(page)
-    await onEveryRoute(page, (route) => look(page, route, ['dark']))
+test('the board, which takes its language from the browser, passes the same checks', async ({ browser }) => {
+  for (const [locale, colorScheme] of [
+    ['en', 'light'],
+    ['zh-CN', 'dark'],
+  ] as const) {
+    const page = await browser.newPage({ locale, colorScheme })
+    await page.goto('/board')
+    await expect(page.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/)).toBeVisible()
+    await expect(page.locator('html')).toHaveAttribute('lang', locale)
+    expect(await accessibilityViolations(page), locale).toEqual([])
+    await expectToFit(page, narrowWidths)
+    await page.close()
+  }
+})
+
+measuredTest.describe('on a phone', () => {
+  measuredTest.use(phone)
+  crawl('axe finds nothing serious, nothing is wider than the screen, and a finger hits each control', {
+    params,
+    routes,
+    async check({ page, path }) {
+      expect(page.viewportSize()).toEqual(phone.viewport)
+      expect(await accessibilityViolations(page), path).toEqual([])
+      expect(await fitsViewportWidth(page), path).toBe(true)
+      expect.soft(await smallTouchTargets(page), path).toEqual([])
+    },
   })
 })

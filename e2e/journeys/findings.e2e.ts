@@ -1,3 +1,4 @@
+import { navigate } from '../navigate.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test.describe('a shutdown that the guest ignores', () => {
@@ -27,11 +28,11 @@ test.describe('a shutdown that the guest ignores', () => {
     await expect(page.getByRole('dialog')).toHaveCount(0)
     // An ignored problem leaves the list; the page of problems still shows it on request, with the reason.
     await expect(mail).toHaveCount(0)
-    await page.goto('/c/hung-shutdown/findings?state=on-purpose')
+    await navigate(page, '/c/hung-shutdown/findings?state=on-purpose')
     await mail.getByRole('heading').getByRole('button').click()
     await expect(page.getByText('the owner is on the way').first()).toBeVisible()
 
-    await page.goto('/c/hung-shutdown/guests/101?do=diagnose')
+    await navigate(page, '/c/hung-shutdown/guests/101?do=diagnose')
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)

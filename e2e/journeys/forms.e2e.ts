@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'healthy' })
@@ -8,7 +9,6 @@ test('a form keeps its draft across reloads and devices until the change is made
   browser,
   baseURL,
   openSignedIn,
-  signIn,
 }) => {
   await openSignedIn(page, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
   const cores = page.getByLabel('Cores')
@@ -22,9 +22,7 @@ test('a form keeps its draft across reloads and devices until the change is made
   // The phone finds the draft in its own list.
   const phone = await browser.newContext({ baseURL: baseURL ?? '', viewport: { width: 390, height: 844 } })
   const there = await phone.newPage()
-  await signIn(there)
-  await there.waitForURL(/\/c\//)
-  await there.goto('/c/healthy/runs/ask?runbook=guest-config&vmid=101')
+  await openSignedIn(there, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
   await there.getByRole('button', { name: 'Continue' }).click()
   await expect(there.getByLabel('Cores')).toHaveValue('3')
   // "Draft saved" is already shown for the previous change.
@@ -51,7 +49,7 @@ test('a form keeps its draft across reloads and devices until the change is made
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Change cores, memory of home-assistant' }).click()
   await page.waitForURL(/\/runs\/\d+/)
-  await page.goto('/c/healthy/runs/ask?runbook=guest-config&vmid=101')
+  await navigate(page, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
   await expect(cores).toBeVisible()
   await expect(page.getByRole('button', { name: 'Continue' })).toHaveCount(0)
 })

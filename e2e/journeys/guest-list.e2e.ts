@@ -1,7 +1,8 @@
-import { accessibilityViolations } from '../every-route.ts'
+import { accessibilityViolations } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
-test('the list finds a guest by its address, leaves out templates and remembers its columns', async ({
+test('the list finds a guest by its address, leaves out templates, remembers its columns and selects a range', async ({
   page,
   openSignedIn,
 }) => {
@@ -20,8 +21,20 @@ test('the list finds a guest by its address, leaves out templates and remembers 
   await expect(rowOf('jellyfin')).toHaveCount(0)
   await expect(rowOf('windows-taxes')).toContainText('office')
 
-  await page.goto('/c/home-lab/guests?state=templates')
+  await navigate(page, '/c/home-lab/guests?state=templates')
   await expect(rowOf('debian-13-template')).toBeVisible()
+
+  await navigate(page, '/c/home-lab/guests')
+  const ticks = page.getByRole('checkbox', { name: /^Select (?!all)/ })
+  await ticks.nth(0).focus()
+  await page.keyboard.press('Space')
+  await page.keyboard.press('Shift+ArrowDown')
+  await page.keyboard.press('Shift+ArrowDown')
+  await expect(page.getByText('3 selected')).toBeVisible()
+  await page.getByRole('button', { name: 'Clear selection' }).click()
+  await ticks.nth(0).click()
+  await ticks.nth(3).click({ modifiers: ['Shift'] })
+  await expect(page.getByText('4 selected')).toBeVisible()
 })
 
 test('a proposed web page becomes a link when it is confirmed', async ({ page, openSignedIn }) => {

@@ -1,3 +1,4 @@
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 const soon = { timeout: 90_000 }
@@ -15,18 +16,18 @@ test('updates are turned on for a VM, which is checked at once, and turned off a
   await dialog.getByRole('button', { name: 'Turn on and check' }).click()
   await expect(page.getByRole('row', { name: /^openssl security/ })).toBeVisible(soon)
 
-  await page.goto('/c/home-lab/updates')
+  await navigate(page, '/c/home-lab/updates')
   await expect(page.getByRole('row', { name: /nextcloud/ }).first()).toContainText('12 packages')
   await expect(page.getByRole('row', { name: /windows-taxes/ })).toContainText('Windows has its own updater')
   await page.getByRole('link', { name: 'Update 1 guest' }).click()
   await expect(page.getByText(/^Order: nextcloud/)).toBeVisible()
 
-  await page.goto('/c/home-lab/schedules')
-  await expect(page.getByText('Check nextcloud for updates')).toBeVisible()
-  await page.goto('/c/home-lab/guests/105/updates')
+  await navigate(page, '/c/home-lab/schedules')
+  await expect(page.getByRole('main').getByText('Check nextcloud for updates')).toBeVisible()
+  await navigate(page, '/c/home-lab/guests/105/updates')
   await page.getByRole('button', { name: 'Turn off updates' }).click()
   await expect(page.getByText('Updates are off for this guest')).toBeVisible()
-  await page.goto('/c/home-lab/schedules')
+  await navigate(page, '/c/home-lab/schedules')
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-  await expect(page.getByText('Check nextcloud for updates')).toHaveCount(0)
+  await expect(page.getByRole('main').getByText('Check nextcloud for updates')).toHaveCount(0)
 })

@@ -1,12 +1,11 @@
-import type { Page } from '@playwright/test'
-import { accessibilityViolations } from '../every-route.ts'
+import { accessibilityViolations } from '../page-checks.ts'
+import { inGuestList, inMainMenu, progress } from '../locators.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
-
-const progress = (page: Page) => page.getByRole('region', { name: 'Running changes' })
 
 test('a VM is made from an ISO image, and gets one more disk and another network card', async ({ page, signIn }) => {
   await signIn(page)
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
+  await inMainMenu(page, 'Guests').click()
   // The overview has the same menu.
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Guests/)
   await page.getByRole('button', { name: 'Create', exact: true }).click()
@@ -17,8 +16,8 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Create VM office' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create VM office: done', { timeout: 60_000 })
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
-  await page.getByRole('link', { name: 'office', exact: true }).click()
+  await inMainMenu(page, 'Guests').click()
+  await inGuestList(page, 'office').click()
 
   await page.getByRole('link', { name: 'Hardware', exact: true }).click()
   await page.getByRole('button', { name: 'Add disk' }).click()
@@ -38,12 +37,22 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await expect(network).toContainText('VLAN tag 20')
 })
 
-test('a USB device is passed through to a VM, and the consequences are shown first', async ({ page, openSignedIn }) => {
+test('a USB device is passed through with its consequences shown first, and a snapshot is taken, each in its tab', async ({
+  page,
+  openSignedIn,
+}) => {
   await openSignedIn(page, '/c/home-lab/guests/105/hardware?edit=add-device')
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()
   await page.getByRole('group', { name: 'Add device' }).getByRole('button', { name: 'Add device' }).click()
   await expect(progress(page)).toContainText('Add zigbee to nextcloud Done', { timeout: 60_000 })
+
+  await navigate(page, '/c/home-lab/guests/105/snapshots')
+  await page.getByRole('button', { name: 'Take snapshot' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('textbox').fill('before-upgrade')
+  await dialog.getByRole('button', { name: /before-upgrade/ }).click()
+  await expect(page.getByRole('region', { name: 'Snapshots' })).toContainText('before-upgrade', { timeout: 60_000 })
 })
 
 test('more memory with a reboot takes three presses on the guest’s page, and its undo two', async ({
@@ -67,13 +76,4 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   await page.getByRole('button', { name: /^Undo: Memory 6.GiB → 8.GiB/ }).click({ timeout: 60_000 })
   await page.getByRole('dialog').getByRole('button', { name: 'Put back settings of nextcloud' }).click()
   await expect(page.getByRole('region', { name: 'Settings' })).toContainText(/6.GiB · pending/, { timeout: 60_000 })
-})
-
-test('a snapshot is taken without leaving its tab', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/guests/105/snapshots')
-  await page.getByRole('button', { name: 'Take snapshot' }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByRole('textbox').fill('before-upgrade')
-  await dialog.getByRole('button', { name: /before-upgrade/ }).click()
-  await expect(page.getByRole('region', { name: 'Snapshots' })).toContainText('before-upgrade', { timeout: 60_000 })
 })

@@ -1,3 +1,4 @@
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test('from what changed since yesterday to the history of a guest', async ({ page, signIn }) => {
@@ -8,7 +9,7 @@ test('from what changed since yesterday to the history of a guest', async ({ pag
   await page.getByRole('radio', { name: '7 days' }).click()
   await expect(page).toHaveURL(/history\?days=/)
 
-  await page.goto('/c/home-lab/guests/102/activity')
+  await navigate(page, '/c/home-lab/guests/102/activity')
   const history = page.getByRole('region', { name: /^History/ })
   await expect(history).toContainText('recorded since')
   await expect(history.getByRole('img', { name: /recorded since/ })).toBeVisible()

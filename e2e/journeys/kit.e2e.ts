@@ -1,4 +1,4 @@
-import { accessibilityViolations } from '../every-route.ts'
+import { accessibilityViolations } from '../page-checks.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('the components work by keyboard, and axe finds nothing serious while they are open', async ({ page, signIn }) => {

@@ -1,4 +1,4 @@
-import { onEveryRoute } from '../every-route.ts'
+import { crawl } from '../crawl.ts'
 import { routes } from '../routes.ts'
 import { expect, test } from '../world.ts'
 
@@ -10,30 +10,22 @@ const labs = [
   { cluster: 'upgraded', node: 'px2', guest: '101', container: '103' },
 ]
 
-/** The pages of a signed-in user. No change has run yet, so there is none with the number 1. */
-const pages = routes.filter((route) => /^\/(c|settings|about)\b/.test(route) && !route.endsWith('/runs/1'))
+/** These show the same for every cluster, or the same as another route, so the home lab's crawl covers them. */
+const repeats = /^\/(settings(\/clusters\/add|\/backup|\/audit)?|about\/api|c\/\{cluster\}\/(quorum|runs))$/
 
-test.describe.configure({ mode: 'parallel' })
+/** The pages of a signed-in user. No change has run yet, so there is none with the number 1. */
+const pages = routes.filter(
+  (route) => /^\/(c|settings|about)\b/.test(route) && !route.endsWith('/runs/1') && !repeats.test(route),
+)
 
 for (const lab of labs)
-  test.describe(lab.cluster, () => {
-    test.use({ scenario: lab.cluster })
-    test('every page loads all its sections', async ({ page, signIn }) => {
-      test.setTimeout(180_000)
-      const refused: string[] = []
-      page.on('response', (response) => {
-        if (response.url().includes('/api/') && response.status() >= 400)
-          refused.push(`${response.status()} ${response.url()}`)
-      })
-      await signIn(page)
-      await page.waitForURL(`**/c/${lab.cluster}`)
-      const plan = encodeURIComponent(JSON.stringify({ vmid: Number(lab.guest), action: 'stop' }))
-      await onEveryRoute(page, (route) => expect(page.getByText('Could not load data'), route).toHaveCount(0), {
-        place: { ...lab, plan },
-        only: pages,
-      })
-      expect(refused).toEqual([])
-    })
+  crawl(`every page of ${lab.cluster} loads all its sections`, {
+    params: { ...lab, plan: encodeURIComponent(JSON.stringify({ vmid: Number(lab.guest), action: 'stop' })) },
+    routes: pages,
+    async check({ page, path, refused }) {
+      await expect(page.getByText('Could not load data'), path).toHaveCount(0)
+      expect(refused, path).toEqual([])
+    },
   })
 
 test.describe('a user of Active Directory', () => {

@@ -36,15 +36,13 @@ async function watchHandOver(context: BrowserContext, held: () => Page[]): Promi
 test('eight tabs share one live stream, which another tab takes over when its holder closes or hangs', async ({
   context,
   page,
-  signIn,
   simulator,
+  openSignedIn,
 }) => {
   const held = holders(context)
   const handedOver = await watchHandOver(context, held)
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  const guest = `${page.url()}/guests/105`
-  await page.goto(guest)
+  const guest = '/c/home-lab/guests/105'
+  await openSignedIn(page, guest)
   for (let count = 1; count < 8; count += 1) await (await context.newPage()).goto(guest)
   /** Checks that all tabs but `except` show the new state. */
   const show = async (state: 'running' | 'stopped', except?: Page) => {
@@ -62,18 +60,17 @@ test('eight tabs share one live stream, which another tab takes over when its ho
   await show('running')
 
   const [second] = held()
-  await second?.evaluate(() => {
-    const hang = () => {
-      const end = Date.now() + 12_000
-      while (Date.now() < end);
-    }
-    setTimeout(hang, 100)
-  })
+  if (!second) throw new Error('No tab holds the stream')
+  // A tab that is paused in the debugger hangs for exactly as long as the test needs.
+  const devtools = await context.newCDPSession(second)
+  await devtools.send('Debugger.enable')
+  await devtools.send('Debugger.pause')
   await expect.poll(() => held().some((tab) => tab !== second)).toBe(true)
   await show('stopped', second)
+  await devtools.send('Debugger.disable')
   // The tab then receives updates like the others.
   await show('running')
-  expect(held()).toHaveLength(1)
+  await expect.poll(() => held().length).toBe(1)
   expect(held()).not.toEqual([second])
   expect(await held()[0]?.evaluate(() => localStorage.getItem('lock-stolen'))).not.toBeNull()
 })

@@ -1,4 +1,6 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { inMainMenu } from '../locators.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test('a USB network card is added to the bridge, and the rollback is shown before it is applied', async ({
@@ -8,7 +10,7 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
 }) => {
   await simulator.event('card-plug', { node: 'birch' })
   await signIn(page)
-  await page.getByRole('navigation').getByRole('link', { name: 'Nodes', exact: true }).first().click()
+  await inMainMenu(page, 'Nodes').click()
   // Scoped to the table, because the overview's links would match until the list has loaded.
   await page.getByRole('table').getByRole('link', { name: 'birch', exact: true }).click()
   await page.getByRole('link', { name: 'Network', exact: true }).click()
@@ -28,22 +30,19 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Apply network changes on birch: done', {
     timeout: 60_000,
   })
-  await page.getByRole('link', { name: 'birch' }).first().click()
+  await page.getByRole('main').getByRole('link', { name: 'birch', exact: true }).first().click()
   await page.getByRole('link', { name: 'Network', exact: true }).click()
   await expect(network).not.toContainText('Pending changes')
   await expect(network).not.toContainText('Not in use')
 })
 
 test.describe('with SSH access', () => {
-  test.setTimeout(150_000)
   // The node waits 90 s for the user's confirmation.
   test.use({ speed: 2 })
 
-  test('a network change only stays if a user confirms it', async ({ page, signIn, simulator }) => {
+  test('a network change only stays if a user confirms it', async ({ page, simulator, openSignedIn }) => {
     await simulator.event('network-stage', { node: 'birch', iface: 'vmbr0', set: { mtu: '1492' } })
-    await signIn(page)
-    const [, cluster] = /\/c\/([^/]+)/.exec(page.url()) ?? []
-    await page.goto(`/settings/clusters/${cluster}/shell`)
+    await openSignedIn(page, '/settings/clusters/home-lab/shell')
     const birch = page.getByRole('region', { name: /^birch/ })
     await birch.getByRole('button', { name: 'Show host key' }).click()
     await birch.getByLabel('The host key on the node is the same').check()
@@ -51,7 +50,7 @@ test.describe('with SSH access', () => {
     await birch.getByRole('button', { name: 'Test', exact: true }).click()
     await expect(birch.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
 
-    await page.goto(`/c/${cluster}/runs/new?runbook=network-apply&input=${encodeURIComponent('{"node":"birch"}')}`)
+    await navigate(page, `/c/home-lab/runs/new?runbook=network-apply&input=${encodeURIComponent('{"node":"birch"}')}`)
     await expect(page.getByText(/^Unless the change is confirmed within 90 s/)).toBeVisible()
     await page.getByRole('textbox').fill('birch')
     await page.getByRole('button', { name: 'Apply network changes on birch' }).click()

@@ -1,4 +1,4 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test('a stopped service appears in the live log, and its problem leads to its unit and time', async ({

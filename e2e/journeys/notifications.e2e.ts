@@ -1,10 +1,12 @@
 import { createECDH, randomBytes } from 'node:crypto'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
-test.use({ serviceWorkers: 'allow' })
-
-test('an admin adds a notification target, tests it, and removes it', async ({ page, openSignedIn }) => {
+test('an admin adds a notification target, tests it, and replaces it by a heartbeat that Steward calls', async ({
+  page,
+  openSignedIn,
+}) => {
   await openSignedIn(page, '/settings')
   await page.getByRole('main').getByRole('link', { name: 'Notifications', exact: true }).click()
   await expect(page.getByText('No notification target')).toBeVisible()
@@ -33,19 +35,17 @@ test('an admin adds a notification target, tests it, and removes it', async ({ p
   await page.getByRole('button', { name: 'Remove' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
   await expect(page.getByText('No notification target')).toBeVisible()
-})
 
-test('a heartbeat URL is called while Steward is running', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/settings/notifications/new')
+  await navigate(page, '/settings/notifications/new')
   await page.getByLabel('Service', { exact: true }).selectOption('heartbeat')
   await expect(page.getByLabel('Quiet hours')).toBeHidden()
   await page.getByLabel('URL').fill('https://hc-ping.com/3f0c2a7e')
   await page.getByRole('button', { name: 'Send test' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 OK')
   await page.getByRole('button', { name: 'Save' }).click()
-  const row = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /Heartbeat/ })
-  await expect(row).toContainText('every 5 minutes')
-  await expect(row).toContainText('200 OK', { timeout: 20_000 })
+  const heartbeat = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /Heartbeat/ })
+  await expect(heartbeat).toContainText('every 5 minutes')
+  await expect(heartbeat).toContainText('200 OK', { timeout: 20_000 })
 })
 
 test('PVE sends its own notifications to Steward after one run', async ({ page, openSignedIn }) => {
@@ -55,58 +55,64 @@ test('PVE sends its own notifications to Steward after one run', async ({ page, 
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Send PVE notifications to Steward' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 60_000 })
-  await page.goto('/settings/notifications')
+  await navigate(page, '/settings/notifications')
   const row = page.getByRole('table', { name: 'Notifications from PVE' }).getByRole('row').last()
   await expect(row).toContainText('Test notification')
   expect(await fitsViewportWidth(page)).toBe(true)
   expect(await accessibilityViolations(page)).toEqual([])
 })
 
-test('a browser is set up, and shows what is pushed to it', async ({ page, openSignedIn, server }) => {
-  const context = page.context()
-  await context.grantPermissions(['notifications'])
-  // No push service is reachable from the tests, so its subscription is faked. Everything else is the real browser.
-  const subscription = {
-    endpoint: 'https://push.example.org/send/abc',
-    keys: {
-      p256dh: createECDH('prime256v1').generateKeys('base64url'),
-      auth: randomBytes(16).toString('base64url'),
-    },
-  }
-  await page.addInitScript((made) => {
-    const own: PushSubscription = Object.create(PushSubscription.prototype)
-    PushManager.prototype.subscribe = async () => Object.assign(own, { toJSON: () => made })
-  }, subscription)
-  await openSignedIn(page, '/settings/notifications/new')
-  await page.getByLabel('Service', { exact: true }).selectOption('push')
-  await page.getByRole('button', { name: 'Allow in this browser' }).click()
-  await expect(page.getByText('Allowed in this browser')).toBeVisible()
-  await page.getByRole('button', { name: 'Send test' }).click()
-  await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200')
-  await page.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByRole('table', { name: 'Notification targets' })).toContainText('root@pam, Linux')
+test.describe('with a service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
 
-  // A headless browser cannot display notifications.
-  const [worker] = context.serviceWorkers()
-  await worker?.evaluate(() => {
-    ServiceWorkerRegistration.prototype.showNotification = async (title, options) =>
-      void Reflect.set(globalThis, 'shown', [title, options?.data.link])
+  test('a browser is set up, and shows what is pushed to it', async ({ page, openSignedIn, server }) => {
+    const context = page.context()
+    await context.grantPermissions(['notifications'])
+    // No push service is reachable from the tests, so its subscription is faked. Everything else is the real browser.
+    const subscription = {
+      endpoint: 'https://push.example.org/send/abc',
+      keys: {
+        p256dh: createECDH('prime256v1').generateKeys('base64url'),
+        auth: randomBytes(16).toString('base64url'),
+      },
+    }
+    await page.addInitScript((made) => {
+      const own: PushSubscription = Object.create(PushSubscription.prototype)
+      PushManager.prototype.subscribe = async () => Object.assign(own, { toJSON: () => made })
+    }, subscription)
+    await openSignedIn(page, '/settings/notifications/new')
+    await page.getByLabel('Service', { exact: true }).selectOption('push')
+    await page.getByRole('button', { name: 'Allow in this browser' }).click()
+    await expect(page.getByText('Allowed in this browser')).toBeVisible()
+    await page.getByRole('button', { name: 'Send test' }).click()
+    await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200')
+    await page.getByRole('button', { name: 'Save' }).click()
+    await expect(page.getByRole('table', { name: 'Notification targets' })).toContainText('root@pam, Linux')
+
+    // A headless browser cannot display notifications.
+    const [worker] = context.serviceWorkers()
+    await worker?.evaluate(() => {
+      ServiceWorkerRegistration.prototype.showNotification = async (title, options) =>
+        void Reflect.set(globalThis, 'shown', [title, options?.data.link])
+    })
+    const devtools = await context.newCDPSession(page)
+    const registered = new Promise<string>((done) =>
+      devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
+        const [first] = registrations
+        if (first) done(first.registrationId)
+      }),
+    )
+    await devtools.send('ServiceWorker.enable')
+    const link = `${server.url}/c/home-lab/findings`
+    await devtools.send('ServiceWorker.deliverPushMessage', {
+      origin: server.url,
+      registrationId: await registered,
+      data: JSON.stringify({ title: 'cedar is offline', body: 'Cluster: home', link, tag: link, isLoud: true }),
+    })
+    await expect
+      .poll(() => worker?.evaluate(() => Reflect.get(globalThis, 'shown')))
+      .toEqual(['cedar is offline', link])
   })
-  const devtools = await context.newCDPSession(page)
-  const registered = new Promise<string>((done) =>
-    devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
-      const [first] = registrations
-      if (first) done(first.registrationId)
-    }),
-  )
-  await devtools.send('ServiceWorker.enable')
-  const link = `${server.url}/c/home-lab/findings`
-  await devtools.send('ServiceWorker.deliverPushMessage', {
-    origin: server.url,
-    registrationId: await registered,
-    data: JSON.stringify({ title: 'cedar is offline', body: 'Cluster: home', link, tag: link, isLoud: true }),
-  })
-  await expect.poll(() => worker?.evaluate(() => Reflect.get(globalThis, 'shown'))).toEqual(['cedar is offline', link])
 })
 
 test.describe('a cluster that had problems before it was connected', () => {

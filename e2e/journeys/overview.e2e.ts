@@ -1,11 +1,16 @@
-import { accessibilityViolations } from '../every-route.ts'
+import { accessibilityViolations } from '../page-checks.ts'
+import { inMainMenu } from '../locators.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
-test('a healthy cluster says so in one sentence, with the age of the data', async ({ page, signIn }) => {
+test('a healthy cluster says so in one sentence, and a node that dies is shown without a reload', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
-  for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByText(node).first()).toBeVisible()
+  for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByRole('region', { name: node })).toBeVisible()
   await expect(
     page.getByRole('region', { name: 'birch' }).getByRole('link', { name: 'paperless', exact: true }),
   ).toBeVisible()
@@ -14,6 +19,13 @@ test('a healthy cluster says so in one sentence, with the age of the data', asyn
     await expect(answers).toContainText(answer)
   await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ packages/ })).toBeVisible()
   await expect(page.getByRole('region', { name: 'Since yesterday' })).toBeInViewport({ ratio: 1 })
+
+  await simulator.event('node-power-off', { node: 'cedar' })
+  await simulator.advance(15)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
+  await inMainMenu(page, 'Guests').click()
+  const row = page.getByRole('row', { name: /frigate/ })
+  await expect(row.getByRole('cell', { name: 'state unknown, was running' })).toBeVisible()
 })
 
 test.describe('a large cluster', () => {
@@ -25,26 +37,10 @@ test.describe('a large cluster', () => {
   })
 })
 
-test('a node that dies while the page is open is shown without a reload', async ({ page, signIn, simulator }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await simulator.event('node-power-off', { node: 'cedar' })
-  await simulator.advance(15)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
-  const row = page.getByRole('row', { name: /frigate/ })
-  await expect(row.getByRole('cell', { name: 'state unknown, was running' })).toBeVisible()
-})
-
-test('the demo banner switches the scenario, and the same user stays signed in', async ({ page, signIn }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
-  await expect(page).toHaveURL(/three-nodes-one-dead/)
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
-})
-
-test('the headline waits for the problems, however late they come', async ({ page, signIn }) => {
+test('the headline waits for late problems, and the demo banner switches the scenario without a new sign-in', async ({
+  page,
+  signIn,
+}) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.addInitScript(() => {
@@ -62,23 +58,36 @@ test('the headline waits for the problems, however late they come', async ({ pag
   const said = await page.locator('html').getAttribute('data-said')
   expect(said).toContain('Overview')
   expect(said).not.toContain('Checking')
+
+  await page.unrouteAll({ behavior: 'wait' })
+  await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
+  await expect(page).toHaveURL(/three-nodes-one-dead/)
+  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
 })
 
 test.describe('a single node', () => {
   test.use({ scenario: 'single-node' })
-  test('is a single node, never "quorum lost"', async ({ page, signIn }) => {
+  test('needs no votes, and is never shown as "quorum lost"', async ({ page, signIn }) => {
     await signIn(page)
     await expect(page.getByRole('list', { name: 'At a glance' })).toContainText('Storage')
     await expect(page.getByText('If a node fails')).toHaveCount(0)
     await expect(page.getByText(/quorum (is )?lost/i)).toHaveCount(0)
+
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
+    await expect(page.getByText(/pvecm/)).toHaveCount(0)
   })
 })
 
 test.describe('a token without permissions', () => {
   test.use({ scenario: 'poor-token' })
-  test('is never shown as an empty, healthy cluster', async ({ page, signIn }) => {
+  test('is never shown as an empty, healthy cluster, and the missing permission is named', async ({ page, signIn }) => {
     await signIn(page)
     await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
+
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')
+    await expect(page.getByText('Missing permission: Sys.Audit on /')).toBeVisible()
   })
 })
 
@@ -92,12 +101,6 @@ test.describe('several clusters', () => {
     await expect(page.getByRole('row', { name: /second/ })).toContainText('Not signed in')
     expect(await accessibilityViolations(page)).toEqual([])
   })
-})
-
-test('with one cluster, the page of all clusters leads to its overview', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.goto('/clusters')
-  await expect(page).toHaveURL(/\/c\/home-lab$/)
 })
 
 test('a full storage becomes the headline, with its chart and the way to free space', async ({

@@ -15,7 +15,7 @@ test.use({
 
 const isAlive = (page: Page) => expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
 
-test('after opening eight URLs in one tab and going back twice, each page is still live', async ({
+test('after opening eight URLs in one tab and going back, each page is still live, and a console reconnects', async ({
   page,
   signIn,
   simulator,
@@ -45,12 +45,7 @@ test('after opening eight URLs in one tab and going back twice, each page is sti
     const row = address === 'guests' ? page.getByRole('row').filter({ hasText: 'nextcloud' }) : page.getByRole('main')
     await expect(row.getByText(state).first()).toBeVisible()
   }
-})
 
-test('a console reconnects when its page is restored', async ({ page, signIn }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  const home = page.url()
   await page.goto(`${home}/guests/105/console`)
   const connected = page.getByRole('status').filter({ hasText: 'connected' })
   await expect(connected).toBeVisible()

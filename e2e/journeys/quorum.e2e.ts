@@ -1,7 +1,11 @@
-import { accessibilityViolations } from '../every-route.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { accessibilityViolations } from '../page-checks.ts'
+import { expect, test } from '../world.ts'
 
-test('a healthy cluster shows who votes, and that any one node may fail', async ({ page, signIn }) => {
+test('a healthy cluster shows who votes, and is no longer shown as healthy once it has gone silent', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
   await signIn(page)
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   await page.getByRole('link', { name: 'Quorum', exact: true }).click()
@@ -12,26 +16,7 @@ test('a healthy cluster shows who votes, and that any one node may fail', async 
     await expect(votes.getByRole('row', { name: node })).toContainText('on failure: 2 of 3 votes, quorate')
   await expect(page.getByText('No QDevice needed')).toBeVisible()
   await expect(page.getByText('pvecm qdevice setup')).toHaveCount(0)
-})
 
-test('the palette finds the quorum page, which can be reached by keyboard alone', async ({ page, signIn }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.keyboard.press('Control+k')
-  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
-  await page.keyboard.type('quorum')
-  await expect(page.getByRole('option', { name: /Quorum/ })).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('heading', { level: 1, name: /any 1 node can fail/ })).toBeFocused()
-})
-
-test('a cluster that has gone silent is not shown as healthy based on its last values', async ({
-  page,
-  signIn,
-  simulator,
-}) => {
-  await signIn(page)
-  await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   await expect(page.getByRole('img', { name: 'Status: OK' })).toBeVisible()
   for (const node of ['alder', 'birch', 'cedar']) await simulator.event('pveproxy-stop', { node })
   await expect(page.getByText(/^Outdated: data from/)).toBeVisible({ timeout: 60_000 })
@@ -75,25 +60,5 @@ test.describe('a network split', () => {
     await expect(views.getByRole('row', { name: /^left/ })).toContainText('quorate')
     await expect(views.getByRole('row', { name: /^right/ })).toContainText('no quorum')
     expect(await accessibilityViolations(page)).toEqual([])
-  })
-})
-
-test.describe('a single node', () => {
-  test.use({ scenario: 'single-node' })
-  test('has no votes and needs none', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
-    await expect(page.getByText(/pvecm/)).toHaveCount(0)
-  })
-})
-
-test.describe('an account without permissions', () => {
-  test.use({ scenario: 'poor-token' })
-  test('sees which permission is missing, and never that all is well', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')
-    await expect(page.getByText('Missing permission: Sys.Audit on /')).toBeVisible()
   })
 })

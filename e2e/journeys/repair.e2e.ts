@@ -1,13 +1,10 @@
-import type { Page } from '@playwright/test'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
-import { expect, test } from '../world.ts'
-
-test.setTimeout(150_000)
-
-const headline = (page: Page) => page.getByRole('heading', { level: 1 })
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { headline, manualStep } from '../locators.ts'
+import { navigate } from '../navigate.ts'
+import { expect, phone, test } from '../world.ts'
 
 test.describe('a node is dead, on a phone', () => {
-  test.use({ scenario: 'three-nodes-one-dead', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use({ scenario: 'three-nodes-one-dead', ...phone })
 
   test('one of its guests is started on another node by hand, once the node is declared off', async ({
     page,
@@ -36,10 +33,10 @@ test.describe('a node is dead, on a phone', () => {
     await go.tap()
     await expect(headline(page)).toHaveText(`Run one command on ${target} to continue`)
     const moved = `mv /etc/pve/nodes/blue/qemu-server/301.conf /etc/pve/nodes/${target}/qemu-server/301.conf`
-    await expect(page.getByText(moved).first()).toBeVisible()
+    await expect(manualStep(page)).toContainText(moved)
     await simulator.event('guest-set', { vmid: 301, node: target })
     await expect(headline(page)).toHaveText(`Start mail on ${target}: done`, { timeout: 90_000 })
-    await page.goto('/c/three-nodes-one-dead/nodes/blue')
+    await navigate(page, '/c/three-nodes-one-dead/nodes/blue')
     await expect(page.getByRole('region', { name: 'Changed since it failed' })).toContainText(`Start mail on ${target}`)
   })
 })
@@ -62,7 +59,7 @@ test.describe('one of two nodes is off', () => {
       await page.getByLabel('Type south to confirm').fill('south')
       await page.getByRole('button', { name: 'Lower expected votes to 1' }).click()
       await expect(headline(page)).toHaveText('Run one command on north to continue')
-      await expect(page.getByText('pvecm expected 1').first()).toBeVisible()
+      await expect(manualStep(page)).toContainText('pvecm expected 1')
       await simulator.event('quorum-expected', { node: 'north', votes: 1 })
       await expect(headline(page)).toHaveText('Lower expected votes to 1: done', { timeout: 60_000 })
       await expect(page.getByText('Do not restart corosync on north').first()).toBeVisible()
@@ -108,7 +105,7 @@ test.describe('a removed node has left guests', () => {
     await expect(page.getByText('The configuration of old-wiki (302) is deleted')).toBeVisible()
     await page.getByLabel('Type walnut to confirm').fill('walnut')
     await page.getByRole('button', { name: 'Remove the directory of walnut' }).click()
-    await expect(page.getByText('rm -r /etc/pve/nodes/walnut').first()).toBeVisible()
+    await expect(manualStep(page)).toContainText('rm -r /etc/pve/nodes/walnut')
     await expect(page.getByText('continues automatically')).toBeVisible()
     await simulator.event('node-folder-remove', { node: 'walnut' })
     await expect(headline(page)).toHaveText('Remove the directory of walnut: done', { timeout: 60_000 })
@@ -159,7 +156,7 @@ test.describe('corosync.conf', () => {
     await expect(page.getByText('Online afterwards: 4 votes, 3 needed')).toBeVisible()
     await page.getByLabel('Type corosync.conf to confirm').fill('corosync.conf')
     await page.getByRole('button', { name: 'Change corosync links and votes' }).click()
-    await expect(page.getByText('nano /etc/pve/corosync.conf.new').first()).toBeVisible()
+    await expect(manualStep(page)).toContainText('nano /etc/pve/corosync.conf.new')
     await expect(page.getByText('continues automatically')).toBeVisible()
     const text = 'nodelist {\n  node {\n name: alder\n quorum_votes: 2\n }\n}\ntotem {\n config_version: 4\n}\n'
     await simulator.event('corosync-write', { text })
@@ -181,7 +178,7 @@ test.describe('corosync does not start', () => {
     await page.getByRole('link', { name: 'Repair corosync.conf on hazel' }).click({ timeout: 90_000 })
     await page.getByLabel('Type hazel to confirm').fill('hazel')
     await page.getByRole('button', { name: 'Repair corosync.conf on hazel' }).click()
-    await expect(page.getByText(/scp -o .* root@\S+:\/etc\/pve\/corosync\.conf/).first()).toBeVisible()
+    await expect(manualStep(page)).toContainText(/scp -o .* root@\S+:\/etc\/pve\/corosync\.conf/)
     await expect(page.getByText('continues automatically')).toBeVisible()
     await simulator.event('corosync-file-set', { node: 'hazel' })
     await simulator.event('corosync-start', { node: 'hazel' })
@@ -190,7 +187,7 @@ test.describe('corosync does not start', () => {
 })
 
 test.describe('a node dies during a migration, on a phone', () => {
-  test.use({ scenario: 'healthy', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use({ scenario: 'healthy', ...phone })
 
   test('the change asks for a decision, says where the guest is, and links to the node', async ({
     page,

@@ -1,15 +1,10 @@
-import type { Page } from '@playwright/test'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
-import { expect, test } from '../world.ts'
-
-test.setTimeout(150_000)
-
-const headline = (page: Page) => page.getByRole('heading', { level: 1 })
-const progress = (page: Page) => page.getByRole('region', { name: 'Running changes' })
-const inMainMenu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).last()
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { headline, inGuestList, inMainMenu, manualStep, progress } from '../locators.ts'
+import { navigate } from '../navigate.ts'
+import { expect, phone, test } from '../world.ts'
 
 test.describe('a hung shutdown, on a phone', () => {
-  test.use({ scenario: 'hung-shutdown', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use({ scenario: 'hung-shutdown', ...phone })
 
   test(
     'a guest that ignores the power button is found stuck and rescued in three taps',
@@ -17,8 +12,7 @@ test.describe('a hung shutdown, on a phone', () => {
     async ({ page, signIn }) => {
       await signIn(page, 'lena@pve')
       await inMainMenu(page, 'Guests').tap()
-      await page.waitForURL('**/guests')
-      await page.getByRole('link', { name: 'web', exact: true }).first().tap()
+      await inGuestList(page, 'web').tap()
       await expect(page.getByText(/^shutdown hangs for/)).toBeVisible()
       // The button is on the first screen and large enough for a finger.
       const force = page
@@ -32,7 +26,7 @@ test.describe('a hung shutdown, on a phone', () => {
       await expect(
         page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
       ).toBeVisible()
-      await expect(page.getByText('Unsaved data in the guest is lost').first()).toBeVisible()
+      await expect(page.getByRole('dialog').getByText('Unsaved data in the guest is lost').first()).toBeVisible()
       await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
       expect(await fitsViewportWidth(page)).toBe(true)
       await page.getByRole('button', { name: 'Force stop web' }).tap()
@@ -48,11 +42,8 @@ test.describe('a hung shutdown, on a phone', () => {
     },
   )
 
-  test('a shutdown that is requested here and ignored offers the next step', async ({ page, signIn }) => {
-    await signIn(page, 'lena@pve')
-    await inMainMenu(page, 'Guests').tap()
-    await page.waitForURL('**/guests')
-    await page.getByRole('link', { name: 'web', exact: true }).first().tap()
+  test('a shutdown that is requested here and ignored offers the next step', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/hung-shutdown/guests/101', 'lena@pve')
     await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop' }).tap()
     await page.getByLabel('Start afterwards').check()
     await expect(page.getByRole('dialog')).toContainText('qm start')
@@ -65,7 +56,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await progress(page).getByRole('button', { name: 'Stop web', exact: true }).tap({ timeout: 60_000 })
     await page.getByRole('dialog').getByRole('button', { name: 'Stop web' }).tap()
     await expect(progress(page)).toContainText('Stop web Done', { timeout: 60_000 })
-    await page.goto('/c/hung-shutdown/runs')
+    await navigate(page, '/c/hung-shutdown/runs')
     await expect(page.getByRole('link', { name: 'Shut down web' })).toBeVisible()
     await expect(page.getByText('None', { exact: true })).toHaveCount(1)
   })
@@ -117,8 +108,8 @@ test.describe('locks', () => {
     await page.getByRole('menuitem', { name: 'Unlock' }).click()
     await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
     await expect(headline(page)).toHaveText('Run one command on attic to continue')
-    await expect(page.getByText('pct unlock 108').first()).toBeVisible()
-    await page.goto('/c/stale-locks')
+    await expect(manualStep(page)).toContainText('pct unlock 108')
+    await navigate(page, '/c/stale-locks')
     await page.getByRole('link', { name: 'Unlock ct-backup: waiting for a command' }).click()
     await page.getByRole('button', { name: 'Cancel' }).click()
     await expect(headline(page)).toHaveText('Cancelled')
@@ -134,7 +125,7 @@ test.describe('locks', () => {
     const banner = page.getByText(/Changes paused by root@pam until .*disks are being swapped/)
     await expect(banner).toBeVisible()
     expect(await accessibilityViolations(page)).toEqual([])
-    await page.goto('/c/stale-locks/guests/111')
+    await navigate(page, '/c/stale-locks/guests/111')
     await expect(banner).toBeVisible()
     await page.getByRole('button', { name: 'Reboot' }).click()
     await expect(page.getByText('changes are paused', { exact: true })).toBeVisible()
@@ -146,13 +137,13 @@ test.describe('locks', () => {
 })
 
 test.describe('several guests', () => {
-  test('are shut down and started as one run, also after a double click', async ({ page, signIn }) => {
-    await signIn(page)
+  test('are shut down and started as one run, also after a double click', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests')
     for (const [act, title] of [
       ['Shutdown', 'Shut down 2 guests'],
       ['Start', 'Start 2 guests'],
     ] as const) {
-      await page.goto('/c/home-lab/guests')
+      await navigate(page, '/c/home-lab/guests')
       await page.getByLabel('Select jellyfin').check()
       await page.getByLabel('Select nextcloud').check()
       await expect(page.getByText('2 selected')).toBeVisible()
@@ -162,21 +153,8 @@ test.describe('several guests', () => {
       await expect(headline(page)).toHaveText(`${title}: done`, { timeout: 60_000 })
       await expect(page.getByText('2 of 2 finished')).toBeVisible()
     }
-    await page.goto('/c/home-lab/runs')
+    await navigate(page, '/c/home-lab/runs')
     await expect(page.getByRole('link', { name: /guests$/ })).toHaveText(['Start 2 guests', 'Shut down 2 guests'])
-  })
-
-  test('get a snapshot each, as one change', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/home-lab/guests')
-    await page.getByLabel('Select jellyfin').check()
-    await page.getByLabel('Select nextcloud').check()
-    const bar = page.getByRole('group', { name: 'Actions' })
-    await bar.getByLabel('More actions').click()
-    await expect(page.getByRole('menuitem', { name: 'Backup now' })).toBeVisible()
-    await expect(page.getByRole('menuitem', { name: 'Migrate' })).toBeVisible()
-    await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
-    await page.getByRole('button', { name: 'Take snapshots of 2 guests' }).click()
-    await expect(headline(page)).toHaveText('Take snapshots of 2 guests: done', { timeout: 60_000 })
   })
 
   test('take a snapshot by its form, and Back does not call it a failure', async ({ page, openSignedIn }) => {
@@ -194,13 +172,13 @@ test.describe('several guests', () => {
     await expect(page.getByLabel('Name')).not.toHaveValue('before-update')
   })
 
-  test('are backed up and migrated together', async ({ page, signIn }) => {
-    await signIn(page)
+  test('are backed up, migrated and given a snapshot, each as one change', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests')
     for (const [verb, act] of [
       ['Backup now', /^Backup to /],
       ['Migrate', /^Migrate to alder/],
     ] as const) {
-      await page.goto('/c/home-lab/guests')
+      await navigate(page, '/c/home-lab/guests')
       await page.getByLabel('Select jellyfin').check()
       await page.getByLabel('Select nextcloud').check()
       const bar = page.getByRole('group', { name: 'Actions' })
@@ -210,20 +188,17 @@ test.describe('several guests', () => {
       await page.getByRole('button', { name: /2 guests/ }).click()
       await expect(headline(page)).toHaveText(/2 guests.*: done$/, { timeout: 90_000 })
     }
-  })
 
-  test('are chosen by range with the keyboard', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/home-lab/guests')
-    const ticks = page.getByRole('checkbox', { name: /^Select (?!all)/ })
-    await ticks.nth(0).focus()
-    await page.keyboard.press('Space')
-    await page.keyboard.press('Shift+ArrowDown')
-    await page.keyboard.press('Shift+ArrowDown')
-    await expect(page.getByText('3 selected')).toBeVisible()
-    await page.getByRole('button', { name: 'Clear selection' }).click()
-    await ticks.nth(0).click()
-    await ticks.nth(3).click({ modifiers: ['Shift'] })
-    await expect(page.getByText('4 selected')).toBeVisible()
+    await navigate(page, '/c/home-lab/guests')
+    await page.getByLabel('Select jellyfin').check()
+    await page.getByLabel('Select nextcloud').check()
+    const bar = page.getByRole('group', { name: 'Actions' })
+    await bar.getByLabel('More actions').click()
+    await expect(page.getByRole('menuitem', { name: 'Backup now' })).toBeVisible()
+    await expect(page.getByRole('menuitem', { name: 'Migrate' })).toBeVisible()
+    await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
+    await page.getByRole('button', { name: 'Take snapshots of 2 guests' }).click()
+    await expect(headline(page)).toHaveText('Take snapshots of 2 guests: done', { timeout: 60_000 })
   })
 })
 
@@ -248,7 +223,7 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   await page.getByRole('button', { name: 'Shut down jellyfin' }).click()
   await expect(progress(page)).toContainText('Shut down jellyfin Done', { timeout: 60_000 })
   // From the list, one click starts the guest without leaving the page.
-  await page.goto('/c/home-lab/guests')
+  await navigate(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'Start jellyfin' }).click()
   const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin', exact: true }) })
   await expect(progress(page)).toContainText('Start jellyfin Done', { timeout: 60_000 })
@@ -269,9 +244,8 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
 
 test('a plan that has changed since it was reviewed starts nothing, and the new one is shown', async ({
   page,
-  signIn,
+  openSignedIn,
 }) => {
-  await signIn(page)
   // Alters the first plan's identifier, as if something had changed between planning and starting.
   await page.route(
     '**/runs/plan',
@@ -281,7 +255,7 @@ test('a plan that has changed since it was reviewed starts nothing, and the new 
     },
     { times: 1 },
   )
-  await page.goto('/c/home-lab/guests/103')
+  await openSignedIn(page, '/c/home-lab/guests/103')
   await page.getByRole('button', { name: 'Reboot' }).click()
   await page.getByRole('button', { name: 'Reboot jellyfin' }).click()
   await expect(page.getByText('The state changed. Review the new plan.', { exact: false })).toBeVisible()
@@ -300,34 +274,32 @@ test('a change is scheduled for the night, and can be started early', async ({ p
   const headline = page.getByRole('heading', { level: 1 })
   await expect(headline).toHaveText(/^Starts .*02:00/)
   expect(await accessibilityViolations(page)).toEqual([])
-  await page.getByRole('navigation').getByRole('link', { name: 'Overview', exact: true }).first().click()
+  await inMainMenu(page, 'Overview').click()
   await page.getByRole('link', { name: /02:00 Reboot 2 guests/ }).click()
   await page.getByRole('button', { name: 'Start now' }).click()
   await expect(headline).toHaveText(/of 2 done|: done/)
 })
 
-for (const [name, width] of [
-  ['on a desktop', 1440],
-  ['on a phone', 390],
-] as const)
-  test.describe(`an undo over a newer change, ${name}`, () => {
-    test.use({ viewport: { width, height: 844 } })
-
-    test('shows what it would overwrite, and is decided by keyboard', async ({ page, signIn, simulator }) => {
-      await signIn(page)
-      const input = encodeURIComponent(JSON.stringify({ vmid: 101, set: { description: 'by Steward' } }))
-      await page.goto(`/c/home-lab/runs/new?runbook=guest-config&input=${input}`)
-      await page.getByRole('button', { name: /^Change .* of home-assistant/ }).click()
-      const undo = page.getByRole('button', { name: 'Undo', exact: true })
-      await expect(undo).toBeVisible({ timeout: 60_000 })
-      await simulator.event('guest-set', { vmid: 101, config: { description: '<b>by hand</b>' } })
-      await undo.press('Enter')
-      await expect(page.getByText('<b>by hand</b>')).toBeVisible()
-      expect(await fitsViewportWidth(page)).toBe(true)
-      expect(await accessibilityViolations(page)).toEqual([])
-      await page.getByRole('button', { name: 'Leave as is' }).press('Enter')
-      await undo.press('Enter')
-      await page.getByRole('button', { name: 'Undo anyway' }).press('Enter')
-      await expect(headline(page)).toHaveText('Undone')
-    })
-  })
+test('an undo over a newer change shows what it would overwrite, and is decided by keyboard', async ({
+  page,
+  simulator,
+  openSignedIn,
+}) => {
+  const input = encodeURIComponent(JSON.stringify({ vmid: 101, set: { description: 'by Steward' } }))
+  await openSignedIn(page, `/c/home-lab/runs/new?runbook=guest-config&input=${input}`)
+  await page.getByRole('button', { name: /^Change .* of home-assistant/ }).click()
+  const undo = page.getByRole('button', { name: 'Undo', exact: true })
+  await expect(undo).toBeVisible({ timeout: 60_000 })
+  await simulator.event('guest-set', { vmid: 101, config: { description: '<b>by hand</b>' } })
+  await undo.press('Enter')
+  await expect(page.getByText('<b>by hand</b>')).toBeVisible()
+  for (const width of [1440, 390]) {
+    await page.setViewportSize({ width, height: 844 })
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
+  }
+  await page.getByRole('button', { name: 'Leave as is' }).press('Enter')
+  await undo.press('Enter')
+  await page.getByRole('button', { name: 'Undo anyway' }).press('Enter')
+  await expect(headline(page)).toHaveText('Undone')
+})

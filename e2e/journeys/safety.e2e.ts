@@ -1,4 +1,4 @@
-import { accessibilityViolations } from '../every-route.ts'
+import { accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'upgraded' })
@@ -15,12 +15,12 @@ test.describe('two nodes with HA whose QDevice is gone', () => {
   test.use({ scenario: 'two-nodes' })
   test('a reboot is blocked, and starts only after the override and the typed name', async ({
     page,
-    signIn,
     simulator,
+    openSignedIn,
   }) => {
-    await signIn(page)
     await simulator.event('qdevice-disconnect', {})
-    await page.goto(
+    await openSignedIn(
+      page,
       `/c/two-nodes/runs/new?runbook=node-power&input=${encodeURIComponent('{"node":"pve2","command":"reboot"}')}`,
     )
     await expect(page.getByText(/Failed · HA resets pve1/)).toBeVisible()

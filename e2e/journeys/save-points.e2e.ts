@@ -1,4 +1,5 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test('a save point is created and rolled back with one press each', async ({ page, openSignedIn, simulator }) => {
@@ -15,7 +16,7 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Save point: before the new router: done')
 
   await simulator.event('guest-set', { vmid: 102, config: { memory: '4096' } })
-  await page.goto('/c/home-lab/runs')
+  await navigate(page, '/c/home-lab/runs')
   const list = page.getByRole('region', { name: 'Save points' })
   await expect(list.getByText('before the new router')).toBeVisible()
   for (const width of [390, 820, 1440]) {
@@ -32,19 +33,21 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await page.getByRole('button', { name: 'Bring back “before the new router”' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Bring back “before the new router”: done')
 
-  await page.goto('/c/home-lab/runs')
+  await navigate(page, '/c/home-lab/runs')
   await list.getByRole('link', { name: 'Remove: before the new router' }).click()
   await page.getByRole('button', { name: 'Remove save point “before the new router”' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Remove save point “before the new router”: done')
-  await page.goto('/c/home-lab/runs')
+  await navigate(page, '/c/home-lab/runs')
   await expect(page.getByRole('heading', { name: 'Finished' })).toBeVisible()
   await expect(list).toHaveCount(0)
 })
 
-test('the plan of a larger change offers a save point, which then waits for its removal', async ({ page, signIn }) => {
-  await signIn(page)
+test('the plan of a larger change offers a save point, which then waits for its removal', async ({
+  page,
+  openSignedIn,
+}) => {
   const input = JSON.stringify({ guests: { 101: { onboot: false }, 102: { onboot: false } } })
-  await page.goto(`/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
+  await openSignedIn(page, `/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
   await page.getByRole('button', { name: 'Create a save point for 2 guests first' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog.getByText(/^Removed automatically on /)).toBeVisible()
@@ -53,7 +56,7 @@ test('the plan of a larger change offers a save point, which then waits for its 
   await page.getByRole('button', { name: /2 guests/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/2 guests.*: done$/, { timeout: 60_000 })
 
-  await page.goto('/c/home-lab/runs')
+  await navigate(page, '/c/home-lab/runs')
   await page.getByRole('link', { name: /^will be removed / }).click()
   await expect(page.getByRole('button', { name: 'Start now' })).toBeVisible()
 })

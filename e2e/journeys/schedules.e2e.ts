@@ -1,4 +1,3 @@
-import { changeDirectlyInPve } from '../change-in-pve.ts'
 import { expect, test } from '../world.ts'
 
 test('a nightly shutdown is made from its plan, run once, paused and removed', async ({ page, openSignedIn }) => {
@@ -30,23 +29,12 @@ test('a nightly shutdown is made from its plan, run once, paused and removed', a
   await expect(row).toBeHidden()
 })
 
-test.describe(() => {
-  test.use({ speed: 5 })
-
-  test('a restore test creates its token, and shows what it has proven', async ({ page, openSignedIn, simulator }) => {
-    // A test does not start during a backup. The lab's first one is over after this, and its next is minutes away.
-    await changeDirectlyInPve(simulator, {
-      method: 'PUT',
-      path: '/cluster/backup/backup-5f1c2a90-3d1e',
-      args: { enabled: '0' },
-    })
-    await simulator.advance(600)
-    await openSignedIn(page, '/c/home-lab/backups/tests')
-    await expect(page.getByText(/restore over any guest/)).toBeVisible()
-    await page.getByRole('button', { name: 'Create token' }).click()
-    await expect(page.getByRole('button', { name: 'Remove token' })).toBeVisible()
-    const row = page.getByRole('row', { name: /pihole/ })
-    await row.getByRole('button', { name: 'Test restore' }).click()
-    await expect(row).toContainText('Proven: the copy booted', { timeout: 120_000 })
-  })
+test('a restore test creates its token, and shows what it has proven', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/backups/tests')
+  await expect(page.getByText(/restore over any guest/)).toBeVisible()
+  await page.getByRole('button', { name: 'Create token' }).click()
+  await expect(page.getByRole('button', { name: 'Remove token' })).toBeVisible()
+  const row = page.getByRole('row', { name: /pihole/ })
+  await row.getByRole('button', { name: 'Test restore' }).click()
+  await expect(row).toContainText('Proven: the copy booted', { timeout: 120_000 })
 })

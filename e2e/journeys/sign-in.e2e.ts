@@ -2,9 +2,13 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { totp } from '../totp.ts'
+import { inMainMenu } from '../locators.ts'
 import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
 
-test('a wrong password shows PVE’s message, and the right one opens the overview', async ({ page, signInByForm }) => {
+test('a wrong password shows PVE’s message, the right one opens the overview, and signing out closes it', async ({
+  page,
+  signInByForm,
+}) => {
   await page.goto('/sign-in')
   await page.getByLabel('User name').fill('root')
   await page.getByLabel('Password').fill('not this')
@@ -12,6 +16,12 @@ test('a wrong password shows PVE’s message, and the right one opens the overvi
   await expect(page.getByText('authentication failure')).toBeVisible()
   await signInByForm(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+
+  await page.getByRole('button', { name: 'Account of root@pam' }).click()
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click()
+  await expect(page).toHaveURL(/sign-in/)
+  await page.goto('/c/home-lab/guests')
+  await expect(page).toHaveURL(/sign-in/)
 })
 
 test('a second factor by TOTP', async ({ page, signInByForm, simulator }) => {
@@ -41,30 +51,11 @@ test('an OpenID realm signs in at its provider and comes back to the page that w
   await expect(page.getByRole('button', { name: 'Account of lena@sso' })).toBeVisible()
 })
 
-test('a user with two guests sees two guests and no quorum', async ({ page, signInByForm }) => {
-  await signInByForm(page, 'mia@pve')
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
-  await expect(page.getByText('home-assistant')).toBeVisible()
-  await expect(page.getByText('jellyfin')).toHaveCount(0)
-})
-
-test('signing out ends what an open page sees', async ({ page, signInByForm }) => {
-  await signInByForm(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.getByRole('button', { name: 'Account of root@pam' }).click()
-  await page.getByRole('button', { name: 'Sign out', exact: true }).click()
-  await expect(page).toHaveURL(/sign-in/)
-  await page.goto('/c/home-lab/guests')
-  await expect(page).toHaveURL(/sign-in/)
-})
-
 test('a form survives a reload and the end of its session, which hides it until the next sign-in', async ({
   page,
-  signInByForm,
+  openSignedIn,
 }) => {
-  await signInByForm(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/runs/ask?runbook=save-point&vmid=101')
+  await openSignedIn(page, '/c/home-lab/runs/ask?runbook=save-point&vmid=101')
   const name = page.getByLabel('Name', { exact: true })
   await name.fill(' ')
   await expect(page.getByText('Enter a name', { exact: true })).toBeVisible()
@@ -84,7 +75,7 @@ test('a form survives a reload and the end of its session, which hides it until 
   await expect(dialog).toBeHidden()
   await expect(name).toBeVisible()
   await expect(name).toHaveValue('before the new router')
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
+  await inMainMenu(page, 'Guests').click()
   await expect(page.getByText('jellyfin')).toBeVisible()
 })
 
@@ -114,12 +105,10 @@ test('when PVE’s sign-in is down, the code from the terminal opens the last kn
 
 test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is reported', async ({
   page,
-  signInByForm,
   context,
+  openSignedIn,
 }) => {
-  await signInByForm(page)
-  await expect(page).toHaveURL(/\/c\/home-lab/)
-  await page.goto('/c/nowhere/guests')
+  await openSignedIn(page, '/c/nowhere/guests')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found')
   // Imitates a tab that was already open when another tab switched to this scenario.
   await page.goto('/c/healthy/guests')
@@ -128,15 +117,4 @@ test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is 
   await context.setOffline(true)
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   await expect(page.getByRole('alert')).toBeVisible()
-})
-
-test('a session that ended because its account is signed in on too many devices says why', async ({ page }) => {
-  await page.route('**/api/session', async (route) => {
-    const response = await route.fetch()
-    await route.fulfill({ response, json: { ...(await response.json()), replaced: true } })
-  })
-  await page.goto('/')
-  await expect(page.getByText('Signed out here: this account signed in on too many other devices')).toBeVisible()
-  // The page may be in the middle of a retry.
-  await page.unrouteAll({ behavior: 'ignoreErrors' })
 })

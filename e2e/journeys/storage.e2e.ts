@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { fitsViewportWidth } from '../every-route.ts'
+import { fitsViewportWidth } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test.describe('a new owner', () => {

@@ -1,7 +1,6 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
-
-test.setTimeout(150_000)
 
 test('a cloud image becomes a tested template, without a shell', { tag: '@main' }, async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
@@ -34,7 +33,7 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
     timeout: 60_000,
   })
   await expect(page.getByText('192.168.1.77 answers: SSH-2.0-OpenSSH').first()).toBeVisible()
-  await page.goto('/c/home-lab/guests/templates')
+  await navigate(page, '/c/home-lab/guests/templates')
   await expect(page.getByRole('link', { name: 'debian-13', exact: true })).toBeVisible()
   await page.getByRole('link', { name: 'Guests' }).click()
   await expect(page.getByRole('link', { name: /^jellyfin/ })).toBeVisible()
@@ -71,7 +70,7 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create template debian-13-template-2: done', {
     timeout: 60_000,
   })
-  await page.goto('/c/home-lab/guests/templates')
+  await navigate(page, '/c/home-lab/guests/templates')
   await expect(page.getByRole('row', { name: /debian-13-template-2/ })).toContainText('up to date')
   await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
 })
@@ -86,8 +85,8 @@ test('a copy of a running guest becomes a template, and the guest keeps running'
   await expect(page.getByText('nextcloud stays as it is, a full clone becomes the template')).toBeVisible()
   await page.getByRole('button', { name: 'Make a template from a copy of nextcloud' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 120_000 })
-  await page.goto('/c/home-lab/guests/templates')
+  await navigate(page, '/c/home-lab/guests/templates')
   await expect(page.getByRole('row', { name: /nextcloud-template/ })).toContainText('nextcloud')
-  await page.goto('/c/home-lab/guests/105')
+  await navigate(page, '/c/home-lab/guests/105')
   await expect(page.getByText(/^running for /).first()).toBeVisible()
 })

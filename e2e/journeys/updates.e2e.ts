@@ -1,4 +1,4 @@
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test('security fixes come first, and all nodes are updated one after another', async ({ page, signIn, simulator }) => {

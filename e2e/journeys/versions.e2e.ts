@@ -1,5 +1,5 @@
 import { changeDirectlyInPve } from '../change-in-pve.ts'
-import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test('a manually changed network card is shown in the versions and with the problem, and is reverted', async ({

@@ -1,19 +1,18 @@
-import { fitsViewportWidth, onEveryRoute, accessibilityViolations, smallTouchTargets } from '../every-route.ts'
+import { fitsViewportWidth } from '../page-checks.ts'
 import { waitForOfflineCache } from '../offline-cache.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { inGuestList, inMainMenu } from '../locators.ts'
+import { noProblemsHeadline, expect, phone, test } from '../world.ts'
 
-test.use({ serviceWorkers: 'allow' })
-
-test.setTimeout(600_000)
+test.use({ ...phone, serviceWorkers: 'allow' })
 
 test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }, async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).last().tap()
-  await page.getByRole('link', { name: 'jellyfin' }).first().tap()
+  await inMainMenu(page, 'Guests').tap()
+  await inGuestList(page, 'jellyfin').tap()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('jellyfin')
   await page.goBack()
-  await expect(page.getByRole('link', { name: 'jellyfin' }).first()).toBeVisible()
+  await expect(inGuestList(page, 'jellyfin')).toBeVisible()
   // Meanwhile, the phone has killed the installed app.
   await page.addInitScript(() => {
     const real = matchMedia
@@ -21,19 +20,6 @@ test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }
   })
   await page.goto('/')
   await expect(page).toHaveURL(/\/guests/)
-})
-
-test('axe finds nothing serious, nothing is wider than the screen, and a finger hits each control', async ({
-  page,
-  signIn,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await onEveryRoute(page, async (route) => {
-    expect(await accessibilityViolations(page), route).toEqual([])
-    expect(await fitsViewportWidth(page), route).toBe(true)
-    expect.soft(await smallTouchTargets(page), route).toEqual([])
-  })
 })
 
 test.describe('a hung shutdown', () => {
@@ -61,7 +47,7 @@ test('without a connection the app opens with what it saw last, and says how old
   await waitForOfflineCache(page)
   await context.setOffline(true)
   await page.goto('/')
-  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).last().tap()
-  await expect(page.getByRole('link', { name: 'jellyfin' }).first()).toBeVisible()
+  await inMainMenu(page, 'Guests').tap()
+  await expect(inGuestList(page, 'jellyfin')).toBeVisible()
   await expect(page.getByText(/^Steward unreachable for/)).toBeVisible({ timeout: 60_000 })
 })

@@ -1,6 +1,6 @@
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
-test('Ctrl-K finds a guest and opens it', async ({ page, signIn }) => {
+test('Ctrl-K opens a guest and the quorum page by keyboard alone', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.keyboard.press('Control+k')
@@ -10,6 +10,13 @@ test('Ctrl-K finds a guest and opens it', async ({ page, signIn }) => {
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/guests\/103/)
   await expect(page.getByRole('heading', { level: 1 })).toContainText('jellyfin')
+
+  await page.keyboard.press('Control+k')
+  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
+  await page.keyboard.type('quorum')
+  await expect(page.getByRole('option', { name: /Quorum/ })).toBeVisible()
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('heading', { level: 1, name: /any 1 node can fail/ })).toBeFocused()
 })
 
 test('search takes a verb alone, in the other language too, and asks for the guest', async ({ page, openSignedIn }) => {
@@ -25,24 +32,4 @@ test('search takes a verb alone, in the other language too, and asks for the gue
   await dialog.getByRole('button', { name: /^Take snapshot/ }).click()
   await expect(page.getByRole('region', { name: 'Running changes' })).toContainText(/from-search.* Done/)
   await expect(page).toHaveURL(/nodes$/)
-})
-
-test('the whole app switches to Chinese, and remembers the choice', async ({ page, signIn }) => {
-  await page.goto('/sign-in')
-  await page.getByText('简体中文').click()
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('登录')
-  await page.reload()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('登录')
-  await page.getByText('English').click()
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-})
-
-test.describe('a Chinese browser', () => {
-  test.use({ locale: 'zh-CN' })
-  test('is greeted in Chinese', async ({ page }) => {
-    await page.goto('/sign-in')
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('登录')
-  })
 })
