@@ -60,7 +60,11 @@ const printsVersion = (file: string) => spawnSync(file, ['--version'], { timeout
 async function startError(path: string | null): Promise<string | null> {
   try {
     const browser = await chromium.launch({ ...(path !== null && { executablePath: path }), timeout: 60_000 })
-    await browser.newPage().finally(() => browser.close())
+    try {
+      await browser.newPage()
+    } finally {
+      await browser.close()
+    }
     return null
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
