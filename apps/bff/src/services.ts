@@ -153,6 +153,7 @@ export async function createServices(deps: AppDeps) {
     findings: findingStore(database),
     freezes,
     identities,
+    backupHistory,
     webPages,
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs }),

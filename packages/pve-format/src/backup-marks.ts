@@ -2,6 +2,8 @@
 export type BackupMarks = {
   /** A restore test has found the archive damaged. */
   failedRestoreTest?: true
+  /** Another guest has its VMID now. */
+  isOfFormerGuest?: true
 }
 
 /** The result of a verification is `verification` in PVE's lists, and `verified` in Steward's. */

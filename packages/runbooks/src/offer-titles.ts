@@ -14,6 +14,7 @@ const titles = {
     const action = textOf('action')
     return isPower(action) ? say(`power.title-${action}`, guest) : say('offer.any', guest)
   },
+  'backup-protect-former': () => say('former.offer'),
   'guest-clear-lock': (guest) => say('lock.title', guest),
   'guest-delete': (guest) => say('delete.title', guest),
   'guest-discard-hibernation': (guest) => say('hibernation.title', guest),

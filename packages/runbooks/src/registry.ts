@@ -1,6 +1,7 @@
 import { adHocBatch } from './ad-hoc-batch.ts'
 import { backupNote, backupProtect } from './backup-file/attributes.ts'
 import { backupDelete } from './backup-file/delete.ts'
+import { backupProtectFormer } from './backup-file/protect-former.ts'
 import { backupPrune } from './backup-file/prune.ts'
 import { backupJobAddGuest } from './backup-job/add-guest.ts'
 import { backupJobCreate } from './backup-job/create.ts'
@@ -130,6 +131,7 @@ export const runbooks: readonly Runbook[] = [
   backupJobRun,
   backupJobRemove,
   backupProtect,
+  backupProtectFormer,
   backupNote,
   backupDelete,
   backupPrune,

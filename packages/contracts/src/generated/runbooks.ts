@@ -10,6 +10,7 @@ export type RunbookInputs = {
   'backup-job-run': { id: string }
   'backup-note': { node: string; volid: string; notes: string }
   'backup-protect': { node: string; volid: string; protected?: boolean | undefined }
+  'backup-protect-former': { vmid: number }
   'backup-prune': { storage: string; node: string; which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; last?: number | undefined; hourly?: number | undefined; daily?: number | undefined; weekly?: number | undefined; monthly?: number | undefined; yearly?: number | undefined }
   'backup-restore': { from: string; archive: string; target: string; vmid?: number | undefined; name?: string | undefined; storage?: string | undefined; unique?: boolean | undefined; start?: boolean | undefined }
   'cluster-create': { name: string; link0: string; link1?: string | undefined }

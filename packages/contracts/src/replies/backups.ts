@@ -15,6 +15,7 @@ export const GuestBackup = z.object({
     .nullable()
     .describe('The verification result from Proxmox Backup Server ("ok", "failed"); null if not verified.'),
   failedRestoreTest: z.literal(true).exactOptional().describe('Present if a restore test has found it damaged.'),
+  isOfFormerGuest: z.literal(true).exactOptional().describe('Present if another guest has its VMID now.'),
   formerVmid: z
     .int()
     .exactOptional()

@@ -82,7 +82,15 @@ export type PvestatdStatus = { node: string; runs: boolean; waitsFor: readonly s
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
 /** The time of each guest's newest backup on one storage that is not damaged (Unix seconds). */
-export type NewestBackups = readonly { vmid: number; takenAt: number }[]
+export type NewestBackups = readonly {
+  vmid: number
+  takenAt: number
+  /**
+   * Marks a further entry, for the unprotected backups of a former guest with this VMID. `prunable`: those of the current
+   * guest's type, which PVE prunes together with its own.
+   */
+  former?: { unprotected: number; prunable: number; isUnsure: boolean }
+}[]
 /** A pool with the output of `zpool status`, if that could be read. */
 export type ZfsPoolStatus = ZfsPool & {
   /** The error summary from ZFS, such as "No known data errors". */

@@ -56,6 +56,7 @@ import { diskWorn } from './storage/disk-worn.ts'
 import { efiDiskMissing } from './guest/disks/efi-disk-missing.ts'
 import { evenVotesWithoutQdevice } from './quorum/even-votes-without-qdevice.ts'
 import { expectedVotesLowered } from './quorum/expected-votes-lowered.ts'
+import { formerBackupsUnprotected } from './backup/former-backups-unprotected.ts'
 import { guestAgentOff } from './guest/guest-agent-off.ts'
 import { guestAgentSilent } from './guest/guest-agent-silent.ts'
 import { guestBackupOld } from './backup/guest-backup-old.ts'
@@ -248,6 +249,7 @@ export const rules: readonly AnyRule[] = [
   efiDiskMissing,
   evenVotesWithoutQdevice,
   expectedVotesLowered,
+  formerBackupsUnprotected,
   guestAgentOff,
   guestAgentSilent,
   guestBackupOld,

@@ -327,6 +327,23 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     for (const storage of world.storages.values())
       storage.volumes = storage.volumes.map((volume) => (isHit(volume) ? { ...volume, damaged: true } : volume))
   },
+  // Adds the backup of a removed container that had this VMID.
+  'former-backup-add': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    if (!storage) return
+    const vmid = numberField(body, 'vmid') ?? 0
+    const name = `backup/vzdump-lxc-${vmid}-2025_01_01-00_00_00.tar.zst`
+    const ctime = Date.UTC(2025, 0) / 1000
+    storage.volumes.push({
+      name,
+      content: 'backup',
+      format: 'tar.zst',
+      size: 1024,
+      vmid,
+      ctime,
+      archived: { hostname: 'former' },
+    })
+  },
   'backup-jobs-remove': (world) => {
     world.jobs = []
   },

@@ -21,7 +21,7 @@ export type BackupPlace = z.infer<typeof BackupPlace>
 
 export type BackupReadings = {
   file: BackupFile | null
-  /** The name of the guest with the backup's VMID. */
+  /** The name of the backup's guest; null if it has been removed. */
   name: string | null
   /** How many other undamaged backups of this guest the storage has. */
   others: number
@@ -40,10 +40,12 @@ export const findBackup = async (pve: PveReader, place: BackupPlace): Promise<Ba
 
 export async function readBackup(place: BackupPlace, pve: PveReader): Promise<BackupReadings> {
   const [files, guests] = await Promise.all([pve.backup.files(locate(place)), pve.backup.guests()])
+  const file = files.find(({ volid }) => volid === place.volid) ?? null
   return {
-    file: files.find(({ volid }) => volid === place.volid) ?? null,
-    name: guests.find(({ vmid }) => vmid === locate(place).vmid)?.name ?? null,
-    others: files.filter(({ volid, damaged }) => volid !== place.volid && !damaged).length,
+    file,
+    name: file?.former ? null : (guests.find(({ vmid }) => vmid === locate(place).vmid)?.name ?? null),
+    others: files.filter(({ volid, damaged, former }) => volid !== place.volid && !damaged && former === file?.former)
+      .length,
   }
 }
 

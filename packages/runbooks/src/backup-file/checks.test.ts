@@ -23,6 +23,11 @@ testChecks('backup-prune', prune, [
   ['the storage takes no backups', { nas: { content: ['images'] } }, 'backup.inactive'],
   ['the rules keep everything', { 'backup.toPrune': [] }, 'prune.nothing'],
   ['the expired backup is protected', { files: [backup(19), { ...oldest, protected: true }] }, 'prune.nothing'],
+  [
+    'the expired backup is of a former guest',
+    { files: [backup(19), { ...oldest, former: 'same-type' }] },
+    'prune.nothing',
+  ],
   ['only another guest is chosen', { input: { guests: [102] } }, 'prune.nothing'],
   ['only damaged backups would stay', { files: [damaged(19), damaged(18), oldest] }, 'prune.only-damaged'],
   ['only another guest keeps an intact one', { files: [ofOtherGuest, damaged(19), oldest] }, 'prune.only-damaged'],
@@ -40,4 +45,11 @@ testGuard('backup-prune', 'delete-101-1', prune, [
   ['all backups to keep fail verification', { files: [damaged(19), damaged(18), oldest] }, 'prune.only-damaged'],
   ['one of them fails verification', { files: [damaged(19), backup(18), oldest] }, null],
   ['the backup to delete fails too', { files: [damaged(19), damaged(18), damaged(17)] }, null],
+])
+
+const former = backup(17, { former: 'same-type' })
+
+testChecks('backup-protect-former', { input: { vmid: 101 }, files: [backup(19), former] }, [
+  ['all backups are the guest’s own', { files: [backup(19)] }, 'former.none'],
+  ['the former guest’s backup is protected', { files: [{ ...former, protected: true }] }, 'former.none'],
 ])

@@ -103,7 +103,9 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))
   const marked = new Set(await pve.backup.toPrune(place, rules))
   // PVE's preview names all backups, but its list only those that the user may see.
-  const files = (await pve.backup.files(place)).filter(({ vmid }) => input.guests?.includes(vmid) ?? true)
+  const listed = await pve.backup.files(place)
+  // PVE would let the backups of a new guest push out those of a former one with its VMID.
+  const files = listed.filter(({ vmid, former }) => !former && (input.guests?.includes(vmid) ?? true))
   const prunable = files.filter((file) => marked.has(file.volid) && !file.protected)
   const chosen = new Set(prunable.slice(-deletedAtMost))
   const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { backupsToPrune, localBackupTime, parseBackupName, parseRetentionRules } from '@steward/pve-format'
+import { backupsToPrune, localBackupTime, parseRetentionRules } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
@@ -12,6 +12,8 @@ export type GuestRetention = {
   name: string
   kept: number
   deleted: string[]
+  /** Those of the deleted backups that belong to a former guest with this VMID. */
+  former?: string[]
   lastBytes: number | null
   timeZone?: string | null
 }
@@ -58,14 +60,23 @@ export async function previewRetention(
     return jobs.map(({ options, guests, at }) =>
       guests.map(({ vmid, name, node }) => {
         const place = places.get(node)
-        const own = place?.files.get(vmid) ?? []
+        const files = place?.files.get(vmid) ?? []
+        const own = files.filter(({ former }) => !former)
         const { 'prune-backups': keep, remove } = withDefaults(options, place?.defaults)
         // PVE prunes a VM's backups apart from those of a container that had the same VMID.
-        const kind = parseBackupName(own[0]?.volid ?? '')?.kind
-        const group = own.filter(({ volid }) => parseBackupName(volid)?.kind === kind)
+        const group = files.filter(({ former }) => former !== 'other-type')
         const timeZone = pve.backup.timeZone(node)
         const deleted = remove === '0' ? [] : backupsToPrune(parseRetentionRules(keep), group, at, timeZone)
-        return { vmid, name, kept: own.length - deleted.length, deleted, lastBytes: own[0]?.bytes ?? null, timeZone }
+        const former = deleted.filter((id) => !own.some(({ volid }) => volid === id))
+        return {
+          vmid,
+          name,
+          kept: own.length - (deleted.length - former.length),
+          deleted,
+          ...(former.length > 0 && { former }),
+          lastBytes: own[0]?.bytes ?? null,
+          timeZone,
+        }
       }),
     )
   } catch (error) {
@@ -101,12 +112,29 @@ export function retentionChecks(guests: readonly GuestRetention[] | null, usual 
   if (guests === null) return [{ ...warn('retention', say('job.retention-unknown')), unchecked: true }]
   const [count, kept] = [countDeleted(guests), guests.reduce((sum, one) => sum + one.kept, 0)]
   if (count === 0) return [ok('retention', say('job.retention-none'))]
-  return [(count > usual ? warn : ok)('retention', say('job.retention', { count, kept }))]
+  return [
+    (count > usual ? warn : ok)('retention', say('job.retention', { count, kept })),
+    ...guests.flatMap(formerBackupChecks),
+  ]
 }
 
-/** One line for each guest that loses backups. */
+export function formerBackupChecks({
+  vmid,
+  name,
+  former = [],
+  timeZone,
+}: Pick<GuestRetention, 'vmid' | 'name' | 'former' | 'timeZone'>): RunCheck[] {
+  if (former.length === 0) return []
+  return [
+    warn(`former-${vmid}`, say('former.pruned', { vmid, name, count: former.length, days: daysOf(former, timeZone) })),
+  ]
+}
+
+/** One line for each guest that loses backups of its own. */
 export function deletionChecks(guests: readonly Omit<GuestRetention, 'lastBytes'>[]): RunCheck[] {
-  const losing = guests.filter(({ deleted }) => deleted.length > 0)
+  const losing = guests
+    .map((guest) => ({ ...guest, deleted: guest.deleted.filter((volid) => !guest.former?.includes(volid)) }))
+    .filter(({ deleted }) => deleted.length > 0)
   return [
     ...losing
       .slice(0, mostNamed)

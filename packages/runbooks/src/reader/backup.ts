@@ -9,7 +9,7 @@ export type JobOptions = {
 
 export type ListedGuest = { vmid: number; name: string; node: string; pool: string | null; isRunning: boolean }
 
-export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damaged'> & {
+export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damaged' | 'former'> & {
   vmid: number
   takenAt: number
 }

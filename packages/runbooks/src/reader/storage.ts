@@ -38,6 +38,8 @@ export type FileNow = {
   protected: boolean
   /** A backup that has failed verification or a restore test. */
   damaged?: true
+  /** A backup of a former guest with this VMID. PVE prunes it with the current guest's if their types are the same. */
+  former?: 'same-type' | 'other-type'
 }
 
 /** A storage's entry in the cluster's configuration. `key`: the fingerprint of its encryption key. */

@@ -63,7 +63,7 @@ async function findBackup({ vmid, node }: GuestNow, volume: string | undefined, 
   const storage = parseVolume(volid ?? '')?.storage
   if (storage === undefined) return null
   const files = await pve.storage.files({ node, storage, content: 'backup' })
-  return files.find((file) => file.volid === volid && file.vmid === vmid) ?? null
+  return files.find((file) => file.volid === volid && file.vmid === vmid && !file.former) ?? null
 }
 
 async function planCopy(

@@ -1,58 +1,184 @@
+import type { ClusterState } from '@steward/cluster-state'
 import type { GuestBackup } from '@steward/contracts'
 import type { NewestBackups } from '@steward/diagnostics'
-import { isDamagedBackup, type BackupMarks } from '@steward/pve-format'
+import {
+  isDamagedBackup,
+  parseBackupName,
+  parseProperty,
+  type BackupMarks,
+  type ConfigValues,
+} from '@steward/pve-format'
+import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
 import { recordReading, type ReadingStore } from '../readers/reading-store.ts'
+import { isOfFormerGuest, isOfOtherType, nextArchiveToOpen, type CurrentGuest } from './ownership.ts'
+
+/** A file in Steward's lists, which have `takenAt`, or in PVE's, which have `ctime`. */
+type ListedFile = { volid: string; vmid?: number | undefined; takenAt?: number; ctime?: number | undefined }
 
 /**
  * What Steward knows about backups beyond PVE's lists. Plans, lists and rules all ask here, so that they agree about
  * each archive.
  */
 export type BackupCatalog = {
-  marksOf(backup: { volid: string }): BackupMarks
+  marksOf(file: ListedFile): BackupMarks
   /** When those backups of a guest were taken that failed a restore test. */
   damagedTimes(vmid: number): number[]
+  /** Backup tasks of this VMID that began earlier belong to a former guest. */
+  ownSince(vmid: number): number
+  /** The last complete list of each storage. It includes backups that a user may not see. */
+  listings(): ReadonlyMap<string, readonly GuestBackup[]>
+  hasBackups(vmid: number): boolean
+  /** For each guest at most one archive whose configuration would show whose it is. */
+  archivesToOpen(): GuestBackup[]
   /** Keeps the complete list of a storage, and returns its summary for the rules. */
   setListing(storage: string, backups: readonly GuestBackup[]): NewestBackups
+  setArchivedConfig(backup: GuestBackup, values: ConfigValues | null): void
+  /** When a node's tasks last created a container with each VMID. Only a VM has that time in its configuration. */
+  setContainerCreations(node: string, times: ReadonlyMap<number, number>): void
   /** Updates the summaries from the kept lists, because a storage can only be listed while a user is signed in. */
-  update(): void
+  update(guests: ClusterState['guests']): void
   /** Changes whenever a verdict may have changed. */
   version(): number
 }
 
-export type CatalogSources = { damagedBackups?: () => DamagedBackups }
+export type CatalogSources = {
+  damagedBackups?: () => DamagedBackups
+  /** When the guest replaced another one with its VMID (Unix seconds); 0 if Steward has seen no other. */
+  guestSince?: (vmid: string) => number
+  /** Whether the archives on this storage can be opened now. */
+  canOpenArchives?: (storage: string) => boolean
+}
 
-export function createBackupCatalog(inputs: ReadingStore, { damagedBackups }: CatalogSources): BackupCatalog {
+/** Whose the backups under one VMID are. */
+type Verdict = {
+  guest: CurrentGuest | null
+  former: ReadonlySet<GuestBackup>
+  toOpen: GuestBackup | null
+  ownSince: number
+}
+
+export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSources): BackupCatalog {
+  const { damagedBackups, guestSince = () => 0, canOpenArchives = () => false } = sources
   const listings = new Map<string, readonly GuestBackup[]>()
+  const archived = new Map<string, string | null>()
+  const creations = new Map<string, ReadonlyMap<number, number>>()
+  const verdicts = new Map<number, Verdict>()
+  let byVmid = new Map<number, GuestBackup[]>()
+  let guests: ClusterState['guests'] = new Map()
   let damaged = damagedBackups?.()
+  /** VMIDs with a backup that only its age assigns to a former guest, and that is about to be opened. */
+  let undecided = new Set<number>()
   let version = 0
 
-  const marksOf: BackupCatalog['marksOf'] = ({ volid }) =>
-    damagedBackups?.().has(volid) ? { failedRestoreTest: true } : {}
-
-  function summarize(storage: string): NewestBackups {
-    const newest = new Map<number, number>()
-    for (const backup of listings.get(storage) ?? [])
-      if (!isDamagedBackup({ ...backup, ...marksOf(backup) }))
-        newest.set(backup.vmid, Math.max(backup.takenAt, newest.get(backup.vmid) ?? 0))
-    return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))
+  function currentGuest(vmid: number): CurrentGuest | null {
+    const row = guests.get(String(vmid))
+    if (!row) return null
+    const values = inputs.guestConfigs.read.get(row.id)?.value.values
+    const { config = null, createdAt = 0 } = values ? identityOf(values) : {}
+    const created = row.kind === 'qemu' ? createdAt : (creations.get(row.node)?.get(vmid) ?? 0)
+    return { kind: row.kind, name: row.name, config, since: Math.max(created, guestSince(row.id)) }
   }
 
+  function judge(backups: readonly GuestBackup[], guest: CurrentGuest | null): Verdict {
+    if (!guest) return { guest, former: new Set(), toOpen: null, ownSince: 0 }
+    const former = new Set(backups.filter((backup) => isOfFormerGuest(backup, guest, archived)))
+    const afterFormer = Math.max(guest.since, ...[...former].map(({ takenAt }) => takenAt + 1))
+    const ownSince = Math.min(afterFormer, backups.find((backup) => !former.has(backup))?.takenAt ?? Infinity)
+    return { guest, former, ownSince, toOpen: nextArchiveToOpen(backups, guest, archived) }
+  }
+
+  function refresh() {
+    let hasChanged = damaged !== damagedBackups?.()
+    damaged = damagedBackups?.()
+    const waiting = new Set<number>()
+    for (const [vmid, backups] of byVmid) {
+      const [guest, known] = [currentGuest(vmid), verdicts.get(vmid)]
+      const verdict = known && isUnchanged(known.guest, guest) ? known : judge(backups, guest)
+      verdicts.set(vmid, verdict)
+      const { toOpen, former } = verdict
+      if (toOpen && former.has(toOpen) && canOpenArchives(toOpen.storage)) waiting.add(vmid)
+      hasChanged ||= verdict !== known || waiting.has(vmid) !== undecided.has(vmid)
+    }
+    undecided = waiting
+    if (!hasChanged) return
+    version += 1
+    for (const [storage, reading] of inputs.newestBackups.read)
+      recordReading(inputs.newestBackups, storage, { ...reading, value: summarize(storage) })
+  }
+
+  const summarize = (storage: string): NewestBackups =>
+    [...Map.groupBy(listings.get(storage) ?? [], ({ vmid }) => vmid)].flatMap(([vmid, backups]) => {
+      const { guest, former } = verdicts.get(vmid) ?? {}
+      const good = backups.filter(
+        (backup) => !former?.has(backup) && !isDamagedBackup(backup) && !damaged?.has(backup.volid),
+      )
+      const own = good.length > 0 ? [{ vmid, takenAt: newestOf(good) }] : []
+      const unprotected = backups.filter((backup) => former?.has(backup) && !backup.isProtected)
+      if (!guest || unprotected.length === 0) return own
+      const prunable = unprotected.filter((backup) => !isOfOtherType(backup, guest)).length
+      const counts = { unprotected: unprotected.length, prunable, isUnsure: undecided.has(vmid) }
+      return [...own, { vmid, takenAt: newestOf(unprotected), former: counts }]
+    })
+
   return {
-    marksOf,
+    marksOf({ volid, vmid, ctime, takenAt = ctime ?? Infinity }) {
+      const guest = vmid !== undefined && parseBackupName(volid) && currentGuest(vmid)
+      return {
+        ...(damagedBackups?.().has(volid) && { failedRestoreTest: true }),
+        ...(guest && isOfFormerGuest({ volid, takenAt }, guest, archived) && { isOfFormerGuest: true }),
+      }
+    },
     damagedTimes: (vmid) =>
       [...(damaged?.values() ?? [])].flatMap((test) => (test.vmid === vmid ? (test.backupAt ?? []) : [])),
+    ownSince: (vmid) => verdicts.get(vmid)?.ownSince ?? guestSince(String(vmid)),
+    listings: () => listings,
+    hasBackups: (vmid) => byVmid.has(vmid),
+    archivesToOpen: () =>
+      [...verdicts.values()].flatMap(({ toOpen }) => (toOpen && canOpenArchives(toOpen.storage) ? [toOpen] : [])),
     setListing(storage, backups) {
       listings.set(storage, backups)
+      const all = [...listings.values()].flat().toSorted((a, b) => a.takenAt - b.takenAt)
+      byVmid = Map.groupBy(all, ({ vmid }) => vmid)
+      const listed = new Set(all.map(({ volid }) => volid))
+      for (const volid of archived.keys()) if (!listed.has(volid)) archived.delete(volid)
+      // Archives that could not be opened get another try, now that their storage responds.
+      for (const { volid } of backups) if (archived.get(volid) === null) archived.delete(volid)
+      verdicts.clear()
+      refresh()
       return summarize(storage)
     },
-    update() {
-      if (damaged === damagedBackups?.()) return
-      damaged = damagedBackups?.()
-      version += 1
-      for (const [storage, reading] of inputs.newestBackups.read)
-        recordReading(inputs.newestBackups, storage, { ...reading, value: summarize(storage) })
+    setArchivedConfig({ volid, vmid }, values) {
+      // A damaged archive may show an empty configuration.
+      archived.set(volid, values && Object.keys(values).length > 0 ? serializeGuestIdentity(values) : null)
+      verdicts.delete(vmid)
+      refresh()
+    },
+    setContainerCreations(node, times) {
+      creations.set(node, times)
+      refresh()
+    },
+    update(current) {
+      guests = current
+      refresh()
     },
     version: () => version,
   }
+}
+
+const newestOf = (backups: readonly GuestBackup[]): number => Math.max(...backups.map(({ takenAt }) => takenAt))
+
+const isUnchanged = (a: CurrentGuest | null, b: CurrentGuest | null): boolean =>
+  a?.kind === b?.kind && a?.name === b?.name && a?.config === b?.config && a?.since === b?.since
+
+/** Each update looks at all guests, while their configurations rarely change. */
+const identities = new WeakMap<ConfigValues, { config: string; createdAt: number }>()
+
+function identityOf(values: ConfigValues) {
+  const identity = identities.get(values) ?? {
+    config: serializeGuestIdentity(values),
+    createdAt: Number(parseProperty(values['meta'] ?? '').options['ctime']) || 0,
+  }
+  identities.set(values, identity)
+  return identity
 }

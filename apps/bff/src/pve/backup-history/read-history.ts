@@ -36,8 +36,8 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
   const visible = new Set(view.rows('storages').map(({ storage }) => storage))
 
   function historyOf({ id, vmid, node }: GuestRow): GuestBackupHistory {
-    const { since } = originOf(id)
-    const own = (backups.get(vmid) ?? []).filter(({ takenAt }) => takenAt >= since)
+    const since = Math.max(originOf(id).since, poller.gathered().backups.ownSince(vmid))
+    const own = (backups.get(vmid) ?? []).filter(({ isOfFormerGuest }) => since !== Infinity && !isOfFormerGuest)
     const nodeRow = poller.clusterState().nodes.get(node)
     // Without Sys.Audit on the node, PVE only lists an account's own tasks.
     const period = since === Infinity || nodeRow?.unknown === 'no-right' ? undefined : periods.get(node)
@@ -125,8 +125,8 @@ function removedGuests(backups: ReadonlyMap<number, GuestBackup[]>, { clusterVie
     const { since } = clusterView.originOf(String(vmid))
     // Permissions on a VMID are meant for the guest that has it now.
     const former = all.filter(
-      ({ takenAt, storage }) =>
-        since !== Infinity && takenAt < since && may(`/storage/${storage}`, 'Datastore.Allocate'),
+      ({ isOfFormerGuest, storage }) =>
+        since !== Infinity && isOfFormerGuest && may(`/storage/${storage}`, 'Datastore.Allocate'),
     )
     return former.length > 0 ? [{ vmid, isReused: true, backups: former }] : []
   })

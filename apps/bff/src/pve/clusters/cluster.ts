@@ -19,6 +19,7 @@ import {
 import type { RunRecord } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
@@ -57,6 +58,7 @@ export type ClusterDeps = {
   freezes: FreezeStore
   identities: GuestIdentityStore
   webPages: WebPageStore
+  backupHistory: Pick<BackupHistoryStore, 'listings'>
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
@@ -199,6 +201,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     userAccess,
     confirmedPage: webPages.confirmed,
     guestSince,
+    storedListings: () => deps.backupHistory.listings(id),
     damagedBackups: () => damagedBackups,
     record: () => record,
     own: () => deps.own(id),
@@ -244,7 +247,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       retryRecoveredNodes(transport, name, seen)
     }
     identities.unconfirmed(poller)
-    poller.gathered().backups.update()
+    poller.gathered().backups.update(poller.clusterState().guests)
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
@@ -392,7 +395,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     async reloadDamagedBackups() {
       damagedBackups = await deps.damagedBackups(id)
-      for (const poller of pollers.all()) poller.gathered().backups.update()
+      for (const poller of pollers.all()) poller.gathered().backups.update(poller.clusterState().guests)
       cluster.showChange()
       cluster.publishChange('backups')
     },

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
-import { createGuestIdentities, isAnotherGuest } from './guest-identities.ts'
+import { isAnotherGuest } from './compare-guests.ts'
+import { createGuestIdentities } from './guest-identities.ts'
 
 const container = (name: string, mac: string | null) => ({
   kind: 'lxc',

@@ -1,5 +1,5 @@
 import type { GuestRow, TaskRow } from '@steward/contracts'
-import { isSameGuest, configuredGuestName, type ConfigValues } from '@steward/pve-format'
+import { configuredGuestName, type ConfigValues } from '@steward/pve-format'
 import type { ClusterState } from '@steward/cluster-state'
 import {
   serializeGuestIdentity,
@@ -10,6 +10,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
+import { isAnotherGuest, type Cause } from './compare-guests.ts'
 
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }
@@ -43,11 +44,6 @@ export type GuestIdentities<Source extends Poller = ClusterPoller> = {
   save(): Promise<void>
 }
 
-/**
- * Why a guest's identity is in doubt. `unobserved`: Steward was off, or the guest left the list or its pool. `removed`:
- * a task removed it.
- */
-type Cause = 'changed' | 'unobserved' | 'removed'
 type Config = { value: { values: ConfigValues }; readAt: number }
 /** `stale`: the configuration that was known when the doubt arose. */
 type Doubt = { at: number; cause: Cause; removedAt: number; stale: Config | undefined; isSuspect?: true }
@@ -233,26 +229,4 @@ export function withoutFormerGuestTasks(
   const isFormer = ({ subject, startedAt }: TaskRow) =>
     reused.has(subject) && startedAt < (removals.get(subject) ?? reused.get(subject) ?? 0)
   return new Map([...tasks].filter(([, task]) => !isFormer(task)))
-}
-
-type Compared = Pick<GuestIdentity, 'kind' | 'name' | 'config'>
-
-/**
- * Whether two configurations of a VMID belong to different guests. A guest restored from its own backup stays the same.
- * A container has no identity but its MAC addresses, which users may change, so without other evidence its name must
- * differ too.
- */
-export function isAnotherGuest(before: Compared, now: Compared, cause: Cause): boolean {
-  if (before.kind !== now.kind) return true
-  if (before.config === null || now.config === null)
-    return cause === 'removed' || (cause === 'unobserved' && now.name !== null && before.name !== now.name)
-  const [former, present]: [ConfigValues, ConfigValues] = [JSON.parse(before.config), JSON.parse(now.config)]
-  const differs = (key: string) =>
-    former[key] !== undefined && present[key] !== undefined && former[key] !== present[key]
-  // A successor may be given the same MAC address, to keep its IP address. `meta` has the time of a VM's creation.
-  if ((differs('smbios1') && differs('meta')) || (cause === 'removed' && differs('hostname'))) return true
-  const isSame = isSameGuest(former, present)
-  if (cause !== 'removed' && before.config === now.config) return false
-  if (cause === 'changed') return isSame === false && configuredGuestName(former) !== configuredGuestName(present)
-  return isSame !== true
 }

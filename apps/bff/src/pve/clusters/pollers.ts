@@ -1,6 +1,7 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { BackupListing } from '../../data/store/tables/backup-history.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
@@ -37,6 +38,7 @@ type Deps = {
   confirmedPage: (vmid: string) => string | null
   guestSince: (vmid: string) => number
   damagedBackups: () => DamagedBackups
+  storedListings(): Promise<ReadonlyMap<string, BackupListing>>
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
@@ -62,6 +64,7 @@ export function createPollers(deps: Deps) {
   ): ClusterPoller {
     // In sign-in mode, a user never gets data that was read with another user's ticket.
     const viewerOf = prefix === sharedPrefix ? signedInWith : () => null
+    const backupViewerOf = (storage: string) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate'])
     const poller: ClusterPoller = createClusterPoller({
       cluster: { id, name: record().name },
       api: createApi(deps.reading, auth),
@@ -74,7 +77,8 @@ export function createPollers(deps: Deps) {
       areMetricsRequested: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
       onClusterState: (from) => deps.onClusterState(from),
       refreshAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
-      backupViewerOf: (storage) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate']),
+      backupViewerOf,
+      canOpenArchives: (storage) => prefix !== sharedPrefix || backupViewerOf(storage) !== null,
       agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, guestAgentPrivileges),
       confirmedPage: deps.confirmedPage,
       guestSince: deps.guestSince,
@@ -116,10 +120,12 @@ export function createPollers(deps: Deps) {
       if (reading !== 'token' || token === null) return
       const stored = await store.clusterState(id)
       const remembered = await loadFindings(deps.findings, id)
+      const listings = await deps.storedListings()
       const restored = stored ? unpackClusterState(stored, unixSeconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.clusterState)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
+      for (const [storage, { backups }] of listings) shared.gathered().backups.setListing(storage, backups)
       shared.start()
     },
     attend(user: string) {

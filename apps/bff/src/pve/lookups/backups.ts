@@ -19,7 +19,7 @@ type Asked = {
 }
 export type BackupListing = { rows: GuestBackup[]; unread: string[] }
 
-/** The backups on each storage, read from a node that can use it, as far as the user may see them. */
+/** The backups on each storage, read from a node that can use it, as far as the user may see them. Those of former guests are left out. */
 export async function readBackups(asked: Asked): Promise<BackupListing> {
   const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
   // PVE files a backup under the VMID that its guest had then.
@@ -47,7 +47,10 @@ export async function readBackups(asked: Asked): Promise<BackupListing> {
       }
     }),
   )
-  const rows = lists.flat().map((backup) => ({ ...backup, ...asked.catalog.marksOf(backup) }))
+  const rows = lists
+    .flat()
+    .map((backup) => ({ ...backup, ...asked.catalog.marksOf(backup) }))
+    .filter(({ isOfFormerGuest }) => !isOfFormerGuest)
   return { rows: rows.toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
 }
 

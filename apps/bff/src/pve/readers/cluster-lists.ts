@@ -45,8 +45,6 @@ export type ListDeps = {
   refreshAt(): number
   /** The link to a guest's web page that a user has confirmed. */
   confirmedPage?: (vmid: string) => string | null
-  /** When the guest replaced another one with its VMID (Unix seconds); 0 if it is the first. */
-  guestSince?: (vmid: string) => number
   onClusterState: () => void
   restored: { clusterState: ClusterState; readAt: number } | null
 }
@@ -87,7 +85,7 @@ export function createClusterListReader(
     gathered,
     clusterState: (): ClusterState => clusterState.latest(),
     restored: deps.restored?.clusterState,
-    since: deps.guestSince ?? (() => 0),
+    since: (vmid) => gathered.backups.ownSince(Number(vmid)),
   })
   let readings: ClusterReadings = {
     ...emptyReadings(gathered),

@@ -104,6 +104,7 @@ function assembleNow({ transport }: ReadOnceDeps, state: State) {
   const known = new Set(transport.endpoints().map(({ name }) => name))
   const answers = collectNodeViews(main, { clusterState, answers: gathered.answers, known })
   state.clusterState = buildClusterState({ ...readings, answers }, clusterState)
+  gathered.backups.update(state.clusterState.guests)
 }
 
 async function readRound(round: PollingRound, deps: ReadOnceDeps, state: State) {

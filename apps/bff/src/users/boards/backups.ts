@@ -30,6 +30,8 @@ type Deps = {
   log: Log
   reader: (cluster: string) => PveApi | null
   seen: (cluster: string) => BoardClusterState | null
+  /** Earlier backup tasks belong to a former guest with this VMID. */
+  ownSince?: (cluster: string, vmid: number) => number
   renumbered?: (cluster: string) => Promise<readonly RenumberedGuest[]>
 }
 type Known = {
@@ -40,7 +42,7 @@ type Known = {
 }
 
 /** The reading token does not see the archives, so the tasks are read. */
-export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps): BackupWatch {
+export function createBackupWatch({ clock, log, reader, seen, renumbered, ownSince = () => 0 }: Deps): BackupWatch {
   const known = new Map<string, Known>()
 
   async function read(cluster: string, one: Known) {
@@ -52,7 +54,8 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
     const moved = (await renumbered?.(cluster)) ?? []
     for (const { name } of nodes)
       runs.push(...(await readFinishedBackupTasks(api, name, { known: one.runs, renumbered: moved })))
-    for (const run of runs) note(guests, run.results, run.at)
+    for (const { results, startedAt, at } of runs)
+      note(guests, new Map([...results].filter(([vmid]) => startedAt >= ownSince(cluster, Number(vmid)))), at)
     const jobs = new Map<string, BackupJobStatus>()
     for (const job of (await api.call('clusterBackup', {})).data)
       jobs.set(

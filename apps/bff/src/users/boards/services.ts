@@ -56,6 +56,7 @@ export function createBoardServices(deps: Deps) {
       log,
       seen,
       reader: (id) => registry.find(id)?.reader() ?? null,
+      ownSince: (id, vmid) => registry.find(id)?.sharedPoller()?.gathered().backups.ownSince(vmid) ?? 0,
       renumbered: (id) => readRenumberedGuests(runs.store, id),
     }),
     presses: createTileActionService({

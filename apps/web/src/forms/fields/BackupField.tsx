@@ -42,10 +42,10 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
     .flatMap(({ data }) => data?.data ?? [])
     .filter(({ volid }) => parseBackupName(volid) !== null)
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))
-  const nameOf = (volid: string) => {
+  const nameOf = (volid: string, isOfFormerGuest = false) => {
     const id = String(parseBackupName(volid)?.vmid ?? '')
     const name = guests.find((row) => row.id === id)?.name
-    return name ? `${sanitizeInlineName(name, 40)} (${id})` : id
+    return name && !isOfFormerGuest ? `${sanitizeInlineName(name, 40)} (${id})` : id
   }
   const isKnown = rows.some(({ volid }) => volid === value)
   const isReading = lists.some(({ isPending }) => isPending)
@@ -60,7 +60,8 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
           {[
             ctime === undefined ? sanitizeInlineName(volid, 80) : `${formatDay(ctime, locale)} ${formatClock(ctime)}`,
             isDamagedBackup(file) && t('run:backupDamaged'),
-            vmid === undefined && nameOf(volid),
+            vmid === undefined && nameOf(volid, file.isOfFormerGuest),
+            file.isOfFormerGuest && t('run:backupOfRemoved'),
             size !== undefined && formatSize(size),
             sanitizeInlineName(volid.split(':')[0] ?? '', 40),
             notes.trim() !== '' && sanitizeInlineName(notes.trim().replaceAll(/\s+/g, ' '), 60),

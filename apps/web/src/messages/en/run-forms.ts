@@ -5,6 +5,7 @@ export const runForms = {
   optional: 'optional',
   startAfter: 'Start afterwards',
   backupDamaged: 'damaged',
+  backupOfRemoved: 'removed guest',
   noChoice: 'none available',
   'noChoice-vmid': 'select the VM first',
   'noChoice-node': 'select the node first',

@@ -7,6 +7,7 @@ export const runForms = translationOf<typeof english>()({
   optional: '可选',
   startAfter: '完成后启动',
   backupDamaged: '已损坏',
+  backupOfRemoved: '已删除的客户机',
   noChoice: '没有可用项',
   'noChoice-vmid': '请先选择虚拟机',
   'noChoice-node': '请先选择节点',

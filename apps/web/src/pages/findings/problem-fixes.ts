@@ -5,7 +5,15 @@ import type { ActionName } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import type { RunRequest } from '../../runs/index.ts'
 
-type Own = 'fix' | 'startService' | 'apply' | 'clearError' | 'regenerate' | 'setUpAgent' | 'freeRepositories'
+type Own =
+  | 'fix'
+  | 'startService'
+  | 'apply'
+  | 'clearError'
+  | 'regenerate'
+  | 'setUpAgent'
+  | 'freeRepositories'
+  | 'protectBackups'
 type Place =
   | 'wayOut'
   | 'freeSpace'
@@ -23,6 +31,7 @@ type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 export type ProblemFix = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: RunbookId })
 
 const offerLabels: Record<OfferedRun['runbook'], Label> = {
+  'backup-protect-former': 'findings:verb-protectBackups',
   'guest-rescue': 'actions:rescue',
   'guest-power': 'actions:rescue',
   'guest-clear-lock': 'actions:clear-lock',

@@ -4,7 +4,8 @@ import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 /**
  * The owner of a volume. `orphan`: the guest with this VMID is not visible. It may still exist for other users, so this
- * is no advice to delete the volume. `elsewhere`: the guest is on another node than this local disk.
+ * is no advice to delete the volume. `elsewhere`: the guest is on another node than this local disk. `former`: the guest
+ * was removed, and another has its VMID.
  */
 export type VolumeOwner =
   | { kind: 'none' }
@@ -12,6 +13,7 @@ export type VolumeOwner =
   | { kind: 'guest'; id: string; name: string | null }
   | { kind: 'elsewhere'; id: string; name: string | null; node: string }
   | { kind: 'orphan'; id: string }
+  | { kind: 'former'; id: string }
 
 /** The storage whose volumes are shown. `guests` is null until they have been read. */
 export type ContentScope = { node: string; shared: boolean; guests: readonly GuestRow[] | null }
@@ -21,6 +23,7 @@ const isDisk = (volume: StorageVolume) => volume.content === 'images' || volume.
 export function volumeOwnerOf(volume: StorageVolume, { node, shared, guests }: ContentScope): VolumeOwner {
   if (volume.vmid === undefined) return { kind: 'none' }
   const id = String(volume.vmid)
+  if (volume.isOfFormerGuest) return { kind: 'former', id }
   // Until the guests have been read, none can be missing.
   if (guests === null) return { kind: 'unknown', id }
   const guest = guests.find((one) => one.id === id)
@@ -43,7 +46,7 @@ export function filterVolumes(volumes: readonly StorageVolume[], { q = '', conte
   const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return volumes.filter((volume) => {
     if (content !== undefined && volume.content !== content) return false
-    if (guest !== undefined && String(volume.vmid) !== guest) return false
+    if (guest !== undefined && (String(volume.vmid) !== guest || volume.isOfFormerGuest)) return false
     const text = `${volume.volid}\n${volume.notes ?? ''}\n${volume.format ?? ''}`.toLowerCase()
     return terms.every((word) => text.includes(word))
   })
@@ -72,7 +75,7 @@ export type GuestTotal = { id: string; disks: number; backups: number; count: nu
 export function usageByGuest(volumes: readonly StorageVolume[]): GuestTotal[] {
   const totals = new Map<string, GuestTotal>()
   for (const volume of volumes) {
-    if (volume.vmid === undefined) continue
+    if (volume.vmid === undefined || volume.isOfFormerGuest) continue
     const id = String(volume.vmid)
     const total = totals.get(id) ?? { id, disks: 0, backups: 0, count: 0 }
     total.count += 1

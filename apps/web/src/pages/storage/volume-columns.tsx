@@ -115,6 +115,7 @@ function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: C
   const owner = volumeOwnerOf(volume, place)
   if (owner.kind === 'none') return <span className="text-ink-3">–</span>
   if (owner.kind === 'unknown') return <span className="text-ink-2">{owner.id}</span>
+  if (owner.kind === 'former') return <span className="text-ink-2">{t('storage:formerGuest', { id: owner.id })}</span>
   if (owner.kind === 'orphan')
     return (
       <span className="inline-flex items-center gap-1.75 align-middle whitespace-normal text-notice">

@@ -28,6 +28,14 @@ export const backup = {
   'guests-not-backed-up.detail_named':
     'No schedule covers the IDs {{guests}}. Backups made by scripts or in guests are not visible here.',
   'guests-not-backed-up.cost': 'Without a backup, lost data cannot be restored',
+  'former-backups-unprotected.title': 'Backups of a removed guest unprotected',
+  'former-backups-unprotected.says': '{{name}} shares its VMID with {{count}} backups of a removed guest',
+  'former-backups-unprotected.says_one': '{{name}} shares its VMID with {{count}} backup of a removed guest',
+  'former-backups-unprotected.detail': 'PVE counts them as backups of {{name}}, and they are not protected',
+  'former-backups-unprotected.detail_apart':
+    'Jobs do not prune them, because one guest is a VM and the other a container',
+  'former-backups-unprotected.cost': 'Each new backup of {{name}} can prune them',
+  'former-backups-unprotected.cost_apart': 'They can be mistaken for backups of {{name}} and deleted',
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',
   'guest-backup-old.says_one': '{{name}}: newest good backup is {{days, plural}} day old',

@@ -50,6 +50,9 @@ export const guidesGuest = {
     'If the storage is not the same disk for all nodes (as with iSCSI or Fibre Channel):\n$ pvesm set {{storage}} --shared 0',
   'mend-storage-nodes.title': 'Update the node restriction',
   'mend-storage-nodes.steps': 'In Datacenter, Storage, edit {{storage}} and remove the missing node.',
+  'protect-former-backups.title': 'Protect the backups of the removed guest',
+  'protect-former-backups.steps':
+    'Protect the backups if you may need them. PVE never prunes a protected backup.\nOtherwise delete them under Backups, Removed guests.',
   'look-at-old-backup.title': 'Find out why there is no newer backup',
   'look-at-old-backup.steps':
     'Back up {{name}} now. If that fails, the log of the task names the cause.\nCheck the schedule and the storage of the job:\n$ pvesh get /cluster/backup/{{job}}\nIf the node is off at that time, enable Repeat missed in the job.',

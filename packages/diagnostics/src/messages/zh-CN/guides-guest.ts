@@ -48,6 +48,9 @@ export const guidesGuest = {
     '如果该存储不是所有节点共用的同一磁盘（例如 iSCSI 或光纤通道）：\n$ pvesm set {{storage}} --shared 0',
   'mend-storage-nodes.title': '更新节点限制',
   'mend-storage-nodes.steps': '在 数据中心 → 存储 中编辑 {{storage}}，移除不存在的节点。',
+  'protect-former-backups.title': '保护已删除客户机的备份',
+  'protect-former-backups.steps':
+    '如果以后可能用到，请保护这些备份。PVE 不会清理受保护的备份。\n否则请在“备份”的“已删除的客户机”中删除它们。',
   'look-at-old-backup.title': '查找没有新备份的原因',
   'look-at-old-backup.steps':
     '立即备份 {{name}}。如果失败，任务日志会给出原因。\n检查作业的计划和存储：\n$ pvesh get /cluster/backup/{{job}}\n如果节点在该时间处于关机状态，请在作业中启用 Repeat missed。',

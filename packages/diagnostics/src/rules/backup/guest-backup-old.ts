@@ -27,7 +27,10 @@ export const guestBackupOld = defineRule({
   fix: 'look-at-old-backup',
   check: ({ guests, backupJobs, newestBackups }, { settings }) => {
     const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((one) => ({ ...one, part })))
-    const byGuest = Map.groupBy(all, ({ vmid }) => vmid)
+    const byGuest = Map.groupBy(
+      all.filter(({ former }) => !former),
+      ({ vmid }) => vmid,
+    )
     return guests.value.flatMap((guest) => {
       const [newest] = (byGuest.get(guest.vmid) ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
       if (!newest || guest.template) return []

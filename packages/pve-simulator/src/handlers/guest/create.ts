@@ -340,7 +340,7 @@ function destroy(call: ApiCall, guest: Guest): string {
 
 /** Saves the last configuration of a deleted guest in those of its backups that have none. */
 function keepInBackups(world: World, { vmid, config }: Guest): void {
-  const isOwn = (name: string) => new RegExp(`vzdump-(?:qemu|lxc)-${vmid}-`).test(name)
+  const isOwn = (name: string) => new RegExp(`vzdump-(?:qemu|lxc)-${vmid}-|^backup/(?:vm|ct)/${vmid}/`).test(name)
   for (const storage of world.storages.values())
     storage.volumes = storage.volumes.map((one) =>
       isOwn(one.name) && !one.archived ? { ...one, archived: { ...config } } : one,

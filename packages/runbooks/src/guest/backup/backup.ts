@@ -10,6 +10,7 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
+import { formerBackupChecks } from '../../backup-job/preview.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
@@ -48,6 +49,8 @@ const Input = z.object({
   ).default('snapshot'),
 })
 type Retention = {
+  /** Those of the deleted backups that belong to a former guest with this VMID. */
+  former?: string[]
   most: number
   count: number
   deletes: readonly string[]
@@ -132,6 +135,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     ...excludedDiskChecks(readings),
     ...(readings.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
     ...keptChecks(input.storage, readings),
+    ...(readings.guest ? formerBackupChecks({ ...readings.guest, ...readings.kept }) : []),
     ...modeChecks(input.mode, readings),
     ...(readings.suspends ? [warn('suspend', say('backup.suspends'))] : []),
   ],
@@ -205,14 +209,17 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
   ])
   const own = files.filter((file) => file.vmid === vmid && (parseBackupName(file.volid)?.kind ?? kind) === kind)
   const [most, count] = [backupLimit(rules), own.filter((file) => !file.protected).length]
-  const newest = own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
+  const newest = own.filter(({ former }) => !former).toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
   const timeZone = pve.backup.timeZone(node)
+  const deletes = isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now(), timeZone) : []
+  const former = deletes.filter((volid) => own.some((file) => file.volid === volid && file.former))
   return {
     timeZone,
     most,
     count,
     lastBytes: newest?.bytes ?? null,
-    deletes: isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now(), timeZone) : [],
+    deletes,
+    ...(former.length > 0 && { former }),
   }
 }
 

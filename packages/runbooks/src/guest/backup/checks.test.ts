@@ -86,3 +86,19 @@ testChecks('backup-restore', { input: { archive, from: 'alder', target: 'beech',
   ['the target is offline', { beech: { online: false } }, 'migrate.away'],
   ['a template would be started', { 'storage.backupConfig': { ...vmConfig, template: '1' } }, 'restore.template-start'],
 ])
+
+const ofFormerGuest = (former: 'same-type' | 'other-type') => ({
+  files: [backup(19, { former })],
+  'storage.backupConfig': null,
+})
+
+testChecks('guest-restore', { input: { vmid: 101, archive, from: 'alder', over: false } }, [
+  ['a former guest would replace it', { ...ofFormerGuest('same-type'), input: { over: true } }, 'former.not-own'],
+  [
+    'an older backup has the guest’s own configuration',
+    { files: [backup(19, { former: 'same-type' })], input: { over: true } },
+    null,
+  ],
+  ['a former guest is restored beside it', ofFormerGuest('same-type'), null],
+  ['the backup is of the other type', ofFormerGuest('other-type'), 'former.not-own'],
+])

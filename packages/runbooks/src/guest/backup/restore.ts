@@ -131,6 +131,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     guestExistsCheck(readings),
     quorateCheck(readings),
     ...backupChecks(readings),
+    ...formerGuestChecks(readings, over),
     ...(readings.guest ? contentChecks(readings, readings.guest, { over, from }) : []),
     ...(over
       ? overChecks(readings)
@@ -212,6 +213,15 @@ const contentChecks = (
   ...(over ? replaceGuestChecks(contents, { name, kind, snapshots, snapshotNames }) : []),
   ...(over || from === node ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], from)),
 ]
+
+/** Covers what the configurations do not show. A copy is restored with the guest's type, so another type cannot work. */
+function formerGuestChecks({ backup, guest, contents }: Readings, over: boolean): RunCheck[] {
+  if (!guest || !backup?.former) return []
+  // The mark may rest on the backup's age alone, while the plan has just opened the archive.
+  if (backup.former === 'same-type' && contents?.isOwn && contents.name === guest.name) return []
+  const isRefused = over ? contents?.isOwn !== false : backup.former === 'other-type'
+  return isRefused ? [block('former', say('former.not-own', { name: guest.name, vmid: guest.vmid }))] : []
+}
 
 function backupChecks({ backup, ageSec, isInReach, guest }: Readings): RunCheck[] {
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: guest?.node ?? '' }))]

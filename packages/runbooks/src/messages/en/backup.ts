@@ -141,6 +141,19 @@ export const backup = {
   'prune.sum': '{{count}} backups are deleted ({{size}}). Kept: {{kept}}',
   'prune.left_one': 'Only the oldest backups are deleted now. Prune again for {{count}} more backup.',
   'prune.left': 'Only the oldest backups are deleted now. Prune again for {{count}} more backups.',
+  'former.offer': 'Protect the backups of the removed guest',
+  'former.title': 'Protect the backups of removed guest {{vmid}}',
+  'former.step': 'Protect the backup of {{time}} on {{storage}}',
+  'former.kept_one': '{{count}} backup stays until you remove its protection',
+  'former.kept': '{{count}} backups stay until you remove their protection',
+  'former.none': 'Found no unprotected backup of a removed guest with VMID {{vmid}}',
+  'former.unlisted': 'Storage {{storage}} cannot be listed, so backups there stay as they are',
+  'former.pruned_one':
+    'Backing up {{name}} will delete {{count}} backup of the removed guest that had VMID {{vmid}}: {{days}}',
+  'former.pruned':
+    'Backing up {{name}} will delete {{count}} backups of the removed guest that had VMID {{vmid}}: {{days}}',
+  'former.not-own':
+    'This backup is not of {{name}}, but of a removed guest that had VMID {{vmid}}. Restore it under Backups, Removed guests.',
   'prune.only-damaged': '{{name}} would only keep damaged backups. Keep more, or leave this guest out.',
   'prune.kept-gone': 'A backup of {{name}} that should stay has been deleted meanwhile. Start again.',
 } as const

@@ -127,6 +127,15 @@ export const backup = translationOf<typeof english>()({
   'prune.nothing': '这些规则会保留所有备份',
   'prune.sum': '将删除 {{count}} 个备份（{{size}}），保留 {{kept}} 个',
   'prune.left': '本次只删除最早的备份。请再次清理以删除其余 {{count}} 个。',
+  'former.offer': '保护已删除客户机的备份',
+  'former.title': '保护已删除客户机 {{vmid}} 的备份',
+  'former.step': '保护 {{storage}} 上 {{time}} 的备份',
+  'former.kept': '{{count}} 个备份将一直保留，直到您取消保护',
+  'former.none': '未找到 VMID 为 {{vmid}} 的已删除客户机的未受保护备份',
+  'former.unlisted': '无法列出存储 {{storage}} 的内容，其中的备份保持不变',
+  'former.pruned': '备份 {{name}} 会删除曾使用 VMID {{vmid}} 的已删除客户机的 {{count}} 个备份：{{days}}',
+  'former.not-own':
+    '该备份不属于 {{name}}，而属于曾使用 VMID {{vmid}} 的已删除客户机。请在“备份”的“已删除的客户机”中还原。',
   'prune.only-damaged': '{{name}} 将只剩下已损坏的备份。请保留更多备份，或排除此客户机。',
   'prune.kept-gone': '{{name}} 本应保留的备份已被删除。请重新开始。',
 })

@@ -34,6 +34,15 @@ function freesSpace({ method, path, parameters }: PveAct): boolean {
 
 const nameIn = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? [String(value)] : [])
 
+/** A shared storage is listed under its name, and any other with its node. */
+function outdatedBackupLists(act: Act): RefreshRequest[] {
+  if (act.kind !== 'pve' || typeof act.path !== 'string') return []
+  const [, node, storage] = /^\/nodes\/([^/]+)\/storage\/([^/]+)\/content\/.*backup/.exec(act.path) ?? []
+  return storage === undefined
+    ? []
+    : [storage, `${node}/${storage}`].map((target) => ({ round: 'newestBackups', target, withinMs: 0 }))
+}
+
 function outdatedByAct(act: Act): RefreshRequest[] {
   if (act.kind === 'person' || (act.kind === 'pve' && act.at && !('node' in act.at))) return []
   const what = act.kind === 'shell' ? act.command.name : act.path
@@ -61,5 +70,6 @@ function outdatedByAct(act: Act): RefreshRequest[] {
  */
 export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): RefreshRequest[] {
   const sent = runs.flatMap(({ steps }) => steps).flatMap((step) => (mayHaveChanged(step) && step.intent?.act) || [])
-  return [...new Map(sent.flatMap(outdatedByAct).map((one) => [`${one.round} ${one.target}`, one])).values()]
+  const outdated = [...sent.flatMap(outdatedByAct), ...sent.flatMap(outdatedBackupLists)]
+  return [...new Map(outdated.map((one) => [`${one.round} ${one.target}`, one])).values()]
 }

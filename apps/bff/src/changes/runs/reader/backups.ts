@@ -7,6 +7,7 @@ import {
   type StorageVolume,
 } from '@steward/pve-format'
 import type { BackupNow, FileNow } from '@steward/runbooks'
+import { isOfOtherType } from '../../../pve/backup-catalog/ownership.ts'
 import type { ReaderView } from './reader-context.ts'
 
 type Deps = {
@@ -27,9 +28,13 @@ const mostKnown = 500
 const mostCompared = 10
 
 /** What plans need to know about a file in PVE's list, if it is a backup. */
-export function backupFlags(file: StorageVolume, { poller }: ReaderView): Pick<FileNow, 'damaged'> {
+export function backupFlags(file: StorageVolume, { poller }: ReaderView): Pick<FileNow, 'damaged' | 'former'> {
   const marks = poller.gathered().backups.marksOf(file)
-  return isDamagedBackup({ ...file, ...marks }) ? { damaged: true } : {}
+  const guest = marks.isOfFormerGuest && poller.clusterState().guests.get(String(file.vmid))
+  return {
+    ...(isDamagedBackup({ ...file, ...marks }) && { damaged: true }),
+    ...(guest && { former: isOfOtherType(file, guest) ? 'other-type' : 'same-type' }),
+  }
 }
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
@@ -64,7 +69,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
         try {
           const { data } = await api().call('storageContent', { node: node ?? '', storage, content: 'backup', vmid })
           const view = clusterView()
-          return data.map((file): BackupNow => ({
+          return data.map((file) => ({
             storage,
             volid: file.volid,
             takenAt: file.ctime ?? 0,
@@ -78,6 +83,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     )
     return found
       .flat()
+      .filter(({ former }) => !former)
       .toSorted((a, b) => Number(a.damaged ?? false) - Number(b.damaged ?? false) || b.takenAt - a.takenAt)
   }
 

@@ -1,3 +1,4 @@
+import { archivedConfigsRound, containerCreationsRound } from '../../backup-catalog/rounds.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
 import { addressRound } from './address-round.ts'
@@ -24,8 +25,10 @@ export const pollingRounds: readonly PollingRound[] = [
   // One call per storage or node, which must not wait for the addresses of all guests.
   ...readingRounds.filter(isAboutBackups),
   backupTasksRound,
+  containerCreationsRound,
   // Users expect addresses in the guest list, so they come before readings that nobody is waiting for.
   addressRound,
   ...readingRounds.filter((round) => round.last && !isAboutBackups(round)),
   reservedSpaceRound,
+  archivedConfigsRound,
 ]

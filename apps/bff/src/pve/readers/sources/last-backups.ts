@@ -97,8 +97,8 @@ export function createLastBackups({
 function indexOf({ backupRuns, inputs: store }: RoundResults) {
   const archives = new Map<string, number>()
   for (const { value } of store.newestBackups.read.values())
-    for (const { vmid, takenAt } of value)
-      archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
+    for (const { vmid, takenAt, former } of value)
+      if (!former) archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
   const all = [...backupRuns.read.values()].flatMap(({ value }) =>
     value.flatMap(({ startedAt, at, results }) => [...results].map(([vmid, isOk]) => ({ vmid, startedAt, at, isOk }))),
   )

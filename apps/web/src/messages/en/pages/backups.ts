@@ -123,6 +123,7 @@ export const backups = {
   completeFields: 'Complete the fields to see the plan',
   preview: 'Backups after the next run',
   previewKeeps: 'keeps {{days}}',
+  previewDeletesFormer: 'deletes backups of a removed guest: {{days}}',
   previewDeletes: 'deletes {{days}}',
   previewMore_one: 'and {{count}} more guest',
   previewMore_other: 'and {{count}} more guests',
@@ -131,7 +132,7 @@ export const backups = {
   noRemoved: 'No backups of removed guests',
   noRemovedWhy: 'A guest that was removed can be restored from here while a backup of it exists',
   removedNote:
-    'Jobs do not prune the backups of removed guests. On a shared storage, these may also belong to another cluster.',
+    'Jobs only prune these backups if another guest has the same VMID and they are not protected. On a shared storage, they may also belong to another cluster.',
   reused: '{{vmid}}, now another guest',
   totalSize: 'Total size',
   count_one: '{{count}} backup',

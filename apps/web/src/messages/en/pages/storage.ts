@@ -138,6 +138,7 @@ export const storage = {
   verifyFailed: 'verification failed',
   notes: 'Notes',
   orphan: 'Guest {{id}} not found or no permission',
+  formerGuest: 'removed guest {{id}}',
   orphanBackup: 'backup of {{id}}, guest not found or no permission',
   elsewhere: 'guest is on {{node}}',
   orphansNote_one:

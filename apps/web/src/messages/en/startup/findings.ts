@@ -120,6 +120,7 @@ export const findings = {
   recurred_other: 'Occurred {{count}} times since {{since}}, last until {{until}}',
   together: '{{title}}: {{names}}',
   'verb-fix': 'Fix',
+  'verb-protectBackups': 'Protect backups',
   'verb-startService': 'Start service',
   'verb-apply': 'Apply',
   'verb-clearError': 'Clear error',

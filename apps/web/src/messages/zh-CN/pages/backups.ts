@@ -118,13 +118,15 @@ export const backups = translationOf<typeof english>()({
   completeFields: '填写完整后显示执行计划',
   preview: '下次运行后的备份',
   previewKeeps: '保留 {{days}}',
+  previewDeletesFormer: '删除已删除客户机的备份：{{days}}',
   previewDeletes: '删除 {{days}}',
   previewMore_other: '以及另外 {{count}} 台客户机',
   saveJob: '保存作业',
 
   noRemoved: '没有已删除客户机的备份',
   noRemovedWhy: '只要备份仍在，已删除的客户机就可以从这里还原',
-  removedNote: '作业不会清理已删除客户机的备份。在共享存储上，这些备份也可能属于其他集群。',
+  removedNote:
+    '只有当其他客户机使用了相同的 VMID 且备份未受保护时，作业才会清理这些备份。在共享存储上，这些备份也可能属于其他集群。',
   reused: '{{vmid}}，现为其他客户机',
   totalSize: '总大小',
   count_other: '{{count}} 个备份',

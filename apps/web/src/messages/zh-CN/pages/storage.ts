@@ -136,6 +136,7 @@ export const storage = translationOf<typeof english>()({
   verifyFailed: '校验失败',
   notes: '备注',
   orphan: '客户机 {{id}} 不存在或无权限',
+  formerGuest: '已删除的客户机 {{id}}',
   orphanBackup: '{{id}} 的备份，客户机不存在或无权限',
   elsewhere: '客户机位于 {{node}}',
   orphansNote_other: '{{count}} 个磁盘所属的客户机已被删除，或你没有权限。删除前请先确认。',

@@ -116,6 +116,7 @@ export const findings = translationOf<typeof english>()({
   recurred_other: '自 {{since}} 起出现 {{count}} 次，最后一次到 {{until}}',
   together: '{{title}}：{{names}}',
   'verb-fix': '修复',
+  'verb-protectBackups': '保护备份',
   'verb-startService': '启动服务',
   'verb-apply': '应用',
   'verb-clearError': '清除错误',

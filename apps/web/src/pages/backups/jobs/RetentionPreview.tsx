@@ -1,5 +1,5 @@
 import type { BackupHistory, BackupJobRow } from '@steward/contracts'
-import { backupsToPrune, guestsOfBackupJob, type RetentionRules } from '@steward/pve-format'
+import { backupsToPrune, guestsOfBackupJob, parseBackupName, type RetentionRules } from '@steward/pve-format'
 import { useGuests } from '../../../cluster/index.ts'
 import { formatDay } from '../../../format/index.ts'
 import { useLocale } from '../../../messages/index.ts'
@@ -26,7 +26,11 @@ export function RetentionPreview({ job, values, history, rules, at }: Props) {
   const rows = guestsOfBackupJob({ ...chosen, node: job.node ?? undefined }, useGuests().rows)
     .flatMap((guest) => {
       const { backups: all = [], timeZone } = historyOf.get(guest.vmid) ?? {}
-      const backups = all.filter((backup) => backup.storage === storage)
+      // PVE also prunes the backups of a former guest of the same type.
+      const former = (history.removed.find(({ vmid }) => vmid === guest.vmid)?.backups ?? []).filter(
+        ({ volid }) => parseBackupName(volid)?.kind === guest.kind,
+      )
+      const backups = [...all, ...former].filter((backup) => backup.storage === storage)
       const files = backups.map(({ volid, takenAt, isProtected }) => ({ volid, takenAt, protected: isProtected }))
       return backups.length > 0
         ? [{ guest, backups, deleted: new Set(backupsToPrune(rules, files, at, timeZone)) }]
@@ -38,18 +42,26 @@ export function RetentionPreview({ job, values, history, rules, at }: Props) {
     <Disclosure summary={t('backups:preview')}>
       <dl className="grid grid-cols-[fit-content(40%)_minmax(0,1fr)] gap-x-3 gap-y-1 text-xs">
         {rows.slice(0, guestsShown).map(({ guest, backups, deleted }) => {
-          const days = (isDeleted: boolean) =>
+          const days = (isDeleted: boolean, isFormer = false) =>
             backups
-              .filter(({ volid }) => deleted.has(volid) === isDeleted)
+              .filter(
+                ({ volid, isOfFormerGuest = false }) =>
+                  deleted.has(volid) === isDeleted && isOfFormerGuest === isFormer,
+              )
               .map(({ takenAt }) => formatDay(takenAt, locale))
               .join(t('comma'))
           return (
             <div key={guest.id} className="contents">
               <dt className="font-medium wrap-anywhere">{guestNameOf({ guest })}</dt>
               <dd className="text-ink-2">
-                {deleted.size < backups.length && <p>{t('backups:previewKeeps', { days: days(false) })}</p>}
-                {deleted.size > 0 && (
+                {days(false) !== '' && <p>{t('backups:previewKeeps', { days: days(false) })}</p>}
+                {days(true) !== '' && (
                   <p className="font-medium text-ink">{t('backups:previewDeletes', { days: days(true) })}</p>
+                )}
+                {days(true, true) !== '' && (
+                  <p className="font-medium text-ink">
+                    {t('backups:previewDeletesFormer', { days: days(true, true) })}
+                  </p>
                 )}
               </dd>
             </div>

@@ -36,7 +36,9 @@ export function useRecentBackups(guest: GuestRow): RecentBackups {
   })
   const storages = asked.map(({ storage }) => storage)
   if (replies.some(({ data }) => data === undefined)) return { storages, backups: null, count: null }
-  const files = storages.flatMap((storage, at) => (replies[at]?.data?.data ?? []).map((file) => ({ ...file, storage })))
+  const files = storages
+    .flatMap((storage, at) => (replies[at]?.data?.data ?? []).map((file) => ({ ...file, storage })))
+    .filter(({ isOfFormerGuest }) => !isOfFormerGuest)
   const isAll = all.every(({ storage, shared, node }) => storages.includes(storage) || !(shared || node === guest.node))
   const backups = files.flatMap(({ ctime, storage, ...file }) =>
     ctime === undefined || isDamagedBackup(file) ? [] : [{ time: ctime, storage }],

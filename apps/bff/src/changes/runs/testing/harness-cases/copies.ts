@@ -42,6 +42,12 @@ export const copyCases: readonly HarnessCase[] = [
     input: { notes: 'before the upgrade\nof the database' },
     withBackup: ofGuest101,
   },
+  {
+    runbook: 'backup-protect-former',
+    scenario: 'healthy',
+    input: { vmid: 101 },
+    prepare: [{ type: 'former-backup-add', storage: 'nas', vmid: 101 }],
+  },
   { runbook: 'backup-delete', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
   { runbook: 'backup-prune', scenario: 'healthy', input: { node: 'ash', storage: 'nas', guests: [101], last: 5 } },
   { runbook: 'guest-backup', scenario: 'healthy', input: { vmid: 101, storage: 'nas' } },
