@@ -65,6 +65,27 @@ check_settings() {
   if ping -c 1 -W 1 "${network%%/*}" > /dev/null 2>&1; then fail "another device already has the address ${network%%/*}."; fi
 }
 
+# Prints the VMIDs that backups, disks, jobs or permissions refer to. PVE's next free VMID ignores them.
+referenced_vmids() {
+  for listed in $(for content in backup images rootdir; do storages_for $content; done | cut -d ' ' -f 1 | sort -u); do
+    pvesm list "$listed" | awk 'NR > 1 && NF == 5 { print $5 }'
+  done
+  sed -nE 's/^[[:space:]]+(vmid|exclude) //p; s|^acl:[01]:/vms/([0-9]+):.*|\1|p; s/^local: ([0-9]+)-.*/\1/p' \
+    /etc/pve/jobs.cfg /etc/pve/user.cfg /etc/pve/replication.cfg 2> /dev/null | tr ',' '\n'
+}
+
+# A backup job would let the container's backups push out those of a removed guest with its VMID.
+avoid_referenced_vmid() {
+  referenced=$(referenced_vmids)
+  echo "$referenced" | grep -qx "$id" || return 0
+  if [ -n "${CTID:-}" ]; then
+    echo "Warning: backups, disks, jobs or permissions still refer to $id. A backup job may prune those backups." >&2
+    return
+  fi
+  guests=$(pvesh get /cluster/resources --type vm --output-format json | grep -oE '"vmid": *[0-9]+' | tr -dc '0-9\n')
+  while printf '%s\n' "$referenced" "$guests" | grep -qx "$id"; do id=$((id + 1)); done
+}
+
 check_node() {
   # Older versions refuse Debian 13.1 and later (pve-container: debian/changelog, 6.0.10 and 5.3.1).
   installed=$(dpkg-query -W -f '${Version}' pve-container)
@@ -77,6 +98,7 @@ check_node() {
   is_number "$id" && [ "$id" -ge 100 ] && [ ${#id} -le 9 ] || fail "CTID is \"$id\". It must be a number from 100 to 999999999."
   # This also knows the guests of other nodes.
   [ -z "${CTID:-}" ] || pvesh get /cluster/nextid --vmid "$id" > /dev/null 2>&1 || fail "the number $id is taken."
+  avoid_referenced_vmid
 
   links=$(ip -o link show | awk -F ': ' '{ sub(/@.*/, "", $2); print $2 }')
   bridge=${BRIDGE:-$(echo "$links" | grep -E '^vmbr[0-9]+$' | sort -V | head -n 1)}

@@ -41,7 +41,8 @@ const programs = {
   'dpkg-query': 'echo "${PVE_CONTAINER:-6.1.10}"',
   ip: `case "$*" in *link*) printf '1: lo: <UP>\\n2: vmbr1: <UP>\\n' ;; *) echo '2: vmbr1 inet 192.0.2.1/24' ;; esac`,
   pveam: '[ "$1 $2" != "list local" ] || echo "local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst 120MB"',
-  pvesh: `case "$*" in *storage*) echo '${JSON.stringify(storages)}' ;; *'vmid 151') exit 2 ;; *) echo 150 ;; esac`,
+  pvesh: `case "$*" in *storage*) echo '${JSON.stringify(storages)}' ;; *'vmid 151') exit 2 ;; *resources*) echo '[{"vmid":151}]' ;; *) echo 150 ;; esac`,
+  pvesm: 'echo Volid Format Type Size VMID; for id in ${BACKED_UP:-}; do echo "$2:backup/x tar backup 1 $id"; done',
   curl: `to=/dev/stdout
 while [ $# -gt 1 ]; do [ "$1" != -o ] || to=$2; shift; done
 file=${folder}/files/\${1#https://files.example/}
@@ -127,6 +128,13 @@ describe.skipIf(findProgram('dpkg-deb') === null)('on a Proxmox VE node', () => 
     expect(status).toBe(0)
     expect(calls).toMatch(/^create 150 local:vztmpl\/debian-13-standard_\S+ .*--rootfs local:30 /m)
     expect(installedVersion()).toBe('2')
+  })
+
+  test('install.sh skips VMIDs that have backups, and warns of a chosen one', () => {
+    expect(run('install.sh', [template], { BACKED_UP: '150 152' }).calls).toMatch(/^create 153 /m)
+    const { calls, stderr } = run('install.sh', [template], { BACKED_UP: '150', CTID: '150' })
+    expect(calls).toMatch(/^create 150 /m)
+    expect(stderr).toContain('still refer to 150')
   })
 
   test('the container is removed if the installation fails', () => {

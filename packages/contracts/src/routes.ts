@@ -38,6 +38,7 @@ export const routes = {
   listStorages: { method: 'GET', path: '/api/clusters/:cluster/storages' },
   listTasks: { method: 'GET', path: '/api/clusters/:cluster/tasks' },
   listFindings: { method: 'GET', path: '/api/clusters/:cluster/findings' },
+  readFreeVmid: { method: 'GET', path: '/api/clusters/:cluster/free-vmid' },
   listBackups: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/backups' },
   readBackupHistory: { method: 'GET', path: '/api/clusters/:cluster/backups' },
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },

@@ -398,3 +398,5 @@ export const NodeLoadSeries = z
   })
   .describe("A node's load over the last 24 hours, in five-minute steps; null where there is no sample.")
 export type NodeLoadSeries = z.infer<typeof NodeLoadSeries>
+
+export const FreeVmid = z.object({ vmid: z.int().nullable().describe("null if the datacenter's range has none left.") })

@@ -37,6 +37,12 @@ export const clusters = {
     params: cluster,
     response: (r) => r.TaskList,
   },
+  readFreeVmid: {
+    summary: 'Find the next VMID that no guest, backup, disk, job or permission refers to',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.FreeVmid,
+  },
   listBackups: {
     summary: 'List the backups of a guest',
     access: 'session',

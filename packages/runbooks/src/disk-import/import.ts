@@ -68,7 +68,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
     ...(input.to === 'existing'
       ? [attach(input, readings)]
       : [
-          allocateVmidStep({ vmid: input.newid, node: readings.node, known }),
+          allocateVmidStep({ vmid: input.newid, known }),
           create(input, readings, known),
           ...grow(input, readings, known),
         ]),

@@ -72,7 +72,7 @@ export async function readImport(input: ImportInput, pve: PveReader): Promise<Im
     version,
     cpus: input.to === 'new' && online ? await readCpus([node], pve) : [],
     hvm: nodes.find(({ name }) => name === node)?.hvm ?? null,
-    number: input.to === 'new' && online ? await readVmid(input.newid, node, pve) : null,
+    number: input.to === 'new' && online ? await readVmid(input.newid, pve) : null,
     config: { ...config?.values },
     digest: config?.digest ?? '',
     ...nothing,

@@ -176,13 +176,13 @@ export const containerCreate = defineRunbook<Input, Readings>({
   stored: upgradeWithDefaults(2, { ...placementReadingDefaults, addresses: null }),
   title: ({ name }) => say('new.ct-title', { name }),
   checks: (input, readings) => [
-    ...placementChecks(input, readings),
+    ...placementChecks(input, readings, 'lxc'),
     ...(readings.online ? templateChecks(input, readings) : []),
     ...(readings.addresses ? addressChecks(readings.addresses) : []),
   ],
   steps: (input, readings, known) => [
     ...(readings.there ? [] : [fetchTemplate(input)]),
-    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    allocateVmidStep({ vmid: input.newid, known }),
     createGuestStep({
       kind: 'lxc',
       node: input.node,

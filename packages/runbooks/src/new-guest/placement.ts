@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, GuestKind } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { readVmid, vmidChecks, type VmidReadings } from '../guest/clone/vmid.ts'
@@ -36,7 +36,7 @@ export async function readPlacement({ node, storage, newid }: Place, pve: PveRea
     quorate,
     to: to ? { ...to, content: [...to.content] } : null,
     hvm: at?.hvm ?? null,
-    number: online ? await readVmid(newid, node, pve) : null,
+    number: online ? await readVmid(newid, pve) : null,
     today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
   }
 }
@@ -47,9 +47,9 @@ export const coresCheck = ({ node, cores }: Machine, { threads }: Pick<Placement
 
 const gibibyte = 1024 ** 3
 
-export const placementChecks = (place: Place, readings: PlacementReadings): RunCheck[] =>
+export const placementChecks = (place: Place, readings: PlacementReadings, type: GuestKind = 'qemu'): RunCheck[] =>
   readings.online
-    ? [...storageChecks(place, readings), ...vmidChecks(place.newid, readings.number)]
+    ? [...storageChecks(place, readings), ...vmidChecks(place.newid, readings.number, type)]
     : [block('node', say('template.node-offline', { node: place.node }))]
 
 function storageChecks({ storage }: Place, readings: PlacementReadings): RunCheck[] {

@@ -235,7 +235,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
   ],
   steps: (input, readings, known) => [
     ...isoSteps(input, readings, known),
-    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    allocateVmidStep({ vmid: input.newid, known }),
     createGuestStep({
       node: input.node,
       name: input.name,

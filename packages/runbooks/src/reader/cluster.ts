@@ -1,4 +1,4 @@
-import type { SettingChange, VersionKind } from '@steward/contracts'
+import type { SettingChange, VersionKind, GuestKind } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import type { NodeWithKvm } from './node.ts'
 
@@ -53,6 +53,18 @@ export type QdeviceNow = { host: string; state: string }
 export type VmidRange = { lower: number; upper: number }
 
 /**
+ * Something that names a VMID, and that a new guest with it would inherit. `name` is a storage, job, user or group.
+ * `hidden`: the user may not see it.
+ */
+export type VmidReference = { vmid: number } & (
+  | { kind: 'backup'; name: string; type: GuestKind | null; takenAt: number; isProtected: boolean }
+  | { kind: 'volume' | 'job' | 'permission'; name: string }
+  | { kind: 'hidden' }
+)
+/** `isComplete` is false if the backups on some storage are not known. */
+export type VmidReferences = { found: readonly VmidReference[]; isComplete: boolean }
+
+/**
  * Names in those files of `/etc/pve` that are not about nodes, guests or storages: a node that joins a cluster loses its own
  * files and gets the cluster's.
  */
@@ -79,10 +91,15 @@ export type ClusterReader = {
   /** The QDevice; null if there is none, or if its service has stopped on the queried node. */
   qdevice(): Promise<QdeviceNow | null>
 
-  /** The lowest free VMID from 100 on. */
+  /** The lowest VMID that no guest has and that nothing refers to. */
   freeVmid(): Promise<number>
-  /** Several free VMIDs in a row, starting at `first` or where PVE begins to look. */
-  freeVmids(count: number, first?: number): Promise<readonly number[]>
+  /**
+   * Several such VMIDs in a row, starting at `first` or where PVE begins to look. If the user has chosen `first`, only a
+   * guest makes the search go on.
+   */
+  freeVmids(count: number, first?: number, options?: { isChosen: boolean }): Promise<readonly number[]>
+  /** `unlessInBatch`: a child run reads nothing, because its wizard has listed the storages once for all of them. */
+  vmidReferences(vmids: readonly number[], options?: { unlessInBatch: boolean }): Promise<VmidReferences>
   /** The datacenter's range for new VMIDs, without `upper` itself; null when no range is set. */
   vmidRange(): Promise<VmidRange | null>
   /** Tags as PVE stores them: in lower case, unless the datacenter's options distinguish case. */

@@ -60,8 +60,9 @@ const unlessOurs = (test: Test) => async (pve: PveReader) =>
 /** The VMID is saved before anything is created, so that a restart of Steward still finds the copy. */
 function allocateStep({ original }: Test): Step {
   async function freeVmid(pve: PveReader): Promise<number | null> {
-    for (let vmid = testVmids.first; vmid <= testVmids.last; vmid += 1)
-      if ((await pve.guest.ownerOf(vmid)) === null) return vmid
+    const vmids = Array.from({ length: testVmids.last - testVmids.first + 1 }, (_, at) => testVmids.first + at)
+    const referenced = new Set((await pve.cluster.vmidReferences(vmids)).found.map(({ vmid }) => vmid))
+    for (const vmid of vmids) if (!referenced.has(vmid) && (await pve.guest.ownerOf(vmid)) === null) return vmid
     return null
   }
   return {

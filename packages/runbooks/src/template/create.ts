@@ -112,7 +112,7 @@ function stepsOf(input: TemplateInput, readings: TemplateReadings, known: Output
     ...allowContentSteps(from.storage, content, agent ? ['import', 'snippets'] : ['import']),
     ...(agent ? [writeAgentSnippet({ node: input.node, storage: from.storage })] : []),
     ...(place && isDownloadedImage(source) ? [downloadFileStep(place, source, known)] : []),
-    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    allocateVmidStep({ vmid: input.newid, known }),
     createGuestStep({
       node: input.node,
       name: input.name,

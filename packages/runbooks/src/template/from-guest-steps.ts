@@ -66,7 +66,7 @@ export function fromGuestSteps(making: Making): Step[] {
         shutdownStep(subject),
       ]
   const steps = [
-    ...(isCopy ? [allocateVmidStep({ vmid: input.newid, node, known }), cloneStep(subject, source, readings)] : []),
+    ...(isCopy ? [allocateVmidStep({ vmid: input.newid, known }), cloneStep(subject, source, readings)] : []),
     ...(isCopy && isSettingEnabled(readings.config, 'protection') ? [unprotectCopy(subject)] : []),
     ...(Object.keys(cables).length > 0 ? [cableStep(subject, cables, 'unplug')] : []),
     ...(isCopy || status === 'stopped' ? [startStep(subject)] : []),

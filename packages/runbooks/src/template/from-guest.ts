@@ -44,7 +44,7 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
       config,
       snapshots: (await pve.guest.snapshots(source)).length,
       today,
-      number: way === 'copy' ? await readVmid(newid, source.node, pve) : null,
+      number: way === 'copy' ? await readVmid(newid, pve) : null,
     }
   },
   stored: upgradeWithDefaults(2, { number: null }),
@@ -123,7 +123,7 @@ function copyChecks(input: FromGuestInput, readings: FromGuestReadings): RunChec
   return [
     ok('keeps', say('convert.keeps', { name })),
     ...cloneSourceChecks(requireGuest(readings), readings.config),
-    ...vmidChecks(input.newid, readings.number),
+    ...vmidChecks(input.newid, readings.number, readings.guest?.kind),
     ...(runs && !hasNoPackages(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
   ]
 }

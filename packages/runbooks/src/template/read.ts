@@ -64,7 +64,7 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
     to: storageNow(input.storage),
     quorate: await pve.cluster.quorate(input.node),
     hvm: nodes.find(({ name }) => name === input.node)?.hvm ?? null,
-    number: isOnline ? await readVmid(input.newid, input.node, pve) : null,
+    number: isOnline ? await readVmid(input.newid, pve) : null,
     mayFetch: mayDownloadAt(pve, `/nodes/${input.node}`),
     today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
   }

@@ -78,7 +78,7 @@ export const templateTest = defineRunbook<Input, Readings>({
       config: values,
       late: imageIgnoringFirstAddress(values),
       addresses: await readAddressConflicts(given === undefined ? [] : [given], pve),
-      number: await readVmid(newid, readings.guest.node, pve),
+      number: await readVmid(newid, pve),
       kvm: usesKvm(values),
     }
   },
@@ -162,7 +162,7 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     }),
   }
   return [
-    allocateVmidStep({ vmid: input.newid, node, known }),
+    allocateVmidStep({ vmid: input.newid, known }),
     {
       id: 'clone',
       title: say('template.test-clone', { name: copy }),

@@ -109,6 +109,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'safety.knownConfigs': () => [],
     'cluster.freeVmid': 102,
     'cluster.freeVmids': [102],
+    'cluster.vmidReferences': { found: [], isComplete: true },
     'cluster.vmidRange': null,
     'cluster.pools': ['family'],
     'cluster.usedAddresses': { used: [], unread: [] },

@@ -1,6 +1,7 @@
 import { routes, type CollectionName } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import type { Runs } from '../../changes/runs/area.ts'
+import { proposeVmid } from '../../changes/runs/reader/guest/vmids.ts'
 import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { ConnectionService } from '../../pve/connections/service.ts'
 import type { EventStreamHub } from '../../pve/live/hub.ts'
@@ -40,6 +41,7 @@ type Names =
   | 'askNodeAgain'
   | 'readNodeLoss'
   | 'readBridgeGuests'
+  | 'readFreeVmid'
   | 'listBackups'
 
 export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
@@ -90,6 +92,17 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
         endpoints: cluster.record.endpoints,
         renumbered: await readRenumberedGuests(runs.store, cluster.record.id),
       })
+    },
+    async readFreeVmid({ params }, { request }) {
+      const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const vmid = await proposeVmid({
+        api: () => cluster.api(auth),
+        clusterView: () => clusterView,
+        may: (path, privilege) => hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, path, privilege),
+        promised: () => runs.store.heldGuests(cluster.record.id),
+      })
+      return { vmid }
     },
     async listBackups({ params }, { request }) {
       const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)

@@ -12,11 +12,12 @@ import {
   type FormContext,
 } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
-import type { GuestNow, NodeNow } from '../../pve-reader.ts'
+import type { GuestNow, NodeNow, VmidReferences } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../repair/age.ts'
 import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
 import type { WithOptional } from '../../stored-readings.ts'
+import { vmidReferenceChecks } from '../clone/vmid-references.ts'
 import { powerStep } from '../power/power.ts'
 import { quorateCheck } from '../shared/checks.ts'
 import {
@@ -80,6 +81,8 @@ type Readings = {
   ageSec: number | null
   vmid: number
   isTaken: boolean
+  /** Only read for a chosen VMID other than that of the backup, where the guest gets back what was its own. */
+  references?: VmidReferences
   /** Name of the guest that now has the VMID in the backup. */
   owner: string | null
   ownerNode: string | null
@@ -101,11 +104,10 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
   ],
   async read({ archive, target: name, vmid: wanted, storage: to, unique }, pve) {
     const [id = ''] = archive.split(':')
-    const [nodes, quorate, storages, vmid] = await Promise.all([
+    const [nodes, quorate, storages] = await Promise.all([
       pve.cluster.nodes(),
       pve.cluster.quorate(name),
       pve.storage.on(name),
-      wanted ?? pve.cluster.freeVmid(),
     ])
     const target = nodes.find((one) => one.name === name) ?? null
     const isInReach = storages.some((one) => one.storage === id && one.active)
@@ -114,6 +116,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
     const { vmid: number = 0, kind = 'qemu' } = ownerOf(archive) ?? {}
     const owner = await pve.guest.find(number)
     const own = owner && (await pve.guest.config(owner)).values
+    const vmid = wanted ?? (await pve.cluster.freeVmid())
     const takenBy = await pve.guest.ownerOf(vmid)
     return {
       target: target && { ...target },
@@ -123,6 +126,9 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       ageSec: backup?.takenAt ? pve.now() - backup.takenAt : null,
       vmid,
       isTaken: takenBy !== null,
+      ...(wanted !== undefined &&
+        wanted !== number &&
+        !takenBy && { references: await pve.cluster.vmidReferences([wanted]) }),
       takenBy: takenBy?.name ?? null,
       unique: unique ?? owner !== null,
       maySetOptions: pve.may(`/vms/${vmid}`, 'VM.Config.Options'),
@@ -162,6 +168,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
         )
       : ok('vmid', say('restore.as', { vmid: readings.vmid })),
     ...contentChecks({ archive, target: name }, readings),
+    ...vmidReferenceChecks(readings.references, ownerOf(archive)?.kind ?? 'qemu'),
     ...identityChecks(readings),
     ...(start && readings.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
   ],

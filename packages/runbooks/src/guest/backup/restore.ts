@@ -88,7 +88,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     const now = readings.guest && (await pve.guest.config(readings.guest))
     const config = now?.values ?? {}
     const asked = readings.guest && backup ? { kind: readings.guest.kind, node, volid: archive, own: config } : null
-    const newid = await pve.cluster.freeVmid()
+    const newid = over ? vmid : await pve.cluster.freeVmid()
     return {
       ...readings,
       backup: backup && { ...backup },

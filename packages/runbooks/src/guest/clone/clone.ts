@@ -15,7 +15,7 @@ import { pveAct, type PveAct } from '../../acts.ts'
 import { defineRunbook, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
-import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path, text } from '../../text.ts'
@@ -26,6 +26,7 @@ import { isDataDisk } from '../config/drive-line.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { bridgePermissions, needsRootToCopy, mappingPermissions, uniquePermissions } from '../shared/vm-privileges.ts'
+import { vmidReferenceChecks } from './vmid-references.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -47,6 +48,8 @@ const Input = z.object({
 export type CloneInput = z.infer<typeof Input>
 export type CloneReadings = GuestReadings & {
   disk: string | null
+  /** Missing in a forecast, and in the runs of earlier releases. */
+  references?: VmidReferences
   /** The source's configuration, which the clone starts with. */
   config: Readonly<Record<string, string>>
 }
@@ -57,10 +60,17 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
-  async read({ vmid }, pve) {
+  async read({ vmid, newid }, pve) {
     const readings = await readGuest(vmid, pve)
     const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
-    return { ...readings, config, disk: systemDisk(config) }
+    const references = await pve.cluster.vmidReferences([newid], { unlessInBatch: true })
+    const isInUse = references.found.length > 0 && (await pve.guest.ownerOf(newid)) !== null
+    return {
+      ...readings,
+      config,
+      disk: systemDisk(config),
+      ...(!isInUse && { references }),
+    }
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
@@ -69,6 +79,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
     quorateCheck(readings),
     ...unlockedChecks(readings),
     ...qemuRespondsChecks(readings),
+    ...vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu'),
   ],
   steps(wanted, readings) {
     const source = requireGuest(readings)

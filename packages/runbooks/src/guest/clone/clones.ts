@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
+import type { VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
@@ -34,9 +35,12 @@ import {
 } from './clones-form.ts'
 import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
 import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
+import { vmidReferenceChecks } from './vmid-references.ts'
 
 type Readings = CloneReadings & {
   vmids: readonly number[]
+  /** Only read if the user has chosen the first VMID. */
+  references?: VmidReferences
   /** The storages of the source's node. */
   storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2: boolean | null }>>
   addresses: AddressReadings
@@ -82,11 +86,13 @@ export const guestClones = defineRunbook<Wanted, Readings>({
         tags: null,
       }
     const { values } = await pve.guest.config(guest)
+    const vmids = await pve.cluster.freeVmids(count, first, { isChosen: true })
     return {
       ...readings,
       disk: systemDisk(values),
       config: values,
-      vmids: [...(await pve.cluster.freeVmids(count, first))],
+      vmids: [...vmids],
+      ...(first !== undefined && { references: await pve.cluster.vmidReferences(vmids) }),
       storages: Object.fromEntries(
         (await pve.storage.on(guest.node)).map(({ storage, shared, kind }) => [
           storage,
@@ -215,6 +221,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     ...unlockedChecks(readings),
     ...qemuRespondsChecks(readings),
     ...copyChecks(wanted, readings),
+    ...vmidReferenceChecks(readings.references, requireGuest(readings).kind),
     ...(tiny ? [warn('disk-tiny', tiny)] : []),
     ...accessChecks(wanted, readings),
     ...networkChecks(wanted, readings),

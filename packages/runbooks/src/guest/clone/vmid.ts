@@ -1,11 +1,12 @@
-import type { RunCheck, RunLock } from '@steward/contracts'
+import type { RunCheck, RunLock, GuestKind } from '@steward/contracts'
 import { block, ok, warn, type Permission } from '../../define-runbook.ts'
 import { freeVmid } from '../../form/fields.ts'
-import type { BackupNow, PveReader, VmidRange } from '../../pve-reader.ts'
-import { timeParameter, say } from '../../say.ts'
+import type { PveReader, VmidRange, VmidReferences } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import type { OutputLookup } from '../../text.ts'
 import { allocatedVmid } from './new-guest.ts'
+import { vmidReferenceChecks } from './vmid-references.ts'
 
 /**
  * The VMID of a new guest. If it is left empty, it is chosen when it is needed: one from the plan could be in use by
@@ -17,20 +18,27 @@ export const vmidField = () => freeVmid({ help: 'vmid.why' }).optional()
 export type VmidReadings = {
   owner: { name: string | null } | null
   range: VmidRange | null
-  /** The last backup of an earlier guest with this VMID. */
-  backup: BackupNow | null
+  /** Missing if the VMID is in use, and in the runs of earlier releases. */
+  references?: VmidReferences
 }
 
-export async function readVmid(vmid: number | undefined, node: string, pve: PveReader): Promise<VmidReadings | null> {
+export async function readVmid(vmid: number | undefined, pve: PveReader): Promise<VmidReadings | null> {
   if (vmid === undefined) return null
   const [owner, range] = await Promise.all([pve.guest.ownerOf(vmid), pve.cluster.vmidRange()])
-  const backup = owner ? null : await pve.guest.lastBackup(vmid, node)
-  return { owner, range: range && { ...range }, backup: backup && { ...backup } }
+  return {
+    owner,
+    range: range && { ...range },
+    ...(!owner && { references: await pve.cluster.vmidReferences([vmid]) }),
+  }
 }
 
-export function vmidChecks(vmid: number | undefined, readings: VmidReadings | null): RunCheck[] {
+export function vmidChecks(
+  vmid: number | undefined,
+  readings: VmidReadings | null,
+  type: GuestKind = 'qemu',
+): RunCheck[] {
   if (vmid === undefined || !readings) return []
-  const { owner, range, backup } = readings
+  const { owner, range, references } = readings
   if (owner)
     return [
       block(
@@ -39,16 +47,12 @@ export function vmidChecks(vmid: number | undefined, readings: VmidReadings | nu
       ),
     ]
   const isOutside = range !== null && (vmid < range.lower || vmid >= range.upper)
-  return [
-    isOutside
-      ? warn('vmid', say('vmid.outside', { vmid, lower: range.lower, upper: range.upper - 1 }))
-      : ok('vmid', say('vmid.free', { vmid })),
-    ...(backup ? [warn('vmid-backups', saysBackup(vmid, backup))] : []),
+  const warnings = [
+    ...(isOutside ? [warn('vmid', say('vmid.outside', { vmid, lower: range.lower, upper: range.upper - 1 }))] : []),
+    ...vmidReferenceChecks(references, type),
   ]
+  return warnings.length > 0 ? warnings : [ok('vmid', say('vmid.free', { vmid }))]
 }
-
-const saysBackup = (vmid: number, { storage, takenAt }: BackupNow) =>
-  say('vmid.backups', { vmid, storage, day: timeParameter(takenAt) })
 
 /** Locks the VMID until the run has ended. */
 export const vmidLocks = (vmid: number | undefined): RunLock[] =>
@@ -61,18 +65,18 @@ export const vmidLocks = (vmid: number | undefined): RunLock[] =>
 export const permissionsAtVmid = (vmid: number | undefined, needs: readonly Permission[]): Permission[] =>
   needs.map((need) => (vmid !== undefined && need.path === '/vms' ? { ...need, path: `/vms/${vmid}` } : need))
 
-type Allocating = { vmid?: number | undefined; node: string; known: OutputLookup }
+type Allocating = { vmid?: number | undefined; known: OutputLookup }
 
-export const allocateVmidStep = ({ vmid, node, known }: Allocating): Step => ({
+export const allocateVmidStep = ({ vmid, known }: Allocating): Step => ({
   id: 'allocate',
   title: vmid === undefined ? say('template.allocate') : say('vmid.use', { vmid }),
   act: null,
   verify: async () => null,
   outputs: { vmid: async (pve) => vmid ?? (await pve.cluster.freeVmid()) },
-  // If the user chose the VMID, the plan has already warned about its old backups.
+  // If the user chose the VMID, the plan has already warned.
   async remark(pve) {
-    const backup = vmid === undefined ? await pve.guest.lastBackup(known(allocatedVmid), node) : null
-    return backup && saysBackup(known(allocatedVmid), backup)
+    if (vmid !== undefined) return null
+    return (await pve.cluster.vmidReferences([known(allocatedVmid)])).isComplete ? null : say('vmid.unchecked')
   },
   undo: 'nothing-to-undo',
 })

@@ -5,6 +5,22 @@ export const newGuest = {
   'vmid.free': 'VMID {{vmid}} is free',
   'vmid.taken-hidden': 'VMID {{vmid}} is used by a guest that you have no permission for',
   'vmid.outside': 'VMID {{vmid}} is outside the range of this datacenter ({{lower}} to {{upper}})',
+  'vmid.prunes_one':
+    'Backups of the new guest would prune {{count}} backup of the removed guest {{vmid}} on {{storage}}, from {{day}}, unless the retention keeps all. Choose another VMID, or protect it first.',
+  'vmid.prunes':
+    'Backups of the new guest would prune {{count}} backups of the removed guest {{vmid}} on {{storage}}, the last from {{day}}, unless the retention keeps all. Choose another VMID, or protect them first.',
+  'vmid.backups-stay_one':
+    'Storage {{storage}} has {{count}} backup of the removed guest {{vmid}}. It is protected or of another guest type, so jobs do not prune it.',
+  'vmid.backups-stay':
+    'Storage {{storage}} has {{count}} backups of the removed guest {{vmid}}. They are protected or of another guest type, so jobs do not prune them.',
+  'vmid.volume': 'Disks with VMID {{vmid}} are left on {{names}}. Removing the new guest can delete them.',
+  'vmid.job': 'Jobs that include or exclude VMID {{vmid}} will do the same with the new guest: {{names}}',
+  'vmid.permission': 'Permissions on VMID {{vmid}} will apply to the new guest: {{names}}',
+  'vmid.hidden':
+    'Backups, jobs or permissions that you cannot see may still refer to VMID {{vmid}}. Such backups could be pruned.',
+  'vmid.unchecked':
+    'Could not check whether a removed guest has left backups with this VMID: a storage cannot be listed',
+  // Only stored runs have this message.
   'vmid.backups':
     'Storage {{storage}} has backups of an earlier guest with VMID {{vmid}}, the last of {{day}}. PVE counts them as backups of the new guest.',
   'kvm.why': 'Without it the VM is many times slower',

@@ -7,6 +7,15 @@ export const newGuest = translationOf<typeof english>()({
   'vmid.free': 'VMID {{vmid}} 可用',
   'vmid.taken-hidden': 'VMID {{vmid}} 已被一台您无权查看的客户机占用',
   'vmid.outside': 'VMID {{vmid}} 超出此数据中心的范围（{{lower}} 至 {{upper}}）',
+  'vmid.prunes':
+    '除非保留策略为全部保留，否则新客户机的备份会清理掉 {{storage}} 上已删除客户机 {{vmid}} 的 {{count}} 个备份（最近一份为 {{day}}）。请换一个 VMID，或先保护这些备份。',
+  'vmid.backups-stay':
+    '存储 {{storage}} 上有已删除客户机 {{vmid}} 的 {{count}} 个备份。它们已受保护或属于另一种客户机类型，作业不会清理。',
+  'vmid.volume': '{{names}} 上留有 VMID 为 {{vmid}} 的磁盘。删除新客户机时可能会一并删除它们。',
+  'vmid.job': '包含或排除 VMID {{vmid}} 的作业会同样对待新客户机：{{names}}',
+  'vmid.permission': 'VMID {{vmid}} 上的权限将作用于新客户机：{{names}}',
+  'vmid.hidden': '您看不到的备份、作业或权限可能仍在引用 VMID {{vmid}}。这些备份可能会被清理。',
+  'vmid.unchecked': '无法检查已删除的客户机是否留有此 VMID 的备份：有存储的内容无法列出',
   'vmid.backups':
     '存储 {{storage}} 上有使用过 VMID {{vmid}} 的旧客户机的备份，最近一份为 {{day}}。PVE 会将其算作新客户机的备份。',
   'kvm.why': '关闭后虚拟机会慢很多倍',

@@ -43,7 +43,8 @@ export const clusterReader = (
   qdevice: () => asked(() => readQdevice(api())),
 
   freeVmid: () => asked(async () => (await vmids.freeVmids(1))[0] ?? 0),
-  freeVmids: (count, first) => asked(() => vmids.freeVmids(count, first)),
+  freeVmids: (...request) => asked(() => vmids.freeVmids(...request)),
+  vmidReferences: (...request) => asked(() => vmids.vmidReferences(...request)),
   vmidRange: () => asked(vmids.vmidRange),
   async storedTags(tags) {
     if (tags === tags.toLowerCase()) return tags

@@ -64,7 +64,7 @@ export function createPveReader({
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })
   const starts = startReads(look)
-  const vmids = vmidReads({ api, clusterView, promised })
+  const vmids = vmidReads({ api, clusterView, promised, may: look.may, isInBatch: shared !== undefined })
 
   const clusterReads = clusterReader(look, { entry, vmids, savedWith, changesOf })
 

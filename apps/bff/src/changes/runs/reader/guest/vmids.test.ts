@@ -1,5 +1,7 @@
+import type { GuestBackup } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
+import { emptyRoundResults } from '../../../../pve/readers/round-results.ts'
 import type { ReaderView } from '../reader-context.ts'
 import { vmidReads } from './vmids.ts'
 
@@ -9,10 +11,25 @@ type World = {
   promised?: readonly number[]
   /** VMIDs of guests that were created since the last reading. */
   made?: readonly number[]
+  /** PVE's lists, by the name of the call. */
+  lists?: Record<string, object[]>
+  /** VMIDs with backups in the last complete list of the storage. */
+  remembered?: readonly number[]
+  isAdmin?: boolean
+  state?: string
 }
 
 /** PVE returns the lowest free VMID of its range. */
-function reads({ range, guests, promised = [], made = [] }: World) {
+function reads({
+  range,
+  guests,
+  promised = [],
+  made = [],
+  lists = {},
+  remembered,
+  isAdmin = true,
+  state = 'available',
+}: World) {
   const answers: Readonly<Record<string, () => unknown>> = {
     clusterOptions: () => (range ? { 'next-id': range } : {}),
     clusterResources: () => [...guests, ...made].map((vmid) => ({ vmid })),
@@ -22,13 +39,25 @@ function reads({ range, guests, promised = [], made = [] }: World) {
       return vmid
     },
   }
-  const api = { call: async (name: string) => ({ data: answers[name]?.() }) } as unknown as PveApi
+  const api = { call: async (name: string) => ({ data: answers[name]?.() ?? lists[name] ?? [] }) } as unknown as PveApi
+  const gathered = emptyRoundResults()
+  if (remembered)
+    gathered.backups.setListing(
+      'nas',
+      remembered.map((vmid) => ({ vmid, volid: `nas:backup/${vmid}`, takenAt: 1 }) as GuestBackup),
+    )
+  const nas = { id: 'ash/nas', node: 'ash', storage: 'nas', shared: true, state, unknown: null, content: ['backup'] }
   const clusterState = () => ({
+    storages: new Map([[nas.id, nas]]),
     guests: new Map(guests.map((vmid) => [String(vmid), { id: String(vmid), name: 'web' }])),
   })
-  const view = { poller: { clusterState: clusterState }, view: { access: { row: { guests: (row: unknown) => row } } } }
+  const view = {
+    poller: { clusterState, gathered: () => gathered },
+    view: { access: { row: { guests: (row: unknown) => row } } },
+  }
   return vmidReads({
     api: () => api,
+    may: () => isAdmin,
     clusterView: () => view as unknown as ReaderView,
     promised: async () => new Set(promised.map(String)),
   })
@@ -44,6 +73,35 @@ test('free VMIDs are consecutive if possible, and always within the datacenterâ€
   await expect(reads({ range, guests: [500, 501, 502] }).freeVmids(2)).rejects.toThrow('in range [500, 504]')
   // A given VMID is used unchanged.
   expect(await reads({ range, guests: [] }).freeVmids(2, 600)).toEqual([600, 601])
+})
+
+test.each<[string, Partial<World>]>([
+  ['a backup', { lists: { storageContent: [{ vmid: 101, volid: 'nas:backup/101', content: 'backup' }] } }],
+  ['a disk', { lists: { storageContent: [{ vmid: 101, volid: 'nas:vm-101-disk-0', content: 'images' }] } }],
+  ['a backup job', { lists: { clusterBackup: [{ id: 'nightly', vmid: '100,101' }] } }],
+  ['an exclusion from a job', { lists: { clusterBackup: [{ id: 'nightly', exclude: '101' }] } }],
+  ['a replication job', { lists: { clusterReplication: [{ id: '101-0', guest: 101 }] } }],
+  ['a permission', { lists: { acl: [{ path: '/vms/101', ugid: 'tom@pve' }] } }],
+  ['a backup that the user may not see', { remembered: [101], isAdmin: false }],
+  ['a backup on a storage that is off', { remembered: [101], state: 'unavailable' }],
+])('a VMID with %s is not proposed, but can be chosen', async (_, world) => {
+  const vmids = reads({ guests: [100], ...world })
+  expect(await vmids.freeVmids(1)).toEqual([102])
+  expect(await vmids.freeVmids(2, 100, { isChosen: true })).toEqual([102, 103])
+  expect(await vmids.freeVmids(2, 101, { isChosen: true })).toEqual([101, 102])
+})
+
+test('a VMID is proposed again once its backups are deleted', async () => {
+  expect(await reads({ guests: [100], remembered: [101] }).freeVmids(1)).toEqual([101])
+})
+
+test('backups that the user may not see are reported without details, or as unknown', async () => {
+  const user = { guests: [], isAdmin: false }
+  expect(await reads({ ...user, remembered: [101, 102] }).vmidReferences([101])).toEqual({
+    found: [{ vmid: 101, kind: 'hidden' }],
+    isComplete: true,
+  })
+  expect(await reads(user).vmidReferences([101])).toEqual({ found: [], isComplete: false })
 })
 
 test('the owner of a taken VMID is named', async () => {

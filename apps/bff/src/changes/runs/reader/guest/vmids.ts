@@ -1,11 +1,10 @@
-import { PveError, type PveApi } from '@steward/pve-client'
+import { PveError } from '@steward/pve-client'
 import { ReadRefused, type ClusterReader, type GuestReader } from '@steward/runbooks'
-import type { ReaderView } from '../reader-context.ts'
+import { readVmidReferences, type ReferenceSources } from './vmid-references.ts'
 
-export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange'> & Pick<GuestReader, 'ownerOf'>
-type Deps = {
-  api: () => PveApi
-  clusterView: () => ReaderView
+export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange' | 'vmidReferences'> & Pick<GuestReader, 'ownerOf'>
+type Deps = ReferenceSources & {
+  isInBatch?: boolean
   /** VMIDs that active runs will use. */
   promised: () => Promise<ReadonlySet<string>>
 }
@@ -14,7 +13,8 @@ type Deps = {
 const usual = { lower: 100, upper: 1_000_000 }
 
 /** Finds VMIDs for new guests. */
-export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
+export function vmidReads(deps: Deps): VmidReads {
+  const { api, clusterView, promised } = deps
   const clusterState = () => clusterView().poller.clusterState()
 
   async function vmidRange() {
@@ -34,16 +34,23 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
 
   return {
     vmidRange,
-    async freeVmids(count, first) {
+    vmidReferences: async (vmids, options) =>
+      options?.unlessInBatch && deps.isInBatch ? { found: [], isComplete: true } : readVmidReferences(deps, vmids),
+    async freeVmids(count, first, options) {
+      // This takes longest, so it comes before the readings that another run can outdate.
+      const referenced = new Set((await readVmidReferences(deps)).found.map(({ vmid }) => vmid))
       // The order matters: a run that ends in between has created its guests.
       const taken = await promised()
       const made = await guestsNow()
       const { guests } = clusterState()
-      const isTaken = (vmid: number) => [guests, taken, made].some((known) => known.has(String(vmid)))
+      const isInUse = (vmid: number) => [guests, taken, made].some((known) => known.has(String(vmid)))
+      const rowFrom = (start: number) => Array.from({ length: count }, (_, at) => start + at)
+      if (first !== undefined && options?.isChosen && !rowFrom(first).some(isInUse)) return rowFrom(first)
+      const isTaken = (vmid: number) => isInUse(vmid) || referenced.has(vmid)
       let from = first ?? Number((await api().call('clusterNextId', {})).data)
       const begun = from
       for (let vmid = from; vmid < from + count; vmid += 1) if (isTaken(vmid)) from = vmid + 1
-      const found = Array.from({ length: count }, (_, at) => from + at)
+      const found = rowFrom(from)
       if (first !== undefined || (count === 1 && from === begun)) return found
       const { lower, upper } = (await vmidRange()) ?? usual
       if (from + count <= upper) return found
@@ -68,5 +75,15 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
         throw error
       }
     },
+  }
+}
+
+/** The VMID that a run would choose now; null if none is left. */
+export async function proposeVmid(deps: Deps): Promise<number | null> {
+  try {
+    return (await vmidReads(deps).freeVmids(1))[0] ?? null
+  } catch (error) {
+    if (error instanceof ReadRefused) return null
+    throw error
   }
 }
