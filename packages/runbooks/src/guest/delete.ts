@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { baseTemplateVmid, isDataDisk, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
@@ -162,9 +162,13 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
         return say('delete.changed')
       if (now && doomed && !matchesFingerprint(doomed, (await pve.guest.config(now)).values))
         return say('delete.changed')
-      return (await pve.cluster.quorate(node)) === true ? null : say('delete.no-quorum')
+      return lostQuorumReason(pve, node)
     },
     verify: async (pve) => ((await isGone(pve, guest)) ? null : say('delete.still-there')),
     undo: { notPossible: say('delete.undo') },
   }
 }
+
+/** Without quorum, PVE destroys the disks and then fails at the configuration. */
+export const lostQuorumReason = async (pve: PveReader, node: string): Promise<TranslatableMessage | null> =>
+  (await pve.cluster.quorate(node)) === true ? null : say('delete.no-quorum')

@@ -71,6 +71,8 @@ testChecks('guest-discard', discard, [
 testGuard('guest-discard', 'move', discard, returns)
 
 testGuard('guest-discard', 'destroy', { ...discard, atStep: { guest: { node: 'beech' } } }, [
+  ['quorum is lost', { quorate: false }, 'delete.no-quorum'],
+  ['quorum is unknown', { quorate: null }, 'delete.no-quorum'],
   ['the guest starts', { guest: { status: 'running' } }, 'delete.changed'],
   ['the guest moves', { guest: { node: 'cedar' } }, 'delete.changed'],
 ])
@@ -150,5 +152,10 @@ for (const step of ['shared', 'local'])
 
 const repaired = editCorosync(corosyncText, (await readerFor({}).cluster.membership())?.members ?? []) ?? ''
 testGuard('corosync-repair', 'restart', { ...repair, atStep: { 'node.printed': printed(repaired) } }, [
+  [
+    'only the other nodes have the new file',
+    { 'node.printed': (_, node) => printed(node === 'cedar' ? corosyncText : repaired) },
+    'corosync.changed',
+  ],
   ['the node has the old file again', { 'node.printed': printed(corosyncText) }, 'corosync.changed'],
 ])

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { findLinkedClones, destroyStep } from '../guest/delete.ts'
+import { findLinkedClones, destroyStep, lostQuorumReason } from '../guest/delete.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/shared/read-guest.ts'
 import { unprotectStep } from '../guest/shared/unprotect.ts'
@@ -95,7 +95,8 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
         // The guest's name is not compared, because it may only have been read at this point.
         guard: async (pve) => {
           const now = await pve.guest.find(guest.vmid)
-          return now?.node === by && now.status === 'stopped' ? null : say('delete.changed')
+          if (now?.node !== by || now.status !== 'stopped') return say('delete.changed')
+          return lostQuorumReason(pve, by)
         },
       },
     ]
