@@ -22,6 +22,8 @@ type InPlan = {
   change?: readonly { what: string; from: string | null; to: string | null }[]
   /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
   deletes?: readonly string[]
+  /** Staged changes that the call applies or discards without naming them. With others, the plan counts as changed. */
+  staged?: string | null
 }
 
 /** How the step relates to the other steps of its run. */

@@ -24,7 +24,7 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
     if (deleted !== undefined) return say('planned.deletes-more', { what: deleted })
     const edited = editedSince(step, next)
     if (edited) return edited
-    if (callOf(step) !== callOf(next)) return say('planned.step-differs', { number })
+    if (callOf(step) !== callOf(next) || step.staged !== next.staged) return say('planned.step-differs', { number })
   }
   return null
 }

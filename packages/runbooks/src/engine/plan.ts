@@ -139,6 +139,7 @@ export function planFromReadings(
       settled,
       lasting.map(({ id, act }) => [id, act]),
       deletedBy(steps),
+      ...steps.flatMap(({ staged }) => staged ?? []),
       ...(rollback ? [rollback] : []),
     ]),
   }

@@ -204,6 +204,7 @@ function applyStep(node: string, readings: Readings): Step {
     title: say('network.apply-step'),
     act: pveshAct('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
     change: shown(readings),
+    staged: readings.changes,
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
     provenByTask: true,
     guard: async (pve) => {
@@ -224,7 +225,7 @@ function applyStep(node: string, readings: Readings): Step {
   }
 }
 
-/** Discards all pending changes, including those of other users. */
+/** Discards the pending changes that the plan shows, including those of other users. */
 export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   id: 'network-discard',
   input: Input,
@@ -241,7 +242,10 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
       title: say('network.discard-step'),
       act: pveshAct('DELETE', path`/nodes/${node}/network`, { node }),
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
+      staged: readings.changes,
       isAlreadyDone: (pve) => nothingWaits(node, pve),
+      guard: async (pve) =>
+        (await pve.node.network(node)).changes === readings.changes ? null : say('network.changed-since', { node }),
       verify: async (pve) => ((await nothingWaits(node, pve)) ? null : say('network.still-waits', { node })),
       undo: { notPossible: say('network.discard-undo') },
     },

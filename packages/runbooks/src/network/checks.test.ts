@@ -1,7 +1,9 @@
+import { expect, test } from 'vitest'
+import { planDifference } from '../engine/plan-difference.ts'
 import { nodeOffline } from '../testing/rows.ts'
 import { nic, printed } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const interfaces = [
   nic('eno1', 'eth'),
@@ -72,6 +74,20 @@ const apply: Situation = { input: { node: 'alder' }, ...pending('vmbr1'), ...tim
 const pendingRows: Row[] = [nodeOffline, ['nothing is pending', network([]), 'network.nothing']]
 
 testChecks('network-discard', apply, pendingRows)
+
+testGuard('network-discard', 'discard', apply, [
+  ['other changes are pending', pending('vmbr2'), 'network.changed-since'],
+])
+
+test.each(['network-discard', 'network-apply'] as const)(
+  '%s is another plan once other changes are pending',
+  async (id) => {
+    const { book, input, plan } = await planIn(id, apply)
+    const later = (await planIn(id, combine(apply, pending('vmbr2')))).plan
+    expect(later.identity).not.toBe(plan.identity)
+    expect(planDifference(book, { input, ...plan }, { input, ...later })?.key).toBe('planned.step-differs')
+  },
+)
 
 testChecks('network-apply', apply, [
   ...pendingRows,

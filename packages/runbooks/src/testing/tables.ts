@@ -1,7 +1,9 @@
 import type { RunbookId } from '@steward/contracts'
 import { assert, describe, expect, test } from 'vitest'
+import { resolveActRefs, toWireRequest } from '../acts.ts'
+import type { Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
-import { makePlan } from '../engine/plan.ts'
+import { makePlan, type BuiltPlan } from '../engine/plan.ts'
 import { findRunbook } from '../registry.ts'
 import type { RunMessageKey } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -12,7 +14,10 @@ import { combine, readerFor, type Situation } from './situation.ts'
 /** A condition, how it differs from the table's situation, and the message that refuses it; null if it is allowed. */
 export type Row = readonly [condition: string, change: Situation, refusal: RunMessageKey | null]
 
-async function planIn(id: RunbookId, situation: Situation) {
+export async function planIn(
+  id: RunbookId,
+  situation: Situation,
+): Promise<{ book: Runbook; input: unknown; plan: BuiltPlan }> {
   const book = findRunbook(id)
   assert(book)
   const input = book.input.parse(situation.input ?? {})
@@ -37,8 +42,8 @@ export function testChecks(id: RunbookId, situation: Situation, rows: readonly R
   })
 }
 
-/** A step as the engine runs it, from a plan that is not blocked. */
-export async function plannedStep(id: RunbookId, stepId: string, situation: Situation): Promise<Step> {
+/** The steps as the engine runs them, from a plan that is not blocked. */
+export async function plannedSteps(id: RunbookId, situation: Situation): Promise<Step[]> {
   const { book, input, plan } = await planIn(id, situation)
   expectBlock(plan.checks, null)
   const known: OutputLookup = ({ output, usual }) => {
@@ -46,7 +51,22 @@ export async function plannedStep(id: RunbookId, stepId: string, situation: Situ
     if (value === undefined) throw new TypeError(`the situation has no output ${output}`)
     return value
   }
-  const steps = withSafetyChecks(book.steps(input, plan.readings, known), { overrides: situation.overrides ?? [] })
+  return withSafetyChecks(book.steps(input, plan.readings, known), { overrides: situation.overrides ?? [] })
+}
+
+/** The calls to PVE of a plan, each as method, path and parameters. */
+export async function plannedCalls(id: RunbookId, situation: Situation): Promise<string[]> {
+  return (await plannedSteps(id, situation)).flatMap(({ act }) => {
+    if (act?.kind !== 'pve') return []
+    const resolved = resolveActRefs(act, (ref) => ('output' in ref ? `<${ref.output}>` : null))
+    const { path, parameters } = toWireRequest(resolved, () => '<secret>')
+    const options = Object.entries(parameters).map(([name, value]) => (name === 'digest' ? name : `${name}=${value}`))
+    return [[act.method, decodeURIComponent(path), ...options].join(' ')]
+  })
+}
+
+export async function plannedStep(id: RunbookId, stepId: string, situation: Situation): Promise<Step> {
+  const steps = await plannedSteps(id, situation)
   const step = steps.find((candidate) => candidate.id === stepId)
   assert(step, `no step ${stepId} in ${steps.map((other) => other.id).join(', ')}`)
   return step
