@@ -1,7 +1,7 @@
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 import { describe, expect, test } from 'vitest'
 import { checkFeaturePermissions } from './features.ts'
-import { fullAccess, accessFilterOf, hasPrivilegeAt, type PermissionMap } from './visibility.ts'
+import { fullAccess, accessFilterOf, hasPrivilegeAt, outdatedGuestDenyKey, type PermissionMap } from './visibility.ts'
 
 const guest = (id: string, pool: string | null = null) =>
   ({ id, vmid: Number(id), pool, node: 'a', address: null, addresses: [] as GuestRow['addresses'] }) as GuestRow
@@ -75,6 +75,81 @@ describe('permissions', () => {
       state: 'quorate',
       unknown: 'no-right',
       votes: [],
+    })
+  })
+})
+
+describe('an auditor with one restriction', () => {
+  const other = { 'Pool.Audit': 1 }
+  const finding = (kind: string, id: string) => ({ subject: { kind, id }, params: { storage: 'nas' } }) as never
+  const ofGuest = ['guest', 'guestProblem']
+  const ofStorage = ['storage', 'storageProblem']
+
+  test.each<[PermissionMap, string[], string[]]>([
+    [{}, [], []],
+    [{}, ['guest/101'], []],
+    [{ '/': other }, [], ['task', 'clusterProblem']],
+    [{ '/vms': other }, [], ofGuest],
+    [{ '/vms': { 'VM.Audit': 0 } }, [], ofGuest],
+    [{ '/vms/100': other }, [], ofGuest],
+    [{ '/vms': other, '/pool': { 'VM.Audit': 1 } }, [], ofGuest],
+    [{}, ['guest/100'], ofGuest],
+    [{ '/storage': other }, [], ofStorage],
+    [{ '/storage/nas': other }, [], ofStorage],
+    [{ '/storage/nas': { 'Datastore.AllocateSpace': 1 } }, [], ['storageProblem']],
+    [{}, ['storage/a/nas'], ofStorage],
+    [{ '/nodes': other }, [], ['metrics', 'nodeProblem']],
+    [{ '/nodes/a': other }, [], ['metrics', 'nodeProblem']],
+  ])('with %j and without %j does not see %j', (narrower, denied, hidden) => {
+    const { row } = accessFilterOf('a@pve', { ...auditor, ...narrower }, new Set(denied))
+    const seen = {
+      guest: row.guests(guest('100')),
+      storage: row.storages({ id: 'a/nas', storage: 'nas' } as never),
+      metrics: row.nodes({ name: 'a', cpu: 0.5 } as NodeRow)?.cpu,
+      task: row.tasks({ user: 'root@pam' } as TaskRow),
+      ownTask: row.tasks({ user: 'a@pve' } as TaskRow),
+      guestProblem: row.findings(finding('guest', '100/scsi0')),
+      storageProblem: row.findings(finding('storage', 'a/nas')),
+      nodeProblem: row.findings(finding('node', 'a')),
+      clusterProblem: row.findings(finding('cluster', '')),
+    }
+    expect(Object.entries(seen).flatMap(([name, shown]) => (shown ? [] : [name]))).toEqual(hidden)
+  })
+
+  test('shares no view with one who has another restriction', () => {
+    const keys = ['100', '101'].flatMap((id) => [
+      accessFilterOf('a@pve', { ...auditor, [`/vms/${id}`]: other }, new Set()).key,
+      accessFilterOf('a@pve', auditor, new Set([`guest/${id}`])).key,
+    ])
+    expect(new Set(keys).size).toBe(4)
+  })
+
+  test('does not see PVE’s error messages, which may name hidden objects', () => {
+    const error = { message: 'VM 100 is locked' }
+    const status = { judgement: { unchecked: [error] }, parts: [{ error }] } as never
+    expect(accessFilterOf('a@pve', auditor, new Set(['guest/100'])).cluster(status)).toEqual({
+      judgement: { unchecked: [{ message: '' }] },
+      parts: [{ error: { message: '' } }],
+    })
+  })
+})
+
+describe('a user of one guest', () => {
+  const permissions = { '/vms/100': { 'VM.Audit': 1 } }
+
+  test('does not see the former guest with its VMID', () => {
+    const former = guest('100', 'work')
+    const { row } = accessFilterOf('a@pve', permissions, new Set([outdatedGuestDenyKey(former)]))
+    expect([former, guest('100')].map(row.guests)).toEqual([null, guest('100')])
+  })
+
+  test('sees its configured address, but not the one from its agent', () => {
+    const configured = { text: '192.0.2.6', toldAt: null }
+    const addresses = [{ text: '192.0.2.7', toldAt: 5 }, configured]
+    const { row } = accessFilterOf('a@pve', permissions, new Set())
+    expect(row.guests({ ...guest('100'), addresses, proposedWebPage: 'http://192.0.2.7/' })).toMatchObject({
+      addresses: [configured],
+      proposedWebPage: null,
     })
   })
 })

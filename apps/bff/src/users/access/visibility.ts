@@ -52,13 +52,8 @@ export const fullAccess: AccessFilter = {
  */
 export function accessFilterOf(user: string, permissions: PermissionMap, denied: ReadonlySet<string>): AccessFilter {
   const audit = hasPrivilegeAt(permissions, '/', 'Sys.Audit')
-  const everything =
-    audit &&
-    granted(permissions, '/vms', 'VM.Audit') &&
-    granted(permissions, '/storage', 'Datastore.Audit') &&
-    granted(permissions, '/nodes', 'Sys.Audit') &&
-    [...denied].every(isOutdatedGuestDenyKey)
-  if (everything && !hasOverrides(permissions)) return fullAccess
+  const everything = audit && auditPrivileges.every(([root, privilege]) => coversAllBelow(permissions, root, privilege))
+  if (everything && [...denied].every(isOutdatedGuestDenyKey)) return fullAccess
   return {
     key: createHash('sha256')
       .update(JSON.stringify([audit ? '' : user, canonical(permissions), [...denied].toSorted()]))
@@ -112,17 +107,16 @@ const withoutErrorMessages = (clusterStatus: ClusterStatus): ClusterStatus => ({
   })),
 })
 
-/** Whether a path has fewer permissions than the default path above it, because of a narrower role. */
-function hasOverrides(permissions: PermissionMap): boolean {
-  return (
-    Object.keys(permissions).some(
-      (path) => path.startsWith('/vms/') && !hasPrivilegeAt(permissions, path, 'VM.Audit'),
-    ) ||
-    Object.keys(permissions).some(
-      (path) => path.startsWith('/storage/') && !hasPrivilegeAt(permissions, path, 'Datastore.Audit'),
-    )
-  )
-}
+const auditPrivileges = [
+  ['/vms', 'VM.Audit'],
+  ['/storage', 'Datastore.Audit'],
+  ['/nodes', 'Sys.Audit'],
+] as const
+
+/** Whether a privilege propagates from a path, and no narrower role on a path below replaces it. */
+const coversAllBelow = (permissions: PermissionMap, root: string, privilege: string): boolean =>
+  granted(permissions, root, privilege) &&
+  Object.keys(permissions).every((path) => !path.startsWith(`${root}/`) || hasPrivilegeAt(permissions, path, privilege))
 
 const canonical = (permissions: PermissionMap) =>
   Object.entries(permissions)
