@@ -2,6 +2,7 @@ export {
   alwaysManual,
   pveAct,
   callTargetOf,
+  refsInAct,
   toWireRequest,
   type Act,
   type ManualAct,

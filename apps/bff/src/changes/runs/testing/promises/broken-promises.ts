@@ -19,29 +19,35 @@ export type SimulatorState = {
   storages: { id: string; shared: boolean; volumes: { name: string }[] }[]
 }
 
-/** Each promise of an accepted plan that was broken, as text. */
+/** A plan, with what its steps delete as a side effect. */
+type Announced = Pick<BuiltPlan, 'checks' | 'impact' | 'effects' | 'steps'> & { deletes: readonly string[] }
+
+/** Each promise of an accepted plan that was broken, and what two guests share as announced. */
 export function brokenPromises(
-  plan: BuiltPlan,
+  plan: Announced,
   record: RunRecord,
   before: SimulatorState,
   after: SimulatorState,
-): string[] {
+): { broken: string[]; shared: string[] } {
   // The plan announces this: the original and the restored copy beside it.
   const isSecond = plan.checks.some(({ says }) => says.key === 'restore.twice-beside')
   const keepsIdentity = plan.checks.some(({ says }) => says.key === 'restore.old-identity')
   const sharesFolders = plan.checks.some(({ says }) => says.key === 'restore.same-folders')
   const writes = record.steps.flatMap(({ intent }) => (intent?.act.kind === 'pve' ? [intent.act] : []))
-  return [
+  const conflicts = conflictsLeft(before, after)
+  const shared = conflicts.filter(
+    (conflict) =>
+      (isSecond && conflict.startsWith('address')) ||
+      (sharesFolders && /^disk \/(?!dev\/)/.test(conflict)) ||
+      (keepsIdentity && /^(card|address)/.test(conflict)),
+  )
+  const broken = [
     ...writes.flatMap((act, at) => notStored(act, writes.slice(at + 1), after)),
     ...disturbed(plan, before, after),
     ...lost(plan, before, after),
-    ...conflictsLeft(before, after).filter(
-      (one) =>
-        !(isSecond && one.startsWith('address')) &&
-        !(sharesFolders && /^disk \/(?!dev\/)/.test(one)) &&
-        !(keepsIdentity && /^(card|address)/.test(one)),
-    ),
+    ...conflicts.filter((conflict) => !shared.includes(conflict)),
   ]
+  return { broken, shared }
 }
 
 /** When a call is sent, it contains no placeholders for later values. */
@@ -92,7 +98,7 @@ function isSame(wanted: string, stored: string): boolean {
 }
 
 /** Guests that were interrupted although the plan announced no downtime. */
-function disturbed({ impact }: BuiltPlan, before: SimulatorState, after: SimulatorState): string[] {
+function disturbed({ impact }: Announced, before: SimulatorState, after: SimulatorState): string[] {
   if (impact.downtime !== 'none') return []
   return before.guests.flatMap(({ vmid, state, pid, node }) => {
     const now = after.guests.find((one) => one.vmid === vmid)
@@ -121,13 +127,37 @@ const drivesOf = ({ guests }: SimulatorState) =>
     ),
   )
 
-/** Backups and files that were lost although the plan announced no data loss. */
-function lost({ impact }: BuiltPlan, before: SimulatorState, after: SimulatorState): string[] {
-  if (impact.data !== 'none') return []
-  const left = new Set(after.storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)))
-  return before.storages
-    .flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`))
-    .flatMap((volid) => (left.has(volid) ? [] : [`${volid} is gone, although no loss was announced`]))
+const filesOf = ({ storages }: SimulatorState): string[] =>
+  storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`))
+
+/** Files, guests, disks and snapshots that are gone although the plan did not name them. */
+export function lost(plan: Announced, before: SimulatorState, after: SimulatorState): string[] {
+  const { impact, effects = [], steps, deletes } = plan
+  const warns = impact.data !== 'none'
+  const showsDeletion = (end: string) =>
+    steps.some(
+      ({ act }) => act.kind === 'pve' && act.method === 'DELETE' && decodeURIComponent(textOf(act.path)).endsWith(end),
+    )
+  const left = new Set(filesOf(after))
+  const files = filesOf(before).filter(
+    (volid) => !left.has(volid) && !(warns && (deletes.includes(volid) || showsDeletion(`/${volid}`))),
+  )
+  const ofGuests = before.guests.flatMap(({ vmid, snapshots }) => {
+    const now = after.guests.find((guest) => guest.vmid === vmid)
+    if (!now) return warns && showsDeletion(`/${vmid}`) ? [] : [`guest ${vmid}`]
+    if (warns && effects.some(({ kind, id }) => kind === 'deletes-disks' && id === String(vmid))) return []
+    // A disk that is moved gets another name, so disks are counted.
+    const disksIn = (state: SimulatorState) =>
+      drivesOf(state).filter((drive) => drive.vmid === vmid && !drive.volid.startsWith('/')).length
+    const gone = snapshots.filter(
+      (name) => !now.snapshots.includes(name) && !showsDeletion(`/${vmid}/snapshot/${name}`),
+    )
+    return [
+      ...(disksIn(after) < disksIn(before) ? [`a disk of ${vmid}`] : []),
+      ...gone.map((name) => `snapshot ${name} of ${vmid}`),
+    ]
+  })
+  return [...files, ...ofGuests].map((what) => `${what} is gone, although the plan did not announce it`)
 }
 
 /** States that no change may leave: two guests with the same disk, network card or address; a lock; an incomplete guest. */

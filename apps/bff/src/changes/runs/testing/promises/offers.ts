@@ -13,7 +13,7 @@ import {
 import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
 import type { SimulatorState } from './broken-promises.ts'
 import type { Rows } from './context.ts'
-import type { SeededRandom } from './draw.ts'
+import { NothingToChoose, type SeededRandom } from './draw.ts'
 
 /** A possible change: a runbook with an input that its form accepts or a page's button sends. */
 export type RandomRequest = { runbook: string; input: Json }
@@ -160,8 +160,7 @@ export function randomRequestFor(runbook: string, draw: SeededRandom, world: Wor
     const form = book && formOf(book)
     return form ? filled(form, draw, world) : null
   } catch (error) {
-    // There was nothing to choose from.
-    if (error instanceof RangeError) return null
+    if (error instanceof NothingToChoose) return null
     throw error
   }
 }

@@ -3,6 +3,8 @@ import {
   findRunbook,
   outputLookupFor,
   makePlan,
+  isSecretValue,
+  refsInAct,
   ReadRefused,
   type Json,
   type BuiltPlan,
@@ -16,9 +18,10 @@ import { playTrial } from '../harness.ts'
 import { withoutVolatileValues, openCase } from '../harness-rig.ts'
 import { brokenPromises, type SimulatorState } from './broken-promises.ts'
 import { openRandomWorld, type TestContext } from './context.ts'
-import type { SeededRandom } from './draw.ts'
+import { seededRandom, type SeededRandom } from './draw.ts'
+import { foretold, stricterThanPve, type Exemption } from './exemptions.ts'
 import { offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest } from './offers.ts'
-import { randomWorld, type RandomWorld } from './worlds.ts'
+import { randomWorld } from './worlds.ts'
 
 /** A plan with another result than promised, with all data to repeat it. */
 export type BrokenPromise = {
@@ -27,52 +30,58 @@ export type BrokenPromise = {
   wish: RandomRequest
   user: string
   pve: string
+  seed: number
 }
-export type WorldResult = { wishes: number; green: number; broken: BrokenPromise[] }
+/** What the trials have found so far. `succeeded` and `refusedByPve` have the runbook of each such request. */
+export type Tally = { succeeded: string[]; refusedByPve: string[]; exempted: Exemption[]; broken: BrokenPromise[] }
+
+type Trial = TestContext & { before: SimulatorState; draw: SeededRandom; tally: Tally }
+type Outcome = { kind: BrokenPromise['kind']; broken: string[] } | null
 
 /** Carries out some changes in one random world, and compares each plan with PVE's behaviour. */
-export async function tryWorld(
-  simulator: Simulator,
-  draw: SeededRandom,
-  changes: number,
-): Promise<WorldResult & { world: RandomWorld }> {
+export async function tryWorld(simulator: Simulator, seed: number, changes: number, tally: Tally): Promise<void> {
+  const draw = seededRandom(seed)
   const world = randomWorld(draw)
   const visitor = await openRandomWorld(simulator, world)
-  const tried: WorldResult = { wishes: 0, green: 0, broken: [] }
   try {
     for (let at = 0; at < changes; at += 1) {
-      const place = await visitor.look()
-      const before = await simulator.ask<SimulatorState>('/world')
-      const wish = randomRequestFor(draw.one(offeredRunbookIds), draw, worldOf(place.rows, before))
-      if (!wish) continue
-      tried.wishes += 1
-      const addBroken = (kind: BrokenPromise['kind'], what: string[]) => {
-        if (what.length > 0) tried.broken.push({ kind, what, wish, user: world.user, pve: world.pve })
-      }
-      try {
-        const outcome = await tryWish(place, wish, { before, draw })
-        if (outcome.kind === 'green') tried.green += 1
-        addBroken(outcome.kind, outcome.broken)
-      } catch (error) {
-        addBroken('crash', [
-          error instanceof Error ? (error.stack ?? error.message).split('\n').slice(0, 4).join(' | ') : String(error),
-        ])
-      }
+      const runbook = draw.one(offeredRunbookIds)
+      const trial = { ...(await visitor.look()), before: await simulator.ask<SimulatorState>('/world'), draw, tally }
+      const wish = randomRequestFor(runbook, draw, worldOf(trial.rows, trial.before))
+      if (wish) await tryAndRecord(trial, wish, { seed, pve: world.pve })
+      else exempt(trial, 'the world offers no valid request')
     }
   } finally {
     await visitor.leave()
   }
-  return { ...tried, world }
 }
 
-type Outcome = { kind: BrokenPromise['kind']; broken: string[] }
+export async function tryAndRecord(
+  trial: Trial,
+  wish: RandomRequest,
+  world: Pick<BrokenPromise, 'seed' | 'pve'>,
+): Promise<void> {
+  const outcome = await tryWish(trial, wish).catch((error: unknown): Outcome => {
+    const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
+    return { kind: 'crash', broken: [text.split('\n').slice(0, 4).join(' | ')] }
+  })
+  if (outcome && outcome.broken.length > 0)
+    trial.tally.broken.push({ ...world, kind: outcome.kind, what: outcome.broken, wish, user: trial.user })
+}
+
+function exempt({ tally }: Trial, reason: Exemption): null {
+  tally.exempted.push(reason)
+  return null
+}
 
 /** Refuses one write: the run must end as it began, or say what a user has to do. */
-async function breakOff({ rig }: TestContext, one: RandomRequest, at: number): Promise<string[]> {
+async function breakOff(place: Trial, one: RandomRequest, at: number): Promise<string[]> {
+  const { rig } = place
   const { record, world } = await playTrial(rig, { ...one, scenario: '' }, { fault: { at, how: 'refused' } })
   if (record.state === 'succeeded') return []
   if (record.problem === null && record.pausedFor === null) return [`${record.state} without a word`]
-  if (record.state !== 'failed' && record.state !== 'undone') return []
+  if (record.state !== 'failed' && record.state !== 'undone')
+    return exempt(place, 'an interrupted run reports what it has left') ?? []
   const [before, after] = [
     JSON.stringify(withoutVolatileValues(rig.worldBefore)),
     JSON.stringify(withoutVolatileValues(world)),
@@ -88,28 +97,25 @@ function differenceOf(before: string, after: string): string {
   return `${before.slice(Math.max(0, at - 40), at + 60)} → ${after.slice(Math.max(0, at - 40), at + 60)}`
 }
 
-async function tryWish(
-  place: TestContext,
-  wish: RandomRequest,
-  { before, draw }: { before: SimulatorState; draw: SeededRandom },
-): Promise<Outcome> {
-  const { rig } = place
+async function tryWish(place: Trial, wish: RandomRequest): Promise<Outcome> {
+  const { rig, before, draw, tally } = place
   const single = await singleOf(place, wish)
-  if (!single) return { kind: 'red', broken: [] }
+  if (!single) return exempt(place, 'a batch is blocked or empty')
   const { one, parentChecks } = single
+  if (one !== wish) exempt(place, 'only the first run of a batch is tried')
   const { book, input, pve, secrets } = await openCase(rig, { ...one, scenario: '' })
   let plan: BuiltPlan
   try {
     plan = await makePlan(book, input, pve)
   } catch (error) {
     // Data that the user may not read is reported as a missing permission.
-    if (error instanceof ReadRefused) return { kind: 'red', broken: [] }
+    if (error instanceof ReadRefused) return exempt(place, 'the user may not read what the plan needs')
     throw error
   }
   const viewer = { user: place.user, cluster: rig.own.cluster, clusterView: rig.own.clusterView() }
   const missing = plan.needs.filter((need) => !hasPrivilege(viewer, need))
   const against = plan.checks.filter(({ level }) => level === 'block').map(({ says }) => says)
-  if (plan.needsRoot && place.user !== 'root@pam') return { kind: 'red', broken: [] }
+  if (plan.needsRoot && place.user !== 'root@pam') return exempt(place, 'the plan needs root@pam')
   if (missing.length === 0 && against.length === 0) {
     if (draw.chance(0.2)) {
       await rig.clock.sleep(60_000)
@@ -119,65 +125,46 @@ async function tryWish(
     if (draw.chance(0.2)) return { kind: 'half', broken: await breakOff(place, one, draw.one([0, 1, 2, 3])) }
     const { record } = await playTrial(rig, { ...one, scenario: '' }, {})
     const after = await rig.simulator.ask<SimulatorState>('/world')
-    if (record.state === 'succeeded') return { kind: 'green', broken: brokenPromises(plan, record, before, after) }
+    if (record.state === 'succeeded') {
+      tally.succeeded.push(wish.runbook)
+      const steps = book.steps(input, plan.readings, outputLookupFor({ steps: [] }))
+      const { broken, shared } = brokenPromises(
+        { ...plan, deletes: steps.flatMap(({ deletes = [] }) => deletes) },
+        record,
+        before,
+        after,
+      )
+      if (shared.length > 0) exempt(place, 'a restored copy shares what its plan has announced')
+      return { kind: 'green', broken }
+    }
     const failed = record.steps.find(({ state }) => state !== 'done' && state !== 'waiting')
-    // The plan said that a user must act, and a test may fail.
-    if (record.pausedFor === 'person' || record.problem?.key === 'template.test-failed')
-      return { kind: 'green', broken: [] }
+    if (record.pausedFor === 'person') return exempt(place, 'the run waits for a manual step')
+    if (record.problem?.key === 'template.test-failed') return exempt(place, 'the test of a template fails')
     const warned = [...parentChecks, ...plan.checks].flatMap(({ level, says }) =>
       level === 'warning' ? [says.key] : [],
     )
     const words = failed?.words ?? failed?.end?.words ?? ''
-    const isTold = foretold.some(
+    const expected = foretold.find(
       ({ warning, end }) =>
         end.test(`${record.problem?.key ?? ''} ${words}`) && warned.some((key) => warning.test(key)),
     )
-    if (isTold) return { kind: 'green', broken: [] }
+    if (expected) return exempt(place, `the plan has warned about ${expected.about}`)
     const told = [failed?.id, record.problem?.key, words, `warned: ${warned.join(', ')}`]
     return { kind: 'green', broken: [`${record.state}: ${told.filter(Boolean).join(' · ')}`] }
   }
-  if (against.some(({ key }) => ours.has(key))) return { kind: 'red', broken: [] }
+  const stricter = stricterThanPve.find((candidate) => against.some(({ key }) => key === candidate))
+  if (stricter) return exempt(place, `stricter than PVE: ${stricter}`)
   const acts = actsOf(book, input, plan.readings)
-  if (acts === null || acts.length === 0) return { kind: 'red', broken: [] }
-  const refusal = await sendAnyway(place, acts, secrets)
+  if (acts.length === 0) return exempt(place, 'the calls of a blocked plan are unknown')
+  const result = await sendAnyway(place, acts, secrets)
+  if (result === 'refused') {
+    tally.refusedByPve.push(wish.runbook)
+    return null
+  }
+  if (result !== 'done') return exempt(place, result)
   const why = [...missing.map(({ path, privilege }) => `${privilege} on ${path}`), ...against.map(worded)]
-  return { kind: 'red', broken: refusal === null ? [`PVE does it, but the plan says: ${why.join(' · ')}`] : [] }
+  return { kind: 'red', broken: [`PVE does it, but the plan says: ${why.join(' · ')}`] }
 }
-
-/** Warnings in a plan, and the results that they allow. */
-const foretold = [
-  { warning: /room|tight|full/, end: /No space left/ },
-  {
-    warning: /card\./,
-    end: /no-bridge|bridge '.*' does not exist|no physical interface|remote command failed|QEMU exited|pve-bridge-hotplug failed|migrate\.not-moved/,
-  },
-  // Not everybody may see a storage's features.
-  { warning: /migrate\.storage-unseen/, end: /can't migrate local disk/ },
-  { warning: /power\.(?:media-unseen|no-media)/, end: /power\.(?:no-media|is-still)|\.iso' does not exist/ },
-  { warning: /safety\.zfs-unlisted/, end: /snapshot\.newer-on-storage/ },
-  { warning: /convert\.agent-unseen/, end: /convert\.agent-silent/ },
-]
-/** Refused although PVE accepts the call, because the result would be useless or harmful. */
-const ours = new Set([
-  // No drive would be written.
-  'cloudinit.no-drive',
-  // HA would move the disks to another storage.
-  'migrate.ha-storage',
-  // A template is always off, and replacing it would remove the disks of its clones.
-  'check.template',
-  // PVE "deletes" a missing file with only a warning in the log.
-  'storage.not-downloaded',
-  // PVE deletes an image that is in a guest's drive, and the guest then does not start.
-  'storage.in-use',
-  // PVE deletes a container's disks that are not in the backup.
-  'restore.deletes',
-  // PVE deletes the guest's disks before it reads the damaged backup.
-  'safety.damaged-replaces',
-  // PVE would replace the drive, and the VM would lose its boot entries or the keys in its TPM.
-  'setting.has-drive',
-  // The guest would have no network.
-  'clone.gateway-outside',
-])
 
 const worded = ({ key, params = {} }: TranslatableMessage): string => `${key} ${JSON.stringify(params)}`
 
@@ -203,13 +190,15 @@ async function singleOf(
   return child ? { one: { runbook: child.runbook, input: sent }, parentChecks: checks } : null
 }
 
-/** The calls that would be sent without the obstacles; null if that is not known without the missing data. */
-function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknown, readings: Json): PveAct[] | null {
+/** The calls that would be sent without the obstacles. */
+function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknown, readings: Json): PveAct[] {
   try {
     const steps = book.steps(input, readings, outputLookupFor({ steps: [] }))
     return steps.flatMap(({ act }) => (act?.kind === 'pve' ? [act] : []))
-  } catch {
-    return null
+  } catch (error) {
+    // A runbook refuses to list steps without the readings that they need.
+    if (error instanceof TypeError && error.message.startsWith('steps were requested')) return []
+    throw error
   }
 }
 
@@ -220,28 +209,26 @@ async function isBack({ clock, simulator }: TestContext['rig'], vmid: number): P
   return guests.some((guest) => guest.vmid === vmid && guest.state !== 'stopped')
 }
 
-/** PVE's first refusal; null if everything was carried out. */
+/** Sends the calls of a blocked plan, up to PVE's first refusal. */
 async function sendAnyway(
   { rig }: TestContext,
   acts: readonly PveAct[],
   secrets: Awaited<ReturnType<typeof openCase>>['secrets'],
-) {
+): Promise<'done' | 'refused' | Exemption> {
   const watch = createTaskWatch(rig.clock)
   const api = rig.own.api()
   for (const act of acts) {
-    try {
-      const sent = await sendCall(api, act, secrets)
-      if (sent.kind === 'refused' || sent.kind === 'doubt') return sent.words
-      if (sent.kind !== 'task') continue
-      // HA accepts every request and decides later whether it is possible.
-      if (/:ha[a-z]+:/.test(sent.upid)) return 'HA decides'
-      const end = await watch.wait('promises', sent.upid, { api: () => api, cancelled: () => false })
-      if (end === 'cancelled' || end.outcome === 'failed' || end.outcome === 'lost') return 'its task fails'
-      if (/:qmreboot:/.test(sent.upid) && !(await isBack(rig, Number(sent.upid.split(':')[6])))) return 'it stays off'
-    } catch (error) {
-      // Some of the values are known only after an earlier step.
-      return error instanceof Error ? error.message : String(error)
-    }
+    if (refsInAct(act).some((ref) => !isSecretValue(ref))) return 'a call of a blocked plan needs an earlier result'
+    const sent = await sendCall(api, act, secrets)
+    if (sent.kind === 'doubt') throw new Error(`no answer: ${sent.words}`)
+    if (sent.kind === 'refused') return 'refused'
+    if (sent.kind !== 'task') continue
+    // HA accepts every request and decides later whether it is possible.
+    if (/:ha[a-z]+:/.test(sent.upid)) return 'HA decides later'
+    const end = await watch.wait('promises', sent.upid, { api: () => api, cancelled: () => false })
+    if (end === 'cancelled' || end.outcome === 'lost') throw new Error(`the task ${sent.upid} has no result`)
+    if (end.outcome === 'failed') return 'refused'
+    if (/:qmreboot:/.test(sent.upid) && !(await isBack(rig, Number(sent.upid.split(':')[6])))) return 'refused'
   }
-  return null
+  return 'done'
 }

@@ -1,14 +1,18 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { seededRandom } from './draw.ts'
+import { exemptions } from './exemptions.ts'
+import { offeredRunbookIds } from './offers.ts'
 import { tryRenaming } from './renaming.ts'
-import { tryWorld, type BrokenPromise } from './trial.ts'
+import { steerToSuccess } from './steering.ts'
+import { tryWorld, type BrokenPromise, type Tally } from './trial.ts'
 
 /**
  * Looks for broken promises: in random worlds, the test plans the changes that forms and buttons offer. An accepted
  * plan must be carried out as promised, and a refused one must be refused by PVE too. `STEWARD_WORLDS=5000 … unit
- * promises.test` tries that many worlds, and `STEWARD_MINUTES=30` as many as fit into that time, both from
- * `STEWARD_FIRST_WORLD`; `STEWARD_WORLD=1234` repeats one.
+ * promises.slow` tries that many worlds, and `STEWARD_MINUTES=30` as many as fit into that time, both from
+ * `STEWARD_FIRST_WORLD`; `STEWARD_WORLD=1234` repeats one. A runbook that has not succeeded by then is steered to
+ * success; `-t RUNBOOK` repeats that.
  */
 const only = process.env['STEWARD_WORLD']
 const first = Number(only ?? process.env['STEWARD_FIRST_WORLD'] ?? 1000)
@@ -16,51 +20,46 @@ const count = only === undefined ? Number(process.env['STEWARD_WORLDS'] ?? 24) :
 const minutes = Number(process.env['STEWARD_MINUTES'] ?? 0)
 const timeout = 1000 * (60 + count * 20 + minutes * 60)
 const changes = 6
-const lanes = 4
 
-const simulators: Simulator[] = []
+let simulator: Simulator
 beforeAll(async () => {
-  simulators.push(
-    ...(await Promise.all(Array.from({ length: lanes }, () => startSimulator(['--scenario', 'healthy'])))),
-  )
+  simulator = await startSimulator(['--scenario', 'healthy'])
 })
-afterAll(() => Promise.all(simulators.map((simulator) => simulator.stop())))
+afterAll(() => simulator.stop())
 
 /** Tries one world after the other, as many as this share of the number or of the time allows. Returns their number. */
-async function inWorlds(share: number, tryOne: (simulator: Simulator, seed: number) => Promise<void>): Promise<number> {
+async function inWorlds(share: number, tryOne: (seed: number) => Promise<void>): Promise<number> {
   const endMs = Date.now() + share * minutes * 60_000
-  let next = first
-  await Promise.all(
-    simulators.map(async (simulator) => {
-      while (next < first + share * count || Date.now() < endMs) {
-        next += 1
-        await tryOne(simulator, next - 1)
-      }
-    }),
-  )
-  return next - first
+  let tried = 0
+  for (; tried < share * count || Date.now() < endMs; tried += 1) await tryOne(first + tried)
+  return tried
 }
 
-// Shows the extent of a long search.
-// oxlint-disable-next-line no-console
-const report = (text: string) => console.log(text)
+const report = (text: string) => process.stdout.write(`${text}\n`)
+
+const tally: Tally = { succeeded: [], refusedByPve: [], exempted: [], broken: [] }
+afterAll(() => {
+  const { succeeded, refusedByPve, exempted } = tally
+  report(`${succeeded.length} runs of ${new Set(succeeded).size} of ${offeredRunbookIds.length} runbooks succeeded`)
+  report(`${refusedByPve.length} blocked plans were refused by PVE too\nExemptions:`)
+  for (const reason of exemptions)
+    report(`${String(exempted.filter((used) => used === reason).length).padStart(5)} ${reason}`)
+})
 
 test('an accepted plan works, and PVE would refuse a refused one', { timeout }, async () => {
-  const found: (BrokenPromise & { seed: number })[] = []
-  const sums = { wishes: 0, green: 0 }
-  const worlds = await inWorlds(1, async (simulator, seed) => {
-    const { wishes, green, broken } = await tryWorld(simulator, seededRandom(seed), changes)
-    sums.wishes += wishes
-    sums.green += green
-    found.push(...broken.map((promise) => ({ seed, ...promise })))
-  })
-  report(`${worlds} worlds, ${sums.wishes} wishes, ${sums.green} green plans carried out`)
-  expect(grouped(found)).toEqual([])
+  report(`${await inWorlds(1, (seed) => tryWorld(simulator, seed, changes, tally))} worlds tried`)
+  expect(grouped(tally.broken.splice(0))).toEqual([])
+})
+
+test.runIf(only === undefined).each(offeredRunbookIds)('%s succeeds at least once', async (runbook) => {
+  await steerToSuccess(simulator, runbook, tally)
+  expect(grouped(tally.broken.splice(0))).toEqual([])
+  expect(tally.succeeded).toContain(runbook)
 })
 
 test('renaming anything changes nothing else', { timeout }, async () => {
   const found: string[] = []
-  const worlds = await inWorlds(1 / 3, async (simulator, seed) => {
+  const worlds = await inWorlds(1 / 3, async (seed) => {
     const differences = await tryRenaming(simulator, seededRandom(seed))
     found.push(...differences.slice(0, 6).map((line) => `world ${seed}, ${line}`))
   })
@@ -69,7 +68,7 @@ test('renaming anything changes nothing else', { timeout }, async () => {
 })
 
 /** A problem that occurs in several worlds is reported once, with the first of them. */
-function grouped(found: readonly (BrokenPromise & { seed: number })[]): string[] {
+function grouped(found: readonly BrokenPromise[]): string[] {
   const same = ({ kind, wish, what }: BrokenPromise) =>
     `${kind} ${wish.runbook}: ${what.join(' + ').replaceAll(/\d+/g, '#')}`
   return [...Map.groupBy(found, same).values()].map((broken) => {

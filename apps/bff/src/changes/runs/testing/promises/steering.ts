@@ -1,0 +1,60 @@
+import type { Simulator } from '@steward/testing/start-simulator'
+import type { SimulatorState } from './broken-promises.ts'
+import { openRandomWorld, type TestContext } from './context.ts'
+import { seededRandom, type SeededRandom } from './draw.ts'
+import { randomRequestFor, worldOf, type RandomRequest, type World } from './offers.ts'
+import { planOnly } from './planning.ts'
+import { tryAndRecord, type Tally } from './trial.ts'
+import { randomWorld, type RandomWorld } from './worlds.ts'
+
+const mostWorlds = 20
+const drawsPerWorld = 12
+
+/** Runbooks that work on what another one leaves behind. */
+const preparedBy: Readonly<Record<string, string>> = {
+  'guest-disk-attach': 'guest-disk-detach',
+  'guest-disk-delete': 'guest-disk-detach',
+}
+
+/** Drawing a world costs much less than opening it, so those that offer little are passed over. */
+const isRich = ({ world: { nodes, guests, storages } }: RandomWorld): boolean =>
+  nodes.length > 1 &&
+  ['pbs', 'zfspool'].every((wanted) => storages.some(({ type }) => type === wanted)) &&
+  guests.some((guest) => 'snapshots' in guest) &&
+  guests.some(({ type }) => type === 'lxc') &&
+  guests.some(({ config }) => 'template' in config && 'ciuser' in config)
+
+/** Tries a runbook as root@pam, in a fixed series of worlds and with plans that are not blocked, until it succeeds. */
+export async function steerToSuccess(simulator: Simulator, runbook: string, tally: Tally): Promise<void> {
+  for (let seed = 1, opened = 0; opened < mostWorlds && !tally.succeeded.includes(runbook); seed += 1) {
+    const draw = seededRandom(seed)
+    const world = randomWorld(draw)
+    if (!isRich(world)) continue
+    opened += 1
+    const visitor = await openRandomWorld(simulator, { ...world, user: 'root@pam' })
+    try {
+      for (const id of [preparedBy[runbook] ?? [], runbook].flat()) {
+        const place = await visitor.look()
+        const before = await simulator.ask<SimulatorState>('/world')
+        const wish = await drawUnblocked(id, place, worldOf(place.rows, before), draw)
+        const withoutFaults = { ...draw, chance: () => false }
+        if (wish) await tryAndRecord({ ...place, before, draw: withoutFaults, tally }, wish, { seed, pve: world.pve })
+      }
+    } finally {
+      await visitor.leave()
+    }
+  }
+}
+
+async function drawUnblocked(
+  runbook: string,
+  place: TestContext,
+  world: World,
+  draw: SeededRandom,
+): Promise<RandomRequest | null> {
+  for (let drawn = 0; drawn < drawsPerWorld; drawn += 1) {
+    const wish = randomRequestFor(runbook, draw, world)
+    if (wish && (await planOnly(place, wish))?.blocked === false) return wish
+  }
+  return null
+}
