@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createApi } from './api.ts'
 import { PveError } from './errors.ts'
-import { respondOk, respondWithError, startServer, type TestServer } from './testing/server.ts'
+import { respondOk, respondWithError, startServer, type RequestHandler, type TestServer } from './testing/server.ts'
 import { createTransport, type RequestRecord, type TransportOptions } from './transport.ts'
 
 const token = { kind: 'token', token: 'steward@pve!main=00000000-0000-0000-0000-000000000000' } as const
@@ -421,4 +421,19 @@ describe('limits', () => {
     const server = await startServer('pve1', (_, __, request) => request.socket.end('what?\r\n\r\n'))
     expect(await failure(connect([server]).api.call('version'))).toMatchObject({ kind: 'bad-reply' })
   })
+})
+
+it.each<[string, RequestHandler]>([
+  ['reset', (_, response) => void response.destroy()],
+  ['node-unreachable', respondWithError(596, 'Connection timed out')],
+])('does not send a write to another node when its answer is lost as %s', async (kind, loseAnswer) => {
+  const first = await startServer('first', (seen, ...rest) =>
+    (seen.method === 'GET' ? respondOk([]) : loseAnswer)(seen, ...rest),
+  )
+  const second = await startServer('second')
+  const { api } = connect([first, second])
+  const error = await failure(api.callRaw({ method: 'POST', path: '/pools', args: { poolid: 'family' } }))
+  expect(error).toMatchObject({ kind, sent: true, retryable: false })
+  expect(first.seen.filter(({ method }) => method === 'POST')).toHaveLength(1)
+  expect(second.seen).toEqual([])
 })

@@ -27,9 +27,17 @@ test.each<Call>([
   ['POST', `/nodes/pve/qemu/${vmid}/clone`, { newid: '101' }],
   ['DELETE', '/nodes/pve/qemu/101', {}],
   ['DELETE', `/nodes/pve/qemu/${vmid}`, { 'destroy-unreferenced-disks': '1' }],
+  ['POST', '/nodes/pve/qemu', { vmid, pool: testPool, 'live-restore': '1' }],
+  ['DELETE', '/nodes/pve/qemu/999000000', {}],
+  ['DELETE', '/nodes/pve/qemu/999000100', {}],
+  ['PUT', `${backup}/more`, { protected: '1' }],
   ['DELETE', backup, {}],
   ['PUT', backup, { protected: '1', notes: 'tested' }],
   ['POST', '/nodes/pve/vzdump', { vmid }],
 ])('a test never sends %s %s %j', (...call) => {
   expect(maySend(...call)).toBe(false)
+})
+
+test('a test never runs a shell command', () => {
+  expect(mayTestSend({ kind: 'shell', node: 'pve', command: { name: 'corosync-read' } } as never)).toBe(false)
 })

@@ -25,12 +25,12 @@ import { throwUnavailable } from './execute/errors.ts'
 import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
 import { recordFromPlan } from './plan/from-plan.ts'
-import { isIgnoredFieldBlock } from './plan/ignored-fields/checks.ts'
 import { reviewIgnoredFields } from './plan/ignored-fields/review.ts'
 import type { IgnoredField } from './plan/ignored-fields/unknown.ts'
 import { hasPermissionsNow } from './plan/missing-permissions.ts'
 import { assertMayOverride } from './plan/override.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
+import { assertMayStart, changedSince } from './plan/start-conditions.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { previewRunOf } from './schedule/next-run.ts'
 import { assertSchedulable } from './schedule/schedulable.ts'
@@ -229,7 +229,7 @@ export function createRunService(deps: Deps): RunService {
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)
       const made = await planNow(actor, wanted)
-      refuseUnless(made.plan, { hash, confirm })
+      assertMayStart(made.plan, { hash, confirm })
       if (planned) {
         assertSchedulable(made, planned, unixSeconds(clock))
         return { id: await scheduled.create(actor, made, { key, window: planned, follows: null, root }) }
@@ -316,20 +316,3 @@ const busy = (id: number) =>
   new AppError('run-busy', `R-${id} is already changing this object. Wait for it, or open it and cancel it.`)
 
 const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
-
-const changedSince = () =>
-  new AppError('run-plan-changed', 'Something has changed since this plan was made. Review the new plan.')
-
-/** A client does not see the plan that a start or an export makes, so the error names the field. */
-export function refuseIgnoredLimit({ checks }: RunPlan): void {
-  const check = checks.find(isIgnoredFieldBlock)
-  if (check) throw new AppError('run-blocked', inEnglish(check.says))
-}
-
-function refuseUnless(plan: RunPlan, { hash, confirm }: { hash: string; confirm: string | undefined }) {
-  refuseIgnoredLimit(plan)
-  if (plan.blocked) throw new AppError('run-blocked', 'A check failed. Review the plan again.')
-  if (plan.hash !== hash) throw changedSince()
-  if (plan.confirm !== null && confirm?.trim() !== plan.confirm)
-    throw new AppError('run-not-confirmed', `Type "${plan.confirm}" to confirm.`)
-}

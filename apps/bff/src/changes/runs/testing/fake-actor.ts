@@ -1,4 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
+import type { PermissionMap } from '../../../users/access/visibility.ts'
 import type { Actor } from '../actor.ts'
 
 export type ActorSetUp = {
@@ -6,6 +7,8 @@ export type ActorSetUp = {
   user?: string
   /** A privilege that the actor does not have. */
   lacks?: string
+  /** Replaces all of the usual permissions. */
+  permissions?: PermissionMap
   guest?: Partial<GuestRow>
   seesGuest?: boolean
   hasReadingToken?: boolean
@@ -20,7 +23,7 @@ const privileges =
 export function fakeActor(setUp: ActorSetUp): Actor {
   const { kind = 'user', user = 'root@pam', lacks, seesGuest = true, hasReadingToken = true } = setUp
   const held = Object.fromEntries(privileges.split(' ').flatMap((name) => (name === lacks ? [] : [[name, 1]])))
-  const permissions = { '/': held, '/vms': held, '/nodes': held }
+  const permissions = setUp.permissions ?? { '/': held, '/vms': held, '/nodes': held }
   const guest = { id: '101', vmid: 101, kind: 'qemu', node: 'alder', tags: [], pool: null, ...setUp.guest }
   const replies: Record<string, unknown> = {
     accessPermissions: permissions,
@@ -44,7 +47,7 @@ export function fakeActor(setUp: ActorSetUp): Actor {
     clusterView: () => clusterView,
     sharedPoller: () => (hasReadingToken ? poller : null),
     members: () => ['alder', 'beech'],
-    identities: { originOf: () => ({ since: 0 }) },
+    identities: { originOf: () => ({ since: 0 }), isSuspect: () => false },
     userAccess: new Map([[user, { permissions }]]),
     setUserAccess: async () => {},
   }

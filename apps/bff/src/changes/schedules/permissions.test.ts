@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { permissionsFor, tokenPermissionsFor } from './permissions.ts'
+
+const guests = { vmids: [101] }
+const power = 'VM.Audit VM.PowerMgmt'
+const circumstances = {
+  confirmedGuests: [102],
+  hasCeph: false,
+  mayGrantOnStorages: true,
+  backupStorages: ['nas'],
+  isBefore9: false,
+}
+
+test.each([
+  [{ kind: 'start', guests }, '/vms/101', power, []],
+  [{ kind: 'shutdown', guests: { pool: 'family' } }, '/pool/family', power, []],
+  [{ kind: 'reboot', guests: { tag: 'web' } }, '/vms', power, []],
+  [{ kind: 'snapshot', guests }, '/vms/101', 'VM.Audit VM.Snapshot', ['/storage PVEAuditor']],
+  [{ kind: 'guest-update-check', guests }, '/vms/101', 'VM.Audit VM.GuestAgent.Unrestricted', []],
+  [
+    { kind: 'guest-updates', guests },
+    '/vms/101',
+    'VM.Audit VM.Backup VM.GuestAgent.Unrestricted VM.PowerMgmt VM.Snapshot',
+    ['/storage PVEAuditor', '/storage/nas Datastore.AllocateSpace Datastore.Audit'],
+  ],
+  [
+    { kind: 'node-updates', nodes: ['alder'] },
+    '/nodes/alder',
+    'Sys.Audit Sys.Modify Sys.PowerMgmt',
+    ['/ PVEAuditor', '/vms/102 VM.Audit VM.Migrate VM.PowerMgmt'],
+  ],
+])('%j needs on %s %s, and its token gets only that and %j', (action, on, privileges, more) => {
+  const needs = permissionsFor(action as never).map(({ path, privilege }) => `${path} ${privilege}`)
+  expect(needs.toSorted()).toEqual(privileges.split(' ').map((privilege) => `${on} ${privilege}`))
+
+  const { roles, grants } = tokenPermissionsFor(action as never, circumstances)
+  const granted = grants.map(({ path, role }) => `${path} ${roles[role]?.toSorted().join(' ') ?? role}`)
+  expect(granted.toSorted()).toEqual([`${on} ${privileges}`, ...more].toSorted())
+})
+
+test('the permission to set Ceph’s flags does not reach below /', () => {
+  const { grants } = tokenPermissionsFor({ kind: 'node-updates', nodes: [] } as never, {
+    ...circumstances,
+    hasCeph: true,
+  })
+  expect(grants).toContainEqual({ path: '/', role: 'StewardCephFlags', propagate: false })
+})
