@@ -1,6 +1,7 @@
+import { expect, test, vi } from 'vitest'
 import { archive, backup } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard } from '../testing/tables.ts'
+import { planIn, plannedCalls, testChecks, testGuard } from '../testing/tables.ts'
 
 testChecks('backup-delete', { input: { node: 'alder', volid: archive } }, [
   ['only another backup exists', { files: [backup(18)] }, 'backup-file.not-found'],
@@ -53,3 +54,28 @@ testChecks('backup-protect-former', { input: { vmid: 101 }, files: [backup(19), 
   ['all backups are the guest’s own', { files: [backup(19)] }, 'former.none'],
   ['the former guest’s backup is protected', { files: [{ ...former, protected: true }] }, 'former.none'],
 ])
+
+test('PVE is asked with every rule, and only the backups that it names are deleted', async () => {
+  const toPrune = vi.fn((_place: unknown, _rules: string) => [oldest.volid])
+  const input = { ...prune.input, last: 1, hourly: 2, daily: 3, weekly: 4, monthly: 5, yearly: 6 }
+  expect(await plannedCalls('backup-prune', { ...prune, input, 'backup.toPrune': toPrune })).toEqual([
+    `DELETE /nodes/alder/storage/nas/content/${oldest.volid}`,
+  ])
+  expect(toPrune.mock.lastCall?.[1].split(',').toSorted()).toEqual([
+    'keep-daily=3',
+    'keep-hourly=2',
+    'keep-last=1',
+    'keep-monthly=5',
+    'keep-weekly=4',
+    'keep-yearly=6',
+  ])
+})
+
+test.each([
+  [{ last: 0 }, 'last'],
+  [{ which: 'some' }, 'guests'],
+])('pruning with %j is refused at the field %s', async (input, field) => {
+  await expect(planIn('backup-prune', { ...prune, input: { ...prune.input, ...input } })).rejects.toMatchObject({
+    issues: [{ path: [field] }],
+  })
+})

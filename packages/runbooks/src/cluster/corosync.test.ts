@@ -1,8 +1,9 @@
+import { expect, test } from 'vitest'
 import { editCorosync, type LinkedMember } from './corosync-text.ts'
 import { noQuorum } from '../testing/rows.ts'
 import { corosyncText, nodeNames, printed } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const members = nodeNames.map((name, at) => ({ name, votes: 1, links: { 0: `192.0.2.${at + 1}` } }))
 
@@ -66,3 +67,9 @@ testGuard('corosync-edit', 'write-beech', withoutQuorum, [quorumReturns])
 testGuard('corosync-edit', 'restart-alder', { ...withoutQuorum, atStep: written }, [quorumReturns, fileEdited])
 
 testGuard('corosync-edit', 'share', { ...withoutQuorum, atStep: { quorate: true } }, [noQuorum])
+
+test('an edit needs an administrator, who types the file’s name', async () => {
+  const { confirm, needs } = (await planIn('corosync-edit', edit)).plan
+  expect(confirm).toBe('corosync.conf')
+  expect(needs).toContainEqual({ path: '/', privilege: 'Sys.Modify' })
+})

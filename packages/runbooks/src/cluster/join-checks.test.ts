@@ -1,8 +1,9 @@
+import { expect, test } from 'vitest'
 import { ReadRefused } from '../engine/ports.ts'
 import type { MemberNow } from '../pve-reader.ts'
 import { archive, backup, disk, now, otherIdentity, password, stopped, task } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const fingerprint = Array(32).fill('AB').join(':')
 
@@ -126,3 +127,7 @@ testGuard('cluster-join', 'remove-cedar-101', bring, [
   ],
   ['the guest runs', withGuest({ guest: { status: 'running' } }), 'delete.changed'],
 ])
+
+test('the user types the name of the node that joins', async () => {
+  expect((await planIn('cluster-join', bring)).plan.confirm).toBe('cedar')
+})

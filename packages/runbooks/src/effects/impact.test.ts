@@ -10,3 +10,12 @@ test('the impact of several changes has the longest downtime and the greatest lo
   expect(worstImpact(reset, shutdown, none)).toEqual(worst)
   expect(worstImpact(none)).toEqual(none)
 })
+
+test.each(['settings', 'identity', 'old-backups', 'if-rolled-back', 'if-alive'] as const)(
+  'the loss %s hides no data that is lost, and is not hidden by none',
+  (data) => {
+    const impact = { downtime: 'none', data, says: null } as const
+    expect(worstImpact({ ...impact, data: 'none' }, impact).data).toBe(data)
+    expect(worstImpact(impact, { ...impact, data: 'lost' }).data).toBe('lost')
+  },
+)

@@ -1,50 +1,22 @@
 import { expect, test } from 'vitest'
 import type { StoredCount } from '../pve-reader.ts'
-import { newReport, type UpdateReport } from './report.ts'
+import {
+  backedUp,
+  broken,
+  count,
+  counted,
+  enabled,
+  install,
+  label,
+  reported,
+  saved,
+  update,
+  working,
+} from './testing/situations.ts'
 import { guestLeft, guestRows, locked, noQuorum } from '../testing/rows.ts'
-import { archive, backup, now, printed, snapshot, stopped } from '../testing/samples.ts'
+import { backup, printed, snapshot, stopped } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
-
-const label = '20261220-000000'
-const packages = [{ name: 'nginx', from: '1', to: '2', isSecurity: false }]
-const settings = { rollBack: true, reboot: true, isCritical: false, backupStorage: null }
-const count: StoredCount = {
-  kind: 'counted',
-  system: { id: 'debian', name: 'Debian 13' },
-  manager: 'apt',
-  packages,
-  removals: [],
-  held: [],
-  newRelease: null,
-  needsReboot: false,
-  digest: 'd1',
-  at: now,
-  securitySince: null,
-}
-const counted = (changes: Partial<StoredCount>): Situation => ({
-  'guestUpdate.stored': { settings, count: { ...count, ...changes }, obstacle: null },
-})
-
-const install = { state: 'succeeded', remaining: 0, needsReboot: false, log: '' } as const
-const reported = (changes: Partial<UpdateReport>): Situation => ({
-  'guestUpdate.reports': [
-    { ...newReport({ label, packages, digest: 'd1', isHeldBack: false }), install, savedAt: now, ...changes },
-  ],
-})
-
-const broken = reported({ verdicts: { 'check-restart': { kind: 'broken', lost: ['nginx'] } } })
-
-const working = reported({ verdicts: { 'check-restart': { kind: 'works' } } })
-
-const enabled: Situation = {
-  ...counted({}),
-  config: { agent: '1' },
-  'guest.agentRuns': true,
-  'guestUpdate.reports': [],
-  'guestUpdate.webPage': () => null,
-}
-const update = (by: string): Situation => ({ ...enabled, input: { vmid: 101, by } })
 
 const turnedOff: Row = ['updates are off for the guest', { 'guestUpdate.stored': null }, 'guest-update.off']
 
@@ -121,12 +93,9 @@ test.each([
   },
 )
 
-const saved = snapshot(`pre-update-${label}`, {
-  description: 'Taken by Steward before an update. Edit this text to keep the snapshot.',
-})
-
 testGuard('guest-update', 'install', { ...update('user'), atStep: { 'guest.snapshots': [saved] } }, [
   ...guestLeft,
+  ['all snapshots are deleted', { 'guest.snapshots': [] }, 'snapshot.missing'],
   ['its snapshot is deleted', { 'guest.snapshots': [snapshot('other')] }, 'snapshot.missing'],
 ])
 
@@ -146,6 +115,16 @@ testGuard('guest-update', 'rollback', { ...update('user'), atStep: broken }, [
 testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...working, 'guest.snapshots': [saved] }, [
   noQuorum,
   locked,
+  [
+    'only another update’s snapshot exists',
+    { 'guest.snapshots': [{ ...saved, name: 'pre-update-20261219-000000' }] },
+    'guest-update.nothing-to-clean',
+  ],
+  [
+    'text was added to the description',
+    { 'guest.snapshots': [{ ...saved, description: `${saved.description} Keep.` }] },
+    'guest-update.nothing-to-clean',
+  ],
   ['the update broke the guest', broken, 'guest-update.kept'],
   ['the guest could not be checked', reported({}), 'guest-update.kept'],
   [
@@ -160,11 +139,12 @@ testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...working, '
   ],
 ])
 
-const backedUp: Situation = {
-  ...reported({ backup: { node: 'alder', volid: archive }, verdicts: { check: { kind: 'works' } } }),
-  files: [backup(19, { protected: true })],
-  'backup.notes': `Steward, before update ${label}`,
-}
 testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...backedUp }, [
+  [
+    'text was added to the notes',
+    { 'backup.notes': `Steward, before update ${label}, keep` },
+    'guest-update.nothing-to-clean',
+  ],
+  ['the user has removed its protection', { files: [backup(19)] }, 'guest-update.nothing-to-clean'],
   ['the backup’s notes were edited', { 'backup.notes': 'keep' }, 'guest-update.nothing-to-clean'],
 ])

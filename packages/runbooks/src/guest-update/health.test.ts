@@ -70,3 +70,13 @@ test('a check passes after a minute without a gap, and a service that keeps cras
   expect(watch((now) => (now % 50 === 45 ? 'broken' : 'works'))).toEqual(['broken', 195])
   expect(watch(() => 'unknown')).toEqual(['unknown', 180])
 })
+
+test.each<[string, Sample, object]>([
+  ['a port', sample({ ports: [] }), { ports: [] }],
+  ['a container', sample({ containers: [{ name: 'job', isHealthy: true }] }), { containers: [] }],
+  ['a container’s health', sample({ containers: [{ name: 'db', isHealthy: false }] }), { containers: [] }],
+  ['the page', { ...sample(), page: { url: page, state: 'error' } }, { webPage: null }],
+])('%s that is missing in either sample cannot cause a rollback', (_, flaky, without) => {
+  expect(baselineOf(sample(), flaky)).toEqual({ ...before, ...without })
+  expect(baselineOf(flaky, sample())).toEqual({ ...before, ...without })
+})

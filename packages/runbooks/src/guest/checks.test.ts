@@ -50,11 +50,9 @@ testGuard('guest-delete', 'destroy', removal, [
   ['it has another name', { guest: { name: 'mail' } }, 'delete.changed'],
   ['a guest of the same name replaces it', { config: otherIdentity }, 'delete.changed'],
   ['it has another UUID', { config: { smbios1: 'uuid=2' } }, 'delete.changed'],
-  ...['scsi1', 'virtio0', 'sata0', 'ide0', 'mp0', 'rootfs', 'unused0', 'efidisk0', 'tpmstate0'].map((key): Row => [
-    `it gets ${key}`,
-    { config: { [key]: 'fast:vm-101-disk-1' } },
-    'delete.changed',
-  ]),
+  ...['scsi1', 'scsi10', 'virtio0', 'sata0', 'ide0', 'mp0', 'rootfs', 'unused0', 'efidisk0', 'tpmstate0'].map(
+    (key): Row => [`it gets ${key}`, { config: { [key]: 'fast:vm-101-disk-1' } }, 'delete.changed'],
+  ),
   ['it loses a disk', { config: { scsi0: null } }, 'delete.changed'],
   ['only its memory changes', { config: { memory: '2048' } }, null],
   ['quorum is lost', { quorate: false }, 'delete.no-quorum'],

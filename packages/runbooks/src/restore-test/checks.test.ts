@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { testPool, testVmids } from './copy.ts'
 import { noQuorum } from '../testing/rows.ts'
 import { archive, backup, disk, gib, managed, now, vmConfig } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
-import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { plannedCalls, plannedStep, plannedSteps, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const vmid = testVmids.first
 const backupIn = (seconds: number): Situation => ({
@@ -107,3 +107,63 @@ test.each(['hookscript', 'args', 'ivshmem', 'parallel0', 'dev0'])(
     await expect(plannedStep('restore-test', 'start', situation)).rejects.toThrow('no step start')
   },
 )
+
+const marked = `storage=fast pool=${testPool} description=Temporary copy for a restore test by Steward: <mark> onboot=0 protection=0`
+
+test('a test protects the backup, restores it without a network, and touches only the copy', async () => {
+  expect(await plannedCalls('restore-test', request)).toEqual([
+    `PUT /nodes/alder/storage/nas/content/${archive} protected=1`,
+    `POST /nodes/alder/qemu vmid=<vmid> archive=${archive} name=restore-test-101 ${marked} net0=virtio,link_down=1`,
+    'PUT /nodes/alder/qemu/<vmid>/config delete=net0',
+    'POST /nodes/alder/qemu/<vmid>/status/start',
+    'POST /nodes/alder/qemu/<vmid>/status/stop',
+    'DELETE /nodes/alder/qemu/<vmid> purge=1',
+    `PUT /nodes/alder/storage/nas/content/${archive} protected=0`,
+  ])
+})
+
+test('a container is restored unprivileged, on a new volume', async () => {
+  expect(await plannedCalls('restore-test', { ...request, guest: { kind: 'lxc' } })).toContain(
+    `POST /nodes/alder/lxc vmid=<vmid> ostemplate=${archive} restore=1 hostname=restore-test-101 ${marked} rootfs=fast:8 unprivileged=1 cmode=shell`,
+  )
+})
+
+test('a backup that the user has protected stays protected', async () => {
+  const calls = await plannedCalls('restore-test', { ...request, files: [backup(19, { protected: true })] })
+  expect(calls.filter((call) => call.includes('/content/'))).toEqual([])
+})
+
+test('the clean-up also runs after a failure, and reverts only what the test has done', async () => {
+  expect((await plannedSteps('restore-test', request)).filter(({ always }) => always)).toMatchObject([
+    { id: 'stop' },
+    { id: 'remove', reverts: 'restore' },
+    { id: 'unprotect', reverts: 'protect' },
+    { id: 'result' },
+  ])
+})
+
+test('a test takes the first free VMID, and a mark of its own', async () => {
+  const { outputs } = await plannedStep('restore-test', 'allocate', request)
+  const pve = { ...readerFor(atStep), restoreTest: { randomId: () => 'abc' } as never }
+  expect([await outputs?.vmid?.(pve, null), await outputs?.mark?.(pve, null)]).toEqual([vmid + 1, '101-abc'])
+})
+
+const connected: Situation = { config: { net0: 'virtio,bridge=vmbr0' } }
+const isProtected: Situation = { files: [backup(18), backup(19, { protected: true })] }
+
+test.each<[string, string, done: Situation, notDone: Situation]>([
+  ['allocate', 'no-vmid', {}, { 'guest.ownerOf': { name: null } }],
+  ['protect', 'unprotected', isProtected, {}],
+  ['restore', 'not-ours', {}, { 'guest.pool': null }],
+  ['disconnect', 'not-isolated', {}, connected],
+  ['read-back', 'not-isolated', {}, connected],
+  ['stop', 'still-there', { other: { status: 'stopped' } }, {}],
+  ['remove', 'still-there', { other: null }, {}],
+  ['unprotect', 'still-protected', {}, isProtected],
+])('step %s reports %s until PVE shows its result', async (id, key, done, notDone) => {
+  const step = await plannedStep('restore-test', id, request)
+  const pve = readerFor(combine(atStep, notDone))
+  expect(await step.isAlreadyDone?.(pve)).toBeFalsy()
+  expect((await step.verify(pve, null))?.key).toBe(`restore-test.${key}`)
+  expect(await step.verify(readerFor(combine(atStep, done)), null)).toBeNull()
+})

@@ -74,3 +74,24 @@ test('a guest is only taken for a copy with both a test’s VMID and its name', 
   expect(isTestCopy({ vmid, name: 'mail' })).toBe(false)
   expect(isTestCopy({ vmid: 101, name: 'restore-test-101' })).toBe(false)
 })
+
+test.each(['my-restore-test-101', 'restore-test-101-kept'])('a guest named %s is no copy', (name) => {
+  expect(isTestCopy({ vmid, name })).toBe(false)
+})
+
+test('shared directories, the node’s random source, an unsaved EFI disk and high slots are disconnected too', () => {
+  const config = {
+    net12: 'virtio,bridge=vmbr0',
+    virtiofs0: 'dirid=media',
+    rng0: 'source=/dev/hwrng',
+    efidisk0: 'fast:vm-101-disk-1',
+  }
+  expect(replacedSettings('qemu', config, 'fast')).toMatchObject({
+    net12: 'virtio,link_down=1',
+    virtiofs0: 'dirid=steward-restore-test',
+    rng0: 'source=/dev/urandom',
+  })
+  expect(settingsToDelete(config)).toEqual(['net12', 'virtiofs0', 'efidisk0'])
+  expect(settingsToDelete({ efidisk0: config.efidisk0, bios: 'ovmf' })).toEqual([])
+  expect(irremovableSettings({ dev12: '/dev/sdb' })).toEqual(['dev12'])
+})

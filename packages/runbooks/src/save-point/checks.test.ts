@@ -1,8 +1,9 @@
+import { expect, test } from 'vitest'
 import { savePointDescription, savePointNameAt } from './naming.ts'
 import { guestRows, locked, noQuorum } from '../testing/rows.ts'
 import { now, snapshot } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, type Row } from '../testing/tables.ts'
+import { planIn, testChecks, type Row } from '../testing/tables.ts'
 
 const name = savePointNameAt(now - 3600)
 
@@ -12,6 +13,11 @@ const existing: Situation = { input: { name, vmids: [101] }, 'guest.snapshots': 
 const existingRows: Row[] = [
   noQuorum,
   locked,
+  [
+    'the user has added to its description',
+    { 'guest.snapshots': [{ ...own, description: `${own.description} keep` }] },
+    'savepoint.foreign',
+  ],
   ['no guest has the snapshot', { 'guest.snapshots': [] }, 'savepoint.none-there'],
   [
     'the user has edited its description',
@@ -51,3 +57,14 @@ testChecks(
     ['the user’s own snapshot is in the way', { 'guest.snapshots': [own, newerPoint, byUser] }, 'snapshot.not-newest'],
   ],
 )
+
+test('a removal deletes only the save point’s snapshot, and only where it is unedited', async () => {
+  const { book, input, plan } = await planIn('save-point-remove', {
+    input: { name, vmids: [101, 102] },
+    other: {},
+    'guest.snapshots': ({ vmid }) => [newerPoint, byUser, vmid === 101 ? own : { ...own, description: 'keep' }],
+  })
+  expect(book.batch?.(input, plan.readings).runs).toEqual([
+    { runbook: 'guest-snapshot-delete', input: { vmid: 101, name } },
+  ])
+})

@@ -1,7 +1,8 @@
+import { expect, test } from 'vitest'
 import { lockFileHeld, noGuest, noQuorum } from '../../testing/rows.ts'
 import { managed, task, verdict } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { planIn, testChecks, testGuard, type Row } from '../../testing/tables.ts'
 
 const leftOver: Situation = {
   input: { vmid: 101 },
@@ -72,3 +73,11 @@ testGuard('guest-clear-lock', 'clear', targetOff, [
   answers,
   ['a node fails that was not declared off', { cedar: { online: false } }, 'lock.unasked'],
 ])
+
+testGuard('guest-clear-lock', 'clear', leftOver, [
+  ['a node fails, and the plan declared none off', targetOff, 'lock.unasked'],
+])
+
+test('the user types the name of a node that cannot be asked', async () => {
+  expect((await planIn('guest-clear-lock', targetOff)).plan.confirm).toBe('beech')
+})

@@ -1,7 +1,8 @@
+import { expect, test } from 'vitest'
 import { frozen, guestRows } from '../../testing/rows.ts'
 import { now, printed, snapshot } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { plannedCalls, testChecks, testGuard, type Row } from '../../testing/tables.ts'
 
 const take: Situation = { input: { vmid: 101, name: 'before', memory: true, within: 60 } }
 const template: Row = ['the guest is a template', { guest: { template: true } }, 'snapshot.template']
@@ -79,3 +80,15 @@ testGuard('guest-snapshot-rotate', 'delete-auto-abcd-1', rotate, [
     'snapshot.other',
   ],
 ])
+
+test('a rotation takes the new snapshot first, and then deletes only the expired one of its series', async () => {
+  const others = [
+    snapshot('mine'),
+    { ...expired, name: 'auto-abcde-1' },
+    { ...expired, name: 'auto-abcd-0', description: `${expired.description} Keep.` },
+  ]
+  expect(await plannedCalls('guest-snapshot-rotate', { ...rotate, 'guest.snapshots': [...others, expired] })).toEqual([
+    `POST /nodes/alder/qemu/101/snapshot snapname=auto-abcd-2 description=${expired.description}`,
+    'DELETE /nodes/alder/qemu/101/snapshot/auto-abcd-1',
+  ])
+})

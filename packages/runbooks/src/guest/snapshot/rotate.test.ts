@@ -49,3 +49,7 @@ test('snapshots of others, edited and unfinished ones neither expire nor count',
 test('the new snapshot does not expire when its time is repeated', () => {
   expect(expired([snapshot(0), snapshot(1)], 1, null)).toEqual([1])
 })
+
+test('a snapshot of unknown age does not expire by age', () => {
+  expect(expired([snapshot(9, { takenAt: null })], null, 2)).toEqual([])
+})

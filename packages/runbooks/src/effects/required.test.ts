@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { pveAct } from '../acts.ts'
+import { effectsOfCall } from './required.ts'
+
+test.each([
+  ['POST', 'status', {}, ['stops-node']],
+  ['POST', 'lxc/101/status/reboot', {}, ['stops-guest', 'starts-guest']],
+  ['POST', 'lxc/101/migrate', { restart: '1' }, ['stops-guest']],
+  ['POST', 'qemu/101/migrate', {}, []],
+  ['POST', 'qemu/101/snapshot', {}, ['takes-snapshot']],
+  ['DELETE', 'qemu/101/snapshot/before', { force: '1' }, ['deletes-snapshot']],
+  ['POST', 'qemu/101/snapshot/before/rollback', {}, ['rolls-back-snapshot']],
+  ['DELETE', 'qemu/101', {}, ['deletes-disks']],
+  ['DELETE', 'storage/fast/content/fast%3Avm-101-disk-0', {}, ['deletes-disks']],
+  ['PUT', 'qemu/101/config', { delete: 'unused0' }, ['deletes-disks']],
+  ['PUT', 'qemu/101/config', { delete: 'scsi0', force: '1' }, ['deletes-disks']],
+  ['PUT', 'qemu/101/config', { delete: 'scsi0' }, []],
+  ['PUT', 'qemu/101/resize', {}, ['takes-space']],
+  ['POST', 'qemu', { archive: 'a' }, ['takes-space', 'relies-on-backup']],
+  ['POST', 'lxc', { restore: '1', force: '1' }, ['takes-space', 'relies-on-backup', 'deletes-disks']],
+  ['POST', 'vzdump', {}, ['takes-space']],
+  ['POST', 'vzdump', { stop: '1' }, []],
+] as const)('%s %s with %j has to declare %j', (method, path, parameters, effects) => {
+  expect(effectsOfCall(pveAct(method, [`/nodes/alder/${path}`], { parameters }))).toEqual(effects)
+})
