@@ -34,8 +34,8 @@ export const backup = {
   'former-backups-unprotected.detail': 'PVE counts them as backups of {{name}}, and they are not protected',
   'former-backups-unprotected.detail_apart':
     'Jobs do not prune them, because one guest is a VM and the other a container',
-  'former-backups-unprotected.cost': 'Each new backup of {{name}} can prune them',
-  'former-backups-unprotected.cost_apart': 'They can be mistaken for backups of {{name}} and deleted',
+  'former-backups-unprotected.cost': 'Each backup of the new guest can prune them',
+  'former-backups-unprotected.cost_apart': 'They can be mistaken for backups of the new guest and deleted',
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',
   'guest-backup-old.says_one': '{{name}}: newest good backup is {{days, plural}} day old',
