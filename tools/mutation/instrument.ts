@@ -53,7 +53,7 @@ const isRegistered = (text: string, { start, end }: Span): boolean =>
   /^(?:defineRunbook\b|z\s*\.)/.test(text.slice(start, end))
 
 function createFilter({ file, text, only }: Source): (mutant: Span, mutator: string) => boolean {
-  const messages: Span[] = []
+  const skipped: Span[] = []
   const bodies: Span[] = []
   const registered: Span[] = []
   const listItems = new Set<number | undefined>()
@@ -64,14 +64,16 @@ function createFilter({ file, text, only }: Source): (mutant: Span, mutator: str
     ArrowFunctionExpression: addBody,
     ArrayExpression: ({ elements }) => elements.forEach((element) => listItems.add(element?.start)),
     CallExpression(node) {
-      if (nameOf(node.callee) === 'say') messages.push(node)
+      if (nameOf(node.callee) === 'say') skipped.push(node)
       if (isRegistered(text, node)) registered.push(node)
     },
     NewExpression(node) {
-      if (nameOf(node.callee).endsWith('Error')) messages.push(node)
+      if (nameOf(node.callee).endsWith('Error')) skipped.push(node)
     },
     Property(node) {
-      if (/^(?:title|explainLog|explainFailure)$/.test(nameOf(node.key))) messages.push(node)
+      // A mutated length for `Array.from` can exhaust the memory, which ends the process.
+      if (nameOf(node.key) === 'length') skipped.push(node)
+      if (/^(?:title|explainLog|explainFailure)$/.test(nameOf(node.key))) skipped.push(node)
     },
   }).visit(parseSync(file, text).program)
 
@@ -81,7 +83,7 @@ function createFilter({ file, text, only }: Source): (mutant: Span, mutator: str
     const isIn = (spans: readonly Span[]) => spans.some((span) => contains(span, mutant))
     // Other strings are texts and ids, or part of a comparison that has mutants of its own.
     if (mutator === 'StringLiteral' && !listItems.has(mutant.start)) return false
-    if (isIn(messages) || (isIn(registered) && !isIn(bodies))) return false
+    if (isIn(skipped) || (isIn(registered) && !isIn(bodies))) return false
     return !chosen || isIn(chosen)
   }
 }

@@ -68,3 +68,19 @@ test('a removal deletes only the save point’s snapshot, and only where it is u
     { runbook: 'guest-snapshot-delete', input: { vmid: 101, name } },
   ])
 })
+
+test.each([
+  ['lvmthin', []],
+  ['zfspool', [newerPoint.name]],
+])('a return on %s deletes the newer save points %j', async (kind, deleted) => {
+  const { book, input, plan } = await planIn('save-point-return', {
+    ...existing,
+    fast: { kind },
+    'guest.snapshots': [own, newerPoint],
+    'cluster.savedWith': { networks: {}, running: [] },
+  })
+  expect(book.batch?.(input, plan.readings).runs).toMatchObject([
+    ...deleted.map((newer) => ({ runbook: 'guest-snapshot-delete', input: { name: newer } })),
+    { runbook: 'guest-rollback', input: { name } },
+  ])
+})

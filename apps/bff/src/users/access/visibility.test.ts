@@ -91,7 +91,7 @@ describe('an auditor with one restriction', () => {
     [{ '/': other }, [], ['task', 'clusterProblem']],
     [{ '/vms': other }, [], ofGuest],
     [{ '/vms': { 'VM.Audit': 0 } }, [], ofGuest],
-    [{ '/vms/100': other }, [], ofGuest],
+    [{ '/vms/100': { 'Sys.Audit': 1, 'Datastore.Audit': 1 } }, [], ofGuest],
     [{ '/vms': other, '/pool': { 'VM.Audit': 1 } }, [], ofGuest],
     [{}, ['guest/100'], ofGuest],
     [{ '/storage': other }, [], ofStorage],

@@ -69,6 +69,7 @@ const rotate: Situation = {
 testChecks('guest-snapshot-rotate', rotate, guestRows)
 
 testGuard('guest-snapshot-rotate', 'delete-auto-abcd-1', rotate, [
+  ['another snapshot is taken', { 'guest.snapshots': [expired, snapshot('mine')] }, null],
   [
     'its description is edited',
     {
