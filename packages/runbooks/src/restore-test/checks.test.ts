@@ -167,3 +167,10 @@ test.each<[string, string, done: Situation, notDone: Situation]>([
   expect((await step.verify(pve, null))?.key).toBe(`restore-test.${key}`)
   expect(await step.verify(readerFor(combine(atStep, done)), null)).toBeNull()
 })
+
+test('a test declares its effects, so that open problems can block it', async () => {
+  const kinds = (await plannedSteps('restore-test', request)).flatMap(({ effects = [] }) =>
+    effects.map(({ kind }) => kind),
+  )
+  expect(kinds).toEqual(['relies-on-backup', 'takes-space', 'starts-guest', 'stops-guest', 'deletes-disks'])
+})
