@@ -18,6 +18,8 @@ export interface SimulatorOptions {
   readonly given?: LoadedWorld | undefined
   /** Disables background activity: no backups, restarts or downloads. */
   readonly quiet?: boolean
+  /** Holds the clock at this moment (milliseconds since 1970). Time then only passes when it is advanced. */
+  readonly heldAt?: number | undefined
   /** Gives the home lab the task and backup history that the demo shows. */
   readonly withPast?: boolean
 }
@@ -35,6 +37,7 @@ export const helpText = `A simulated Proxmox VE: an HTTPS API per node on 127.0.
   --dispatcher FILE    opens an SSH port per node that runs this forced command (none)
   --guests N           number of guests in the scenario large (5000)
   --quiet              no background activity: no backups, restarts or downloads
+  --held-at MS         holds the clock at this Unix time in milliseconds, until the control port advances it
   --with-past          the home lab has two weeks of backups at its job's hour, and uptimes that match its tasks
 
 Scenarios: `
@@ -69,6 +72,7 @@ export async function parseSimulatorOptions(
     port: number(values.port ?? '0', '--port'),
     dispatcher: values.dispatcher,
     quiet: values.quiet ?? false,
+    heldAt: values['held-at'] === undefined ? undefined : wholeNumber(values['held-at'], '--held-at'),
     withPast: values['with-past'] ?? false,
     controlPort: number(values['control-port'] ?? '0', '--control-port'),
     guests: values.guests === undefined ? undefined : wholeNumber(values.guests, '--guests'),
@@ -89,6 +93,7 @@ function parse(args: readonly string[]) {
         guests: { type: 'string' },
         dispatcher: { type: 'string' },
         quiet: { type: 'boolean' },
+        'held-at': { type: 'string' },
         'with-past': { type: 'boolean' },
         help: { type: 'boolean' },
       },

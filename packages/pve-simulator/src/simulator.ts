@@ -44,6 +44,8 @@ export interface ScenarioChange {
   readonly pve?: PveVersion | undefined
   readonly description?: WorldDescription | undefined
   readonly quiet?: boolean
+  /** Where the new world's clock is held, or null to let it run. By default, a held clock stays where it is. */
+  readonly heldAt?: number | null | undefined
 }
 
 /** The simulated world and its ports. */
@@ -51,11 +53,15 @@ export class Simulator {
   readonly log = new RequestLog()
   readonly disturbances = new FaultInjector()
   control = ''
+  /** The programs of shell commands that wait for something in the world. */
+  waitingPrograms = 0
   #world: World
   #listeners: NodeHttpsListener[] = []
   #proxy: ReverseProxy | null = null
   readonly #sshPorts = new Map<string, SshPort>()
   readonly #dispatcher: string | undefined
+  #isHeld = false
+  #changes = 0
   #speed: number
   #pve: PveVersion
   readonly #firstPort: number
@@ -71,7 +77,7 @@ export class Simulator {
     this.withPast = options.withPast ?? false
     this.#given = options.given
     this.#dispatcher = options.dispatcher === undefined ? undefined : readFileSync(options.dispatcher, 'utf8')
-    this.#world = this.#build(options.scenario, { quiet: options.quiet ?? false })
+    this.#world = this.#build(options.scenario, { quiet: options.quiet ?? false, heldAt: options.heldAt })
   }
 
   get world(): World {
@@ -102,8 +108,15 @@ export class Simulator {
     for (const port of this.#sshPorts.values()) port.forget()
     const known = this.#listeners
     for (const gone of known.slice(this.#world.nodes.size)) gone.close()
-    await this.#listen(known)
+    this.#changes += 1
+    await this.#listen(known).finally(() => (this.#changes -= 1))
     return this.ready()
+  }
+
+  /** Whether work is in progress that ends without the clock being advanced any further. */
+  isBusy(): boolean {
+    const commands = [...this.#sshPorts.values()].filter(({ isRunning }) => isRunning).length
+    return this.#changes > 0 || this.#world.scheduler.ahead() > 0 || commands > this.waitingPrograms
   }
 
   ready(): SimulatorInfo {
@@ -151,13 +164,18 @@ export class Simulator {
     await port.renewKey()
   }
 
-  #build(name: string, { description: sent, quiet = false, pve: wanted }: ScenarioChange = {}): World {
+  #build(name: string, { description: sent, quiet = false, pve: wanted, heldAt }: ScenarioChange = {}): World {
     const file = sent === undefined && this.#given?.name === name ? this.#given : undefined
     const pve = wanted ?? file?.pve ?? scenarioPveVersions.get(name) ?? this.#pve
     const description =
       sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests, withPast: this.withPast })
     if (!description) throw new UsageError(`There is no scenario "${name}".`)
-    const world = buildWorld(description, { scenario: name, pve, speed: this.#speed })
+    const beginsAt = heldAt === undefined && this.#isHeld ? this.#world.now() : (heldAt ?? null)
+    this.#isHeld = beginsAt !== null
+    const world = buildWorld(
+      { ...(beginsAt !== null && { beginsAt }), ...description },
+      { scenario: name, pve, speed: this.#speed },
+    )
     world.proxyName = description.proxy
     startHa(world)
     if (!quiet) startBackgroundActivity(world, description.life ?? (file ? defaultBackgroundActivity(description) : []))

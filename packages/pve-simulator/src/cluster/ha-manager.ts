@@ -17,11 +17,17 @@ const recoverAfter = 130
 const idleAfter = 600
 
 export function startHa(world: World): void {
-  world.scheduler.every(managerStep, () => manage(world))
-  world.scheduler.every(agentStep, () => {
-    for (const service of world.services.values()) act(world, service)
-  })
-  world.scheduler.every(agentStep, () => watchdogs(world))
+  // Skipping a day would otherwise take up to a million rounds that find nothing to do.
+  const isIdle = (): boolean => world.services.size === 0 && !world.members().some((node) => keepsWatchdog(world, node))
+  world.scheduler.poll(managerStep, () => manage(world), isIdle)
+  world.scheduler.poll(
+    agentStep,
+    () => {
+      for (const service of world.services.values()) act(world, service)
+    },
+    isIdle,
+  )
+  world.scheduler.poll(agentStep, () => watchdogs(world), isIdle)
 }
 
 const master = (world: World): Node | undefined =>

@@ -32,9 +32,8 @@ export class FaultInjector {
     this.garbage = []
   }
 
-  delay(node: string, path: string): Promise<void> {
-    const ms = this.latencies.filter((rule) => fits(rule, node, path)).reduce((sum, rule) => sum + rule.ms, 0)
-    return ms === 0 ? Promise.resolve() : new Promise((resolve) => setTimeout(resolve, ms))
+  latencyMs(node: string, path: string): number {
+    return this.latencies.filter((rule) => fits(rule, node, path)).reduce((sum, rule) => sum + rule.ms, 0)
   }
 
   /** Sends an invalid response if one was requested for this call, and returns whether it did. */

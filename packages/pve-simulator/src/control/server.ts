@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { isSimulatedPveVersion } from '../options.ts'
 import { listen } from '../protocol/ports.ts'
-import { simulatedPrograms } from '../shell/programs.ts'
+import { simulatedPrograms, type ProgramResult } from '../shell/programs.ts'
 import type { Simulator } from '../simulator.ts'
 import { UsageError } from '../usage-error.ts'
 import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
@@ -19,6 +19,7 @@ const routes: Readonly<Record<string, Route>> = {
     now: simulator.world.now() / 1000,
     scenarios: simulator.scenarios,
   }),
+  'GET /busy': (simulator) => simulator.isBusy(),
   'POST /scenario': changeScenario,
   'POST /time/advance': async (simulator, body) => {
     await simulator.world.scheduler.advance(numberField(body, 'seconds') ?? 0)
@@ -41,11 +42,23 @@ const routes: Readonly<Record<string, Route>> = {
 }
 
 /** Runs a program on behalf of a simulated node's shell. */
-function runProgram(simulator: Simulator, body: JsonFields): unknown {
+async function runProgram(simulator: Simulator, body: JsonFields): Promise<ProgramResult> {
   const node = simulator.world.nodes.get(stringField(body, 'node') ?? '')
   const program = simulatedPrograms[stringField(body, 'program') ?? '']
   if (!node || !program) throw new UsageError('There is no such node or program.')
-  return program(simulator.world, node, arrayField(body, 'words').map(String))
+  simulator.waitingPrograms += 1
+  try {
+    return await program(simulator.world, node, arrayField(body, 'words').map(String))
+  } finally {
+    simulator.waitingPrograms -= 1
+  }
+}
+
+/** The same without JSON, for bash: each word ends with a zero byte, and the exit status is in a header. */
+async function runProgramForBash(simulator: Simulator, text: string, response: ServerResponse): Promise<void> {
+  const [node, program, ...words] = text.split('\0').slice(0, -1)
+  const { status, output } = await runProgram(simulator, { node, program, words })
+  response.writeHead(200, { 'Exit-Status': status }).end(output)
 }
 
 function changeScenario(simulator: Simulator, body: JsonFields): Promise<object> {
@@ -54,6 +67,7 @@ function changeScenario(simulator: Simulator, body: JsonFields): Promise<object>
   const pve = stringField(body, 'pve')
   return simulator.change(name, {
     quiet: body.quiet === true,
+    heldAt: body.heldAt === null ? null : numberField(body, 'heldAt'),
     speed: numberField(body, 'speed'),
     pve: pve !== undefined && isSimulatedPveVersion(pve) ? pve : undefined,
   })
@@ -84,6 +98,7 @@ async function serve(simulator: Simulator, request: IncomingMessage, response: S
     const chunks: Buffer[] = []
     for await (const chunk of request) if (Buffer.isBuffer(chunk)) chunks.push(chunk)
     const text = Buffer.concat(chunks).toString('utf8')
+    if (request.method === 'POST' && path === '/shell/words') return await runProgramForBash(simulator, text, response)
     if (!route)
       return reply(response, 404, {
         error: `There is no ${request.method ?? ''} ${path}. There are: ${Object.keys(routes).join(', ')}.`,

@@ -67,8 +67,8 @@ export class NodeHttpsListener {
       {
         key: this.#certificate.key,
         cert: this.#certificate.cert,
-        // The same curves that pveproxy negotiates.
-        ecdhCurve: 'X25519MLKEM768:X25519:P-256:P-384:P-521',
+        // The same curves that pveproxy negotiates, unless OpenSSL is configured otherwise, as it is for tests.
+        ...(!process.env['OPENSSL_CONF'] && { ecdhCurve: 'X25519MLKEM768:X25519:P-256:P-384:P-521' }),
         keepAliveTimeout: 60_000,
         requestTimeout: 0,
       },
@@ -146,7 +146,8 @@ export class NodeHttpsListener {
     if (response.destroyed || !isUp(node)) return
     const at = this.#world.now()
     const path = request.url ?? ''
-    await this.#around.disturbances.delay(this.name, path)
+    const latencyMs = this.#around.disturbances.latencyMs(this.name, path)
+    if (latencyMs > 0) await this.#world.scheduler.delay(latencyMs)
     if (this.#around.disturbances.spoil(this.name, path, response)) return
     if (/^\/(?:pve2|novnc|xtermjs)?\/?(?:\?.*)?$/.test(path)) return page(response)
     const result = await handleRequest(this.#world, node, request)

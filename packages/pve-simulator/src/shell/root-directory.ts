@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, extname, join, normalize } from 'node:path'
+import { dirname, join, normalize } from 'node:path'
 import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import { worldEvents } from '../control/world-events.ts'
 import { hasHostPath, hostPathsOf } from '../guests/host-paths.ts'
@@ -20,6 +20,7 @@ import { isNodeVisibleTo, isServiceRunning, type Node } from '../world/node.ts'
 import { isFileBased, isOnNode, pathOf, volumesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { NetworkRollbackFiles } from './network-rollback.ts'
+import { programScript } from './program-script.ts'
 import { simulatedPrograms } from './programs.ts'
 
 interface FolderOptions {
@@ -30,9 +31,6 @@ interface FolderOptions {
   /** The node's own public SSH key. */
   readonly hostKey: string
 }
-
-/** The dispatcher's own files record whether the network rollback timer is running, so the world is not queried. */
-const timerUnits = 'case "$*" in daemon-reload | *steward-network.timer) exit 0 ;; esac\n'
 
 const guestFolders = { qemu: 'qemu-server', lxc: 'lxc' } as const
 
@@ -51,16 +49,8 @@ export class NodeRootDirectory {
 
   constructor({ node, control, text, hostKey }: FolderOptions) {
     const bin = join(this.#folder, 'bin')
-    const standIn = join(import.meta.dirname, `stand-in${extname(import.meta.filename)}`)
-    // The dispatcher clears the environment, so the cache path has to be passed on explicitly.
-    const cacheFolder = process.env['NODE_COMPILE_CACHE']
-    const cache = cacheFolder ? `export NODE_COMPILE_CACHE='${cacheFolder}'\n` : ''
     for (const program of Object.keys(simulatedPrograms))
-      write(
-        join(bin, program),
-        `#!/bin/sh\n${program === 'systemctl' ? timerUnits : ''}${cache}exec '${process.execPath}' '${standIn}' '${control}' '${node}' '${program}' "$@"\n`,
-        0o755,
-      )
+      write(join(bin, program), programScript({ control, node, program }), 0o755)
     write(join(bin, 'logger'), '#!/bin/sh\n', 0o755)
     write(join(bin, 'date'), `#!/bin/sh\ncat '${this.#at('now')}'\n`, 0o755)
     this.dispatcher = join(this.#folder, 'dispatch')

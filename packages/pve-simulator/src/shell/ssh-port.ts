@@ -21,6 +21,8 @@ interface Given {
  */
 export class SshPort {
   readonly name: string
+  /** Whether a command is running. */
+  isRunning = false
   readonly #given: Given
   readonly #connections = new Set<Connection>()
   #key = generateSshKeyPair()
@@ -122,7 +124,8 @@ export class SshPort {
     this.#folder ??= new NodeRootDirectory({ node: this.name, control, text: dispatcher, hostKey: this.#key.public })
     const folder = this.#folder
     folder.fill(world, node)
-    const status = await dispatch(channel, folder.dispatcher, command)
+    this.isRunning = true
+    const status = await dispatch(channel, folder.dispatcher, command).finally(() => (this.isRunning = false))
     await folder.takeOver(world, node)
     channel.exit(status)
     channel.end()

@@ -37,6 +37,11 @@ export class Scheduler {
     return this.#frozenAt ?? Date.now() + this.#offset
   }
 
+  /** Waits for milliseconds that do not depend on the speed: in wall time, unless the clock is held. */
+  delay(ms: number): Promise<void> {
+    return this.#held ? this.sleep((ms * this.speed) / 1000) : new Promise((resolve) => setTimeout(resolve, ms))
+  }
+
   /** Whole seconds since the epoch, as in PVE's timestamps. */
   seconds(): number {
     return Math.floor(this.now() / 1000)
@@ -79,6 +84,16 @@ export class Scheduler {
     }
     current = this.after(first, again)
     return handle
+  }
+
+  /** Like `every`, but while time is being advanced and there is nothing to do, only the last round runs. */
+  poll(seconds: number, run: () => void, isIdle: () => boolean): void {
+    const again = (): void => {
+      const roundsAhead = Math.floor((this.ahead() * 1000) / this.span(seconds))
+      this.after(roundsAhead > 1 && isIdle() ? roundsAhead * seconds : seconds, again)
+      run()
+    }
+    this.after(seconds, again)
   }
 
   /** The seconds that are still to be advanced. */
