@@ -28,9 +28,10 @@ const trendSec = 30 * daySec
 export async function readHistory({ clock, store, cluster, clusterView }: HistoryDeps, { kind, id, days }: Question) {
   const own = visibleId(clusterView, kind, id)
   const subject = own === null ? null : await store.subject(cluster, kind, own)
-  // A removed object is known only by its id, and other users may have been allowed to see it.
-  if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
-    throw new AppError('not-found', 'There is no such object, or you may not see it.')
+  if (own === null) throw new AppError('not-found', 'There is no such object, or you may not see it.')
+  // A removed object is known only by its id, and other users may have been allowed to see it. Its successor is listed
+  // a few seconds before it has a history.
+  if (subject?.goneAt && clusterView.view.access.key !== 'all') return null
   if (!subject || (subject.goneAt === null && !belongsToCurrentObject(clusterView, subject))) return null
   const now = unixSeconds(clock)
   const to = subject.goneAt ?? now
