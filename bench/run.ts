@@ -11,7 +11,7 @@ import { homeLabMemoryBenchmark, largeIdleCpuBenchmark, smallIdleCpuBenchmark } 
 import { initialScanBenchmarks } from './figures/initial-scan.ts'
 import { guestPageCallsBenchmark, layoutShiftBenchmark, navigationBenchmark } from './figures/navigation.ts'
 import { notificationDelayBenchmark } from './figures/notifications.ts'
-import { packageFileCountBenchmark } from './figures/package.ts'
+import { packageSizeBenchmark } from './figures/package.ts'
 import { peakMemoryBenchmark, pveRequestRateBenchmark, startTimeBenchmark } from './figures/process.ts'
 import { quorumViewsBenchmark } from './figures/quorum-views.ts'
 import { cloningBenchmark, runOverheadBenchmark, savePointBenchmark } from './figures/runs.ts'
@@ -28,7 +28,7 @@ import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './
  * each value with its bound.
  */
 const all = [
-  packageFileCountBenchmark,
+  packageSizeBenchmark,
   pageSizeBenchmark,
   clusterStateBuildBenchmark,
   patchSizeBenchmark,

@@ -53,8 +53,7 @@ function copySqlite(to: string, architectures: readonly string[]) {
     'lib/**/*.js',
     ...architectures.map((name) => `prebuilds/linux-${name}.node`),
   ]
-  // These are entry points for bundlers; `lib/index.js` finds the binary by itself.
-  for (const name of globSync(wanted, { cwd: from, exclude: ['lib/*-{x64,arm64}.js'] })) {
+  for (const name of globSync(wanted, { cwd: from })) {
     mkdirSync(dirname(join(to, name)), { recursive: true })
     cpSync(join(from, name), join(to, name))
     chmodSync(join(to, name), 0o644)

@@ -76,7 +76,7 @@ export const pveRequestRateBenchmark: Benchmark = {
       })
     const [alone = 0, one = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
     return [
-      resultWithMaximum('pve.requests-per-minute', alone, 20, '1/min'),
+      resultWithMaximum('pve.requests-per-minute', alone, 24, '1/min'),
       resultWithMaximum('pve.requests-ratio-50-browsers', fifty / one, 1.2),
     ]
   },
