@@ -56,8 +56,27 @@ jobs:
             dist/steward-lxc_*.tar.zst
           if-no-files-found: error
 
+  installation:
+    needs: version
+    runs-on: ubuntu-24.04
+    container:
+      image: node:24-trixie
+      # The checks install into a clean system, and build the image with buildah.
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --system --add safe.directory '*'
+      - run: npx -y pnpm@12 install --frozen-lockfile
+      - run: npx -y pnpm@12 package:check
+      - name: Update from the previous release, and roll back
+        # Version 0.6.0 has no tag.
+        run: npx -y pnpm@12 update:check "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo 2dd7c124)"
+
   image:
-    needs: [check, packages]
+    needs: [check, packages, installation]
     strategy:
       matrix:
         include:
