@@ -1,4 +1,4 @@
-import { type SimulatorInfo, type Simulator, simulatorsInUse, startSimulator } from './start-simulator.ts'
+import { type SimulatorInfo, type Simulator, startSimulator } from './start-simulator.ts'
 
 /** Idle simulators, keyed by the options that only a new process can change. */
 const idle = new Map<string, Simulator[]>()
@@ -8,14 +8,16 @@ const idle = new Map<string, Simulator[]>()
  * takes a tenth of the time of a new process.
  */
 export async function acquireSimulator(args: readonly string[] = []): Promise<Simulator> {
-  const { scenario = 'home-lab', speed = '1', quiet, rest } = worldIn(args)
+  const { scenario = 'home-lab', speed = '1', quiet, heldAt, rest } = worldIn(args)
   const kind = JSON.stringify(rest)
   const free = idle.get(kind)?.pop()
   const simulator = free
-    ? { ...free, ...(await free.ask<SimulatorInfo>('/scenario', { name: scenario, speed: Number(speed), quiet })) }
+    ? {
+        ...free,
+        ...(await free.ask<SimulatorInfo>('/scenario', { name: scenario, speed: Number(speed), quiet, heldAt })),
+      }
     : await startSimulator(args)
   if (free) await simulator.ask('/requests/reset', {})
-  simulatorsInUse.set(simulator.control, simulator)
   let isStopped = false
   return {
     ...simulator,
@@ -23,7 +25,6 @@ export async function acquireSimulator(args: readonly string[] = []): Promise<Si
       // A simulator that was released twice would be handed to two tests at once.
       if (isStopped) return
       isStopped = true
-      simulatorsInUse.delete(simulator.control)
       // Stop the clock, or the idle simulator would keep using the CPU.
       await simulator.ask('/time/stop', {})
       idle.set(kind, [...(idle.get(kind) ?? []), simulator])
@@ -32,13 +33,18 @@ export async function acquireSimulator(args: readonly string[] = []): Promise<Si
 }
 
 function worldIn(args: readonly string[]) {
-  const world: { scenario?: string; speed?: string; quiet: boolean; rest: string[] } = { quiet: false, rest: [] }
+  const world: { scenario?: string; speed?: string; quiet: boolean; heldAt: number | null; rest: string[] } = {
+    quiet: false,
+    heldAt: null,
+    rest: [],
+  }
   for (let at = 0; at < args.length; at += 1) {
     const arg = args[at] ?? ''
     const value = args[at + 1] ?? ''
     if (arg === '--quiet') world.quiet = true
     else if (arg === '--scenario') world.scenario = value
     else if (arg === '--speed') world.speed = value
+    else if (arg === '--held-at') world.heldAt = Number(value)
     else {
       world.rest.push(arg)
       continue

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { askControlPort } from './control-port.ts'
 import { killChildOnExit } from './end-with-parent.ts'
 
 export type SimulatedNode = { name: string; host: string; port: number; fingerprint: string; sshPort: number | null }
@@ -20,13 +21,13 @@ export type Simulator = SimulatorInfo & {
   stop(): Promise<void>
 }
 
-/** The running simulators by control address. Tests advance their clocks together with the server's. */
-export const simulatorsInUse = new Map<string, Simulator>()
-
 /** Starts the simulator as a process, for tests, benchmarks and the demo. */
 export async function startSimulator(args: readonly string[] = []): Promise<Simulator> {
-  const script = join(import.meta.dirname, '../../pve-simulator/src/main.ts')
-  const child = spawn(process.execPath, [script, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
+  // The test commands provide a bundle, which starts in half the time.
+  const script = process.env['STEWARD_TEST_SIMULATOR'] ?? join(import.meta.dirname, '../../pve-simulator/src/main.ts')
+  const child = spawn(process.execPath, ['--min-semi-space-size=16', script, ...args], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   killChildOnExit(child)
   let complaint = ''
   child.stderr.on('data', (chunk: Buffer) => (complaint += chunk.toString()))
@@ -45,31 +46,19 @@ export async function startSimulator(args: readonly string[] = []): Promise<Simu
   }
   if (!ready) throw new Error(`the simulator did not start: ${complaint}`)
   const { control } = ready
-  const ask = async <T>(path: string, body?: unknown): Promise<T> => {
-    const response = await fetch(
-      `${control}${path}`,
-      body === undefined
-        ? {}
-        : { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
-    )
-    const text = await response.text()
-    if (!response.ok) throw new Error(`${path}: ${response.status} ${text}`)
-    return parseAs<T>(text)
-  }
-  const simulator: Simulator = {
+  const ask = async <T>(path: string, body?: unknown): Promise<T> =>
+    parseAs<T>(await askControlPort(`${control}${path}`, body))
+  return {
     ...ready,
     ask,
     event: (type, values) => ask('/event', { type, ...values }),
     advance: (seconds) => ask('/time/advance', { seconds }),
     async stop() {
-      simulatorsInUse.delete(control)
       isWanted = false
       child.kill('SIGTERM')
       await ended
     },
   }
-  simulatorsInUse.set(control, simulator)
-  return simulator
 }
 
 /** The control port belongs to the simulator; callers name the type that they expect. */

@@ -1,12 +1,13 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../testing/simulator.ts'
 import { eventually, guestsOf, startSteward, type TestSteward } from '../testing/steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await startSimulator([
+  simulator = await openSimulator([
     '--speed',
     '50',
     '--dispatcher',

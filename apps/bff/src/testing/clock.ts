@@ -1,7 +1,8 @@
-import { systemClock, type Clock } from '../runtime/clock.ts'
+import type { Clock } from '../runtime/clock.ts'
+import { isAnythingRunning } from './idle.ts'
 
 export type TestClock = Clock & {
-  /** Lets this much time pass at once. */
+  /** Lets this much time pass at once, for this clock alone. */
   jump(seconds: number): void
   /** Sets the wall clock forward or back, as NTP does. No time passes. */
   setWallClock(bySeconds: number): void
@@ -10,29 +11,50 @@ export type TestClock = Clock & {
 /** Sleeps up to this length end after `turnMs`, so that loops run often. Longer ones wait for their time. */
 const shortMs = 5000
 const turnMs = 100
+/** As in the system's clock, far from both 0 and the wall clock. */
+const monotonicOriginMs = 1e11
 
-/** Real time with an offset that a test can move. */
+/** The time by which all clocks of this process have been advanced together. */
+let elapsedMs = 0
+let originMs = 0
+const sleepers = new Set<{ isDue(): boolean; wake(): void }>()
+
+function wakeSleepers(): void {
+  for (const sleeper of sleepers) if (sleeper.isDue()) sleeper.wake()
+}
+
+/** Advances all clocks. Sleeps only end once the simulators have followed, so that nobody reads them halfway. */
+export async function advanceClocks(ms: number, simulatorsAdvanced: Promise<unknown>): Promise<void> {
+  elapsedMs += ms
+  await simulatorsAdvanced
+  wakeSleepers()
+}
+
+/** The time at which a new clock or simulator begins: that of the running ones, or else the current whole second. */
+export function startTimeMs(): number {
+  if (!isAnythingRunning()) originMs = Math.floor(Date.now() / 1000) * 1000 - elapsedMs
+  return originMs + elapsedMs
+}
+
+/** A clock that stands still until a test or the helpers in `time.ts` advance it. */
 export function testClock(): TestClock {
-  let offset = 0
-  let wallOffset = 0
-  const sleepers = new Set<{ untilMs: number; wake: () => void }>()
-  const monotonic = () => systemClock.monotonic() + offset
+  let jumpedMs = -elapsedMs
+  let wallOriginMs = startTimeMs()
+  const monotonic = () => monotonicOriginMs + elapsedMs + jumpedMs
   return {
-    now: () => Math.round(Date.now() + offset + wallOffset),
+    now: () => Math.round(wallOriginMs + elapsedMs + jumpedMs),
     monotonic,
-    setWallClock: (bySeconds) => void (wallOffset += bySeconds * 1000),
+    setWallClock: (bySeconds) => void (wallOriginMs += bySeconds * 1000),
     jump(seconds) {
-      offset += seconds * 1000
-      for (const { untilMs, wake } of sleepers) if (untilMs <= monotonic()) wake()
+      jumpedMs += seconds * 1000
+      wakeSleepers()
     },
     sleep: (ms, signal) =>
       new Promise((done) => {
         if (signal?.aborted) return done()
-        const lengthMs = ms <= shortMs ? Math.min(ms, turnMs) : ms
-        const sleeper = { untilMs: monotonic() + lengthMs, wake }
-        const timer = setTimeout(wake, lengthMs)
+        const untilMs = monotonic() + (ms <= shortMs ? Math.min(ms, turnMs) : ms)
+        const sleeper = { isDue: () => untilMs <= monotonic(), wake }
         function wake() {
-          clearTimeout(timer)
           sleepers.delete(sleeper)
           signal?.removeEventListener('abort', wake)
           done()

@@ -15,7 +15,7 @@ import { openCertificate } from '../http/certificate/service.ts'
 import { createLog } from '../runtime/log.ts'
 import { checkResponse } from './check-response.ts'
 import { testClock, type TestClock } from './clock.ts'
-import { runningTestServers } from './time.ts'
+import { runningTestServers } from './idle.ts'
 
 export { testClock, type TestClock } from './clock.ts'
 export { eventually, waitUntilIdle, passTime, pollInRealTime } from './time.ts'
@@ -32,8 +32,6 @@ export type TestBrowser = {
 export type TestSteward = Steward & {
   dataDir: string
   clock: TestClock
-  /** How many seconds the waiting helpers have advanced this server's clock, together with the simulators'. */
-  skippedSec(): number
   log: () => string
   browser(cookie?: string): TestBrowser
   end(keepData?: boolean): Promise<void>
@@ -61,19 +59,16 @@ export async function startSteward(
     build: 'test',
   })
   await steward.app.ready()
-  let skippedSec = 0
-  const server = { clock, isBusy: () => steward.isBusy(), onSkip: (seconds: number) => void (skippedSec += seconds) }
+  const server = { isBusy: () => steward.isBusy() }
   runningTestServers.add(server)
   return {
     ...steward,
     dataDir,
     clock,
-    skippedSec: () => skippedSec,
     log: () => lines.join(''),
     browser: (cookie = '') => createBrowser(steward, cookie),
     async end(keepData = false) {
-      runningTestServers.delete(server)
-      await steward.close()
+      await steward.close().finally(() => runningTestServers.delete(server))
       if (!keepData) rmSync(dataDir, { recursive: true, force: true })
     },
   }

@@ -1,51 +1,56 @@
-import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
-import { simulatorsInUse, type Simulator } from '@steward/testing/start-simulator'
-import type { TestClock } from './clock.ts'
-import { ioCount, newestIoAt, nextIoEnd } from './io.ts'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Simulator } from '@steward/testing/start-simulator'
+import { advanceClocks, type TestClock } from './clock.ts'
+import { askSimulators, finishWork, isAnythingRunning } from './idle.ts'
+import { ioCount, ioProgress } from './io.ts'
 
-// Tests do not wait for real seconds. Time moves in steps: wait until everything is idle, then advance the clocks of
-// all servers and simulators together. A slow machine takes longer for a step, but gets as much done in it.
+// The clocks of servers and simulators stand still. Time moves in steps: finish all work, then advance the clocks
+// together. A slow machine takes longer for a step, but gets as much done in it.
 
-type Server = { clock: TestClock; isBusy(): boolean; onSkip(seconds: number): void }
 type Check<T> = () => Promise<T | null | undefined | false> | T | null | undefined | false
 
-/** The servers that run in this process. */
-export const runningTestServers = new Set<Server>()
-
 const stepMs = 50
-/** A request that is pending this long is taken to hang, as at a frozen node. Its timeouts run in real time. */
-const hangsAfterMs = 250
+let steps = 0
+let stepsInProgress = 0
 
-let busySince: number | null = null
+async function advanceAll(ms: number): Promise<void> {
+  steps += 1
+  await advanceClocks(ms, askSimulators('/time/advance', { seconds: ms / 1000 }))
+}
 
-/** Waits for all work that can end by itself. Returns false if some of it hangs. */
-async function drain(): Promise<boolean> {
-  const fromMs = performance.now()
-  for (;;) {
-    await nextTurn()
-    const now = performance.now()
-    busySince = [...runningTestServers].some((server) => server.isBusy()) ? (busySince ?? now) : null
-    const ioAt = newestIoAt()
-    if (ioAt === null && busySince === null) return true
-    const leftMs = Math.min(Math.max(ioAt ?? 0, busySince ?? 0), fromMs + hangsAfterMs) + hangsAfterMs - now
-    if (leftMs <= 0) return false
-    await nextIoEnd(ioAt === null ? 1 : leftMs)
-  }
+async function asStep(work: () => Promise<void>): Promise<void> {
+  stepsInProgress += 1
+  await work().finally(() => (stepsInProgress -= 1))
 }
 
 /** Lets a twentieth of a second pass for all servers and simulators, after their work is done. */
-export async function advanceOneTick(): Promise<void> {
-  const fromMs = performance.now()
-  const isIdle = await drain()
-  const leftMs = Math.floor(stepMs - (performance.now() - fromMs))
-  if (leftMs <= 0) return
-  if (!isIdle || runningTestServers.size === 0) return delay(leftMs)
-  await Promise.all([...simulatorsInUse.values()].map((simulator) => simulator.advance(leftMs / 1000)))
-  for (const server of runningTestServers) {
-    server.clock.jump(leftMs / 1000)
-    server.onSkip(leftMs / 1000)
+export const advanceOneTick = (): Promise<void> =>
+  asStep(async () => {
+    const fromMs = performance.now()
+    // Blocked work may be waiting for another program or a connection's timeout, which both run in real time.
+    if ((await finishWork()) === 'blocked' || !isAnythingRunning())
+      await delay(Math.max(0, fromMs + stepMs - performance.now()))
+    await advanceAll(stepMs)
+  })
+
+/**
+ * A test may await something that needs time, such as a call that PVE answers after a lock's timeout. So time also
+ * passes while this process has nothing to do, and no simulator works for it.
+ */
+async function advanceWhileWaiting(): Promise<never> {
+  const activity = () => `${steps} ${ioProgress()}`
+  for (;;) {
+    const before = { activity: activity(), usage: performance.eventLoopUtilization() }
+    await delay(stepMs / 2, undefined, { ref: false })
+    const isUnchanged = () => isAnythingRunning() && stepsInProgress === 0 && activity() === before.activity
+    if (!isUnchanged() || performance.eventLoopUtilization(before.usage).utilization > 0.5) continue
+    await Promise.all([finishWork(), delay(stepMs / 2, undefined, { ref: false })])
+    if (!isUnchanged()) continue
+    await advanceAll(stepMs)
+    await finishWork()
   }
 }
+void advanceWhileWaiting()
 
 /** Advances time until the callback returns a value. The limit is in simulated time. */
 export async function eventually<T>(check: Check<T>, what: string, { withinSec = 20 } = {}): Promise<T> {
@@ -63,13 +68,11 @@ export async function eventually<T>(check: Check<T>, what: string, { withinSec =
  */
 export async function waitUntilIdle(): Promise<void> {
   for (let turns = 0, quietTurns = 0; quietTurns < 2 && turns < 20; turns += 1) {
-    await Promise.all([...simulatorsInUse.values()].map((simulator) => simulator.advance(0.1)))
     const before = ioCount()
-    for (const server of runningTestServers) {
-      server.clock.jump(0.1)
-      server.onSkip(0.1)
-    }
-    await drain()
+    await asStep(async () => {
+      await advanceAll(100)
+      await finishWork()
+    })
     quietTurns = ioCount() === before ? quietTurns + 1 : 0
   }
 }
@@ -89,6 +92,7 @@ export async function pollInRealTime<T>(check: Check<T>, what: string): Promise<
   for (const untilMs = performance.now() + 120_000; performance.now() < untilMs; await delay(stepMs)) {
     const found = await check()
     if (found) return found
+    await advanceAll(stepMs)
   }
   throw new Error(`timed out waiting for ${what}`)
 }

@@ -27,7 +27,7 @@ beforeAll(async () => {
     response.writeHead(answer.status).end(answer.text)
   })
   port = await listenOnFreePort(server)
-  world = await openWorld('healthy', 20, ['--quiet'])
+  world = await openWorld('healthy')
 })
 afterAll(async () => {
   await world.end()

@@ -3,7 +3,7 @@ import { openWorld } from '../../changes/runs/testing/world.ts'
 import { eventually } from '../../testing/steward.ts'
 
 test("exports metrics of the cluster's services, and a storage that cannot be reached is down", async () => {
-  const world = await openWorld('worn', 50, ['--quiet'])
+  const world = await openWorld('worn', 50)
   const read = async () =>
     (
       await world.steward.app.inject({

@@ -11,7 +11,7 @@ import { createMonotonicCounters } from './monotonic-counters.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
 })
 afterAll(() => world.end())
 

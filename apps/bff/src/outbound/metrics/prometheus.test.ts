@@ -20,7 +20,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
   let server: ChildProcess
   let address: string
   beforeAll(async () => {
-    world = await openWorld('home-lab', 20, ['--quiet'])
+    world = await openWorld('home-lab')
     directory = mkdtempSync(join(tmpdir(), 'steward-prometheus-'))
     const target = new URL(await world.steward.app.listen({ host: '127.0.0.1', port: 0 })).host
     const settings = join(directory, 'prometheus.yml')

@@ -21,7 +21,7 @@ const server = createServer((request, response) => {
 
 beforeAll(async () => {
   const port = await listenOnFreePort(server)
-  world = await openWorld('healthy', 1, ['--quiet'])
+  world = await openWorld('healthy', 1)
   const settings = { server: `http://127.0.0.1:${port}` }
   for (const [name, severity] of [
     ['admin', 'warning'],

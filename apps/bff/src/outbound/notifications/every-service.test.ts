@@ -96,7 +96,7 @@ const save = (kind: TargetKind, settings: Record<string, string>, secrets: Recor
   saveTarget(world, kind.padEnd(16, '0'), { name: kind, kind, settings, secrets })
 
 beforeAll(async () => {
-  world = await openWorld('healthy', 1, ['--quiet'])
+  world = await openWorld('healthy', 1)
   const host = '127.0.0.1'
   const address = `http://${host}:${await listenOnFreePort(web)}`
   await save('ntfy', { server: address, topic: 'home' })

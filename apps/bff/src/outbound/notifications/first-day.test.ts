@@ -22,7 +22,7 @@ const server = createServer((request, response) => {
 
 beforeAll(async () => {
   port = await listenOnFreePort(server)
-  world = await openWorld('neglected', 1, ['--quiet'])
+  world = await openWorld('neglected', 1)
   await eventually(async () => {
     await forward(5)
     const { judgement } = await world.root.call('readCluster', { params })

@@ -33,7 +33,7 @@ beforeAll(async () => {
     })
   })
   address = `http://127.0.0.1:${await listenOnFreePort(server)}`
-  world = await openWorld('healthy', 20, ['--quiet'])
+  world = await openWorld('healthy')
   // Later events must not count as existing problems of a new cluster.
   world.steward.clock.jump(2 * 3600)
 })

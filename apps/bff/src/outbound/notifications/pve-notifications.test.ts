@@ -10,7 +10,7 @@ let url: string
 let key: string
 
 beforeAll(async () => {
-  world = await openWorld('healthy', 20, ['--quiet'])
+  world = await openWorld('healthy')
   world.steward.clock.jump(2 * 3600)
   await world.steward.app.listen({ host: '127.0.0.1', port: 0 })
   const { port } = world.steward.app.server.address() as AddressInfo

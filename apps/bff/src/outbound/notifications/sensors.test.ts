@@ -60,7 +60,7 @@ describe.skipIf(mosquitto === null)('with a real broker', () => {
     const started = await startMosquitto(mosquitto, directory)
     broker = started.broker
     port = started.port
-    world = await openWorld('home-lab', 20, ['--quiet'])
+    world = await openWorld('home-lab')
     listener = await connectAsync(`mqtt://127.0.0.1:${port}`)
     listener.on('message', (topic, payload) => kept.set(topic, payload.toString()))
     await listener.subscribeAsync('#')

@@ -7,7 +7,7 @@ import { callAsRoot, eventually, clusterStatusOf } from '../../testing/steward.t
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('healthy', 1, ['--quiet'])
+  world = await openWorld('healthy', 1)
   // The setting that starts a guest with its node is read guest by guest, in real time.
   await eventually(
     async () => (await clusterStatusOf(world.root, cluster)).judgement.complete,

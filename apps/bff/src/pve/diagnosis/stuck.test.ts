@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../testing/simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -19,7 +19,7 @@ let steward: TestSteward
 let root: TestBrowser
 
 async function begin(scenario: string) {
-  simulator = await acquireSimulator(['--speed', '50', '--scenario', scenario])
+  simulator = await openSimulator(['--speed', '50', '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

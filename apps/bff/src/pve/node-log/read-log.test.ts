@@ -5,7 +5,7 @@ import { eventually } from '../../testing/time.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 1, ['--quiet'])
+  world = await openWorld('home-lab', 1)
 })
 afterAll(() => world.end())
 

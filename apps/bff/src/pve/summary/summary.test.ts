@@ -2,11 +2,11 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
 import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
+import { openSimulator } from '../../testing/simulator.ts'
 import {
   type TestBrowser,
   simulatorEnvironment,
@@ -21,7 +21,7 @@ let steward: TestSteward
 let root: TestBrowser
 
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'home-lab'])
+  simulator = await openSimulator(['--scenario', 'home-lab'])
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-summary-'))
   const database = await openDatabase(dataDir)
   const store = connectionStore(database, loadSecretCipher(dataDir, null))

@@ -5,7 +5,7 @@ import { callAsRoot, eventually } from '../../testing/steward.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
 })
 afterAll(() => world.end())
 

@@ -7,7 +7,7 @@ import { callAsRoot, eventually, guestsOf } from '../../testing/steward.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
   await eventually(async () => {
     await list()
     const known = await Promise.all([read('acl', '/vms'), read('guest', '103'), read('network', 'alder')])

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../testing/simulator.ts'
 import { simulatorEnvironment, eventually, guestsOf, startSteward, type TestSteward } from '../../testing/steward.ts'
 
 const params = { cluster: 'cluster' }
@@ -11,7 +11,7 @@ let simulator: Simulator
 let steward: TestSteward
 
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy', '--quiet'])
+  simulator = await openSimulator(['--scenario', 'healthy'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

@@ -5,9 +5,10 @@ import { gunzipSync } from 'node:zlib'
 import SQLite from 'better-sqlite3'
 import { afterEach, describe, expect, test } from 'vitest'
 import { findRunbook, outputLookupFor, upgradeRun } from '@steward/runbooks'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../simulator.ts'
 import { eventually, guestsOf, startSteward, testClock, type TestBrowser, type TestSteward } from '../steward.ts'
+import { advanceOneTick } from '../time.ts'
 import { publicNamesOfRelease } from './names.ts'
 import { replayRequests, type ApiRequestStep } from './replay-requests.ts'
 import { findBreakingChanges, type ResponseShape, responseShapeOf } from './shape.ts'
@@ -68,7 +69,7 @@ describe.each(releases)('since release %s', (name) => {
 
   test('a program written for it still finds the fields that it uses', async () => {
     const { answers } = open(name)
-    simulator = await acquireSimulator(['--speed', '20'])
+    simulator = await openSimulator(['--speed', '20'])
     steward = await startSteward()
     const [node] = simulator.nodes
     const given = {
@@ -89,13 +90,14 @@ describe.each(releases)('since release %s', (name) => {
       return [{ ...step, until: 'version' }, step]
     })
     // `firstLook` exists only during the first reading, which is slowed down until the field has been seen.
-    const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/certificates' })
+    const slowDown = (ms: number) => simulator.event('latency', { ms })
     let isSlow = steps.some(({ until }) => until === 'firstLook')
-    if (isSlow) await slowDown(3000)
+    if (isSlow) await slowDown(100)
     await replayRequests(
       steps,
       given,
       async (method, url, body) => {
+        await advanceOneTick()
         const response = await steward.app.inject({
           method: method as 'GET',
           url,
@@ -128,7 +130,7 @@ describe.each(releases)('since release %s', (name) => {
   test('its data directory opens completely, and unfinished runs continue or say what they wait for', async () => {
     const { files, recordedAt, cookies, answers } = open(name)
     const hadBoards = answers.some(({ step }) => step.call.startsWith('PUT /api/boards'))
-    simulator = await acquireSimulator(['--speed', '20'])
+    simulator = await openSimulator(['--speed', '20'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
     for (const [file, text] of Object.entries(files)) writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
     const { stored, scheduled } = moved(dataDir, simulator)

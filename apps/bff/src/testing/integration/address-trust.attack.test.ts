@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../simulator.ts'
 import {
   callAsRoot,
   simulatorEnvironment,
@@ -27,8 +27,8 @@ const addressOf = (of: Simulator, index = 0) => {
 }
 
 beforeEach(async () => {
-  simulator = await acquireSimulator(['--speed', '50'])
-  foreign = await acquireSimulator(['--speed', '50', '--scenario', 'single-node'])
+  simulator = await openSimulator(['--speed', '50'])
+  foreign = await openSimulator(['--speed', '50', '--scenario', 'single-node'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

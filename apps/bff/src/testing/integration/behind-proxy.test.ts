@@ -8,10 +8,10 @@ import { createGunzip } from 'node:zlib'
 import { findProgram } from '@steward/testing/find-program'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { issueServerCertificate, createRootCertificate } from '../../http/certificate/authority.ts'
 import { freePort } from '../listen.ts'
+import { openSimulator } from '../simulator.ts'
 import { simulatorEnvironment, startSteward, pollInRealTime, type TestSteward } from '../steward.ts'
 
 const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',')
@@ -65,7 +65,7 @@ let steward: TestSteward
 let directory: string
 let port: number
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy', '--quiet'])
+  simulator = await openSimulator(['--scenario', 'healthy'])
   directory = mkdtempSync(join(tmpdir(), 'steward-proxy-'))
   writeFileSync(join(directory, 'token'), simulator.readingToken)
   const env = { STEWARD_TRUSTED_PROXY: '127.0.0.1', STEWARD_NAMES: name }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { eventually, clusterStatusOf, guestsOf } from '../steward.ts'
+import { clusterStatusOf, guestsOf, pollInRealTime } from '../steward.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -33,7 +33,11 @@ test("one user's plans for fifty guests and calls to agents do not stop the moni
   try {
     for (let reading = 0; reading < 3; reading += 1) {
       const before = (await guestsReadAt()) ?? 0
-      await eventually(async () => ((await guestsReadAt()) ?? 0) > before, 'the next reading during the flood')
+      const fromMs = world.steward.clock.now()
+      // Makes the reading due. A flooded server is never idle, so time then passes without waiting for that.
+      world.steward.clock.jump(10)
+      await pollInRealTime(async () => ((await guestsReadAt()) ?? 0) > before, 'the next reading during the flood')
+      expect(world.steward.clock.now() - fromMs).toBeLessThanOrEqual(20_000)
       expect((await clusterStatusOf(world.root, cluster)).connection.state).toBe('connected')
     }
   } finally {

@@ -65,7 +65,7 @@ test('a problem that was waiting for confirmation before the clock was set back 
 })
 
 test('a clock that is set ahead and back adds no restart to the history', async () => {
-  world = await openWorld('healthy', 1, ['--quiet'])
+  world = await openWorld('healthy', 1)
   await passTime(world, 30)
   for (const jump of [400 * day, -400 * day]) {
     world.steward.clock.setWallClock(jump)

@@ -8,7 +8,7 @@ let world: RunWorld
 let address: string
 beforeAll(async () => {
   // At real speed, because PVE offers a console for only ten seconds.
-  world = await openWorld('home-lab', 1, ['--quiet'])
+  world = await openWorld('home-lab', 1)
   address = await world.steward.app.listen({ port: 0, host: '127.0.0.1' })
 })
 afterAll(() => world.end())

@@ -2,9 +2,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { withCurrentThresholdNames } from '../../pve/diagnosis/renamed-thresholds.ts'
+import { openSimulator } from '../simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -21,7 +21,7 @@ let root: TestBrowser
 const cluster = 'cluster'
 
 beforeEach(async () => {
-  simulator = await acquireSimulator(['--speed', '50', '--scenario', 'two-nodes-one-down'])
+  simulator = await openSimulator(['--speed', '50', '--scenario', 'two-nodes-one-down'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   env = simulatorEnvironment(simulator, tokenFile)

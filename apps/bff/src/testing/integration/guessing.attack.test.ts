@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { backgroundRequestMarker } from '@steward/contracts'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
 import { createOwnHostCheck } from '../../http/plugins/own-names.ts'
 import { createAccountLockout } from '../../users/sessions/account-lockout.ts'
+import { openSimulator } from '../simulator.ts'
 import { simulatorEnvironment, startSteward, type TestSteward } from '../steward.ts'
 
 const cluster = 'cluster'
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--speed', '50'])
+  simulator = await openSimulator(['--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -53,7 +53,7 @@ test.each([
 ])(
   'pmxcfs hangs on a node $name: Steward blocks one of its workers, and all the others answer',
   async ({ at, everywhere }) => {
-    const simulator = await acquireSimulator(['--scenario', 'healthy', '--speed', '10'])
+    const simulator = await openSimulator(['--scenario', 'healthy', '--speed', '10'])
     const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
     writeFileSync(tokenFile, simulator.readingToken)
     const steward = await startSteward(

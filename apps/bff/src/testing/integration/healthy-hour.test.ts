@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator, withActivity } from '../simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -25,7 +25,7 @@ let pve: PveApi
 let closeTransport: () => Promise<void>
 
 async function begin(scenario: string) {
-  simulator = await acquireSimulator(['--scenario', scenario])
+  simulator = await openSimulator(['--scenario', scenario, withActivity])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

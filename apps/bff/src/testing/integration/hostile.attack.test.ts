@@ -3,16 +3,16 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { matchPassThrough } from '../../pve/pass-through/pass-through.ts'
+import { openSimulator } from '../simulator.ts'
 import { simulatorEnvironment, eventually, guestsOf, startSteward, type TestSteward } from '../steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 const cluster = 'cluster'
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--speed', '50'])
+  simulator = await openSimulator(['--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward({ ...simulatorEnvironment(simulator, tokenFile), STEWARD_NAMES: 'steward.example.org' })

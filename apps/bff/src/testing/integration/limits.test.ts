@@ -2,14 +2,14 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import { openDatabase } from '../../data/store/database.ts'
 import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
+import { openSimulator } from '../simulator.ts'
 import { simulatorEnvironment, eventually, guestsOf, startSteward } from '../steward.ts'
 
 test('beyond 50 clusters, none is added, and the connected ones work with a warning', async () => {
-  const simulator = await acquireSimulator([])
+  const simulator = await openSimulator([])
   onTestFinished(() => simulator.stop())
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-limits-'))
   const seal = loadSecretCipher(dataDir, null)

@@ -12,7 +12,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { openScript } from '../../changes/runs/testing/script.ts'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { checkResponse } from '../check-response.ts'
-import { eventually, guestsOf, startSteward } from '../steward.ts'
+import { eventually, guestsOf, pollInRealTime, startSteward } from '../steward.ts'
 
 const root = join(import.meta.dirname, '../../../../..')
 const run = promisify(execFile)
@@ -93,11 +93,13 @@ test('the client in docs/api.md, generated from the document, compiles and clone
   const url = await world.steward.app.listen({ host: '127.0.0.1', port: 0 })
   const token = await openScript(world, { '/vms': 'PVEVMAdmin', '/storage': 'PVEDatastoreUser', '/sdn': 'PVESDNUser' })
   const env = { STEWARD_URL: url, CLUSTER: cluster, PVE_TOKEN: `${token.id}=${token.secret}` }
-  // The script runs in real time, so the server's waits must end as quickly as the simulator's tasks.
-  const ticks = setInterval(() => world.steward.clock.jump(1), 50)
-  const { stdout } = await run(process.execPath, ['clone.mts'], { cwd: directory, env }).finally(() =>
-    clearInterval(ticks),
-  )
+  const script = run(process.execPath, ['clone.mts'], { cwd: directory, env })
+  const hasEnded = () => {
+    // The server's waits must end as quickly as the simulator's tasks.
+    world.steward.clock.jump(1)
+    return script.child.exitCode !== null
+  }
+  const [{ stdout }] = await Promise.all([script, pollInRealTime(hasEnded, 'the script to end')])
   expect(stdout.trim().split('\n').at(-1)).toMatch(/^succeeded: (\d+) of \1 steps$/)
   expect(await world.root.call('listRuns', { params })).toMatchObject([{ runbook: 'guest-clone', user: token.id }])
   await eventually(

@@ -3,9 +3,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { sortRealms } from '../../users/sessions/sign-in.ts'
+import { openSimulator } from '../simulator.ts'
 import {
   callAsRoot,
   simulatorEnvironment,
@@ -22,7 +22,7 @@ let steward: TestSteward
 const cluster = 'cluster'
 
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--speed', '50'])
+  simulator = await openSimulator(['--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, `${simulator.readingToken}\n`)
   env = simulatorEnvironment(simulator, tokenFile)
@@ -319,7 +319,7 @@ describe('the live stream of an open page', () => {
 
 describe('after a restart', () => {
   test('a session without a ticket sees the last known state read-only, with its own permissions, while signing in to PVE is impossible', async () => {
-    const lost = await acquireSimulator(['--speed', '50'])
+    const lost = await openSimulator(['--speed', '50'])
     const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
     writeFileSync(tokenFile, lost.readingToken)
     const lostEnv = simulatorEnvironment(lost, tokenFile)

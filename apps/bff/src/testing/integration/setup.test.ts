@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../simulator.ts'
 import { eventually, guestsOf, startSteward, type TestBrowser, type TestSteward } from '../steward.ts'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--speed', '50'])
+  simulator = await openSimulator(['--speed', '50'])
 })
 afterAll(() => simulator.stop())
 
@@ -225,7 +225,7 @@ describe('first start', () => {
 test('an administrator of only the second cluster sees and changes only that one', async () => {
   const { steward, browser, cluster } = await unlocked()
   await browser.call('pasteToken', { params: { cluster }, body: { token: simulator.readingToken } })
-  const other = await acquireSimulator(['--speed', '50'])
+  const other = await openSimulator(['--speed', '50'])
   const node = other.nodes[0]
   const address = { host: node?.host ?? '', port: node?.port ?? 0 }
   const first = steward.browser()

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -37,7 +37,7 @@ beforeEach(() => setUp('50'))
 
 /** `speed` shortens PVE's own waits: timeouts, and the five minutes until its metrics expire. */
 async function setUp(speed: string, scenario = 'home-lab') {
-  simulator = await acquireSimulator(['--speed', speed, '--scenario', scenario])
+  simulator = await openSimulator(['--speed', speed, '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

@@ -161,7 +161,7 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
     if (clock.monotonic() - judged.failedAtMs < retryMs) return false
     // Root may do everything, whatever the access list contains.
     if (viewer && user === 'root@pam') return false
-    return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) > lifeMs
+    return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) >= lifeMs
   }
 
   /** The user's own list is long, and cannot change while neither their permissions nor the paths have changed. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../testing/simulator.ts'
 import { eventually, startSteward, type TestSteward } from '../../testing/steward.ts'
 import { testBoardId, boardViewOf, testTile } from './testing/helpers.ts'
 
@@ -13,7 +13,7 @@ type World = {
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--quiet', '--scenario', 'healthy'])
+  simulator = await openSimulator(['--scenario', 'healthy'])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })
 afterAll(async () => {

@@ -2,14 +2,14 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import { openDatabase } from '../../data/store/database.ts'
 import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
+import { openSimulator } from '../../testing/simulator.ts'
 import { startSteward } from '../../testing/steward.ts'
 
 test('new tokens are limited for each cluster, so that many clusters can be scraped after a start', async () => {
-  const simulator = await acquireSimulator([])
+  const simulator = await openSimulator(['--speed', '50'])
   onTestFinished(() => simulator.stop())
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-tokens-'))
   const seal = loadSecretCipher(dataDir, null)

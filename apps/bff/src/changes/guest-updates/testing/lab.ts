@@ -1,4 +1,5 @@
 import type { GuestUpdateSettings, RunReply } from '@steward/contracts'
+import { finishWork } from '../../../testing/idle.ts'
 import { callAsRoot, eventually, passTime } from '../../../testing/steward.ts'
 import { setUpSsh } from '../../runs/testing/outages/lab.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../runs/testing/world.ts'
@@ -61,7 +62,10 @@ export async function turnOn({ root }: RunWorld, vmids: readonly number[], chang
 export const untilRun = (world: RunWorld, id: number, isReached: (run: RunReply) => boolean): Promise<RunReply> =>
   eventually(
     async () => {
-      await passTime(world, 5)
+      // A run that polls never becomes idle, so `passTime` would let it poll twenty times.
+      await world.simulator.advance(5)
+      world.steward.clock.jump(5)
+      await finishWork()
       const run = await world.read(id)
       return isReached(run) && run
     },

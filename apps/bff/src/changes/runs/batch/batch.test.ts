@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { finishWork } from '../../../testing/idle.ts'
 import { advanceOneTick } from '../../../testing/time.ts'
 import { openWorld, params, pressKey, type RunWorld } from '../testing/world.ts'
 
@@ -22,9 +23,11 @@ const tasksOf = async (type: RegExp): Promise<Task[]> =>
 /** Advances Steward's time as fast as the simulated one, and calls `look` after each step until it returns a value. */
 async function passing<T>(pve: () => Promise<T | null>): Promise<T> {
   for (let turn = 0; turn < 1200; turn += 1) {
-    await advanceOneTick()
-    await advanceOneTick()
     world.steward.clock.jump((speed - 1) / 10)
+    await advanceOneTick()
+    await advanceOneTick()
+    // Requests that are still under way would be counted for the next step.
+    await finishWork()
     const found = await pve()
     if (found !== null) return found
   }

@@ -5,7 +5,7 @@ import { openWorld, params, type RunWorld } from '../testing/world.ts'
 /** Steward's clock does not move between the steps, so the sweep of all configurations provides nothing here. */
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
 })
 afterAll(() => world.end())
 

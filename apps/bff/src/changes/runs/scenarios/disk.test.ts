@@ -4,7 +4,7 @@ import { openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('healthy', 50, ['--quiet'])
+  world = await openWorld('healthy', 50)
 })
 afterAll(() => world.end())
 

@@ -11,7 +11,7 @@ import { openWorld, type RunWorld } from '../testing/world.ts'
 let world: RunWorld
 let exports: Exports
 beforeAll(async () => {
-  world = await openWorld('home-lab', 50, ['--quiet'])
+  world = await openWorld('home-lab', 50)
   exports = await openExports(world)
 })
 afterAll(() => world.end())

@@ -81,6 +81,8 @@ test('the plan warns that the change cannot be undone, and names the obstacles i
     path: '/nodes/ash/qemu/101/snapshot',
     args: { snapname: 'before' },
   })
+  // The snapshot is listed before its task has ended, but cannot be deleted until then.
+  await world.simulator.advance(5)
   await eventually(async () => (await checksOf({ way: 'itself' }))['snapshots'], 'the snapshot')
   expect(await checksOf({})).not.toHaveProperty('snapshots')
   await callAsRoot(world.simulator, { method: 'DELETE', path: '/nodes/ash/qemu/101/snapshot/before' })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { startSimulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import { eventually, guestsOf, startSteward, type TestBrowser } from '../../../testing/steward.ts'
 import { openWorld, params, pressKey } from '../testing/world.ts'
 
@@ -18,7 +18,7 @@ async function startStopping(browser: TestBrowser, cluster: string) {
 }
 
 test('choosing another scenario ends a running change, because its lab is reset', async () => {
-  const simulator = await startSimulator(['--scenario', 'hung-shutdown'])
+  const simulator = await openSimulator(['--scenario', 'hung-shutdown'])
   const steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
   const root = steward.browser()
   await root.signIn('hung-shutdown')

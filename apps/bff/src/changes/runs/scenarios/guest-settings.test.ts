@@ -9,7 +9,7 @@ const blocks = ({ checks }: RunPlan) => checks.flatMap(({ id, level }) => (level
 describe('on PVE 9.2', () => {
   let world: RunWorld
   beforeAll(async () => {
-    world = await openWorld('home-lab', 50, ['--quiet'])
+    world = await openWorld('home-lab', 50)
   })
   afterAll(() => world.end())
 
@@ -55,7 +55,7 @@ describe('on PVE 9.2', () => {
 test('before PVE 9.2, the plan of a folder names the UID on the node and shows the command', async ({
   onTestFinished,
 }) => {
-  const world = await openWorld('home-lab', 50, ['--quiet', '--pve', '8.4'])
+  const world = await openWorld('home-lab', 50, ['--pve', '8.4'])
   onTestFinished(() => world.end())
   const plan = await world.plan('guest-folder', folder)
   expect(written(plan)).toEqual(['mp0: /srv/my media,mp=/media'])

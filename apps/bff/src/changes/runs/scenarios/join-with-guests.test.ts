@@ -30,7 +30,10 @@ const decide = async (id: number, what: 'retry' | 'undo') => {
 test('a container that fits on no storage of the cluster prevents its node from joining', async () => {
   // Steward first has to learn the addresses of a new cluster.
   const plan = () => world.plan('cluster-join', joining()).catch(() => null)
-  await eventually(async () => (await plan())?.blocked === false, 'a cluster that can be joined')
+  await eventually(async () => {
+    world.steward.clock.jump(1)
+    return (await plan())?.blocked === false
+  }, 'a cluster that can be joined')
   await containersOn(false)
   const { blocked, checks } = await world.plan('cluster-join', joining())
   expect(blocked).toBe(true)

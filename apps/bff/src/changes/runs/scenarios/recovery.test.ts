@@ -4,7 +4,7 @@ import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('healthy', 20, ['--quiet'])
+  world = await openWorld('healthy')
 })
 afterAll(() => world.end())
 

@@ -4,7 +4,7 @@ import { openWorld, params, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
 })
 afterAll(() => world.end())
 

@@ -2,14 +2,14 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import { simulatorEnvironment, startSteward, type TestSteward } from '../../../testing/steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await openSimulator(['--scenario', 'healthy'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken.replace(/=.*/, '=00000000-0000-0000-0000-000000000000'))
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import { toyCopy } from '../testing/toy-copy.ts'
 import { toyBooks } from '../testing/toy-fleet.ts'
@@ -23,7 +23,7 @@ let other: Simulator
 let second: string
 beforeAll(async () => {
   world = await openWorld('healthy')
-  other = await acquireSimulator(['--scenario', 'healthy', '--speed', '20'])
+  other = await openSimulator(['--scenario', 'healthy', '--speed', '20'])
   const [node] = other.nodes
   if (!node) throw new Error('no node')
   const body = { host: node.host, port: node.port, trust: node.fingerprint, name: 'second' }

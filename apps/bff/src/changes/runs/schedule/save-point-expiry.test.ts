@@ -4,7 +4,7 @@ import { cluster, openWorld, params, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeEach(async () => {
-  world = await openWorld('home-lab', 20, ['--quiet'])
+  world = await openWorld('home-lab')
 })
 afterEach(() => world.end())
 

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { SimulatorInfo, Simulator } from '@steward/testing/start-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import {
   simulatorEnvironment,
   eventually,
@@ -42,12 +42,12 @@ export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0'
 const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../channel/steward-dispatch.sh')]
 
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
-  connectTo(await acquireSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
+  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
 
 /** Opens a world from a description, which is the `world` of a world file. */
 export async function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
   // These simulators are not shared with scenarios, which would keep the version.
-  const simulator = await acquireSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
+  const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
   const ready = await simulator.ask<SimulatorInfo>('/world', { world: description, speed, pve })
   return connectTo({ ...simulator, ...ready })
 }
@@ -59,7 +59,6 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
 
   const played = { playedOutside: simulator.control }
   const steward = await startSteward(env, undefined, played)
-  let skippedSec = 0
   const world: RunWorld = {
     simulator,
     steward,
@@ -83,11 +82,8 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
       const { id } = await world.start(runbook, input, more)
       return world.settled(id)
     },
-    async restart(given) {
+    async restart(clock = testClock()) {
       await world.steward.end(true)
-      const clock = given ?? testClock()
-      skippedSec += world.steward.skippedSec()
-      if (!given) clock.jump(skippedSec)
       world.steward = await startSteward(env, world.steward.dataDir, played, clock)
       world.root = world.steward.browser()
     },

@@ -2,14 +2,14 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import { simulatorEnvironment, eventually, startSteward, type TestBrowser } from '../../../testing/steward.ts'
 
 const cluster = 'cluster'
 const rule = 'backup-verification-failed'
 
 test('damaged backups are found once a user signs in who may see them', async () => {
-  const simulator = await acquireSimulator(['--scenario', 'neglected'])
+  const simulator = await openSimulator(['--scenario', 'neglected'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   const steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
@@ -25,7 +25,11 @@ test('damaged backups are found once a user signs in who may see them', async ()
   const judged = async () =>
     (await auditor.call('listRules', { params: { cluster } })).rules.find(({ id }) => id === rule)
   const waiting = { state: 'not-checked', why: { reason: 'not-read-yet' } }
-  await eventually(async () => (await judged())?.why?.message.includes('signed in'), 'why it is not checked')
+  await eventually(async () => {
+    // This reading comes last, and waits for room in the request budget.
+    steward.clock.jump(1)
+    return (await judged())?.why?.message.includes('signed in')
+  }, 'why it is not checked')
   expect(await judged()).toMatchObject(waiting)
 
   const root = steward.browser()

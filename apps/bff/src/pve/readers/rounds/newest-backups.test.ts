@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
+import { openSimulator } from '../../../testing/simulator.ts'
 import { simulatorEnvironment, eventually, startSteward } from '../../../testing/steward.ts'
 
 const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({
@@ -16,7 +16,7 @@ const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({
 })
 
 test('a guest whose only recent backup is damaged has an old backup', async () => {
-  const simulator = await acquireSimulator(['--scenario', 'small-firm'])
+  const simulator = await openSimulator(['--scenario', 'small-firm'])
   const volumes = [backup(100, 1, 'ok'), backup(101, 1, 'failed'), backup(101, 427, 'ok')]
   await simulator.ask('/world', { storages: [{ id: 'pbs', type: 'pbs', content: 'backup', total: 1e12, volumes }] })
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')

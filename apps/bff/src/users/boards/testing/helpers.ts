@@ -27,7 +27,7 @@ export type BoardWorld = RunWorld & {
 }
 
 export async function openBoardWorld(): Promise<BoardWorld> {
-  const world = await openWorld('healthy', 20, ['--quiet'])
+  const world = await openWorld('healthy')
   return Object.assign(world, {
     guests: async () => (await world.root.call('listGuests', { params: { cluster: 'cluster' } })).rows as GuestRow[],
     async saveBoard(more: Partial<CallArgs<'saveBoard'>['body']>) {

@@ -149,7 +149,7 @@ test('a reboot is shown as that change, and the page of a node without pmxcfs na
 })
 
 test('an address for a second network card is in use after it was applied', async () => {
-  // The node rolls back an unconfirmed change after 90 simulated seconds, which must outlast a busy machine.
+  // The node rolls back an unconfirmed change after 90 simulated seconds.
   lab = await openLab(await openWorld('healthy', 2))
   await event('card-plug', { node: 'beech', iface: 'eno2' })
   await lab.carryOut({ runbook: 'network-edit', input: { node: 'beech', name: 'eno2', cidr: '10.99.1.17/24' } })

@@ -1,0 +1,41 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { askControlPort } from '@steward/testing/control-port'
+import { allIoEnded, hasPendingIo, ioProgress, untrackedAgent } from './io.ts'
+
+/** The servers that run in this process. */
+export const runningTestServers = new Set<{ isBusy(): boolean }>()
+/** The control addresses of the simulators whose clock is held. */
+export const heldSimulators = new Set<string>()
+
+export const isAnythingRunning = (): boolean => runningTestServers.size + heldSimulators.size > 0
+
+/** Sends a request to the control port of every held simulator, without counting as work. */
+export const askSimulators = (path: string, body?: object): Promise<string[]> =>
+  Promise.all([...heldSimulators].map((control) => askControlPort(`${control}${path}`, body, untrackedAgent)))
+
+/** More than a TLS handshake takes, during which no progress shows. */
+const roundTripsUntilBlocked = 5
+const pauseMs = 4
+
+const usesFiles = (): boolean => process.getActiveResourcesInfo().some((name) => /^FSReq|CloseReq/.test(name))
+
+/**
+ * Waits for all work that can end without time passing. Work is blocked, as at a frozen node, if it makes no progress
+ * while the simulators answer other requests. Unlike a time limit, that means the same on a busy machine.
+ */
+export async function finishWork(): Promise<'idle' | 'blocked'> {
+  for (let stalled = 0; stalled < roundTripsUntilBlocked;) {
+    await nextTurn()
+    const isServerBusy = [...runningTestServers].some((server) => server.isBusy())
+    if (!hasPendingIo() && !isServerBusy) return 'idle'
+    const before = ioProgress()
+    await allIoEnded(pauseMs)
+    const isWorking =
+      ioProgress() !== before ||
+      usesFiles() ||
+      (await askSimulators('/busy')).includes('true') ||
+      ioProgress() !== before
+    stalled = isWorking ? 0 : stalled + 1
+  }
+  return 'blocked'
+}
