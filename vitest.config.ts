@@ -15,14 +15,21 @@ const packages = [
   'cluster-state',
 ]
 
-/** What an attacker would try has a command of its own, `attack`; all else is `unit`. */
+const tests = '**/*.test.{ts,tsx}'
 const attacks = '**/*.attack.test.ts'
+const slow = '**/*.slow{,.attack}.test.{ts,tsx}'
+/** The tiers `fast` and `slow` divide all tests between them, and so do the commands `attack` and `unit`. */
+function filesOf(mode: string): { include: string; exclude: string[] } {
+  if (mode === 'fast') return { include: tests, exclude: [slow] }
+  if (mode === 'slow') return { include: slow, exclude: [] }
+  return mode === 'attack' ? { include: attacks, exclude: [] } : { include: tests, exclude: [attacks] }
+}
 /** Replaces a module for all who import it. */
 const isolated = '**/*.isolated.test.ts'
 
 /** The longest begin first, or the whole waits for one of them at its end. */
 const longest =
-  /\/(harness|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)\.test\.ts$/
+  /\/(harness|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)(\.slow)?\.test\.ts$/
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)
@@ -31,7 +38,7 @@ class LongestFirst extends BaseSequencer {
 }
 
 /**
- * Each project transforms its imports and starts its workers itself, so folders share one. The server and the simulator
+ * Each project starts its own workers, so folders share one. The server and the simulator
  * cannot: their two versions of the X.509 library fail in one process.
  */
 const groups = {
@@ -52,6 +59,8 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirst },
     // Most tests wait for a simulated cluster, not for the processor.
     maxWorkers: Math.max(4, availableParallelism()),
+    // Tests create mostly short-lived objects, which a larger young generation collects less often.
+    execArgv: ['--min-semi-space-size=32'],
     maxConcurrency: 8,
     // No test measures time; this only ends one that hangs.
     testTimeout: 300_000,
@@ -67,14 +76,22 @@ export default defineConfig(({ mode }) => ({
           ...(name === 'web'
             ? { setupFiles: ['apps/web/src/testing/setup.ts'] }
             : // Node's own loader runs TypeScript and caches the result, but knows neither JSX nor `vi.mock`.
-              { experimental: { viteModuleRunner: false, nodeLoader: false } }),
-          include: folders.map((folder) => `${folder}/${mode === 'attack' ? attacks : '**/*.test.{ts,tsx}'}`),
-          exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
+              {
+                setupFiles: ['tools/testing/record-checks.ts'],
+                experimental: { viteModuleRunner: false, nodeLoader: false },
+              }),
+          include: folders.map((folder) => `${folder}/${filesOf(mode).include}`),
+          exclude: [...configDefaults.exclude, isolated, ...filesOf(mode).exclude],
         },
       })),
       {
         extends: true,
-        test: { name: 'bff-isolated', root: 'apps/bff', isolate: true, include: mode === 'attack' ? [] : [isolated] },
+        test: {
+          name: 'bff-isolated',
+          root: 'apps/bff',
+          isolate: true,
+          include: filesOf(mode).include === tests ? [isolated] : [],
+        },
       },
     ],
   },

@@ -1,21 +1,20 @@
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseCLI, startVitest } from 'vitest/node'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
+import { bundleSimulator } from './testing/bundle-simulator.ts'
+import { createTempDirectory } from './testing/temp-directory.ts'
 
+process.env['STEWARD_TEST_SIMULATOR'] = await bundleSimulator()
 process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory
 // OpenSSL reads its configuration at process start, so it is set here for the workers rather than in Vitest's
 // configuration.
 process.env['OPENSSL_CONF'] = join(import.meta.dirname, 'testing/tls.cnf')
-// Deleting this directory removes whatever the tests leave behind. Programs that drop root privileges must be able to
-// write to it too.
-const folder = mkdtempSync(join(tmpdir(), 'steward-tests-'))
-chmodSync(folder, 0o1777)
-process.env['TMPDIR'] = folder
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
+process.env['TMPDIR'] = createTempDirectory()
 
-const { filter, options } = parseCLI(['vitest', 'run', ...process.argv.slice(2)])
+const args = process.argv.slice(2)
+const { filter, options } = parseCLI(['vitest', ...(args[0] === 'related' ? [...args, '--run'] : ['run', ...args])])
+// A name finds its tests in either tier.
+const names = filter.flatMap((name) => [name, name.replace(/(?:\.attack|\.isolated)?\.test\b/, '.slow$&')])
 
-const vitest = await startVitest('test', filter, options)
+const vitest = await startVitest('test', [...new Set(names)], options)
 await vitest.close()

@@ -11,16 +11,20 @@ permissions:
 
 jobs:
   check:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [static, unit, browser, unit-slow, browser-slow]
     runs-on: ubuntu-24.04
     # As root on Debian, .ci/run installs the programs that the tests need.
     container:
       image: node:24-trixie
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --system --add safe.directory '*'
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.stage }}

@@ -10,7 +10,7 @@ import type { OneOffDiagnosis } from './diagnose-once.ts'
  * Compares the findings in each simulated world with golden/<name>.json. This shows a new rule that reports a problem
  * where there is none, and an old one that has stopped reporting. After an intended change write the files again with
  *
- *   STEWARD_GOLDEN=write vitest run apps/bff/src/pve/diagnosis/golden.test.ts
+ *   STEWARD_GOLDEN=write vitest run apps/bff/src/pve/diagnosis/golden.slow.test.ts
  *
  * and read the difference before you commit it.
  */

@@ -1,0 +1,28 @@
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect } from 'vitest'
+import { pveValidationMethods } from '@steward/pve-client'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { cases } from './harness-cases.ts'
+import type { HarnessCase } from './harness-rig.ts'
+
+export const namedCases: readonly (readonly [string, HarnessCase])[] = cases.map((harnessCase) => [
+  `${harnessCase.runbook} ${JSON.stringify(harnessCase.input)} in ${harnessCase.scenario}`,
+  harnessCase,
+])
+
+/** Starts one simulator for all trials of a test file, and checks in the end which calls it has received. */
+export function useHarnessSimulator(): () => Simulator {
+  let simulator: Simulator
+  beforeAll(async () => {
+    const dispatcher = join(import.meta.dirname, '../../channel/steward-dispatch.sh')
+    simulator = await startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
+  })
+  afterAll(async () => {
+    const { byCall } = await simulator.ask<{ byCall: Record<string, number> }>('/requests')
+    await simulator.stop()
+    const writes = Object.keys(byCall).filter((call) => !call.startsWith('GET '))
+    // PVE's code was read for each of these calls to find checks beyond its schema (docs/generated/pve-calls.md).
+    expect(writes.filter((call) => !(call in pveValidationMethods))).toEqual([])
+  })
+  return () => simulator
+}

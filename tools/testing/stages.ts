@@ -1,0 +1,73 @@
+import { spawn } from 'node:child_process'
+import { delimiter, join } from 'node:path'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+
+type Command = readonly [program: string, ...args: string[]]
+/** The groups run in order, and the commands of a group at the same time. */
+export type Stage = { name: string; groups: readonly (readonly Command[])[]; needsBrowser?: true }
+
+const root = join(import.meta.dirname, '../..')
+const node = (...args: string[]): Command => [process.execPath, ...args]
+
+export const vitest = (...args: string[]): Command => node('tools/run-tests.ts', ...args)
+
+export const browserStage = (name: string, ...args: string[]): Stage => ({
+  name,
+  needsBrowser: true,
+  groups: [
+    [node('tools/build-web.ts')],
+    [node('e2e/node_modules/@playwright/test/cli.js', 'test', '--config', 'e2e', ...args)],
+  ],
+})
+
+const fast: readonly Stage[] = [
+  {
+    name: 'static',
+    groups: [
+      [node('tools/generate.ts', '--check'), ['oxfmt', '--check']],
+      [['oxlint'], ['tsc', '-b', '--checkers', '1'], ['knip']],
+    ],
+  },
+  { name: 'unit', groups: [[vitest('--mode', 'fast')], [node('tools/testing/check-coverage.ts')]] },
+  browserStage('browser', '--grep', '@main', '--workers', '2'),
+]
+const slow: readonly Stage[] = [
+  { name: 'unit-slow', groups: [[vitest('--mode', 'slow')]] },
+  browserStage('browser-slow', '--grep-invert', '@main'),
+]
+const byName = new Map([
+  ['fast', fast],
+  ['slow', slow],
+  ...[...fast, ...slow].map((stage) => [stage.name, [stage]] as const),
+])
+
+/** A missing browser should show at once, not after all other tests. */
+export const withBrowserSetup = (stages: readonly Stage[]): readonly Stage[] =>
+  stages.some(({ needsBrowser }) => needsBrowser)
+    ? [{ name: 'find-browser', groups: [[node('e2e/find-browser.ts')]] }, ...stages]
+    : stages
+
+export function selectStages(names: readonly string[]): readonly Stage[] {
+  if (names.length === 0 || names.some((name) => !byName.has(name)))
+    throw new Error(`"${names.join(' ')}" is no list of tiers or stages. There are: ${[...byName.keys()].join(', ')}.`)
+  return withBrowserSetup([...new Set(names.flatMap((name) => byName.get(name) ?? []))])
+}
+
+/** Returns whether all commands have succeeded. */
+export async function runStage({ groups }: Stage): Promise<boolean> {
+  for (const group of groups) if ((await Promise.all(group.map(run))).includes(false)) return false
+  return true
+}
+
+function run([program, ...args]: Command): Promise<boolean> {
+  // The compiler and the linter are Go programs, which by default spend much of their time collecting garbage.
+  const env = {
+    GOGC: '400',
+    GOMEMLIMIT: '3GiB',
+    ...process.env,
+    PATH: `${join(root, 'node_modules/.bin')}${delimiter}${process.env['PATH']}`,
+  }
+  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'inherit', 'inherit'] })
+  killChildOnExit(child)
+  return new Promise((resolve, reject) => child.once('error', reject).once('exit', (code) => resolve(code === 0)))
+}
