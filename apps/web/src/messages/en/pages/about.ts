@@ -14,6 +14,13 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newDamagedBackups: 'A backup that a restore test found damaged is marked, and cannot replace a guest',
+  newFormerBackups:
+    'New guests do not get the VMID of a removed guest that still has backups. Where that has happened, a problem offers to protect them.',
+  newIgnoredFields:
+    'For scripts: a plan names the fields that it ignores, and is blocked if one of them was meant to limit the change',
+  newGuards:
+    'Steward’s own VM cannot be converted into a template, and a replica is not deleted once it may be the only copy',
   newGuestUpdates: 'Guests are updated after a snapshot, checked afterwards, and rolled back if the update breaks them',
   newBackups: 'The Backups page shows 14 nights of every guest, and edits, runs and prunes backup jobs',
   newRestoreTests: 'Restore tests start a backup as an isolated copy, to prove that it works',
