@@ -43,7 +43,8 @@ export function readWorldFile(
   path: string,
   { pve, taken = [], warn }: { pve?: PveVersion | undefined; taken?: readonly string[]; warn: (text: string) => void },
 ): LoadedWorld {
-  const file = quoted(path)
+  // In full, because a long path would lose the name of the file.
+  const file = JSON.stringify(path)
   const whole = parse(readText(path), file)
   const tell = (problem: WorldFileError) => warn(`${file}: ${formatWorldFileError(problem)}`)
   const envelope = check(Envelope, whole, file, tell)
@@ -78,7 +79,7 @@ function readText(path: string): string {
     const why =
       { ENOENT: 'is not there', EISDIR: 'is a folder', EACCES: 'may not be read' }[code] ??
       (code === 'ERR_ENCODING_INVALID_ENCODED_DATA' ? 'is no text in UTF-8' : `cannot be read (${code})`)
-    throw new UsageError(`${quoted(path)} ${why}. --world takes a JSON file that Steward has written.`)
+    throw new UsageError(`${JSON.stringify(path)} ${why}. --world takes a JSON file that Steward has written.`)
   }
 }
 
