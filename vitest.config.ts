@@ -17,7 +17,7 @@ const packages = [
 
 const tests = '**/*.test.{ts,tsx}'
 const attacks = '**/*.attack.test.ts'
-const slow = '**/*.slow{,.attack}.test.{ts,tsx}'
+const slow = '**/*.slow{,.attack,.isolated}.test.{ts,tsx}'
 /** The tiers `fast` and `slow` divide all tests between them, and so do the commands `attack` and `unit`. */
 function filesOf(mode: string): { include: string; exclude: string[] } {
   if (mode === 'fast') return { include: tests, exclude: [slow] }
@@ -57,8 +57,8 @@ export default defineConfig(({ mode }) => ({
     environment: 'node',
     setupFiles: [join(import.meta.dirname, 'tools/testing/record-cost.ts')],
     sequence: { sequencer: LongestFirst },
-    // Most tests wait for a simulated cluster, not for the processor.
-    maxWorkers: Math.max(4, availableParallelism()),
+    // One worker is usually waiting. Each further one has to load and warm up the server and its simulators.
+    maxWorkers: Math.max(3, availableParallelism()),
     // Tests create mostly short-lived objects, which a larger young generation collects less often.
     execArgv: ['--min-semi-space-size=32'],
     maxConcurrency: 8,
@@ -90,7 +90,8 @@ export default defineConfig(({ mode }) => ({
           name: 'bff-isolated',
           root: 'apps/bff',
           isolate: true,
-          include: filesOf(mode).include === tests ? [isolated] : [],
+          include: mode === 'attack' ? [] : [mode === 'slow' ? '**/*.slow.isolated.test.ts' : isolated],
+          exclude: [...configDefaults.exclude, ...filesOf(mode).exclude],
         },
       },
     ],

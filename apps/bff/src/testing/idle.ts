@@ -15,6 +15,8 @@ export const askSimulators = (path: string, body?: object): Promise<string[]> =>
 
 /** More than a TLS handshake takes, during which no progress shows. */
 const roundTripsUntilBlocked = 5
+/** Most work ends within the first pause, and then costs no request to the simulators. */
+const firstPauseMs = 20
 const pauseMs = 4
 
 const usesFiles = (): boolean => process.getActiveResourcesInfo().some((name) => /^FSReq|CloseReq/.test(name))
@@ -29,7 +31,7 @@ export async function finishWork(): Promise<'idle' | 'blocked'> {
     const isServerBusy = [...runningTestServers].some((server) => server.isBusy())
     if (!hasPendingIo() && !isServerBusy) return 'idle'
     const before = ioProgress()
-    await allIoEnded(pauseMs)
+    await allIoEnded(stalled === 0 && hasPendingIo() ? firstPauseMs : pauseMs)
     const isWorking =
       ioProgress() !== before ||
       usesFiles() ||

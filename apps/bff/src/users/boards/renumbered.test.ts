@@ -14,7 +14,13 @@ const join: Partial<RunRecord> = {
   facts: { joining, others: [] },
   steps: [{ ...newStepRecord('join-birch'), proven: true, endedAt: 2000 }],
 }
-const backupAt = (endtime: number) => ({ upid: `UPID:${endtime}`, id: '150', status: 'OK', endtime })
+const backupAt = (endtime: number) => ({
+  upid: `UPID:${endtime}`,
+  id: '150',
+  status: 'OK',
+  starttime: endtime - 60,
+  endtime,
+})
 
 async function backupsWith(tasks: object[]) {
   const api: Partial<PveApi> = { call: async (name: string) => ({ data: name === 'nodeTasks' ? tasks : [] }) as never }

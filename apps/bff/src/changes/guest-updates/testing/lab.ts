@@ -109,3 +109,18 @@ export async function updateProblems(world: RunWorld) {
   const { rows } = await world.root.call('listFindings', { params })
   return rows.filter(({ rule, state }) => state !== 'resolved' && /^guest-(?:update|security)/.test(rule))
 }
+
+/** A lab in which updates are turned on for one guest. */
+export async function openLabFor(
+  vmid: number,
+  changes: object = {},
+  settings: Partial<GuestUpdateSettings> = {},
+): Promise<RunWorld> {
+  const world = await openLab({ ssh: vmid !== vm })
+  await setSystem(world, vmid, changes)
+  await turnOn(world, [vmid], settings)
+  return world
+}
+
+export const ranSteps = ({ steps }: RunReply): string[] =>
+  steps.flatMap(({ id, state, act }) => (state === 'done' && act.kind !== 'look' ? id : []))

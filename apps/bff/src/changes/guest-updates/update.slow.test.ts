@@ -5,7 +5,6 @@ import {
   backupsIn,
   bound,
   breaking,
-  check,
   container,
   detailsOf,
   dns,
@@ -13,6 +12,8 @@ import {
   harmless,
   isAt,
   openLab,
+  openLabFor,
+  ranSteps,
   setSystem,
   skipDays,
   snapshotsOf,
@@ -25,15 +26,6 @@ import {
 
 let world: RunWorld
 afterEach(() => world.end())
-
-async function open(vmid: number, system: object = {}, settings: Parameters<typeof turnOn>[2] = {}) {
-  world = await openLab({ ssh: vmid !== vm })
-  await setSystem(world, vmid, system)
-  await turnOn(world, [vmid], settings)
-}
-
-const ranSteps = ({ steps }: Awaited<ReturnType<typeof update>>) =>
-  steps.flatMap(({ id, state, act }) => (state === 'done' && act.kind !== 'look' ? id : []))
 
 async function passCleanUp(isDone: () => Promise<boolean>) {
   await eventually(
@@ -49,7 +41,9 @@ test.each([
   ['VM', vm],
   ['container', container],
 ])('a %s is updated after a snapshot, which goes two days later', async (_, vmid) => {
-  await open(vmid, { packages: [harmless, { name: 'qemu-guest-agent', from: '1', to: '2', restartsAgent: true }] })
+  world = await openLabFor(vmid, {
+    packages: [harmless, { name: 'qemu-guest-agent', from: '1', to: '2', restartsAgent: true }],
+  })
   const run = await update(world, vmid)
   expect(run).toMatchObject({ state: 'succeeded', told: { key: 'guest-update.result-updated', params: { count: 2 } } })
   expect(ranSteps(run)).toEqual(['take', 'install'])
@@ -61,26 +55,8 @@ test.each([
   await passCleanUp(async () => (await snapshotsOf(world, vmid)).length === 0)
 })
 
-test.each([
-  ['VM', vm],
-  ['container', container],
-])('a %s that the update breaks is restarted once, rolled back, and reported', async (_, vmid) => {
-  await open(vmid, { packages: [breaking] })
-  const run = await update(world, vmid)
-  const names = 'nginx.service, TCP 80'
-  expect(run).toMatchObject({ state: 'undone', problem: { key: 'guest-update.result-rolled-back', params: { names } } })
-  expect(ranSteps(run)).toEqual(['take', 'install', 'restart', 'rollback', 'start'])
-  expect(await setSystem(world, vmid)).toMatchObject({ broken: [], installationsRun: 1, packages: [{ name: 'nginx' }] })
-  expect(await updateProblems(world)).toMatchObject([
-    { severity: 'warning', params: { broken: names, packages: 'nginx 1.1', log: expect.stringContaining('nginx') } },
-  ])
-  await setSystem(world, vmid, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
-  await check(world, vmid)
-  expect(await updateProblems(world)).toEqual([])
-})
-
 test('the problem of a failed update is not resolved by starting another', async () => {
-  await open(vm, { packages: [breaking] })
+  world = await openLabFor(vm, { packages: [breaking] })
   const first = await update(world, vm)
   await setSystem(world, vm, { installSeconds: 600 })
   const { id } = await world.start('guest-update', { vmid: vm })
@@ -89,7 +65,7 @@ test('the problem of a failed update is not resolved by starting another', async
 })
 
 test('a restart that helps makes the rollback unnecessary', async () => {
-  await open(vm, { packages: [{ ...breaking, healedByRestart: true }] })
+  world = await openLabFor(vm, { packages: [{ ...breaking, healedByRestart: true }] })
   const run = await update(world, vm)
   expect(run).toMatchObject({ state: 'succeeded', told: { key: 'guest-update.result-restarted' } })
   expect(ranSteps(run)).toEqual(['take', 'install', 'restart'])
@@ -99,26 +75,13 @@ test.each([
   [true, ['take', 'install', 'reboot'], 'guest-update.result-updated'],
   [false, ['take', 'install'], 'guest-update.result-needs-reboot'],
 ])('a needed reboot with the setting %s', async (reboot, steps, key) => {
-  await open(vm, { packages: [{ ...harmless, needsReboot: true }] }, { reboot })
+  world = await openLabFor(vm, { packages: [{ ...harmless, needsReboot: true }] }, { reboot })
   const run = await update(world, vm)
   expect([ranSteps(run), run.told?.key]).toEqual([steps, key])
 })
 
-test('without automatic rollback the guest stays broken, its snapshot stays, and one plan takes it back', async () => {
-  await open(vm, { packages: [breaking] }, { rollBack: false })
-  const run = await update(world, vm)
-  expect(run).toMatchObject({ state: 'partly', problem: { key: 'guest-update.result-broken' } })
-  expect(await updateProblems(world)).toMatchObject([{ severity: 'critical' }])
-  expect((await world.root.call('listRuns', { params })).map(({ runbook }) => runbook)).toEqual(['guest-update'])
-  const [offer] = run.next
-  expect(await world.run(offer?.runbook ?? '', offer?.input, { confirm: 'web' })).toMatchObject({ state: 'succeeded' })
-  await passTime(world, 120)
-  await check(world, vm)
-  expect(await updateProblems(world)).toEqual([])
-})
-
 test('a container with a bind mount gets a backup that prunes nothing, and is only restored on request', async () => {
-  await open(bound, { packages: [breaking] })
+  world = await openLabFor(bound, { packages: [breaking] })
   await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/local', args: { 'prune-backups': 'keep-last=1' } })
   await callAsRoot(world.simulator, {
     method: 'POST',
@@ -141,21 +104,21 @@ test('a container with a bind mount gets a backup that prunes nothing, and is on
 })
 
 test('the backup of a good update is deleted later', async () => {
-  await open(bound)
+  world = await openLabFor(bound)
   expect(await update(world, bound)).toMatchObject({ state: 'succeeded' })
   expect(await backupsIn(world)).toHaveLength(1)
   await passCleanUp(async () => (await backupsIn(world)).length === 0)
 })
 
 test('a storage that allows no further protected backup blocks the plan', async () => {
-  await open(bound)
+  world = await openLabFor(bound)
   await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/local', args: { 'max-protected-backups': 0 } })
   const { checks } = await world.plan('guest-update', { vmid: bound })
   expect(checks.find(({ level }) => level === 'block')?.says.key).toBe('guest-update.protected-limit')
 })
 
 test('the reboot waits for a backup that has begun during the installation', async () => {
-  await open(vm, { packages: [{ ...harmless, needsReboot: true }], installSeconds: 600 })
+  world = await openLabFor(vm, { packages: [{ ...harmless, needsReboot: true }], installSeconds: 600 })
   const { id } = await world.start('guest-update', { vmid: vm })
   await untilRun(world, id, isAt('wait'))
   await world.simulator.event('guest-set', { vmid: vm, lock: 'backup' })
@@ -166,24 +129,15 @@ test('the reboot waits for a backup that has begun during the installation', asy
 })
 
 test('a reboot that fails is still reported as needed', async () => {
-  await open(vm, { packages: [{ ...harmless, needsReboot: true }] })
+  world = await openLabFor(vm, { packages: [{ ...harmless, needsReboot: true }] })
   const { id } = await world.start('guest-update', { vmid: vm })
   await untilRun(world, id, isAt('install'))
   await world.simulator.event('guest-lock-file-hold', { vmid: vm })
   expect(await ended(world, id)).toMatchObject({ told: { key: 'guest-update.result-needs-reboot' } })
 })
 
-test('a guest that a user stops after its reboot is not started or rolled back', async () => {
-  await open(vm, { packages: [{ ...harmless, needsReboot: true }] })
-  const { id } = await world.start('guest-update', { vmid: vm })
-  await untilRun(world, id, isAt('check'))
-  await callAsRoot(world.simulator, { method: 'POST', path: `/nodes/pve/qemu/${vm}/status/stop`, args: {} })
-  const run = await ended(world, id)
-  expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-check-failed', ['take', 'install', 'reboot']])
-})
-
 test('an update cannot be exported, because a script would always roll back', async () => {
-  await open(vm)
+  world = await openLabFor(vm)
   for (const request of [
     { runbook: 'guest-update', input: { vmid: vm } },
     { runbook: 'guests-update', input: { vmids: [vm] } },
@@ -194,41 +148,13 @@ test('an update cannot be exported, because a script would always roll back', as
 })
 
 test('with neither a snapshot nor a backup storage, the plan is blocked', async () => {
-  await open(bound, {}, { backupStorage: 'gone' })
+  world = await openLabFor(bound, {}, { backupStorage: 'gone' })
   const { blocked, checks } = await world.plan('guest-update', { vmid: bound })
   expect([blocked, checks.find(({ level }) => level === 'block')?.says.key]).toEqual([true, 'guest-update.no-way-back'])
 })
 
-test('an update with nothing to compare is not reported as checked', async () => {
-  await open(vm, { recordsNothing: true, packages: [breaking] })
-  const run = await update(world, vm)
-  expect(run.steps.find(({ id }) => id === 'result')).toMatchObject({ unanswered: true })
-  expect(await detailsOf(world, vm)).toMatchObject({ last: { outcome: 'updated-unchecked' } })
-})
-
-test('a guest that cannot be checked is neither restarted nor rolled back', async () => {
-  await open(vm, { packages: [breaking] })
-  const { id } = await world.start('guest-update', { vmid: vm })
-  await untilRun(world, id, isAt('check'))
-  await world.simulator.event('guest-set', { vmid: vm, agent: 'dead' })
-  const run = await ended(world, id)
-  expect(run).toMatchObject({ state: 'partly', problem: { key: 'guest-update.result-check-failed' } })
-  expect([ranSteps(run), run.next[0]?.runbook]).toEqual([['take', 'install'], 'guest-rollback'])
-})
-
-test('after Steward was away for an hour, it no longer rolls back by itself', async () => {
-  await open(vm, { packages: [breaking] })
-  const { id } = await world.start('guest-update', { vmid: vm })
-  await untilRun(world, id, isAt('check'))
-  await world.restart()
-  await passTime(world, 3600)
-  await world.root.signIn(cluster)
-  const run = await ended(world, id)
-  expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-broken', ['take', 'install', 'restart']])
-})
-
 test('a restart of Steward in every step repeats nothing', async () => {
-  await open(vm, { packages: [breaking] })
+  world = await openLabFor(vm, { packages: [breaking] })
   const { id, plan } = await world.start('guest-update', { vmid: vm })
   for (const step of plan.steps.slice(0, -2)) {
     await untilRun(world, id, isAt(step.id))
@@ -245,7 +171,7 @@ test('a restart of Steward in every step repeats nothing', async () => {
 })
 
 test('a lock that another process keeps ends the update with nothing installed, and without its snapshot', async () => {
-  await open(vm)
+  world = await openLabFor(vm)
   const { id } = await world.start('guest-update', { vmid: vm })
   await untilRun(world, id, isAt('record'))
   await setSystem(world, vm, { locked: true })
@@ -254,18 +180,9 @@ test('a lock that another process keeps ends the update with nothing installed, 
 })
 
 test('a failed installation is reported, but a guest that works is not rolled back', async () => {
-  await open(vm, { installFails: true })
+  world = await openLabFor(vm, { installFails: true })
   const run = await update(world, vm)
   expect([run.problem?.key, ranSteps(run)]).toEqual(['guest-update.result-install-failed', ['take', 'install']])
-})
-
-test('a removal is only accepted from a plan that has shown it', async () => {
-  await open(vm, { removals: ['postfix'] })
-  const unseen = await update(world, vm)
-  expect([unseen.problem?.key, ranSteps(unseen)]).toEqual(['guest-update.review-removals', []])
-  expect(await world.plan('guests-update', { vmids: [vm] })).toMatchObject({ blocked: true })
-  expect(await world.plan('guest-update', { vmid: vm })).toMatchObject({ confirm: 'web' })
-  expect(await update(world, vm, { confirm: 'web' })).toMatchObject({ state: 'succeeded' })
 })
 
 test('a guest that others depend on is updated last and alone', async () => {
