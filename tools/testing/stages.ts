@@ -25,7 +25,7 @@ const fast: readonly Stage[] = [
     name: 'static',
     groups: [
       [node('tools/generate.ts', '--check'), ['oxfmt', '--check']],
-      [['oxlint'], ['tsc', '-b', '--checkers', '1'], ['knip']],
+      [['oxlint'], ['tsc', '-b', '--checkers', '1', '--builders', '1'], ['knip']],
     ],
   },
   { name: 'unit', groups: [[vitest('--mode', 'fast')], [node('tools/testing/check-coverage.ts')]] },
@@ -60,10 +60,7 @@ export async function runStage({ groups }: Stage): Promise<boolean> {
 }
 
 function run([program, ...args]: Command): Promise<boolean> {
-  // The compiler and the linter are Go programs, which by default spend much of their time collecting garbage.
   const env = {
-    GOGC: '400',
-    GOMEMLIMIT: '3GiB',
     ...process.env,
     PATH: `${join(root, 'node_modules/.bin')}${delimiter}${process.env['PATH']}`,
   }

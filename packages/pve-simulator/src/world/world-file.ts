@@ -7,7 +7,6 @@ import { pveVersions } from './pve-versions.ts'
 import {
   errorFromSchemaIssue,
   stripControlCharacters,
-  quoted,
   formatWorldFileError,
   findBrokenReferences,
   type WorldFileError,
