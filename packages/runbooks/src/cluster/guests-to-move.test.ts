@@ -148,3 +148,19 @@ test('directories of the node are listed, because backups leave them out', async
     says: { params: { name: 'guest100', paths: '/srv/scans', node: 'pve2' } },
   })
 })
+
+test('a guest is shut down, backed up without pruning and removed on the joining node, and its restore is final', async () => {
+  const toMove = await look({ guests: [guest(100)], configs: {}, taken: [100] })
+  const at = { node: 'pve2' }
+  const steps = backUpAndRemoveSteps(toMove, { node: 'pve2', at, known: nothingKnown, hasJoined: false })
+  expect(steps).toMatchObject([
+    { act: { at, path: '/nodes/pve2/qemu/100/status/shutdown' } },
+    { act: { at, parameters: { vmid: 100, remove: '0', 'prune-backups': 'keep-all=1' } }, provenByTask: true },
+    { act: { at, method: 'DELETE', path: '/nodes/pve2/qemu/100' }, undo: { untilDone: true } },
+  ])
+  expect(steps.filter((step) => step.optional || step.continuesAfterFailure || step.branch)).toEqual([])
+  const [restore] = restoreAfterJoinSteps(toMove)
+  expect(restore).toMatchObject({ act: { parameters: { vmid: 101 } }, undo: 'nothing-to-undo' })
+  expect(restore).not.toHaveProperty('act.parameters.force')
+  expect(restore).not.toHaveProperty('act.parameters.unique')
+})

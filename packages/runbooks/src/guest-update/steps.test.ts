@@ -1,0 +1,136 @@
+import { expect, test } from 'vitest'
+import { archive, managed, snapshot } from '../testing/samples.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testCalls, testChildRuns, testLocks, testSkipping, testSteps, testVerify } from '../testing/step-tables.ts'
+import { plannedStep } from '../testing/tables.ts'
+import {
+  backedUp,
+  broken,
+  count,
+  enabled,
+  install,
+  label,
+  reported,
+  saved,
+  settings,
+  update,
+  working,
+} from './testing/situations.ts'
+
+const configured = (changes: Partial<typeof settings>): Situation => ({
+  'guestUpdate.stored': { settings: { ...settings, ...changes }, count, obstacle: null },
+})
+const byUser = update('user')
+const own: Situation = { self: { vmid: 101, node: 'alder' } }
+const byBackup: Situation = { 'guest.canSnapshot': false }
+const first = 'count record take install wait'
+const check = 'check restart restart-off check-restart'
+const rollback = 'rollback start check-rollback'
+const last = 'recount result discard-snapshot'
+
+testSteps('guest-update', byUser, [
+  ['reboot and rollback are on', {}, `${first} reboot ${check} ${rollback} ${last}`],
+  ['reboot is off', configured({ reboot: false }), `${first} ${check} ${rollback} ${last}`],
+  ['rollback is off', configured({ rollBack: false }), `${first} reboot ${check} ${last}`],
+  ['HA manages the guest', { guest: managed('started') }, `${first} reboot ${check} stop ${rollback} ${last}`],
+  ['Steward runs in the guest', own, `${first} check ${last}`],
+  ['no snapshot is possible', byBackup, `count record backup install wait reboot ${check} recount result`],
+])
+
+testLocks('guest-update', byUser, [['the guest is on alder', {}, ['node alder shared']]])
+
+test('the backup before an update is protected and prunes nothing', async () => {
+  expect((await plannedStep('guest-update', 'backup', { ...byUser, ...byBackup })).act).toMatchObject({
+    parameters: { mode: 'snapshot', remove: '0', protected: '1' },
+  })
+})
+
+test.each([
+  ['take', {}],
+  ['backup', byBackup],
+])('step %s must succeed, and is never undone', async (id, change) => {
+  const step = await plannedStep('guest-update', id, { ...byUser, ...change })
+  expect(step.optional || step.continuesAfterFailure).toBeFalsy()
+  expect(step.undo).toBe('nothing-to-undo')
+})
+
+for (const step of ['take', 'install'])
+  testSkipping('guest-update', step, byUser, [
+    ['packages are waiting', reported({}), 'runs'],
+    ['nothing is waiting', reported({ packages: [] }), 'is skipped'],
+    ['the update is held back', reported({ isHeldBack: true }), 'is skipped'],
+  ])
+
+testSkipping('guest-update', 'reboot', byUser, [
+  ['a reboot is needed', reported({ install: { ...install, needsReboot: true } }), 'runs'],
+  ['none is needed', reported({}), 'is skipped'],
+  ['the need is unknown', reported({ install: { ...install, needsReboot: null } }), 'is skipped'],
+  ['the installation failed', reported({ install: { ...install, state: 'failed', needsReboot: true } }), 'is skipped'],
+])
+
+const firstCheckFailed = reported({ verdicts: { check: { kind: 'broken', lost: ['nginx'] } } })
+
+testSkipping('guest-update', 'restart', byUser, [
+  ['the guest is broken', firstCheckFailed, 'runs'],
+  ['it works', reported({ verdicts: { check: { kind: 'works' } } }), 'is skipped'],
+  ['its health is unknown', reported({ verdicts: { check: { kind: 'unknown' } } }), 'is skipped'],
+])
+
+for (const step of ['stop', 'rollback'])
+  testSkipping('guest-update', step, { ...byUser, guest: managed('started') }, [
+    ['a restart has not helped', broken, 'runs'],
+    ['a restart has helped', working, 'is skipped'],
+    ['only the first check failed', firstCheckFailed, 'is skipped'],
+    ['its health is unknown', reported({ verdicts: { 'check-restart': { kind: 'unknown' } } }), 'is skipped'],
+    ['it is too late', { ...broken, elapsedSec: 1801 }, 'is skipped'],
+  ])
+
+const withSnapshot = (changes: Parameters<typeof reported>[0]): Situation => ({
+  ...reported(changes),
+  'guest.snapshots': [saved],
+})
+
+testSkipping('guest-update', 'discard-snapshot', byUser, [
+  ['nothing was installed', withSnapshot({ install: null }), 'runs'],
+  ['the run took no snapshot', withSnapshot({ install: null, savedAt: null }), 'is skipped'],
+  ['packages were installed', withSnapshot({}), 'is skipped'],
+  ['the installation failed', withSnapshot({ install: { ...install, state: 'failed' } }), 'is skipped'],
+  ['the installation may be running', withSnapshot({ install: { ...install, state: 'running' } }), 'is skipped'],
+])
+
+testVerify(
+  'guest-update',
+  'wait',
+  { ...byUser, ...reported({}), 'guestUpdate.saveReport': () => {}, 'guestUpdate.installState': install },
+  [
+    ['the installation has ended', {}, 'succeeds'],
+    ['it is running', { 'guestUpdate.installState': { ...install, state: 'running' } }, 'fails'],
+    ['the agent is briefly away', { 'guestUpdate.installState': null }, 'fails'],
+    ['a backup runs', { guest: { lock: 'backup' } }, 'fails'],
+  ],
+)
+
+const child = (vmid: number) => `guest-update vmid=${vmid} by=batch`
+
+testChildRuns('guests-update', { ...enabled, input: { vmids: [101, 102] }, other: {} }, [
+  ['one guest is locked', { other: { lock: 'backup' } }, [child(101)]],
+  ['Steward runs in the first', own, [child(102), `${child(101)} alone`]],
+  ['both are critical', configured({ isCritical: true }), [`${child(101)} alone`, `${child(102)} alone`]],
+  ['a schedule updates one', { input: { vmids: [102], by: 'schedule' } }, ['guest-update vmid=102 by=schedule']],
+])
+
+testCalls('guest-update-clean-up', { input: { vmid: 101, label } }, [
+  [
+    'the update took a snapshot',
+    { ...working, 'guest.snapshots': [snapshot('mine'), saved] },
+    [`DELETE /nodes/alder/qemu/101/snapshot/${saved.name}`],
+  ],
+  [
+    'it made a backup',
+    backedUp,
+    [
+      `PUT /nodes/alder/storage/nas/content/${archive} protected=0`,
+      `DELETE /nodes/alder/storage/nas/content/${archive}`,
+    ],
+  ],
+])

@@ -1,0 +1,23 @@
+import { stopped } from '../../testing/samples.ts'
+import type { Situation } from '../../testing/situation.ts'
+import { testCalls, testVerify, testWarnings } from '../../testing/step-tables.ts'
+
+const migration: Situation = { input: { vmid: 101, target: 'beech' } }
+
+testCalls('guest-migrate', migration, [
+  ['a VM runs', {}, ['POST /nodes/alder/qemu/101/migrate target=beech online=1']],
+  ['a container runs', { guest: { kind: 'lxc' } }, ['POST /nodes/alder/lxc/101/migrate target=beech restart=1']],
+  ['it is stopped', { guest: { ...stopped, kind: 'lxc' } }, ['POST /nodes/alder/lxc/101/migrate target=beech']],
+])
+
+testWarnings('guest-migrate', migration, [
+  ['a container restarts', { guest: { kind: 'lxc' } }, 'migrate.lxc-restart'],
+  ['the target lacks memory', { beech: { memoryFree: 0 } }, 'migrate.memory'],
+])
+
+testVerify('guest-migrate', 'migrate', migration, [
+  ['the guest runs on the target', { guest: { node: 'beech' } }, 'succeeds'],
+  ['it has not moved', {}, 'fails'],
+  ['it is still locked', { guest: { node: 'beech', lock: 'migrate' } }, 'fails'],
+  ['it has stopped', { guest: { ...stopped, node: 'beech' } }, 'fails'],
+])

@@ -1,0 +1,39 @@
+import { file } from '../testing/samples.ts'
+import type { Situation } from '../testing/situation.ts'
+import { testFailureHandling, testSkipping, testUndo } from '../testing/step-tables.ts'
+
+const iso = 'local:iso/debian.iso'
+const vm: Situation = {
+  input: {
+    node: 'alder',
+    source: 'local',
+    storage: 'fast',
+    name: 'new',
+    newid: 102,
+    gib: 8,
+    bridge: 'vmbr0',
+    from: 'iso',
+    iso,
+    cores: 1,
+    memory: 2048,
+  },
+  files: [file(iso)],
+  outputs: { vmid: 102 },
+}
+
+testFailureHandling('vm-create', vm, [
+  ['the guest is started', { input: { start: true } }, { create: 'undo untilDone' }],
+])
+
+testUndo('vm-create', 'create', vm, [
+  ['the guest is incomplete', { other: { lock: 'create' } }, 'is undone'],
+  ['another guest has the VMID', { other: {} }, 'is left alone'],
+  ['another node is creating that VMID', { other: { lock: 'create', node: 'beech' } }, 'is left alone'],
+  [
+    'a guest has the name but other notes',
+    { other: { name: 'new' }, config: { name: 'new', description: 'theirs' } },
+    'is left alone',
+  ],
+])
+
+testSkipping('vm-create', 'create', vm, [['another guest has the VMID', { other: {} }, 'runs']])

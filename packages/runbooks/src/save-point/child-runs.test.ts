@@ -1,0 +1,46 @@
+import { now, snapshot, stopped } from '../testing/samples.ts'
+import { testChildRuns } from '../testing/step-tables.ts'
+import { savePointDescription, savePointNameAt } from './naming.ts'
+
+const point = (ageSec: number, parent: string | null) =>
+  snapshot(savePointNameAt(now - ageSec), {
+    takenAt: now - ageSec,
+    parent,
+    description: savePointDescription({ label: 'before', until: now }),
+  })
+const first = point(3600, null)
+const second = point(1800, first.name)
+const third = point(60, second.name)
+const rollback = `guest-rollback vmid=101 name=${first.name}`
+
+testChildRuns(
+  'save-point-return',
+  {
+    input: { name: first.name, vmids: [101] },
+    'guest.snapshots': [first],
+    'cluster.savedWith': { networks: {}, running: [] },
+  },
+  [
+    ['the guest runs', {}, [`${rollback} start=true`]],
+    ['it was and is stopped', { guest: stopped }, [`${rollback} start=false`]],
+    [
+      'it was running',
+      { guest: stopped, 'cluster.savedWith': { networks: {}, running: [101] } },
+      [`${rollback} start=true`],
+    ],
+    [
+      'Steward runs in a second guest',
+      { input: { vmids: [101, 102] }, other: {}, self: { vmid: 102, node: 'alder' } },
+      [`${rollback} start=true`],
+    ],
+    [
+      'ZFS has older and newer save points',
+      { fast: { kind: 'zfspool' }, 'guest.snapshots': [point(7200, null), first, second, third] },
+      [
+        `guest-snapshot-delete vmid=101 name=${third.name}`,
+        `guest-snapshot-delete vmid=101 name=${second.name} after 101/${third.name}`,
+        `${rollback} start=true after 101/${second.name}`,
+      ],
+    ],
+  ],
+)
