@@ -5,6 +5,7 @@ import { ReadRefused } from '../engine/ports.ts'
 import { ExternalError, externalErrorMessage } from '../external-client.ts'
 import { compareNames } from '../form/suggest.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
+import { linesAtNextStart } from '../guest/config/config-change.ts'
 import { readGuest, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -73,7 +74,8 @@ export async function readImport(input: ImportInput, pve: PveReader): Promise<Im
     cpus: input.to === 'new' && online ? await readCpus([node], pve) : [],
     hvm: nodes.find(({ name }) => name === node)?.hvm ?? null,
     number: input.to === 'new' && online ? await readVmid(input.newid, pve) : null,
-    config: { ...config?.values },
+    // The slot of a pending disk is not free.
+    config: config ? { ...linesAtNextStart(config), ...config.values } : {},
     digest: config?.digest ?? '',
     ...nothing,
     ...found,

@@ -74,11 +74,13 @@ export const guestCd = defineRunbook<Wanted, Readings>({
     let order: string | null = null
     const readings = await readConfigChange(
       vmid,
-      (config) => {
+      (config, _guest, _taken, next) => {
+        // A pending CD drive can take the image, but a pending disk must keep its slot.
+        const isUsable = (slot: string) => !parseDisks(next).some(({ key, role }) => key === slot && role !== 'cdrom')
         drive =
           named === undefined
             ? (cdDrive(config, media === 'iso' ? volid : null) ??
-              (media === 'iso' ? (freeSlots(config, 'ide').at(-1) ?? null) : null))
+              (media === 'iso' ? (freeSlots(config, 'ide').findLast(isUsable) ?? null) : null))
             : (parseDisks(config).find(({ key, role }) => key === named && role === 'cdrom')?.key ?? null)
         if (drive === null) return noChange
         const line = media === 'iso' ? `${volid},media=cdrom` : 'none,media=cdrom'
