@@ -39,3 +39,29 @@ test('a tile neither offers nor accepts turning off the guest in which Steward r
   expect(await presses.press({ ...asked, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
   expect(start).toHaveBeenCalledOnce()
 })
+
+test.each<[string, { data?: string; guest?: object; isSuspect?: boolean; actor?: null }, number]>([
+  ['a harmless plan', {}, 1],
+  ['a plan that loses unsaved work', { data: 'unsaved-work' }, 0],
+  ['a plan that loses data', { data: 'lost' }, 0],
+  ['a template', { guest: { template: true } }, 0],
+  ['an unknown state', { guest: { unknown: 'not-read-yet' } }, 0],
+  ['a guest that may have been replaced', { isSuspect: true }, 0],
+  ['no token', { actor: null }, 0],
+])(
+  'a tile only starts a run that is known to be safe: %s',
+  async (_, { data = 'none', guest, isSuspect, actor = {} }, runs) => {
+    const row = { id: '101', vmid: 101, state: 'running', unknown: null, template: false, ...guest }
+    const start = vi.fn(async () => ({ id: 1 }))
+    const presses = createTileActionService({
+      clock: { now: () => 0 },
+      log: { info() {} },
+      seen: () => ({ guests: new Map([['101', row]]), isSuspect: () => isSuspect }),
+      tokens: { actorOf: async () => actor },
+      service: { start, plan: async () => ({ impact: { data } }) },
+    } as never)
+    const tile = testTile('1', 'Films', '101', { actions: ['shutdown'] })
+    await presses.press({ board: testBoardId, tile, action: 'shutdown', key: '', address: '' })
+    expect(start).toHaveBeenCalledTimes(runs)
+  },
+)
