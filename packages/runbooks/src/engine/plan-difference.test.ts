@@ -12,6 +12,13 @@ const backUp: Situation = { input: { vmid: 101, storage: 'nas' }, 'storage.keepR
 test.each<[string, string | null, RunbookId, Situation, Situation]>([
   ['another setting is edited', null, 'guest-config', memory, { config: { cores: '3' } }],
   ['the same setting is edited', 'planned.setting-differs', 'guest-config', memory, { config: { memory: '4096' } }],
+  [
+    'a setting that was unset is set',
+    'planned.setting-differs',
+    'guest-config',
+    { input: { vmid: 101, cpuUnits: 200 } },
+    { config: { cpuunits: '50' } },
+  ],
   ['the guest moves', 'planned.step-differs', 'guest-config', memory, { guest: { node: 'beech' } }],
   [
     'a shutdown becomes necessary',

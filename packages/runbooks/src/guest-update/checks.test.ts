@@ -139,12 +139,20 @@ testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...working, '
   ],
 ])
 
+const savedBackup = { node: 'alder', volid: backup(19).volid }
+
 testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...backedUp }, [
   [
     'text was added to the notes',
     { 'backup.notes': `Steward, before update ${label}, keep` },
     'guest-update.nothing-to-clean',
   ],
+  [
+    'the update broke the guest',
+    reported({ backup: savedBackup, verdicts: { check: { kind: 'broken', lost: ['nginx'] } } }),
+    'guest-update.kept',
+  ],
+  ['the guest could not be checked', reported({ backup: savedBackup }), 'guest-update.kept'],
   ['the user has removed its protection', { files: [backup(19)] }, 'guest-update.nothing-to-clean'],
   ['the backup’s notes were edited', { 'backup.notes': 'keep' }, 'guest-update.nothing-to-clean'],
 ])

@@ -22,17 +22,21 @@ const deletion: Situation = {
   input: { node: 'alder', volid: orphan },
   files: [backup(19, { volid: orphan, vmid: 102 })],
 }
-const inUse: Row = ['a guest uses the volume', { 'storage.usersOf': [101] }, 'storage.in-use']
+const inUse = (used: string): Row => [
+  'a guest uses the volume',
+  { 'storage.usersOf': (volid) => (volid === used ? [101] : []) },
+  'storage.in-use',
+]
 const owned: Row = ['a guest has the volume’s VMID', { other: {} }, 'storage.owned']
 
 testChecks('storage-file-delete', deletion, [
   noQuorum,
-  inUse,
+  inUse(orphan),
   owned,
   ['the volume does not exist', { files: [] }, 'storage.not-downloaded'],
 ])
 
-testGuard('storage-file-delete', 'remove', deletion, [inUse, owned])
+testGuard('storage-file-delete', 'remove', deletion, [inUse(orphan), owned])
 
 const url = 'https://images.example/debian.qcow2'
 const download: Situation = {
@@ -58,4 +62,4 @@ testChecks('storage-download', download, [
   ['the file does not fit', { local: { free: gib - 1 } }, 'template.full'],
 ])
 
-testUndoGuard('storage-download', 'download', download, [inUse])
+testUndoGuard('storage-download', 'download', download, [inUse('local:import/debian.qcow2')])

@@ -184,6 +184,17 @@ test('secrets are never shown again, and are not sent to another server', async 
   expect(refusal).toMatchObject({ code: 'bad-input', fields: { server: expect.any(String) } })
 })
 
+test.each([
+  [{ to: 'other@example.org' }, ['password']],
+  [{ host: '127.0.0.2' }, []],
+  [{ port: '2' }, []],
+  [{ security: 'none' }, []],
+])('after a change of %j, an email target keeps the secrets %j', async (change, kept) => {
+  const settings = { host: '127.0.0.1', port: '1', security: 'tls', from: 'a@example.org', to: 'b@example.org' }
+  await save({ kind: 'email', enabled: false, settings, secrets: { password: 'secret' } })
+  expect((await save({ kind: 'email', enabled: false, settings: { ...settings, ...change } })).secrets).toEqual(kept)
+})
+
 test('a mail arrives unchanged, whatever a name contains', async () => {
   const mails: string[] = []
   const smtp = new SMTPServer({

@@ -42,7 +42,11 @@ testChecks('guest-rollback', existing, [
     { 'guest.snapshots': [snapshot('before', { state: 'prepare' })] },
     'savepoint.unfinished',
   ],
-  ['another guest uses the disk', { 'storage.usersOf': [102] }, 'safety.rollback-others'],
+  [
+    'another guest uses the disk',
+    { 'storage.usersOf': (volid) => (volid.startsWith('fast:vm-101-') ? [102] : []) },
+    'safety.rollback-others',
+  ],
   ['only the guest itself uses the disk', { 'storage.usersOf': [101] }, null],
   ['a thin pool has a newer snapshot', withNewer, null],
   ['a volume chain has a newer snapshot', { ...withNewer, fast: { kind: 'lvm' } }, 'snapshot.not-newest'],
