@@ -61,7 +61,8 @@ export class Simulator {
   readonly #sshPorts = new Map<string, SshPort>()
   readonly #dispatcher: string | undefined
   #isHeld = false
-  #changes = 0
+  /** Changes of ports and certificates that are still under way. */
+  readonly #changes = new Set<Promise<void>>()
   #speed: number
   #pve: PveVersion
   readonly #firstPort: number
@@ -108,15 +109,24 @@ export class Simulator {
     for (const port of this.#sshPorts.values()) port.forget()
     const known = this.#listeners
     for (const gone of known.slice(this.#world.nodes.size)) gone.close()
-    this.#changes += 1
-    await this.#listen(known).finally(() => (this.#changes -= 1))
+    await this.#track(this.#listen(known))
     return this.ready()
+  }
+
+  #track(change: Promise<void>): Promise<void> {
+    this.#changes.add(change)
+    return change.finally(() => this.#changes.delete(change))
+  }
+
+  /** Resolves when the nodes' ports and certificates match the world. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#changes)
   }
 
   /** Whether work is in progress that ends without the clock being advanced any further. */
   isBusy(): boolean {
     const commands = [...this.#sshPorts.values()].filter(({ isRunning }) => isRunning).length
-    return this.#changes > 0 || this.#world.scheduler.ahead() > 0 || commands > this.waitingPrograms
+    return this.#changes.size > 0 || this.#world.scheduler.ahead() > 0 || commands > this.waitingPrograms
   }
 
   ready(): SimulatorInfo {
@@ -192,7 +202,7 @@ export class Simulator {
     await this.#openProxy(world)
     for (const node of world.nodes.values()) this.#addSshPort(node.name)
     for (const port of this.#sshPorts.values()) await port.follow()
-    world.onNodeChange = (node) => void this.#follow(world, node)
+    world.onNodeChange = (node) => void this.#track(this.#follow(world, node))
     for (const node of world.nodes.values()) await this.#follow(world, node)
   }
 

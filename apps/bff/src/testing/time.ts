@@ -33,12 +33,17 @@ export const advanceOneTick = (): Promise<void> =>
     await advanceAll(stepMs)
   })
 
+const shortWaitSteps = 5
+/** Steps that are further apart belong to different waits. */
+const maxGapMs = 1000
+
 /**
  * A test may await something that needs time, such as a call that PVE answers after a lock's timeout. So time also
  * passes while this process has nothing to do, and no simulator works for it.
  */
 async function advanceWhileWaiting(): Promise<never> {
   const activity = () => `${steps} ${ioProgress()}`
+  let last = { steps, atMs: 0, inARow: 0 }
   for (;;) {
     const before = { activity: activity(), usage: performance.eventLoopUtilization() }
     await delay(stepMs / 2, undefined, { ref: false })
@@ -46,7 +51,11 @@ async function advanceWhileWaiting(): Promise<never> {
     if (!isUnchanged() || performance.eventLoopUtilization(before.usage).utilization > 0.5) continue
     await Promise.all([finishWork(), delay(stepMs / 2, undefined, { ref: false })])
     if (!isUnchanged()) continue
-    await advanceAll(stepMs)
+    const sinceMs = Math.round(performance.now() - last.atMs)
+    const inARow = last.steps === steps && sinceMs < maxGapMs ? last.inARow + 1 : 1
+    last = { steps: steps + 1, atMs: performance.now(), inARow }
+    // In a long wait, PVE's delays must not fall behind the timeouts of connections.
+    await advanceAll(inARow > shortWaitSteps ? sinceMs : stepMs)
     await finishWork()
   }
 }

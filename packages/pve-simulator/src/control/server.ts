@@ -103,7 +103,9 @@ async function serve(simulator: Simulator, request: IncomingMessage, response: S
       return reply(response, 404, {
         error: `There is no ${request.method ?? ''} ${path}. There are: ${Object.keys(routes).join(', ')}.`,
       })
-    reply(response, 200, await route(simulator, jsonFieldsOf(text === '' ? {} : JSON.parse(text))))
+    const result = await route(simulator, jsonFieldsOf(text === '' ? {} : JSON.parse(text)))
+    await simulator.settled()
+    reply(response, 200, result)
   } catch (error) {
     reply(response, error instanceof UsageError || error instanceof SyntaxError ? 400 : 500, {
       error: error instanceof Error ? error.message : String(error),

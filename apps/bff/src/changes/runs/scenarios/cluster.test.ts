@@ -75,6 +75,14 @@ test('two nodes join across a restart of Steward, and the connection of one beco
     return readings.quorum.present === 3 ? readings : null
   }, 'three votes')
   expect(quorum).toMatchObject({ state: 'quorate', expected: 3, needed: 2 })
+  // A node replaces its certificate some seconds after it has joined, and Steward learns the new one from the cluster.
+  await world.simulator.advance(1)
+  const { nodes } = await world.simulator.ask<typeof world.simulator>('/state')
+  await eventually(async () => {
+    world.steward.clock.jump(1)
+    const [connection] = await world.root.call('listConnections')
+    return nodes.every(({ fingerprint }, index) => connection?.endpoints[index]?.fingerprint === fingerprint)
+  }, 'the new certificates to be trusted')
 })
 
 /** A node that joins gets a certificate of the cluster. */

@@ -9,7 +9,7 @@ import { simulatorEnvironment, startSteward, type TestSteward } from '../../../t
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy'])
+  simulator = await openSimulator(['--scenario', 'healthy', '--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken.replace(/=.*/, '=00000000-0000-0000-0000-000000000000'))
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
