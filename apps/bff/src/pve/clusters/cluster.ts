@@ -383,7 +383,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       freeze = next
       for (const poller of pollers.all()) publish(poller)
     },
-    room: () => budget.room(clock.monotonic()),
+    room: () => budget.sustainedRoom(clock.monotonic()),
     noteGuest(guest) {
       for (const poller of pollers.all()) poller.noteGuest(guest)
     },

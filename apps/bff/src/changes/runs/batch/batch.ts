@@ -33,10 +33,10 @@ export const smallBatchSize = 20
  */
 const quickTurnMs = 100
 /**
- * The requests that one child run needs: its write, and two checks of the result. Everything else is read once for the
- * whole batch.
+ * The requests that one child run needs: its plan, its write, and a check before and after it. Everything else is read
+ * once for the whole batch.
  */
-const requestsPerChild = 3
+const requestsPerChild = 4
 
 /** The plan of one child run, as shown in the plan of its batch. */
 export type ChildPlan = { child: ChildRun; plan: RunPlan }

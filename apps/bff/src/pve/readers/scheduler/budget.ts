@@ -13,6 +13,8 @@ export type RequestBudget = {
   hasRoom(nowMs: number, watched: boolean): boolean
   /** How many low-priority requests may be sent for users now. */
   room(nowMs: number): number
+  /** The same for work that goes on for minutes, during which polling may come to use all of its own share. */
+  sustainedRoom(nowMs: number): number
   /** Until the returned function is called, Steward's own requests are counted without using up any room. */
   open(): () => void
 }
@@ -44,6 +46,11 @@ export function createRequestBudget(perMinute: number): RequestBudget {
     room(nowMs) {
       trim(nowMs)
       return Math.max(0, share() - stamps.filter(({ isFree }) => !isFree).length)
+    },
+    sustainedRoom(nowMs) {
+      const room = budget.room(nowMs)
+      const besidePolling = budget.perMinute - Math.ceil(share() / 2) - stamps.filter(({ own }) => !own).length
+      return Math.max(0, Math.min(room, besidePolling))
     },
     open() {
       let isOpen = true
