@@ -224,8 +224,8 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   await expect(progress(page)).toContainText('Shut down jellyfin Done', { timeout: 60_000 })
   // From the list, one click starts the guest without leaving the page.
   await navigate(page, '/c/home-lab/guests')
-  await page.getByRole('button', { name: 'Start jellyfin' }).click()
   const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin', exact: true }) })
+  await row.getByRole('button', { name: 'Start jellyfin' }).click()
   await expect(progress(page)).toContainText('Start jellyfin Done', { timeout: 60_000 })
   await row.getByLabel('More actions').click()
   await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
