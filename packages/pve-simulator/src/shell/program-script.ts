@@ -7,7 +7,7 @@ type Program = { control: string; node: string; program: string }
 const timerUnits = 'case "$*" in daemon-reload | *steward-network.timer) exit 0 ;; esac\n'
 
 /**
- * A script that stands in for a program of a node, and fetches its output from the control port. Bash does that in a
+ * A script that simulates a program of a node, and fetches its output from the control port. Bash does that in a
  * thirtieth of the time that Node needs to start, but the demo also runs on systems without it.
  */
 export function programScript(program: Program, hasBash: boolean = existsSync('/bin/bash')): string {

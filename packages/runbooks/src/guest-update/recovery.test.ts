@@ -136,7 +136,7 @@ test('an update takes, rolls back to and discards only its own snapshot', async 
   ])
 })
 
-test('the backup before an update pushes out no other, and no other stands in for it', async () => {
+test('the backup before an update prunes nothing, and is not confused with another', async () => {
   const step = await plannedStep('guest-update', 'backup', combine(planned, byBackup))
   expect(step.act).toMatchObject({ parameters: { storage: 'nas', remove: '0', protected: '1' } })
   expect(await step.isAlreadyDone?.(readerFor(backedUp))).toBe(true)

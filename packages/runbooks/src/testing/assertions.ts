@@ -9,7 +9,7 @@ export function expectReason(messages: readonly TranslatableMessage[], key: RunM
   const matches = messages.filter((message) => message.key === key)
   // With two matches, either check could be deleted unnoticed.
   expect(matches.length, `${key} in [${keys.join(', ')}]`).toBe(1)
-  // Tells tools/testing/check-coverage.ts where the message came from.
+  // Records the source of the message for tools/testing/check-coverage.ts.
   for (const message of matches) Reflect.get(message, Symbol.for('steward.asserted'))?.()
 }
 

@@ -10,7 +10,7 @@ import { randomWorld, type RandomWorld } from './worlds.ts'
 const mostWorlds = 20
 const drawsPerWorld = 12
 
-/** Runbooks that work on what another one leaves behind. */
+/** Runbooks that need the result of another runbook. */
 const preparedBy: Readonly<Record<string, string>> = {
   'guest-disk-attach': 'guest-disk-detach',
   'guest-disk-delete': 'guest-disk-detach',
