@@ -44,6 +44,13 @@ test.each<[string, (setup: Setup) => Promise<unknown>, number[]]>([
     expect(all.flatMap(({ id }, index) => (sessions.find(id, false) ? [] : [index]))).toEqual(ended)
 })
 
+test('saving a session that has just ended does not bring it back', async () => {
+  const { sessions, session, restart, id } = await setUp()
+  await sessions.end(session)
+  await sessions.save(session)
+  expect((await restart()).find(id, false)).toBeNull()
+})
+
 test('background requests do not extend a session', async () => {
   const { sessions, time, id } = await setUp()
   time.ms = sessionLimits.idleMs

@@ -264,9 +264,9 @@ export async function createSessions(deps: {
           await api.save(session)
     },
     async save(session) {
-      if (session.terminal) return
       // A session that has just ended must not be saved again.
-      if (session.run !== null) return sessions.has(session.idHash) ? saveKept(session, session.run) : undefined
+      if (session.terminal || !sessions.has(session.idHash)) return
+      if (session.run !== null) return saveKept(session, session.run)
       savedSeen.set(session, session.lastSeenAtMs)
       const holders = [...session.holders.values()].map(({ cluster, user }) => ({ cluster, user }))
       await store.save({
