@@ -1,0 +1,88 @@
+import { holdFlock, powerOffFromInside, handleGuestExit, handleGuestStart } from '../guests/power.ts'
+import { runStates } from '../world/description.ts'
+import { isRunning } from '../world/guest.ts'
+import type { World } from '../world/world.ts'
+import { guestOf, nodeOf, type WorldEvent } from './event-target.ts'
+import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
+import { addSnapshot } from './snapshots.ts'
+
+/**
+ * Writes these fields into the guest: `state`, `lock` (null removes it), `behaviour`, `agent`, `node`, `disksOn`,
+ * `config`.
+ */
+function setGuest(world: World, body: JsonFields): void {
+  const guest = guestOf(world, body)
+  const state = runStates.find((one) => one === stringField(body, 'state'))
+  if (state === 'stopped') handleGuestExit(world, guest)
+  else if (state !== undefined) {
+    if (!isRunning(guest)) handleGuestStart(world, guest)
+    guest.state = state
+    if (state === 'io-error') guest.failedWrites = 3
+  }
+  if (body.lock === null) delete guest.config.lock
+  else if (stringField(body, 'lock') !== undefined) guest.config.lock = stringField(body, 'lock') ?? ''
+  for (const [key, value] of Object.entries(jsonFieldsOf(body.config))) {
+    if (value === null) delete guest.config[key]
+    else if (typeof value === 'string' || typeof value === 'number') guest.config[key] = value
+  }
+  const behaviours = ['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'] as const
+  guest.behaviour = behaviours.find((one) => one === stringField(body, 'behaviour')) ?? guest.behaviour
+  guest.agent = (['alive', 'refuses', 'dead'] as const).find((one) => one === stringField(body, 'agent')) ?? guest.agent
+  guest.node = stringField(body, 'node') ?? guest.node
+  guest.disksOn = stringField(body, 'disksOn') ?? guest.disksOn
+  world.touch()
+}
+
+function startTask(world: World, body: JsonFields): { upid: string } {
+  const node = nodeOf(world, body)
+  const seconds = numberField(body, 'seconds')
+  const endsAs = stringField(body, 'endsAs')
+  const lines = arrayField(body, 'log').map(String)
+  const upid = world.tasks.start(
+    {
+      node: node.name,
+      type: stringField(body, 'taskType') ?? 'qmstart',
+      id: stringField(body, 'id') ?? '',
+      authid: stringField(body, 'user') ?? 'root@pam',
+    },
+    async (worker) => {
+      const guest = world.guests.get(Number(stringField(body, 'id')))
+      if (body.holdsLock === true && guest) await worker.lock(guest.flock, '')
+      for (const line of lines) worker.log(line)
+      if (seconds === undefined) await worker.forever()
+      else await worker.sleep(seconds)
+      if (endsAs !== undefined) throw new Error(endsAs)
+    },
+  )
+  return { upid }
+}
+
+function killTask(world: World, body: JsonFields): void {
+  const upid = stringField(body, 'upid')
+  const vmid = stringField(body, 'vmid')
+  const type = stringField(body, 'taskType')
+  const running = [...world.nodes.keys()].flatMap((node) => world.tasks.running(node))
+  const chosen = running.filter(
+    (task) =>
+      (upid === undefined || task.upid === upid) &&
+      (vmid === undefined || task.id === vmid) &&
+      (type === undefined || task.type === type),
+  )
+  for (const task of chosen) world.tasks.stop(task, body.hard === true)
+}
+
+export const guestEvents: Readonly<Record<string, WorldEvent>> = {
+  'guest-set': setGuest,
+  'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
+  'snapshot-add': (world, body) => addSnapshot(world, guestOf(world, body), body),
+  'task-start': startTask,
+  'task-kill': killTask,
+  'guest-cleanup-wait': (world, body) => holdFlock(world, guestOf(world, body), numberField(body, 'seconds') ?? 30),
+  'guest-lock-file-hold': (world, body) =>
+    holdFlock(
+      world,
+      guestOf(world, body),
+      numberField(body, 'seconds') ?? 3600,
+      stringField(body, 'command') ?? 'flock',
+    ),
+}

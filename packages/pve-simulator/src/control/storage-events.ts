@@ -1,0 +1,103 @@
+import { publishNodeMetrics } from '../stats/publish.ts'
+import { UsageError } from '../usage-error.ts'
+import { makeCeph } from '../world/ceph.ts'
+import { addUsedBytes, type Volume } from '../world/storage.ts'
+import type { World } from '../world/world.ts'
+import type { WorldEvent } from './event-target.ts'
+import { numberField, stringField, type JsonFields } from './input.ts'
+
+function hangStorage(world: World, body: JsonFields): void {
+  const id = stringField(body, 'storage') ?? ''
+  if (!world.storages.has(id)) throw new UsageError(`There is no storage "${id}".`)
+  const only = stringField(body, 'node')
+  for (const node of world.nodes.values()) if (only === undefined || only === node.name) node.hanging.add(id)
+}
+
+function recoverStorage(world: World, body: JsonFields): void {
+  const id = stringField(body, 'storage')
+  for (const node of world.nodes.values()) {
+    if (id === undefined) node.hanging.clear()
+    else node.hanging.delete(id)
+    world.scheduler.after(1, () => publishNodeMetrics(world, node))
+  }
+}
+
+export const storageEvents: Readonly<Record<string, WorldEvent>> = {
+  'storage-hang': hangStorage,
+  'storage-recover': recoverStorage,
+  'storage-set': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    if (storage) storage.content = stringField(body, 'content') ?? storage.content
+    world.touch()
+  },
+  'storage-fill': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    for (const key of storage?.used.keys() ?? [])
+      storage?.used.set(key, Math.floor((storage.total * (numberField(body, 'percent') ?? 100)) / 100))
+  },
+  // One large disk image fills a shared storage to `percent`. Deleting it frees the space again.
+  'storage-fill-with-file': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    if (!storage) return
+    const size = Math.floor((storage.total * (numberField(body, 'percent') ?? 100)) / 100) - (storage.used.get('') ?? 0)
+    const name = `import/${stringField(body, 'file') ?? ''}`
+    if (size <= 0 || storage.volumes.some((volume) => volume.name === name)) return
+    storage.volumes.push({ name, content: 'import', format: 'raw', size, ctime: world.seconds() })
+    addUsedBytes(storage, '', size)
+    world.touch()
+  },
+  // Damages all backups of a guest, so that their restore fails.
+  'backups-damage': (world, body) => {
+    const isHit = ({ content, vmid }: Volume) => content === 'backup' && vmid === numberField(body, 'vmid')
+    for (const storage of world.storages.values())
+      storage.volumes = storage.volumes.map((volume) => (isHit(volume) ? { ...volume, damaged: true } : volume))
+  },
+  // Adds the backup of a removed container that had this VMID.
+  'former-backup-add': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    if (!storage) return
+    const vmid = numberField(body, 'vmid') ?? 0
+    const name = `backup/vzdump-lxc-${vmid}-2025_01_01-00_00_00.tar.zst`
+    const ctime = Date.UTC(2025, 0) / 1000
+    storage.volumes.push({
+      name,
+      content: 'backup',
+      format: 'tar.zst',
+      size: 1024,
+      vmid,
+      ctime,
+      archived: { hostname: 'former' },
+    })
+  },
+  'backup-jobs-remove': (world) => {
+    world.jobs = []
+  },
+  // Writes a snippet as in a shell, on one node or on a shared storage.
+  'snippet-write': (world, body) => {
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    const [text, node] = [stringField(body, 'text') ?? '', stringField(body, 'node')]
+    storage?.volumes.push({
+      name: `snippets/${stringField(body, 'file') ?? ''}`,
+      content: 'snippets',
+      format: 'snippet',
+      size: Buffer.byteLength(text),
+      text,
+      ctime: world.seconds(),
+      ...(node !== undefined && { node }),
+    })
+  },
+  // Ceph with six OSDs: a `status` such as HEALTH_WARN, `check` and `message` of a failing check, and `up`, the number
+  // of running OSDs.
+  'ceph-set': (world, body) => {
+    const check = stringField(body, 'check')
+    const health =
+      (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((one) => one === stringField(body, 'status')) ?? 'HEALTH_OK'
+    const given = {
+      health,
+      checks: check === undefined ? [] : [check],
+      osds: 6,
+      osdsUp: numberField(body, 'up') ?? 6,
+    } as const
+    world.cephCluster = makeCeph(given, [...world.nodes.keys()], stringField(body, 'message'))
+  },
+}
