@@ -6,7 +6,8 @@ import type { ConnectionStore, StoredConnection } from '../../data/store/tables/
 import { unixSeconds } from '../../runtime/clock.ts'
 import { emptyInternalInput } from '../diagnosis/rule-inputs.ts'
 import { serverLoadOf, findCapacityOverload } from './capacity.ts'
-import { createCluster, type Cluster, type ClusterDeps } from './cluster.ts'
+import type { Cluster } from './cluster.ts'
+import { createCluster, type ClusterDeps } from './create-cluster.ts'
 import { createUserAccess } from './user-access.ts'
 
 /** All connected clusters. The first one that was connected decides who may change Steward's own settings. */

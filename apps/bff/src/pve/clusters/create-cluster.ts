@@ -1,0 +1,347 @@
+import type { ClusterStatus } from '@steward/contracts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'
+import PQueue from 'p-queue'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
+import type { ClusterStore } from '../../data/store/tables/clusters.ts'
+import type { StoredConnection } from '../../data/store/tables/connections.ts'
+import type { FindingStore } from '../../data/store/tables/findings.ts'
+import type { FreezeStore } from '../../data/store/tables/freezes.ts'
+import type { GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
+import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
+import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { accessFilterOf, fullAccess } from '../../users/access/visibility.ts'
+import { isAllowedAddress } from '../connections/allowed-addresses.ts'
+import { readingsToRecheck } from '../diagnosis/recheck.ts'
+import type { EventStreamHub } from '../live/hub.ts'
+import { createRunUpdatePublisher } from '../live/run-updates.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { createRequestBudget } from '../readers/scheduler/budget.ts'
+import { createHangGuard } from '../readers/scheduler/hang-guard.ts'
+import type { Cluster } from './cluster.ts'
+import { describeConnection, connectionState } from './connection-status.ts'
+import { pollingRequestPurpose, retryRecoveredNodes, divideTransport } from './divide-requests.ts'
+import { createGuestIdentities } from './guest-identities.ts'
+import { createNewObjectTracker } from './new-objects.ts'
+import { createPollers } from './pollers.ts'
+import { toStoredUserAccess, type UserAccess } from './user-access.ts'
+import { createClusterViews } from './views.ts'
+import { createConfirmedWebPages } from './web-pages.ts'
+
+const stateSaveMs = 5 * 60_000
+const newsLifeMs = 30 * 24 * 3600_000
+
+export type ClusterDeps = {
+  clock: Clock
+  log: Log
+  hub: EventStreamHub
+  clusterStore: ClusterStore
+  findings: FindingStore
+  freezes: FreezeStore
+  identities: GuestIdentityStore
+  webPages: WebPageStore
+  backupHistory: Pick<BackupHistoryStore, 'listings'>
+  /** Another connected cluster that this single node has joined. */
+  joined(record: StoredConnection): { cluster: string; name: string } | null
+  /** Rule input from Steward itself, in addition to the token's readings. */
+  own(cluster: string): InternalRuleInput
+  renumbered(cluster: string): Promise<readonly RenumberedGuest[]>
+  damagedBackups(cluster: string): Promise<DamagedBackups>
+  /** Called after the rules have evaluated new readings: a notification may be due at once. */
+  onJudged(): void
+  /** The newest ticket of a user who is signed in to this cluster. */
+  ticketOf(cluster: string, user: string): TicketAuth | null
+}
+
+export async function createCluster(deps: ClusterDeps, initial: StoredConnection): Promise<Cluster> {
+  const { clock, hub, log } = deps
+  const { id } = initial
+  let record = initial
+  const budget = createRequestBudget(budgetFor(initial))
+  const transport = createTransport({
+    endpoints: endpointsOf(initial),
+    now: () => clock.now(),
+    monotonic: () => clock.monotonic(),
+    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === pollingRequestPurpose),
+    isAllowedAddress,
+  })
+  const guard = createHangGuard({
+    now: () => clock.now(),
+    known: await deps.clusterStore.hangs(id),
+    save: (hangs) =>
+      void deps.clusterStore
+        .saveHangs(id, hangs)
+        .catch((error: unknown) => log.error({ err: error }, 'hung calls could not be saved')),
+  })
+  const divided = divideTransport(transport, guard)
+  const userAccess = new Map<string, UserAccess>()
+  const newObjects = createNewObjectTracker()
+  const joined = () => deps.joined(record)
+  const identities = await createGuestIdentities<ClusterPoller>({
+    cluster: id,
+    clock,
+    log,
+    store: deps.identities,
+    onReused(vmid, foundBy) {
+      for (const poller of new Set([foundBy, ...pollers.all()])) {
+        poller.forgetGuest(vmid)
+        pollers.diagnosisOf(poller).forgetGuest(vmid)
+      }
+    },
+  })
+  const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
+  const webPages = await createConfirmedWebPages(id, deps.webPages, guestSince)
+  let damagedBackups = await deps.damagedBackups(id)
+  const pollers = createPollers({
+    clock,
+    log,
+    hub,
+    store: deps.clusterStore,
+    findings: deps.findings,
+    budget,
+    transport,
+    reading: divided.own,
+    newObjects,
+    userAccess,
+    confirmedPage: webPages.confirmed,
+    guestSince,
+    storedListings: () => deps.backupHistory.listings(id),
+    damagedBackups: () => damagedBackups,
+    record: () => record,
+    own: () => deps.own(id),
+    renumbered: () => deps.renumbered(id),
+    ticketOf: (user) => deps.ticketOf(id, user),
+    askedAt: (poller) => views.askedAt(poller),
+    onClusterState: publish,
+    onHistory: (prefix) => views.publish(prefix, { type: 'changed', topic: 'history' }),
+  })
+  const { sharedPrefix, personalPrefix } = pollers
+  const views = createClusterViews({
+    clock,
+    hub,
+    diagnosisOf: (poller) => pollers.diagnosisOf(poller),
+    refresh: publish,
+    originOf(poller, access, vmid) {
+      const seesAll = poller === pollers.shared() && access.key === 'all'
+      const isUnconfirmed = identities.unconfirmed(poller).has(vmid)
+      return isUnconfirmed && !seesAll ? { since: Infinity, lastRun: Infinity } : identities.originOf(vmid)
+    },
+    shownOf: (poller) => ({
+      ...poller.clusterState(),
+      unconfirmed: identities.unconfirmed(poller),
+      findings: pollers.diagnosisOf(poller).findings(),
+      ...(poller === pollers.shared() && { held: newObjects.held }),
+    }),
+    statusOf(poller): ClusterStatus {
+      const pollerStatus = poller.status()
+      const connection = connectionState(record, { transport, joined: joined(), reading: pollerStatus.connection })
+      return { ...pollerStatus, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
+    },
+  })
+
+  /** Called for a new cluster state, and when only the time of reading has changed. */
+  function publish(poller: ClusterPoller) {
+    const { nodes, memory } = poller.clusterState()
+    budget.perMinute = budgetFor(record, nodes.size)
+    for (const { name, startedAt } of nodes.values()) {
+      const presence = memory.presence.get(name)
+      const returnedAt = presence?.online ? presence.since : null
+      const seen = { metricsChangedAt: poller.metricsChangedAt(name), startedAt, returnedAt }
+      guard.observe(name, seen)
+      retryRecoveredNodes(transport, name, seen)
+    }
+    identities.unconfirmed(poller)
+    poller.gathered().backups.update(poller.clusterState().guests)
+    pollers.diagnosisOf(poller).update(poller, identities.reused())
+    if (poller === pollers.shared()) deps.onJudged()
+    if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
+    views.update(poller)
+  }
+
+  let freeze = await deps.freezes.read(id)
+  let news = await deps.clusterStore.news(id)
+  let savedAtMs = clock.monotonic()
+  let stalledChecks = 0
+  /** Restarts of the pollers run one after the other. */
+  const restarts = new PQueue({ concurrency: 1 })
+  const cluster: Cluster = {
+    get record() {
+      return record
+    },
+    transport,
+    guard,
+    userAccess,
+    realms: null,
+    newObjects,
+    identities,
+    webPages,
+    api: (auth) => createApi(divided.of(auth), auth),
+    reader: () => pollers.reader(),
+    attend: (user) => pollers.attend(user),
+    dismiss: (user) => pollers.dismiss(user),
+    sharedPoller: () => pollers.shared(),
+    sharedFindings() {
+      const shared = pollers.shared()
+      return shared && pollers.diagnosisOf(shared).findings()
+    },
+    async tellNow() {
+      const shared = pollers.shared()
+      if (shared) await pollers.diagnosisOf(shared).tellNow()
+    },
+    isWell() {
+      const shared = pollers.shared()
+      return !cluster.isStalled() && !(shared && pollers.diagnosisOf(shared).judgement().saveFailed)
+    },
+    isStalled: () => pollers.all().some((poller) => poller.isStalled()),
+    reportStall() {
+      const before = stalledChecks
+      stalledChecks = cluster.isStalled() ? before + 1 : 0
+      // After the whole process was suspended, reading is late for a moment and then catches up by itself.
+      if (stalledChecks === 3) log.error({ cluster: id }, 'reading has stalled')
+      else if (stalledChecks > 0 || before === 0) return
+      for (const poller of pollers.all()) views.update(poller)
+    },
+    restartReading: () =>
+      restarts.add(async () => {
+        const users = pollers.users()
+        await cluster
+          .saveClusterState()
+          .catch((error: unknown) => log.warn({ err: error }, 'the cluster state was not saved'))
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+        for (const user of users) pollers.attend(user)
+      }),
+    clusterView(user) {
+      const shared = pollers.shared()
+      if (shared)
+        return views.of(shared, sharedPrefix, userAccess.get(user)?.access ?? accessFilterOf(user, {}, new Set()))
+      const poller = pollers.of(user)
+      return poller ? views.of(poller, personalPrefix(user), fullAccess) : null
+    },
+    clusterViewWith(access) {
+      const shared = pollers.shared()
+      return shared && views.of(shared, sharedPrefix, access)
+    },
+    terminalView() {
+      const poller = pollers.any()
+      return poller && views.of(poller, pollers.shared() ? sharedPrefix : `${id}/terminal/`, fullAccess)
+    },
+    async setUserAccess(viewer, keep) {
+      const before = userAccess.get(viewer.user)
+      userAccess.set(viewer.user, viewer)
+      // An open stream keeps the access that it was opened with, so a withdrawn permission must end it.
+      if (before?.access.key !== viewer.access.key) hub.closeUser({ cluster: id, user: viewer.user })
+      if (keep) await deps.clusterStore.saveViewer(toStoredUserAccess(id, viewer))
+    },
+    showNewObjects(upTo) {
+      const shared = pollers.shared()
+      if (newObjects.release(upTo) && shared) publish(shared)
+    },
+    members: () =>
+      [...(pollers.any()?.clusterState().nodes.values() ?? [])]
+        .filter(({ ghost }) => !ghost)
+        .map(({ name }) => name)
+        .toSorted(),
+    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.clusterState().guests.size)),
+    connection: () =>
+      describeConnection(record, {
+        transport,
+        pollerStatus: pollers.any()?.status() ?? null,
+        realms: cluster.realms,
+        joined: joined(),
+        budget,
+        nowMs: clock.monotonic(),
+      }),
+    news: () => (news && clock.now() - news.at * 1000 < newsLifeMs ? news : null),
+    async noteNews(next) {
+      await deps.clusterStore.saveNews(id, next)
+      news = next
+    },
+    async apply(next) {
+      const readingChanged = next.reading !== record.reading || next.token !== record.token
+      record = next
+      transport.update(endpointsOf(next))
+      budget.perMinute = budgetFor(next, pollers.any()?.clusterState().nodes.size)
+      if (!readingChanged) return cluster.wake()
+      await restarts.add(async () => {
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+      })
+    },
+    wake() {
+      for (const poller of pollers.all()) poller.wake()
+    },
+    async recheck() {
+      const shared = pollers.shared()
+      if (shared?.status().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
+      await shared.readNow(readingsToRecheck(pollers.diagnosisOf(shared).findings().values()))
+    },
+    get freeze() {
+      // A freeze ends by itself at its time.
+      return freeze?.until !== null && freeze !== null && freeze.until * 1000 <= clock.now() ? null : freeze
+    },
+    async changeFreeze(next) {
+      await deps.freezes.save(id, next)
+      freeze = next
+      for (const poller of pollers.all()) publish(poller)
+    },
+    room: () => budget.sustainedRoom(clock.monotonic()),
+    noteGuest(guest) {
+      for (const poller of pollers.all()) poller.noteGuest(guest)
+    },
+    noteWritten(vmid) {
+      for (const poller of pollers.all()) poller.noteWritten(vmid)
+    },
+    showChange() {
+      for (const poller of pollers.all()) poller.showNow()
+    },
+    async reloadDamagedBackups() {
+      damagedBackups = await deps.damagedBackups(id)
+      for (const poller of pollers.all()) poller.gathered().backups.update(poller.clusterState().guests)
+      cluster.showChange()
+      cluster.publishChange('backups')
+    },
+    publishRun: createRunUpdatePublisher((message) => views.publish('', message)),
+    publishChange: (topic) => views.publish('', { type: 'changed', topic }),
+    prune() {
+      views.prune()
+      if (clock.monotonic() - savedAtMs <= stateSaveMs) return
+      savedAtMs = clock.monotonic()
+      cluster
+        .saveClusterState()
+        .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved'))
+    },
+    saveClusterState: () => pollers.saveClusterState(),
+    async stop() {
+      await restarts.onIdle()
+      await cluster.saveClusterState()
+      await pollers.stop()
+      await identities.save()
+      views.close()
+      await transport.close()
+    },
+  }
+  await pollers.startShared()
+  return cluster
+}
+
+/**
+ * The request budget grows with the number of nodes: the default allows a reading of every node and a slow sweep of the
+ * guests' configurations. Nodes without a known address count too, because they are read through the others.
+ */
+const budgetFor = ({ endpoints }: StoredConnection, members = 0) =>
+  120 + Math.max(0, endpoints.length - 3, members - 3) * 8
+
+const endpointsOf = (record: StoredConnection) =>
+  record.endpoints.map((endpoint) => ({
+    name: endpoint.node ?? `${endpoint.host}:${endpoint.port}`,
+    host: endpoint.host,
+    port: endpoint.port,
+    fingerprint: endpoint.fingerprint,
+    aside: endpoint.removedAt !== undefined,
+  }))
