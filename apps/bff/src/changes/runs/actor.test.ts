@@ -60,18 +60,18 @@ const guest = { kind: 'guest', id: '101' }
 const ofNode = { subject: { kind: 'node', id: 'alder' } }
 const auditsNode: PermissionMap = { '/nodes/alder': { 'Sys.Audit': 1 } }
 
-test.each<[string, boolean, ActorSetUp & { record?: object; plan?: object; view?: string }]>([
+test.each<[string, boolean, ActorSetUp & { record?: object; plan?: object; seesAll?: boolean }]>([
   ['the user sees its guest', true, {}],
   ['the guest is hidden', false, { seesGuest: false }],
   ['the user started it', true, { seesGuest: false, user: 'lena@pve' }],
   ['a token acts for the user', true, { seesGuest: false, record: { actor: token({ owner: 'mia@pve' }) } }],
   ['the user is an administrator', true, { seesGuest: false, permissions: { '/': { 'Sys.Modify': 1 } } }],
   ['it was about a former guest', false, { record: { id: 5 } }],
-  ['it was about a former guest, and the user sees everything', true, { record: { id: 5 }, view: 'all' }],
+  ['it was about a former guest, and the user sees everything', true, { record: { id: 5 }, seesAll: true }],
   [
     'it was about a former guest, and the user only has their own readings',
     false,
-    { record: { id: 5 }, view: 'all', hasReadingToken: false },
+    { record: { id: 5 }, seesAll: true, hasReadingToken: false },
   ],
   ['it also changes an unknown guest', false, { plan: { holds: [guest, { ...guest, id: '102' }] } }],
   ['it also changes another cluster', false, { plan: { holds: [guest, { ...guest, cluster: 'office' }] } }],
@@ -79,10 +79,10 @@ test.each<[string, boolean, ActorSetUp & { record?: object; plan?: object; view?
   ['the user does not audit its node', false, { plan: ofNode }],
   ['its node has a hidden guest', false, { plan: ofNode, permissions: auditsNode, seesGuest: false }],
   ['it is about a storage', false, { plan: { subject: { kind: 'storage', id: 'alder' } }, permissions: auditsNode }],
-])('if %s, a run is visible: %s', (_, isVisible, { record, plan, view, ...setUp }) => {
+])('if %s, a run is visible: %s', (_, isVisible, { record, plan, seesAll, ...setUp }) => {
   const viewer = fakeActor({ user: 'mia@pve', permissions: {}, ...setUp })
   Object.assign(viewer.clusterView, { originOf: () => ({ lastRun: 5 }) })
-  Object.assign(viewer.clusterView.view.access, { key: view })
+  Object.assign(viewer.clusterView.view.access, { seesAll })
   const run = {
     record: { id: 6, user: 'lena@pve', actor: { kind: 'user' }, ...record },
     plan: { subject: guest, ...plan },

@@ -86,8 +86,7 @@ export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean 
   if (record.user === viewer.user || ownerOf(record) === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
-  const seesAll =
-    viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.key === 'all'
+  const seesAll = viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.seesAll
   // The run may be about a former guest with the same VMID.
   const seesItsGuest = (vmid: string) =>
     canSeeGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)

@@ -57,7 +57,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
   /** Hides the names of unchecked nodes and guests, and the problem counts, from users who may not see everything. */
   function forAccess({ diagnosis, view }: ClusterView): RulesReply {
     const reply = diagnosis.rules()
-    if (view.access.key === 'all') return reply
+    if (view.access.seesAll) return reply
     const rules = reply.rules.map((rule) => ({
       ...rule,
       findings: 0,
@@ -86,7 +86,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
       const clusterView = await requestAuth.readingView(request, params.cluster)
       const reply = forAccess(clusterView)
       // Exclusions name guests and tags that other users may not see.
-      return clusterView.view.access.key === 'all' || requestAuth.maySet(request, params.cluster)
+      return clusterView.view.access.seesAll || requestAuth.maySet(request, params.cluster)
         ? reply
         : { ...reply, settings: { ...reply.settings, ignores: [] } }
     },

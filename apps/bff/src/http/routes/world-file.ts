@@ -11,7 +11,7 @@ export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 
     // Only users with their own ticket may see configurations.
     requestAuth.ticket(request, params.cluster)
     const { view, poller } = requestAuth.clusterView(request, params.cluster).clusterView
-    if (view.access.key !== 'all')
+    if (!view.access.seesAll)
       throw new AppError('pve-refused', 'This needs PVEAuditor on / of the cluster.', {
         reason: { key: 'auditor-needed' },
       })

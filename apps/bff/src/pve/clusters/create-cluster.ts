@@ -125,7 +125,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     diagnosisOf: (poller) => pollers.diagnosisOf(poller),
     refresh: publish,
     originOf(poller, access, vmid) {
-      const seesAll = poller === pollers.shared() && access.key === 'all'
+      const seesAll = poller === pollers.shared() && access.seesAll
       const isUnconfirmed = identities.unconfirmed(poller).has(vmid)
       return isUnconfirmed && !seesAll ? { since: Infinity, lastRun: Infinity } : identities.originOf(vmid)
     },

@@ -36,7 +36,7 @@ export async function listEvents(
     since,
     changes: changes.slice(0, most),
     more: Math.max(0, changes.length - most),
-    problems: clusterView.view.access.key === 'all' ? (await store.problems(cluster, since)).filter(isNews) : null,
+    problems: clusterView.view.access.seesAll ? (await store.problems(cluster, since)).filter(isNews) : null,
     storages: await growthOf({ store, cluster, sees, since, now }),
   }
 }
@@ -45,7 +45,7 @@ type Sees = (subject: Pick<StoredHistorySubject, 'kind' | 'subject' | 'since' | 
 
 function sightOf(clusterView: HistoryDeps['clusterView']): Sees {
   const { view, poller } = clusterView
-  if (view.access.key === 'all') return () => true
+  if (view.access.seesAll) return () => true
   const { nodes } = poller.clusterState()
   const seen = new Set([
     ...view.rows('guests').map(({ id }) => historyKeyOf('guest', id)),

@@ -31,7 +31,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
   if (own === null) throw new AppError('not-found', 'There is no such object, or you may not see it.')
   // A removed object is known only by its id, and other users may have been allowed to see it. Its successor is listed
   // a few seconds before it has a history.
-  if (subject?.goneAt && clusterView.view.access.key !== 'all') return null
+  if (subject?.goneAt && !clusterView.view.access.seesAll) return null
   if (!subject || (subject.goneAt === null && !belongsToCurrentObject(clusterView, subject))) return null
   const now = unixSeconds(clock)
   const to = subject.goneAt ?? now
@@ -41,8 +41,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
     store.watched(cluster, from),
     store.series(subject.id, Math.min(from, to - trendSec)),
   ])
-  const problems =
-    clusterView.view.access.key === 'all' ? await store.problems(cluster, from, { kind, subject: own }) : null
+  const problems = clusterView.view.access.seesAll ? await store.problems(cluster, from, { kind, subject: own }) : null
   return {
     name: subject.name,
     since: subject.since,
@@ -65,7 +64,7 @@ const upTo = (watched: readonly PollingPeriod[], to: number): PollingPeriod[] =>
 
 /** The id under which an object's history is stored; null if the user may not see it. */
 function visibleId({ view, poller }: VisibleHistory, kind: HistoryKind, id: string): string | null {
-  const all = view.access.key === 'all'
+  const all = view.access.seesAll
   if (kind === 'guest') return all || view.rows('guests').some((row) => row.id === id) ? id : null
   if (kind === 'node') {
     // The filter returns the same row object if its metrics may be seen.

@@ -74,6 +74,14 @@ test('a list is serialised once, and users who see less get their own patches', 
   ).not.toMatch(/"(100|103)"/)
 })
 
+test('an auditor of the whole cluster gets no addresses from the agent without its permission', () => {
+  const state = clusterState(1000, [guest(100, 0.1)])
+  const row = { ...state.guests.get('100')!, addresses: [{ text: '192.0.2.7', toldAt: 5 }] }
+  const access = accessFilterOf('a@pve', { '/': { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 } }, new Set())
+  const view = createFilteredCollections(access, { ...shown(state), guests: new Map([['100', row]]) }, 1000, 1)
+  expect(listOf(view.bytes('guests')).rows).toMatchObject([{ id: '100', addresses: [] }])
+})
+
 test('without changes no patch is sent, only the time of the newest reading', () => {
   const first = clusterState(1000, [guest(100, 0.1)])
   const view = createFilteredCollections(fullAccess, shown(first), 1000, 1)

@@ -1,6 +1,6 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
 import { diffRows, type ClusterState } from '@steward/cluster-state'
-import type { AccessFilter } from '../../users/access/visibility.ts'
+import { fullAccess, type AccessFilter } from '../../users/access/visibility.ts'
 import { vmidOfFinding } from '../diagnosis/finding-lifecycle.ts'
 import { createRedactor, type Redactor } from './redact.ts'
 
@@ -53,7 +53,7 @@ export function createFilteredCollections(
     name: N,
     rows: ReadonlyMap<string, Collections[N]>,
   ): ReadonlyMap<string, Collections[N]> {
-    if (access.key === 'all') return rows
+    if (access.row[name] === fullAccess.row[name]) return rows
     const seen = new Map<string, Collections[N]>()
     for (const [id, row] of rows) {
       const visible = onceARow(redacted, row, access.row[name])
@@ -66,7 +66,7 @@ export function createFilteredCollections(
     const storages = withoutHeld('storage', filter('storages', source.storages), source.held)
     const nodes = filter('nodes', source.nodes)
     const tasks = filter('tasks', source.tasks)
-    if (access.key === 'all' && !source.held?.size) return { guests, storages, nodes, tasks, findings: source.findings }
+    if (access.seesAll && !source.held?.size) return { guests, storages, nodes, tasks, findings: source.findings }
     const names = createRedactor(source, { guests, storages }, source.nodes.keys())
     return {
       guests: new Map(
@@ -80,7 +80,7 @@ export function createFilteredCollections(
   }
 
   function isUnconfirmed({ unconfirmed }: CollectionSource, vmid: string): boolean {
-    return access.key !== 'all' && (unconfirmed?.has(vmid) ?? false)
+    return !access.seesAll && (unconfirmed?.has(vmid) ?? false)
   }
 
   function findingsFor(
@@ -90,7 +90,7 @@ export function createFilteredCollections(
   ): CollectionSource['findings'] {
     // The finding of a guest that is not listed may be that of a removed one, whose VMID the user has now.
     const isOfAnother = (vmid: string | null) =>
-      access.key !== 'all' && vmid !== null && (!guests.has(vmid) || isUnconfirmed(source, vmid))
+      !access.seesAll && vmid !== null && (!guests.has(vmid) || isUnconfirmed(source, vmid))
     if (names.key !== unnamed.key) unnamed = { key: names.key, rows: new WeakMap() }
     const shown = new Map<string, FindingRow>()
     for (const [id, row] of filter('findings', source.findings))

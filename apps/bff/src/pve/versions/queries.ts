@@ -141,7 +141,7 @@ function sightOf({
 }: VersionViewer): (objects: VersionedObjectSelector) => boolean {
   // A user's own reading is never filtered, but says nothing about what the token has read.
   const isShared = poller === cluster.sharedPoller()
-  if (isShared && view.access.key === 'all') return ({ kind }) => seesAccess || !ofAccess.has(kind)
+  if (isShared && view.access.seesAll) return ({ kind }) => seesAccess || !ofAccess.has(kind)
   const guests = new Set(view.rows('guests').map(({ id }) => id))
   const storages = new Set(view.rows('storages').map(({ storage }) => storage))
   return ({ kind, subject = '' }) => {

@@ -35,8 +35,10 @@ describe('permissions', () => {
   })
 
   test('users who may see everything share a view, and so do users with equal permissions', () => {
-    expect(accessFilterOf('a@pve', auditor, new Set())).toBe(fullAccess)
-    expect(accessFilterOf('b@pve', auditor, new Set())).toBe(fullAccess)
+    const withAgent = { ...auditor, '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 } }
+    expect(accessFilterOf('a@pve', withAgent, new Set())).toBe(fullAccess)
+    expect(accessFilterOf('b@pve', withAgent, new Set())).toBe(fullAccess)
+    expect(accessFilterOf('a@pve', auditor, new Set()).key).toBe(accessFilterOf('b@pve', auditor, new Set()).key)
     const some: PermissionMap = { '/vms/100': { 'VM.Audit': 1 } }
     expect(accessFilterOf('a@pve', some, new Set()).key).toBe(accessFilterOf('a@pve', { ...some }, new Set()).key)
     // Users see their own tasks, so those without Sys.Audit never share a view.
@@ -60,6 +62,19 @@ describe('permissions', () => {
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 })?.address?.text).toBe('192.0.2.7')
     // The permission to run commands in a guest includes the lesser agent permissions.
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Unrestricted': 1 })?.address?.text).toBe('192.0.2.7')
+  })
+
+  test.each<[PermissionMap, boolean]>([
+    [{}, false],
+    [{ '/vms': { 'VM.Audit': 1, 'VM.Monitor': 1 } }, true],
+    [{ '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Unrestricted': 1 } }, true],
+    [{ '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Audit': 0 } }, false],
+    [{ '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 }, '/vms/100': { 'VM.Audit': 1 } }, false],
+  ])('an auditor of the whole cluster with %j sees addresses from the agent: %s', (more, isShown) => {
+    const addresses = [{ text: '192.0.2.7', toldAt: 5 }]
+    const access = accessFilterOf('a@pve', { ...auditor, ...more }, new Set())
+    expect(access.row.guests({ ...guest('100'), addresses })?.addresses).toEqual(isShown ? addresses : [])
+    expect(access.seesAll).toBe(true)
   })
 
   test('a permission on a pool covers its members', () => {
@@ -101,7 +116,8 @@ describe('an auditor with one restriction', () => {
     [{ '/nodes': other }, [], ['metrics', 'nodeProblem']],
     [{ '/nodes/a': other }, [], ['metrics', 'nodeProblem']],
   ])('with %j and without %j does not see %j', (narrower, denied, hidden) => {
-    const { row } = accessFilterOf('a@pve', { ...auditor, ...narrower }, new Set(denied))
+    const { row, seesAll } = accessFilterOf('a@pve', { ...auditor, ...narrower }, new Set(denied))
+    expect(seesAll).toBe(hidden.length + denied.length === 0)
     const seen = {
       guest: row.guests(guest('100')),
       storage: row.storages({ id: 'a/nas', storage: 'nas' } as never),

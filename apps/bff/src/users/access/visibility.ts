@@ -20,6 +20,8 @@ export type PermissionMap = Record<string, Record<string, number>>
 export type AccessFilter = {
   /** Equal for users with the same access. */
   key: string
+  /** No guest, storage, node or task is hidden. Data from guest agents may still be. */
+  seesAll: boolean
   row: { [N in CollectionName]: (row: Collections[N]) => Collections[N] | null }
   cluster(clusterStatus: ClusterStatus): ClusterStatus
 }
@@ -35,6 +37,7 @@ export const isOutdatedGuestDenyKey = (key: string): boolean => key.startsWith(o
 /** Shows everything: for the command line, and for readings made with the user's own ticket. */
 export const fullAccess: AccessFilter = {
   key: 'all',
+  seesAll: true,
   row: {
     guests: (row) => row,
     nodes: (row) => row,
@@ -53,12 +56,18 @@ export const fullAccess: AccessFilter = {
 export function accessFilterOf(user: string, permissions: PermissionMap, denied: ReadonlySet<string>): AccessFilter {
   const audit = hasPrivilegeAt(permissions, '/', 'Sys.Audit')
   const everything = audit && auditPrivileges.every(([root, privilege]) => coversAllBelow(permissions, root, privilege))
-  if (everything && [...denied].every(isOutdatedGuestDenyKey)) return fullAccess
+  const key = createHash('sha256')
+    .update(JSON.stringify([audit ? '' : user, canonical(permissions), [...denied].toSorted()]))
+    .digest('hex')
+    .slice(0, 16)
+  if (everything && [...denied].every(isOutdatedGuestDenyKey)) {
+    // Before PVE 9, the role PVEAuditor does not include the agent.
+    if (guestAgentPrivileges.some((privilege) => coversAllBelow(permissions, '/vms', privilege))) return fullAccess
+    return { ...fullAccess, key, row: { ...fullAccess.row, guests: (row) => withoutAgent(permissions, row) } }
+  }
   return {
-    key: createHash('sha256')
-      .update(JSON.stringify([audit ? '' : user, canonical(permissions), [...denied].toSorted()]))
-      .digest('hex')
-      .slice(0, 16),
+    key,
+    seesAll: false,
     row: {
       guests: (row) => (seesGuest(permissions, denied, row) ? withoutAgent(permissions, row) : null),
       nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),

@@ -2,7 +2,7 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { accessFilterOf, fullAccess } from '../../../users/access/visibility.ts'
+import { accessFilterOf } from '../../../users/access/visibility.ts'
 
 const lifeMs = 600_000
 
@@ -20,7 +20,7 @@ export function createReadOnlyFollowers(clock: Clock) {
     const last = known.get(id)
     if (last?.token === token && last.until > clock.monotonic()) return last.sees
     const permissions = (await api.call('accessPermissions', {})).data
-    const sees = accessFilterOf('', permissions, new Set()) === fullAccess
+    const sees = accessFilterOf('', permissions, new Set()).seesAll
     known.set(id, { token, sees, until: clock.monotonic() + lifeMs })
     return sees
   }
