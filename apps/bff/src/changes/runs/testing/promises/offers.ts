@@ -85,6 +85,7 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
   'backup-protect': (draw, world) => ({ ...anyBackup(draw, world), protected: draw.chance(0.7) }),
   'backup-note': (draw, world) => ({ ...anyBackup(draw, world), notes: 'before the upgrade' }),
   'backup-delete': anyBackup,
+  'backup-protect-former': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-boot-order': (draw, world) => {
     const guest = draw.one(world.guests.filter(({ kind }) => kind === 'qemu'))
     const disks = parseDisks(world.configs.get(guest.id) ?? {}).filter(isDataDisk)

@@ -288,7 +288,10 @@ function withSnapshots(draw: SeededRandom, guest: RandomGuest, storages: readonl
   }
 }
 
-/** With a backup of each VM. It may be disabled, as by users whose server sleeps by day. */
+/**
+ * With a VM's backup for each VMID; under that of a container, it is a former guest's. The server may be disabled, as
+ * by users whose server sleeps by day.
+ */
 const backupServer = (draw: SeededRandom, guests: readonly RandomGuest[]): RandomStorage => ({
   id: 'serverone',
   type: 'pbs',
@@ -297,20 +300,18 @@ const backupServer = (draw: SeededRandom, guests: readonly RandomGuest[]): Rando
   total: 7000 * gib,
   disabled: draw.chance(0.3),
   config: { server: '192.168.1.6', datastore: 'home' },
-  volumes: guests
-    .filter(({ type }) => type === 'qemu')
-    .map(({ vmid }) => ({
-      name: `backup/vm/${vmid}/2026-01-01T02:00:00Z`,
-      content: 'backup',
-      format: 'pbs-vm',
-      size: 6 * gib,
-      vmid,
-      age: 9 * 3600,
-      verification: {
-        state: draw.one(['ok', 'ok', 'failed']),
-        upid: 'UPID:attic:000002A1:0004C0DE:00000012:6A1B2C3D:verificationjob:home:root@pam:',
-      },
-    })),
+  volumes: guests.map(({ vmid, type }) => ({
+    name: `backup/vm/${vmid}/2026-01-01T02:00:00Z`,
+    content: 'backup',
+    format: 'pbs-vm',
+    size: 6 * gib,
+    vmid,
+    age: 9 * 3600,
+    verification: {
+      state: type === 'qemu' ? draw.one(['ok', 'ok', 'failed']) : 'ok',
+      upid: 'UPID:attic:000002A1:0004C0DE:00000012:6A1B2C3D:verificationjob:home:root@pam:',
+    },
+  })),
 })
 
 /** PVE replicates only guests whose volumes are all on ZFS. */
