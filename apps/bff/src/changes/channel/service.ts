@@ -96,18 +96,17 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       return stateOf(channel) === 'outdated' && ended.status === refusedExitStatus ? null : ended
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error
-      await keepFailure(channel, error)
+      await saveResult(channel, failureFields(error))
       return error
     }
   }
 
-  /** The failure is kept, so that the reason can be shown later. */
-  const keepFailure = (channel: StoredSshAccess, failure: SshFailure) =>
-    store.save({
-      ...channel,
-      problem: `${failure.kind}: ${failure.message}`,
-      ...(failure.seen !== null && { seenHostKey: failure.seen }),
-    })
+  /** A connection can last minutes. Its result is dropped if the access was removed or replaced meanwhile. */
+  async function saveResult(used: StoredSshAccess, result: Partial<StoredSshAccess>): Promise<void> {
+    const current = await find(used.cluster, used.node)
+    if (current?.host === used.host && current.port === used.port && current.hostKey === used.hostKey)
+      await store.save({ ...current, ...result })
+  }
 
   async function note(cluster: Cluster, actor: Requester, entry: { action: string; detail: string; ok?: boolean }) {
     await audit.append({
@@ -159,7 +158,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       } catch (error) {
         if (!(error instanceof SshFailure)) throw error
         if (error.kind === 'refused-address') throw new AppError('address-refused', error.message)
-        await keepFailure(channel, error)
+        await store.save({ ...channel, ...failureFields(error) })
       }
       await note(cluster, actor, { action: 'channel-set-up', detail: `${node} ${host}:${port}` })
       return read(cluster)
@@ -182,11 +181,11 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
         const probes = await (await ssh()).verifySshAccess(target)
         const ok = probes.every((probe) => probe.ok)
         const proven = ok ? { provenAt: unixSeconds(clock), provenDigest: dispatcherDigest } : unproven
-        await store.save({ ...channel, ...proven, probes, problem: null, seenHostKey: channel.hostKey })
+        await saveResult(channel, { ...proven, probes, problem: null, seenHostKey: channel.hostKey })
         await note(cluster, actor, { action: 'channel-proof', detail: node, ok })
       } catch (error) {
         if (!(error instanceof SshFailure)) throw error
-        await keepFailure({ ...channel, ...unproven, probes: [] }, error)
+        await saveResult(channel, { ...unproven, probes: [], ...failureFields(error) })
         await note(cluster, actor, { action: 'channel-proof', detail: `${node} ${error.kind}`, ok: false })
         throw new AppError(error.kind === 'host-key-changed' ? 'host-key-changed' : 'channel-away', error.message)
       }
@@ -220,6 +219,12 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
 }
 
 const unproven = { provenAt: null, provenDigest: null }
+
+/** A failure is stored, so that the reason can be shown later. */
+const failureFields = ({ kind, message, seen }: SshFailure): Partial<StoredSshAccess> => ({
+  problem: `${kind}: ${message}`,
+  ...(seen !== null && { seenHostKey: seen }),
+})
 
 const fresh = (cluster: string, node: string, { host, port }: SshAddress): StoredSshAccess => ({
   cluster,
