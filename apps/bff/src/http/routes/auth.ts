@@ -37,6 +37,7 @@ export type RequestAuth = {
   readingView(request: FastifyRequest, clusterId: string): Promise<ClusterView>
   /** The PVE token of a script as an actor; null if the request has none. */
   scriptActor(request: FastifyRequest, clusterId: string): Promise<Actor | null>
+  scriptPermissions: ScriptTokens['permissions']
   /** Returns the user's own PVE ticket. Throws for read-only sessions. */
   ticket(request: FastifyRequest, clusterId: string): { cluster: Cluster; user: string; auth: TicketAuth }
   /**
@@ -151,6 +152,7 @@ export function createRequestAuth({
     },
     scriptActor: async (request, clusterId) =>
       request.headers.authorization === undefined ? null : scripts.actor(request, registry.get(clusterId)),
+    scriptPermissions: (request, cluster) => scripts.permissions(request, cluster),
     ticket(request, clusterId) {
       const session = requestAuth.require(request)
       const cluster = registry.get(clusterId)

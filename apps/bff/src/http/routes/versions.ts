@@ -13,7 +13,7 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
     const clusterView = await requestAuth.readingView(request, id)
     const cluster = registry.get(id)
     const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
-    const rights = cluster.userAccess.get(user)?.permissions
+    const rights = (await requestAuth.scriptPermissions(request, cluster)) ?? cluster.userAccess.get(user)?.permissions
     const mayReadLog = hasPrivilegeAt(rights ?? {}, '/', 'Sys.Syslog')
     // PVE lists these paths whenever the user has any permission on them, so inheritance from "/" need not be
     // considered.

@@ -77,3 +77,17 @@ test('networks, storages and packages are kept too; users see only their own obj
       status: 404,
     })
 })
+
+test('a token sees the versions of users only if it may audit them in PVE', async () => {
+  await until('mia@pve', () => true, 'user')
+  async function statusWith(role: string) {
+    const tokens = `root@pam!${role}`
+    const created = await callAsRoot(world.simulator, { method: 'POST', path: `/access/users/root@pam/token/${role}` })
+    for (const [path, roles] of Object.entries({ '/': 'PVEAuditor', '/access': role }))
+      await callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args: { path, roles, tokens } })
+    const headers = { authorization: `PVEAPIToken=${tokens}=${(created as { value: string }).value}` }
+    const url = `/api/clusters/${cluster}/versions/user?id=mia@pve`
+    return (await world.steward.app.inject({ url, headers })).statusCode
+  }
+  expect([await statusWith('PVEAuditor'), await statusWith('NoAccess')]).toEqual([200, 404])
+})

@@ -22,6 +22,8 @@ const maxNewPerMinute = { address: 20, cluster: 100 }
 export type ScriptTokens = {
   /** The cluster as the token may see it; null if the request has no token. */
   clusterView(request: FastifyRequest, cluster: Cluster): Promise<ClusterView | null>
+  /** The token's own permissions; null if the request has no token. */
+  permissions(request: FastifyRequest, cluster: Cluster): Promise<UserAccess['permissions'] | null>
   /** The token as the actor of runs; null if the request has no token. */
   actor(request: FastifyRequest, cluster: Cluster): Promise<Actor | null>
 }
@@ -100,6 +102,10 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     async clusterView(request, cluster) {
       const token = apiTokenOf(request)
       return token === null ? null : viewFor(cluster, await accessFor(cluster, token, request.ip))
+    },
+    async permissions(request, cluster) {
+      const token = apiTokenOf(request)
+      return token === null ? null : (await accessFor(cluster, token, request.ip)).permissions
     },
     async actor(request, cluster) {
       const token = apiTokenOf(request)
