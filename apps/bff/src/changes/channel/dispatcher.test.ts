@@ -175,6 +175,18 @@ describe('the folder of a removed node', () => {
     expect(kept.stdout.toString()).toBe('cores: 1\n')
   })
 
+  test.each([
+    ['no copy could be made', () => node.program('tar', 'exit 1')],
+    ['is this very node', () => node.program('uname', 'echo gone')],
+    ['is a member', () => node.write('/etc/pve/corosync.conf', sampleCorosyncConf.replace('barn', 'gone'))],
+  ])('stays although it is as listed, with the message "%s"', (message, change) => {
+    node.write(config, 'cores: 2\n')
+    const digest = listed()
+    change()
+    expect(send({ name: 'ghost-remove', node: 'gone', digest }).err).toContain(message)
+    expect(node.has(config)).toBe(true)
+  })
+
   test('can be removed when it is empty', () => {
     node.write('/etc/pve/nodes/gone/.x', '')
     spawnSync('rm', [`${node.root}/etc/pve/nodes/gone/.x`])
@@ -209,6 +221,13 @@ describe('the key of a node', () => {
     expect(node.read(file)).toBe(keys.replace('ssh-rsa AAAA root@gone\n', ''))
     expect(send({ name: 'ghost-keys', node: 'gone' })).toMatchObject({ status: 0, out: '' })
     expect(send({ name: 'ghost-keys-remove', node: 'attic' }).err).toContain('attic is')
+  })
+
+  test('stays without quorum', () => {
+    node.write(file, keys)
+    node.write('/etc/pve/.members', '')
+    expect(send({ name: 'ghost-keys-remove', node: 'gone' }).err).toContain('no quorum')
+    expect(node.read(file)).toBe(keys)
   })
 
   test('stays if no other key would remain', () => {

@@ -106,3 +106,12 @@ test('a reload that still hangs is waited for', () => {
   expect(reloads()).toBe(2)
   expect(state()).toMatchObject({ state: 'returned', reloaded: true })
 })
+
+test('a second change neither replaces nor confirms the one that waits', () => {
+  hold()
+  node.write(file, wrong)
+  expect(node.send({ name: 'interfaces-hold', digest: sha256(wrong), seconds: 90 }).err).toContain('not confirmed yet')
+  expect(node.send({ name: 'interfaces-keep', digest: sha256(wrong) }).err).toContain('does not wait')
+  timerEnds()
+  expect(node.read(file)).toBe(former)
+})

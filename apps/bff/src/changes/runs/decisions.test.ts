@@ -100,3 +100,19 @@ test('a new guest is not removed by an undo once its run has succeeded', () => {
   expect(mayDecide(run({ ...stuck, ...written() }), owner, 'undo')).toBe(true)
   expect(mayDecide(run({ state: 'succeeded', ...written() }), owner, 'undo')).toBe(false)
 })
+
+test.each([
+  [['before'], true],
+  [['before', 'permanent'], false],
+  [['before', 'permanent', 'after'], true],
+])('a finished run that wrote in the steps %j offers an undo: %s', (done, may) => {
+  const undo = { act: () => null }
+  const planned = [
+    { id: 'before', undo },
+    { id: 'permanent', undo: { notPossible: {} } },
+    { id: 'after', undo },
+  ]
+  using _ = vi.spyOn(findRunbook('node-notes')!, 'steps').mockReturnValue(planned as never)
+  const steps = planned.flatMap(({ id }): object[] => (done.includes(id) ? written(id).steps : [newStepRecord(id)]))
+  expect(mayDecide(run({ state: 'succeeded', steps }), owner, 'undo')).toBe(may)
+})

@@ -1,7 +1,7 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { WriteIntent } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { findTaskOfIntent } from './wait-task.ts'
+import { findTaskOfIntent, readTaskResult } from './wait-task.ts'
 
 const upid = 'UPID:alder:0000ABCD:00001234:00000000:qmstop:101:lena@pve:'
 const task = (starttime: number, more: object = {}) => ({
@@ -52,4 +52,10 @@ test('ignores tasks of another user, guest or type', async () => {
   const unknownHosts = [task(1001, { user: 'mia@pve' }), task(1001, { id: '102' }), task(1001, { type: 'qmstart' })]
   expect(await findTaskOfIntent(apiWith(unknownHosts, 1003), intent, 1003)).toBeNull()
   expect(await findTaskOfIntent(apiWith([task(1001, { user: 'lena@pve!laptop' })], 1003), intent, 1003)).toBe(upid)
+})
+
+test('a task that stopped without an exit status, or that its node does not know, has not succeeded', async () => {
+  const unknown = new PveError({ kind: 'bad-request', reason: 'no such task', call: 'taskStatus', path: '/' })
+  for (const call of [async () => ({ data: { status: 'stopped' } }), () => Promise.reject(unknown)])
+    expect(await readTaskResult({ call } as never, upid)).toMatchObject({ outcome: 'lost' })
 })

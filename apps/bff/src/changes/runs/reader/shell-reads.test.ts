@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { shellReads } from './shell-reads.ts'
+
+const schedule = { kind: 'token', owner: 'root@pam', sshNodes: ['elm'] }
+
+test.each<[{ user?: string; actor?: object; node?: string; cut?: boolean }, string | undefined]>([
+  [{}, 'ash'],
+  [{ node: 'elm' }, 'elm'],
+  [{ node: 'oak' }, undefined],
+  [{ cut: true }, undefined],
+  [{ user: 'ann@pve' }, undefined],
+  [{ actor: schedule }, 'elm'],
+  [{ actor: schedule, node: 'ash' }, undefined],
+])('only complete output from a permitted node is used: %j', async ({ node, cut, ...run }, expected) => {
+  const channel = {
+    provenNodes: async () => new Set(['ash', 'elm']),
+    ask: async (_: string, output: string) => ({ output, cut }),
+  }
+  const read = shellReads({ channel, user: 'root@pam', actor: { kind: 'user' }, ...run } as never)
+  expect((await read({ name: 'pvecm-status' }, node))?.output).toBe(expected)
+})
