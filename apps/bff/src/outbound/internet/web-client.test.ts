@@ -66,12 +66,20 @@ test('names the problem of a reply that is too large, too slow, cut off, missing
     expect(await troubleOf(allowed().text(`${host}/${path}`)), path).toBe(trouble)
 })
 
-test.each(['10.0.0.1', '169.254.169.254', '::ffff:10.0.0.1', 'fd00::1', '64:ff9b::a00:1'])(
-  '%s is not a public address',
-  (address) => {
-    expect(isPublicAddress(address)).toBe(false)
-  },
-)
+test.each([
+  '10.0.0.1',
+  '172.31.0.1',
+  '192.168.255.1',
+  '100.127.0.1',
+  '127.1.0.1',
+  '2002:a00:1::',
+  '169.254.169.254',
+  '::ffff:10.0.0.1',
+  'fd00::1',
+  '64:ff9b::a00:1',
+])('%s is not a public address', (address) => {
+  expect(isPublicAddress(address)).toBe(false)
+})
 
 test('nothing in the private network is read unless its host is allowed', async () => {
   const outside = createWebClient({ timeoutMs: 500 })

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { SMTPServer } from 'smtp-server'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
 import type { NotificationMessage } from './compose.ts'
 import { createMessageSender } from './deliver.ts'
@@ -56,4 +56,32 @@ test('if one of several mail recipients is refused, the error names them, and th
     message: expect.stringMatching(/250 .*bad@home\.arpa/),
   })
   smtp.close()
+})
+
+test.each([
+  ['starttls', { disabledCommands: ['STARTTLS'] }],
+  ['starttls', {}],
+  ['tls', { disabledCommands: ['STARTTLS'] }],
+])('with %s, a mail server without trusted TLS does not get the password: %j', async (security, options) => {
+  const passwords: unknown[] = []
+  const smtp = new SMTPServer({
+    ...options,
+    allowInsecureAuth: true,
+    onAuth: ({ password }, _session, done) => done(null, { user: passwords.push(password) }),
+  }).on('error', () => {})
+  onTestFinished(() => smtp.close())
+  const port = String(await listenOnFreePort(smtp.server))
+  const typed = { host: '127.0.0.1', port, security, user: 'ann', password: 'hunter2', to: 'ann@home.arpa' }
+  await expect(deliver({ kind: 'email', typed, isPrivate: true }, message)).rejects.toThrow(/TLS|SSL|certificate/)
+  expect(passwords).toEqual([])
+})
+
+test.each(['email', 'homeassistant'] as const)('%s does not connect to a private host unless allowed', async (kind) => {
+  const server = createServer().on('connection', (socket) => socket.destroy())
+  onTestFinished(() => void server.close())
+  const port = String(await listenOnFreePort(server))
+  for (const host of ['127.0.0.1', 'localhost'])
+    await expect(deliver({ kind, typed: { host, port }, isPrivate: false }, message)).rejects.toMatchObject({
+      isPrivate: true,
+    })
 })

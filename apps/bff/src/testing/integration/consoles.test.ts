@@ -94,3 +94,16 @@ test('PVE decides who may open a console', async () => {
     for (const mode of ['screen', 'text'] as const)
       expect((await auditor.refusal('openConsole', { params, body: { ...subject, mode } })).code).toBe('pve-refused')
 })
+
+test('signing out closes an open console', async () => {
+  const browser = world.steward.browser()
+  await browser.signIn('cluster')
+  const { console: id } = await browser.call('openConsole', { params, body: { node: 'alder', mode: 'text' } })
+  const socket = new WebSocket(socketUrl(id), { headers: { cookie: browser.cookie() } })
+  await once(socket, 'message')
+  const closed = once(socket, 'close')
+  await browser.call('signOut')
+  // A console that is still open ends by this command, with another code.
+  socket.send('0:5:exit\r')
+  expect((await closed)[0]).toBe(1001)
+})

@@ -1,9 +1,11 @@
 import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
-import { openApiPath } from '@steward/contracts'
+import { openApiPath, routes } from '@steward/contracts'
 import fc from 'fast-check'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { checkResponse } from '../check-response.ts'
+import { openSimulator } from '../simulator.ts'
 
 let world: RunWorld
 let document: OpenApiDocument
@@ -42,14 +44,15 @@ function sampleOf(schema: JsonSchema | JsonSchema['items'], name = ''): unknown 
   return schema.format === 'uri' ? 'http://127.0.0.1:9/' : '127.0.0.1'
 }
 
+type Filter = (method: string, path: string) => boolean
 let clients = 0
 /** Sends a well-formed request to each operation with this access, and returns the operations by response status. */
-async function statusesOf(access: readonly string[], headers: Record<string, string>) {
+async function statusesOf(access: readonly string[], headers: Record<string, string>, include: Filter = () => true) {
   const found: Record<number, string[]> = {}
   clients += 1
   for (const [template, operations] of Object.entries(document.paths))
     for (const [method, operation] of Object.entries(operations)) {
-      if (!access.includes(operation['x-access'])) continue
+      if (!access.includes(operation['x-access']) || !include(method, template)) continue
       const values = operation.parameters
         .filter(({ required }) => required)
         .map((one) => ({ ...one, value: String(sampleOf(one.schema, one.name)) }))
@@ -96,4 +99,59 @@ test('every operation that declares an administrator refuses other users', async
   const { 403: refused, ...others } = await statusesOf(['admin'], { cookie: mia.cookie() })
   expect(others).toEqual({})
   expect(refused?.length).toBeGreaterThan(40)
+})
+
+/** The operations with this access that do not refuse the session. */
+async function openTo(cookie: string, access: readonly string[], include?: Filter) {
+  const { 401: _, 403: __, ...others } = await statusesOf(access, { cookie }, include)
+  return Object.values(others).flat().toSorted()
+}
+const isOfCluster = (_: string, path: string) => path.includes('{cluster}')
+const isClusterWrite = (method: string, path: string) => method !== 'get' && isOfCluster(method, path)
+
+test('the code from the log only allows reading, and confirming a certificate', async () => {
+  const browser = world.steward.browser()
+  await browser.call('useTerminalCode', { body: { code: world.steward.terminal.current() } })
+  expect(await openTo(browser.cookie(), ['admin'])).toEqual(['listConnections', 'listPveSources', 'repinEndpoint'])
+  expect(await openTo(browser.cookie(), ['session', 'token'], isClusterWrite)).toEqual([])
+})
+
+test('an administrator whose session has no ticket changes nothing', async () => {
+  const cookie = world.root.cookie()
+  await world.restart()
+  await world.root.signIn(cluster)
+  expect((await world.steward.browser(cookie).call('readSession')).session?.mode).toBe('known')
+  expect(await openTo(cookie, ['admin'])).toEqual([])
+  expect(await openTo(cookie, ['session', 'token'], isClusterWrite)).toEqual([])
+})
+
+describe('with a second cluster', () => {
+  let other: Simulator
+  const second = { cluster: 'second' }
+  beforeAll(async () => {
+    other = await openSimulator(['--scenario', 'single-node'])
+    const { host, port, fingerprint: trust } = other.nodes[0]!
+    await world.root.call('createConnection', { body: { host, port, trust, name: second.cluster } })
+    await world.root.call('pasteToken', { params: second, body: { token: other.readingToken } })
+  })
+  afterAll(() => other.stop())
+
+  test('its administrator can use no operation of the first cluster', async () => {
+    const admin = world.steward.browser()
+    await admin.signIn(second.cluster)
+    // A console's socket needs an upgrade, and is bound to the session that opened the console.
+    const include: Filter = (method, path) => isOfCluster(method, path) && !path.endsWith('{console}')
+    expect(await openTo(admin.cookie(), ['session', 'token', 'admin'], include)).toEqual([])
+  })
+
+  test('the administrator of the first cannot use the settings that expose both', async () => {
+    // Adding a cluster is allowed, and would connect to the sample address.
+    const adding: string[] = [routes.probeAddress.path, routes.createConnection.path]
+    const isShared: Filter = (method, path) => !isOfCluster(method, path) && !adding.includes(path)
+    expect(await openTo(world.root.cookie(), ['admin'], isShared)).toEqual([
+      'checkAudit',
+      'listAudit',
+      'listPveSources',
+    ])
+  })
 })

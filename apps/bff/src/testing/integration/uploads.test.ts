@@ -158,3 +158,9 @@ test('a node or storage that becomes full during an upload is named', async () =
   await world.simulator.event('storage-fill', { storage: 'local', percent: 40 })
   expect(await volumes()).not.toContain('large.iso')
 })
+
+test('no upload begins while changes are paused', async () => {
+  await world.root.call('changeFreeze', { params, body: { frozen: true } })
+  expect((await world.root.refusal('announceUpload', wish('paused.iso', 1))).code).toBe('frozen')
+  await world.root.call('changeFreeze', { params, body: { frozen: false } })
+})

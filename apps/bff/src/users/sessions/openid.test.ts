@@ -46,3 +46,22 @@ test.each(['during the call', 'later'])(
     expect(asked).toEqual([undefined, 'alder'])
   },
 )
+
+function beginAt(url: string) {
+  const reply = { status: 200, contentType: 'application/json', body: JSON.stringify({ data: url }) }
+  const transport = { endpoints: () => [], now: () => 0, send: async () => reply }
+  const openId = createOpenIdService({ clock: { monotonic: () => 0 } } as never)
+  const begun = openId.begin({ record: {}, transport } as never, { realm: 'keycloak', redirectUrl: '', from: null })
+  return { openId, begun }
+}
+
+test('the browser is only sent to a web address', async () => {
+  await expect(beginAt('data:text/html,page').begun).rejects.toMatchObject({ code: 'pve-garbled' })
+})
+
+test('an answer with the state of another sign-in is refused, and ends this one', async () => {
+  const { openId, begun } = beginAt('https://id.example.org/?state=own')
+  const { id } = await begun
+  for (const state of ['other', 'own'])
+    await expect(openId.finish(id, { code: 'c', state })).rejects.toMatchObject({ code: 'openid-expired' })
+})

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { createReadingAccountService } from './reading-account-service.ts'
+
+test.each<[{ isWanted?: boolean; madeReader?: boolean; tokens?: object[]; acl?: object[] }, string[]]>([
+  [{}, ['tokenDelete', 'userDelete', 'roleDelete']],
+  [{ isWanted: false }, []],
+  [{ madeReader: false }, []],
+  [{ acl: [{ roleid: 'Other' }, { roleid: 'StewardReader' }] }, ['tokenDelete', 'userDelete']],
+  [{ tokens: [{}], acl: [{ roleid: 'StewardReader' }] }, ['tokenDelete']],
+])(
+  'disconnecting removes only what Steward created and nobody else uses: %j',
+  async ({ isWanted = true, madeReader = true, tokens = [], acl = [] }, expected) => {
+    const writes: string[] = []
+    const call = async (name: string) => ({ data: { tokens, acl }[name] ?? writes.push(name) })
+    const cluster = { record: { madeReader, token: 'steward@pve!reading=secret' }, api: () => ({ call }) }
+    const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {} }
+    const ignore = async () => {}
+    await createReadingAccountService(deps as never, ignore, ignore).remove('lab', isWanted, { auth: {} } as never)
+    expect(writes).toEqual(expected)
+  },
+)
