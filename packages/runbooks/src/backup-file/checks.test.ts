@@ -79,3 +79,7 @@ test.each([
     issues: [{ path: [field] }],
   })
 })
+
+test('the plan of a prune names each backup that it deletes', async () => {
+  expect(JSON.stringify((await planIn('backup-prune', prune)).plan.checks)).toContain('2026-12-17')
+})

@@ -108,6 +108,21 @@ testFindings(rollback, [
     'put-back.detached',
   ],
   ['there is no backup', { files: [] }, 'check.no-backup'],
+  [
+    'another guest uses its TPM state',
+    { config: { tpmstate0: 'fast:vm-101-disk-1' }, 'storage.usersOf': (volid) => (volid === disk ? [] : [102]) },
+    '!safety.rollback-others',
+  ],
+  [
+    'another tool has a newer snapshot of a linked clone',
+    {
+      fast: { kind: 'zfspool' },
+      config: { scsi0: 'fast:base-900-disk-0/vm-101-disk-0' },
+      'node.printed': (command) =>
+        'dataset' in command && command.dataset === 'tank/vm-101-disk-0' ? printed('a@before\na@hourly') : null,
+    },
+    '!safety.zfs-newer',
+  ],
   ['ZFS cannot be asked', { fast: { kind: 'zfspool' } }, 'safety.zfs-unlisted'],
   ['ZFS has no newer snapshot', { fast: { kind: 'zfspool' }, 'node.printed': printed('tank/vm-101-disk-0@before') }],
   [
@@ -119,6 +134,10 @@ testFindings(rollback, [
     '!snapshot.not-newest',
     'safety.zfs-unlisted',
   ],
+])
+
+testFindings({ ...rollback, deletedFirst: ['after'] }, [
+  ['snapshots would be deleted before ZFS may refuse', { fast: { kind: 'zfspool' } }, 'safety.zfs-other-tools'],
 ])
 
 const inFile: Situation = { config: { scsi0: 'nas:101/vm-101-disk-0.qcow2,size=8G' } }
@@ -162,6 +181,12 @@ testFindings(takesSpace(place, 'copy', gib), [
   ['metadata runs low', { 'safety.thinMetadata': new Map([['fast', 0.9]]) }, 'safety.metadata-low'],
 ])
 
+testFindings(takesSpace(place, 'reserved-snapshot', gib), [
+  ['free space is unknown', { fast: { free: null } }, 'savepoint.room-unknown'],
+])
+testFindings(takesSpace(place, 'backup', null), [
+  ['a first backup has little space', { fast: { free: gib } }, 'backup.full'],
+])
 for (const [use, warning] of [
   ['template', 'template.tight'],
   ['growth', 'disk.tight'],
@@ -228,4 +253,10 @@ test.each<[string, string[], Effect[]]>([
   const steps = [{ act: pveAct('POST', ['/'], {}), effects }]
   const checks = await ownGuestChecks({ steps, effects: [], hasSiblings: false }, readerFor({ self }))
   expect(checks.map(({ says }) => says.key)).toEqual(keys)
+})
+
+test('Steward’s own guest is also found on a node that is about to join', async () => {
+  const steps = [{ act: pveAct('POST', ['/'], { at: { cluster: 'joining' } }), effects: [stop] }]
+  const pve = readerFor({ at: async () => readerFor({ self }) })
+  expect(await ownGuestChecks({ steps, effects: [], hasSiblings: true }, pve)).toMatchObject([{ level: 'block' }])
 })

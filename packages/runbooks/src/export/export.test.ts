@@ -208,3 +208,19 @@ describe('Terraform', () => {
     expect(exportPlan('terraform', rescue)).toEqual({ text: null, notes: [{ key: 'export.state-cannot' }] })
   })
 })
+
+test.each(['shell', 'python'] as const)('%s does not send a call for another cluster to its own', (form) => {
+  const removal = step({
+    kind: 'pve',
+    method: 'DELETE',
+    path: '/nodes/elm/qemu/101',
+    parameters: {},
+    shell: null,
+    asRoot: false,
+    at: { cluster: 'second' },
+  })
+  expect(textOf(form, planOf('toy', {}, removal)).match(/^.*qemu\/101/gm)).toEqual([expect.stringMatching(/^# /)])
+  expect(textOf('curl', planOf('toy', {}, removal))).toMatch(
+    /PVE_URL=\$PVE_URL_SECOND PVE_TOKEN=\$PVE_TOKEN_SECOND .* run DELETE/,
+  )
+})

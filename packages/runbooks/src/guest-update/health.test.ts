@@ -42,6 +42,11 @@ test.each<[string, Sample, Verdict]>([
     sample({ containers: [{ name: 'db', isHealthy: false }] }),
     { kind: 'broken', lost: ['Docker db'] },
   ],
+  [
+    'only another container runs',
+    sample({ containers: [{ name: 'web', isHealthy: true }] }),
+    { kind: 'broken', lost: ['Docker db'] },
+  ],
   ['Docker is down', sample({ containers: [] }), { kind: 'broken', lost: ['Docker db'] }],
   ['Docker cannot be read', sample({ containers: null }), { kind: 'unknown' }],
   ['the page shows an error', { ...sample(), page: { url: page, state: 'error' } }, { kind: 'broken', lost: [page] }],
@@ -79,4 +84,16 @@ test.each<[string, Sample, object]>([
 ])('%s that is missing in either sample cannot cause a rollback', (_, flaky, without) => {
   expect(baselineOf(sample(), flaky)).toEqual({ ...before, ...without })
   expect(baselineOf(flaky, sample())).toEqual({ ...before, ...without })
+})
+
+test('a container that was not yet healthy in both samples only has to run', () => {
+  const starting = sample({ containers: [{ name: 'db', isHealthy: null }] })
+  for (const baseline of [baselineOf(starting, sample()), baselineOf(sample(), starting)])
+    expect(baseline.containers).toEqual([{ name: 'db', isHealthy: false }])
+})
+
+test('an error of a page that did not work before causes no rollback', () => {
+  expect(
+    compareWithBaseline({ ...before, webPage: null }, { ...sample(), page: { url: page, state: 'error' } }),
+  ).toEqual({ kind: 'works' })
 })

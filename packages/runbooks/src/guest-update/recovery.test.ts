@@ -168,3 +168,22 @@ test.each<[string, Situation, string[]]>([
 ])('the clean-up deletes only the update’s own %s', async (_, situation, calls) => {
   expect(await plannedCalls('guest-update-clean-up', { ...situation, input: { vmid: 101, label } })).toEqual(calls)
 })
+
+test('an update records its own backup for the clean-up, not a newer protected one', async () => {
+  const save = vi.fn()
+  const step = await plannedStep('guest-update', 'backup', combine(planned, byBackup))
+  const pve = readerFor({
+    ...reported({}),
+    files: [18, 19, 20].map((day) => backup(day, { protected: true })),
+    'backup.notes': ({ volid }) => (volid === archive ? `Steward, before update ${label}\n` : 'keep'),
+    'guestUpdate.saveReport': save,
+  })
+  await step.outputs?.volume?.(pve, null)
+  expect(save).toHaveBeenCalledWith(101, expect.objectContaining({ backup: { node: 'alder', volid: archive } }))
+})
+
+test('a guest gets five minutes to shut down, and a failed boot or rollback does not end the recovery', async () => {
+  expect(await plannedCalls('guest-update', planned)).toContain('POST /nodes/alder/qemu/101/status/reboot timeout=300')
+  for (const id of ['reboot', 'rollback'])
+    expect(await plannedStep('guest-update', id, planned)).toHaveProperty('continuesAfterFailure', true)
+})

@@ -1,3 +1,4 @@
+import { testLocks } from '../testing/step-tables.ts'
 import { expect, test } from 'vitest'
 import { savePointDescription, savePointNameAt } from './naming.ts'
 import { guestRows, locked, noQuorum } from '../testing/rows.ts'
@@ -84,3 +85,5 @@ test.each([
     { runbook: 'guest-rollback', input: { name } },
   ])
 })
+
+testLocks('save-point-remove', existing, [['one guest has it', {}, ['guest 101']]])

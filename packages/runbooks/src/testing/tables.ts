@@ -1,14 +1,16 @@
 import type { RunbookId } from '@steward/contracts'
 import { assert, describe, expect, test } from 'vitest'
-import { resolveActRefs, toWireRequest } from '../acts.ts'
+import { resolveActRefs, toWireRequest, type PveAct } from '../acts.ts'
 import type { Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { makePlan, type BuiltPlan } from '../engine/plan.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import { findRunbook } from '../registry.ts'
 import type { RunMessageKey } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { OutputLookup } from '../text.ts'
 import { expectBlock, expectReason } from './assertions.ts'
+import { expectSafeCalls } from './call-rules.ts'
 import { combine, readerFor, type Situation } from './situation.ts'
 
 /** A condition, how it differs from the table's situation, and the message that refuses it; null if it is allowed. */
@@ -22,7 +24,9 @@ export async function planIn(
   assert(book)
   const input = book.input.parse(situation.input ?? {})
   const { overrides = [], hasSiblings = false } = situation
-  return { book, input, plan: await makePlan(book, input, readerFor(situation), { overrides, hasSiblings }) }
+  const plan = await makePlan(book, input, readerFor(situation), { overrides, hasSiblings })
+  if (!plan.blocked) expectSafeCalls(id, book.steps(input, plan.readings, outputLookupFor({ steps: [] })))
+  return { book, input, plan }
 }
 
 /** Tests that a runbook can be planned in a situation, and what each row's change does to the plan. */
@@ -56,13 +60,14 @@ export async function plannedSteps(id: RunbookId, situation: Situation): Promise
 
 /** The calls to PVE of a plan, each as method, path and parameters. */
 export async function plannedCalls(id: RunbookId, situation: Situation): Promise<string[]> {
-  return (await plannedSteps(id, situation)).flatMap(({ act }) => {
-    if (act?.kind !== 'pve') return []
-    const resolved = resolveActRefs(act, (ref) => ('output' in ref ? `<${ref.output}>` : null))
-    const { path, parameters } = toWireRequest(resolved, () => '<secret>')
-    const options = Object.entries(parameters).map(([name, value]) => (name === 'digest' ? name : `${name}=${value}`))
-    return [[act.method, decodeURIComponent(path), ...options].join(' ')]
-  })
+  return (await plannedSteps(id, situation)).flatMap(({ act }) => (act?.kind === 'pve' ? [formatCall(act)] : []))
+}
+
+export function formatCall(act: PveAct): string {
+  const resolved = resolveActRefs(act, (ref) => ('output' in ref ? `<${ref.output}>` : null))
+  const { path, parameters } = toWireRequest(resolved, () => '<secret>')
+  const options = Object.entries(parameters).map(([name, value]) => (name === 'digest' ? name : `${name}=${value}`))
+  return [act.method, decodeURIComponent(path), ...options].join(' ')
 }
 
 export async function plannedStep(id: RunbookId, stepId: string, situation: Situation): Promise<Step> {

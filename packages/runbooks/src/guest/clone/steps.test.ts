@@ -1,7 +1,17 @@
+import { testWrite } from '../../testing/writes.ts'
+import { planIn, plannedStep } from '../../testing/tables.ts'
+import {
+  testCalls,
+  testFailureHandling,
+  testLocks,
+  testSteps,
+  testUndo,
+  testVerify,
+  testWarnings,
+} from '../../testing/step-tables.ts'
+import { combine, type Situation } from '../../testing/situation.ts'
+import { password, stopped, vmConfig } from '../../testing/samples.ts'
 import { expect, test } from 'vitest'
-import type { Situation } from '../../testing/situation.ts'
-import { testCalls, testFailureHandling, testLocks, testUndo, testVerify } from '../../testing/step-tables.ts'
-import { plannedStep } from '../../testing/tables.ts'
 
 const clone: Situation = { input: { vmid: 101, newid: 102, name: 'copy', full: { storage: null } } }
 const copy = 'POST /nodes/alder/qemu/101/clone newid=102 name=copy full=1'
@@ -40,4 +50,36 @@ test('the undo of a clone deletes the clone, not its source', async () => {
     method: 'DELETE',
     path: '/nodes/alder/qemu/102',
   })
+})
+
+const configOfClone = (values: Record<string, string>): Situation => ({
+  'guest.config': ({ vmid }) => ({ digest: '', pending: {}, values: { ...vmConfig, ...(vmid === 102 && values) } }),
+})
+testWrite('guest-clone', 'configure', combine(clone, { input: { lines: { sshkeys: 'new' }, password } }), {
+  sends: 'POST /nodes/alder/qemu/102/config sshkeys=new cipassword=<secret>',
+  done: configOfClone({ sshkeys: 'new', cipassword: '**********' }),
+  notDone: {
+    'the clone has the keys of its source': configOfClone({ sshkeys: 'old', cipassword: '**********' }),
+    'it has no password': configOfClone({ sshkeys: 'new' }),
+  },
+})
+testSteps('guest-clone', clone, [
+  ['only the password is new', { input: { password, start: true } }, 'copy configure start'],
+])
+
+const clones: Situation = { input: { vmid: 101, name: 'copy', count: 2 }, 'cluster.freeVmids': [102, 103] }
+testLocks('guest-clones', clones, [['there are two clones', {}, ['guest 101 shared', 'guest 102', 'guest 103']]])
+testWarnings('guest-clones', { ...clones, guest: { ...stopped, template: true } }, [
+  ['the clones get the host keys of a guest', { guest: { template: false } }, 'clone.identity'],
+])
+test('full clones of a template do not depend on it', async () => {
+  const { book, input, plan } = await planIn(
+    'guest-clones',
+    combine(clones, {
+      input: { copy: 'full' },
+      guest: { ...stopped, template: true },
+      config: { scsi0: 'fast:base-101-disk-0,size=8G' },
+    }),
+  )
+  expect(book.batch?.(input, plan.readings).runs[0]?.input).toHaveProperty('full')
 })

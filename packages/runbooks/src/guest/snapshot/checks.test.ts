@@ -97,3 +97,11 @@ test('a rotation takes the new snapshot first, and then deletes only the expired
     'DELETE /nodes/alder/qemu/101/snapshot/auto-abcd-1',
   ])
 })
+
+testChecks('guest-snapshot-rotate', rotate, [
+  [
+    'a user’s snapshot would pass for the new one',
+    { 'guest.snapshots': [expired, snapshot('auto-abcd-2')] },
+    'snapshot.name-taken',
+  ],
+])

@@ -1,0 +1,77 @@
+import { testWrite } from '../../testing/writes.ts'
+import { planIn } from '../../testing/tables.ts'
+import { testCalls, testWarnings } from '../../testing/step-tables.ts'
+import { combine, type Situation } from '../../testing/situation.ts'
+import { password } from '../../testing/samples.ts'
+import { expect, test } from 'vitest'
+
+const location = { type: 'pbs', server: 'pbs.example', datastore: 'main' }
+const configured = (settings: object, key: string | null = null): Situation => ({
+  'storage.configs': [{ id: 'vault', settings: { ...location, ...settings }, key }],
+})
+const fingerprint = `${'aa:'.repeat(31)}aa`
+const add: Situation = {
+  input: { ...location, storage: 'vault', username: 'pve@pbs', password, fingerprint, nodes: ['alder', 'beech'] },
+}
+
+testWrite('storage-add', 'create', add, {
+  sends: `POST /storage storage=vault type=pbs server=pbs.example datastore=main content=backup username=pve@pbs password=<secret> fingerprint=${fingerprint} nodes=alder`,
+  done: configured({}),
+  notDone: {
+    'the ID is of another server': configured({ server: 'other.example' }),
+    'it is of another namespace': configured({ namespace: 'other' }),
+  },
+  undo: 'DELETE /storage/vault',
+})
+testWrite('storage-add', 'widen', add, {
+  sends: 'PUT /storage/vault nodes=alder,beech',
+  done: configured({ nodes: 'alder,beech' }),
+  notDone: { 'all nodes have it': configured({}) },
+})
+test('encryption without a key is refused', async () => {
+  await expect(planIn('storage-add', combine(add, { input: { encrypt: true } }))).rejects.toMatchObject({
+    issues: [{ path: ['key'] }],
+  })
+})
+
+const keeping = (rules: string) => configured({ 'prune-backups': rules })
+const existing: Situation = { input: { storage: 'vault' }, ...keeping('keep-last=3,keep-yearly=2') }
+const shorter = combine(existing, { input: { keepLast: 1 } })
+const put = 'PUT /storage/vault prune-backups='
+testWrite('storage-edit', 'write', shorter, {
+  sends: `${put}keep-last=1,keep-yearly=2`,
+  done: keeping('keep-last=1,keep-yearly=2'),
+  undo: `${put}keep-last=3,keep-yearly=2`,
+  laterEdit: keeping('keep-all=1'),
+})
+testCalls('storage-edit', existing, [
+  ['all rules are cleared', { input: { keepLast: 0, keepYearly: null } }, [`${put}keep-all=1`]],
+  [
+    'each period has a rule',
+    { input: { keepHourly: 4, keepDaily: 5, keepWeekly: 6, keepMonthly: 7 } },
+    [`${put}keep-daily=5,keep-hourly=4,keep-last=3,keep-monthly=7,keep-weekly=6,keep-yearly=2`],
+  ],
+])
+testWarnings('storage-edit', existing, [['fewer backups are kept', shorter, 'storage-edit.keeps-less']])
+test('a shorter retention counts as a loss of backups', async () => {
+  expect((await planIn('storage-edit', shorter)).plan.impact.data).toBe('old-backups')
+})
+test('a password among the mount options is refused, because plans and logs would show it', async () => {
+  await expect(
+    planIn('storage-edit', combine(existing, { input: { options: 'vers=3,Password=x' } })),
+  ).rejects.toMatchObject({ issues: [{ path: ['options'] }] })
+})
+
+testWrite('storage-remove', 'remove', existing, { sends: 'DELETE /storage/vault', done: { 'storage.configs': [] } })
+testWarnings('storage-remove', existing, [
+  ['it has an encryption key', configured({}, 'aa:bb'), 'storage-remove.key'],
+  ['the jobs cannot be read', { may: () => false }, 'storage-remove.jobs-unread'],
+  ['it is disabled', configured({ content: 'backup', disable: '1' }), 'storage-remove.backups-unread'],
+  ['it is inactive', configured({ content: 'backup' }), 'storage-remove.backups-unread'],
+  ['no node reaches the share', configured({ content: 'backup', shared: '1' }), 'storage-remove.backups-unread'],
+])
+test('a removal is another plan once the storage has another key', async () => {
+  const identityWith = async (key: string) =>
+    (await planIn('storage-remove', { ...existing, ...configured({}, key) })).plan.identity
+  expect(await identityWith('aa:bb')).not.toBe(await identityWith('cc:dd'))
+})
