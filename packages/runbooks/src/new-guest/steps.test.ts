@@ -1,5 +1,7 @@
+import { plannedStep } from '../testing/tables.ts'
+import { readerFor, type Situation } from '../testing/situation.ts'
+import { assert, expect, test } from 'vitest'
 import { file } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
 import { testFailureHandling, testSkipping, testUndo } from '../testing/step-tables.ts'
 
 const iso = 'local:iso/debian.iso'
@@ -36,4 +38,16 @@ testUndo('vm-create', 'create', vm, [
   ],
 ])
 
-testSkipping('vm-create', 'create', vm, [['another guest has the VMID', { other: {} }, 'runs']])
+testSkipping('vm-create', 'create', vm, [
+  ['another guest has the VMID', { other: {} }, 'runs'],
+  ['somebody else is creating that VMID', { other: { lock: 'create' } }, 'runs'],
+])
+
+test('a guest that the run has created is not created again', async () => {
+  const step = await plannedStep('vm-create', 'create', vm)
+  const description = step.act?.kind === 'pve' && step.act.parameters['description']
+  assert(typeof description === 'string')
+  expect(await step.isAlreadyDone?.(readerFor({ other: { name: 'new' }, config: { name: 'new', description } }))).toBe(
+    true,
+  )
+})

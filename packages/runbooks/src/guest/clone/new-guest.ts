@@ -48,7 +48,8 @@ export function createGuestStep(making: Making): Step {
       asRoot,
       task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
     }),
-    isAlreadyDone: isOwn,
+    // A guest that is still being created has no name yet, so it may be anybody's.
+    isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.lock !== 'create' && isOwn(pve),
     guard: async (pve) =>
       (await pve.guest.find(known(allocatedVmid))) ? say('template.vmid-taken', { vmid: known(allocatedVmid) }) : null,
     async verify(pve) {
