@@ -28,7 +28,7 @@ reply() {
   case "$*" in
     */tasks/*) echo '{"exitstatus":"'$RESULT'"}' ;;
     get* | *GET*) [ "$CONFIG" ] && echo "$CONFIG" ;;
-    *) echo "$*" >&3; echo '"UPID:alder:1"' ;;
+    *) echo "$1 $2" >&3; echo '"UPID:alder:1"' ;;
   esac
 }
 curl() { reply "$@"; }
@@ -164,3 +164,15 @@ test.each(['ansible', 'python', 'terraform', 'pulumi'] as const)(
     expect(text).not.toContain(password)
   },
 )
+
+test('a shell script for one node creates no VM after a failed download, although pvesh succeeds', async () => {
+  const input = { source: 'local', password: undefined, github: 'lena' }
+  const request: Request = [
+    template[0],
+    combine(template[1], { input, 'outside.text': `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${'A'.repeat(43)}` }),
+  ]
+  expect(await writesOf('shell', request, { VMID_2: '102' })).toHaveLength(4)
+  expect(await writesOf('shell', request, { VMID_2: '102', RESULT: 'checksum mismatch' })).toEqual([
+    expect.stringContaining('download-url'),
+  ])
+})

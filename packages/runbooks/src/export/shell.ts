@@ -89,7 +89,7 @@ function toLines(step: ExportedStep, { words, own }: Pick<ExportInput, 'words'> 
 
 function lineOf(act: Sent, own: string | null): string {
   if (act.kind === 'shell') return own === null ? shellLine(['ssh', `root@${act.node}`, act.command]) : act.command
-  if (own !== null && act.shell !== null) return shellSource(act.shell)
+  if (own !== null && act.shell !== null) return shellSource(act.shell).replace(/^pvesh /, 'api ')
   const options = parameterPairs(act).map(([name, value]) => `${shellWord(`--${name}`)} ${shellArgument(value)}`)
   return ['api', verbs[act.method], shellArgument(decodePath(act.path)), ...options].join(' ')
 }
