@@ -45,6 +45,7 @@ const effects: readonly [RegExp, (draft: Draft, sent: Sent) => boolean][] = [
   [
     /^POST \/nodes\/([^/]+)\/storage\/([^/]+)\/download-url$/,
     ({ images }, { found: [node = '', storage = ''], parameters }) => {
+      if (plain(parameters['content']) !== 'import') return false
       const [value, algorithm] = [plain(parameters['checksum']), plain(parameters['checksum-algorithm'])]
       return (
         images.push({
@@ -60,6 +61,8 @@ const effects: readonly [RegExp, (draft: Draft, sent: Sent) => boolean][] = [
   [
     /^POST \/nodes\/([^/]+)\/qemu$/,
     ({ vms }, { found: [node = ''], parameters: { vmid, name, ...options } }) => {
+      // A restore uses the same call, but may replace a guest.
+      if ('archive' in options) return false
       const isOpen = typeof vmid !== 'string'
       vms.set(plain(vmid), { ...bare, name: plain(name), node, vmid: isOpen ? null : vmid, options })
       return true

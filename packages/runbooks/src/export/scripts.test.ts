@@ -68,10 +68,11 @@ const guarded: [string, Request, key: string][] = [
   ['removes a guest', removal, 'digest'],
   ['deletes a disk', diskRemoval, 'unused0'],
   ['adds a disk', newDisk, 'scsi1'],
+  ['restores over a guest', restore, 'net0'],
 ]
 
 for (const form of ['shell', 'curl'] as const) {
-  for (const [action, request, key] of [...guarded, ['restores over a guest', restore, 'net0'] as const])
+  for (const [action, request, key] of guarded)
     test(`a ${form} script only ${action} while ${key} is as it was exported`, async () => {
       expect(await writesOf(form, request)).toHaveLength(1)
       const longer = `${Reflect.get(config, key) ?? ''}0`
@@ -175,4 +176,9 @@ test('a shell script for one node creates no VM after a failed download, althoug
   expect(await writesOf('shell', request, { VMID_2: '102', RESULT: 'checksum mismatch' })).toEqual([
     expect.stringContaining('download-url'),
   ])
+})
+
+test('the ISO image for a new VM is not downloaded as a disk image', async () => {
+  const input = { from: 'url', url: 'https://images.example/debian.iso', source: 'local', cores: 1, memory: 2048 }
+  expect(await exported('python', ['vm-create', combine(template[1], { input })])).toContain('"content": "iso"')
 })
