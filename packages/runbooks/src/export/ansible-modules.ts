@@ -50,7 +50,13 @@ const contentTasks = ({ storage, content }: DeclaredState['contents'][number]): 
   { name: `Read storage ${storage}`, ...call(`/storage/${storage}`), register: 'storage' },
   {
     name: `Allow disk images on ${storage}`,
-    ...call(`/storage/${storage}`, { method: 'PUT', body_format: 'form-urlencoded', body: { content } }),
+    ...call(`/storage/${storage}`, {
+      method: 'PUT',
+      body_format: 'form-urlencoded',
+      body: {
+        content: `{{ storage.json.data.content.split(',') | union(${JSON.stringify(content.split(','))}) | difference(['none']) | join(',') }}`,
+      },
+    }),
     when: "'import' not in storage.json.data.content.split(',')",
     changed_when: true,
   },

@@ -79,9 +79,11 @@ def note(text):
 
 
 for storage, content in contents.items():
-    if set(pve.storage(storage).get()["content"].split(",")) != set(content.split(",")):
+    present = set(pve.storage(storage).get()["content"].split(",")) - {"none"}
+    missing = set(content.split(",")) - present
+    if missing:
         note(f"{storage}: content {content}")
-        pve.storage(storage).put(content=content)
+        pve.storage(storage).put(content=",".join(sorted(present | missing)))
 
 for image in images:
     storage = pve.nodes(image["node"]).storage(image["storage"])

@@ -182,3 +182,9 @@ test('the ISO image for a new VM is not downloaded as a disk image', async () =>
   const input = { from: 'url', url: 'https://images.example/debian.iso', source: 'local', cores: 1, memory: 2048 }
   expect(await exported('python', ['vm-create', combine(template[1], { input })])).toContain('"content": "iso"')
 })
+
+test('a storage keeps the content types that it has got since the export', async () => {
+  const [, allow] = (await playOf(template)).tasks
+  expect(allow['ansible.builtin.uri'].body.content).toContain("storage.json.data.content.split(',') | union(")
+  expect(await exported('python', template)).toContain('put(content=",".join(sorted(present | missing)))')
+})
