@@ -1,3 +1,4 @@
+import { testGuard } from '../testing/tables.ts'
 import { testPermissions, testWrite } from '../testing/writes.ts'
 import { testSteps, testVerify, testWarnings } from '../testing/step-tables.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
@@ -38,6 +39,9 @@ testWrite('corosync-edit', 'write', edit, {
   done: running(6, revoted),
   notDone: { 'the version is the old one': running(5, revoted), 'another edit has the version': running(6) },
 })
+testGuard('corosync-edit', 'write', edit, [
+  ['only the node that writes loses quorum', { 'cluster.quorate': (node) => node !== 'alder' }, 'check.quorum-lost'],
+])
 testVerify('corosync-edit', 'heard', edit, [
   ['all stay online', {}, 'succeeds'],
   ['a member drops out', cedarOff, 'fails'],

@@ -1,7 +1,7 @@
+import { archive, backup, disk, now, otherIdentity, password, stopped, task, vmConfig } from '../testing/samples.ts'
 import { expect, test } from 'vitest'
 import { ReadRefused } from '../engine/ports.ts'
 import type { MemberNow } from '../pve-reader.ts'
-import { archive, backup, disk, now, otherIdentity, password, stopped, task } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
@@ -117,7 +117,11 @@ testGuard('cluster-join', 'remove-cedar-101', bring, [
   refusesDisks,
   ['the guest’s pool is removed', { 'cluster.pools': [] }, 'bring.pool-gone'],
   ['the node joins', { cedar: {} }, 'bring.joined'],
-  ['the backup cannot be read', withGuest({ 'storage.backupConfig': null }), 'bring.unreadable'],
+  [
+    'the backup cannot be read',
+    withGuest({ 'storage.backupConfig': ({ volid }) => (volid === archive ? null : vmConfig) }),
+    'bring.unreadable',
+  ],
   ['the backup is another guest’s', withGuest({ config: otherIdentity }), 'bring.unreadable'],
   ['the guest has run since the backup', withGuest({ 'guest.lastTask': task('qmstart') }), 'bring.newer'],
   [
