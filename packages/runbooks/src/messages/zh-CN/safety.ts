@@ -21,9 +21,9 @@ export const safety = translationOf<typeof english>()({
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。如果存在较新的此类快照，PVE 会拒绝回滚。',
   'safety.zfs-other-tools':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。较新的此类快照会阻止回滚，而此时较新的还原点已被删除。请用 zfs list -t snapshot 检查。',
-  'safety.damaged': '该备份未通过校验或还原测试，恢复可能失败或得到损坏的数据。',
+  'safety.damaged': '该备份未通过校验或还原测试，还原可能失败或得到损坏的数据。',
   'safety.damaged-replaces':
-    '该备份未通过校验或还原测试。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为恢复成新的客户机。',
+    '该备份未通过校验或还原测试。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为还原为新客户机。',
   'safety.ha-unknown': '无法检查 HA。失去仲裁约 60 秒后，有 HA 客户机的节点会自行重置。',
   'safety.ha-resets_other':
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及其上所有客户机：{{names}}。请先恢复缺少的投票、添加 QDevice 或解除 HA。',

@@ -14,6 +14,12 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newPrivileges:
+    'Auditors and API tokens only see addresses from guest agents, and the history of users, if PVE permits it',
+  newTakenVmid: 'A change stops if another user is creating a guest with its VMID',
+  newSshRemoval: 'SSH access stays removed, even if it was being verified at that moment',
+  newExports:
+    'Exported scripts stop after a failed task, handle restores and ISO files correctly, and keep a storage’s content types. Export saved scripts again.',
   newDamagedBackups: 'A backup that a restore test found damaged is marked, and cannot replace a guest',
   newFormerBackups:
     'New guests do not get the VMID of a removed guest that still has backups. Where that has happened, a problem offers to protect them.',
