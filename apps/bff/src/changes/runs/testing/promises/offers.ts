@@ -47,7 +47,7 @@ export const worldOf = (rows: Rows, { guests, storages }: SimulatorState): World
   pools: [...new Set(rows.guests.flatMap(({ pool }) => pool ?? []))],
 })
 
-const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGZ0b2lzdGhpc2FrZXlmb3J0ZXN0c29ubHkwMTIz lena@laptop'
+const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP7fYeNjc0gbEUaXCES6rYvs76Zj5H709ORetY8UyO+n lena@laptop'
 
 /** Runbooks that pages offer without a form. */
 const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Json>> = {
