@@ -89,6 +89,29 @@ describe('scripts', () => {
   })
 })
 
+describe.each(['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python'] as const)('a new VM in %s', (form) => {
+  const vmid = { output: 'vmid', step: 1 }
+  const call = { kind: 'pve', method: 'POST', parameters: {}, shell: null, asRoot: false, at: null }
+  const steps = [
+    { ...step({ kind: 'look' }), id: 'allocate' },
+    step({ ...call, path: '/nodes/alder/qemu', parameters: { vmid: [vmid], name: 'web' } }),
+    step({ ...call, path: ['/nodes/alder/qemu/', vmid, '/template'], shell: ['qm template ', vmid] }),
+  ]
+
+  test('gets the VMID that the user has chosen', () => {
+    const { text, notes } = exportPlan(form, planOf('template-create', { newid: 9811 }, ...steps))
+    expect(text).toContain('9811')
+    expect(text).not.toContain('VMID_1')
+    expect(notes).not.toContainEqual({ key: 'export.vmid-unchecked' })
+  })
+
+  test('without a chosen VMID, has a note on what it could inherit', () => {
+    expect(exportPlan(form, planOf('template-create', {}, ...steps)).notes).toContainEqual({
+      key: 'export.vmid-unchecked',
+    })
+  })
+})
+
 describe('a value that the plan does not contain', () => {
   const open = planOf(
     'toy',

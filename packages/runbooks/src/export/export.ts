@@ -1,5 +1,6 @@
 import type { ExportForm } from '@steward/contracts'
 import { toAnsible } from './ansible.ts'
+import { withChosenVmid } from './chosen-vmid.ts'
 import type { ExportInput, ExportablePlan, ExportResult } from './common.ts'
 import { withoutDigest } from './config-guard.ts'
 import { toCurl } from './curl.ts'
@@ -31,5 +32,7 @@ const isOfThisMoment = ({ act }: ExportablePlan['steps'][number]): boolean =>
 export const exportPlan = (form: ExportForm, plan: ExportablePlan): ExportResult =>
   forms[form]({
     ...plan,
-    steps: plan.steps.filter((step) => !isOfThisMoment(step)).map((step) => withoutDigest(step, plan.configs)),
+    steps: withChosenVmid(plan)
+      .filter((step) => !isOfThisMoment(step))
+      .map((step) => withoutDigest(step, plan.configs)),
   })

@@ -7,12 +7,14 @@ import type { DeclaredState } from './desired-state.ts'
 export function commonNotes(steps: readonly PlannedStep[]): TranslatableMessage[] {
   const acts = steps.map((step) => step.act)
   const secrets = secretsOf(steps)
+  const outputs = placeholdersOf(steps).flatMap((blank) => ('output' in blank ? [blank.output] : []))
   return [
     ...(steps.some((step) => step.act.kind === 'look') ? [say('export.proofs-left-out')] : []),
     ...(acts.some(runsInside) ? [say('export.inside')] : []),
     ...(acts.some((act) => act.kind === 'person') ? [say('export.person')] : []),
     ...(secrets.length > 0 ? [say('export.secrets', { names: secrets.join(', ') })] : []),
-    ...(placeholdersOf(steps).some((blank) => 'output' in blank) ? [say('export.asks')] : []),
+    ...(outputs.length > 0 ? [say('export.asks')] : []),
+    ...(outputs.includes('vmid') ? [say('export.vmid-unchecked')] : []),
   ]
 }
 

@@ -4,6 +4,8 @@ export const exported = {
   'export.person': 'Manual steps in the guest are included as comments',
   'export.inside': 'Commands in the guest are started without waiting for them to finish. Run the steps one by one.',
   'export.secrets': 'Set {{names}} before use. Secrets are not exported.',
+  'export.vmid-unchecked':
+    'The script does not check whether backups or permissions of a removed guest refer to the new VMID. Enter a VMID before the export to have it checked.',
   'export.asks': 'The script asks for values that earlier steps return',
   'export.root-ticket': 'Some of these calls need a login session of root@pam. API tokens are refused.',
   'export.shell-left-out': 'Shell commands are included as comments: there is no API call for them',

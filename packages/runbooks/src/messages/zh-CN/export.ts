@@ -6,6 +6,7 @@ export const exported = translationOf<typeof english>()({
   'export.person': '客户机内的手动步骤以注释形式列出',
   'export.inside': '客户机内的命令只会启动，不会等待其结束。请逐步执行。',
   'export.secrets': '使用前请设置 {{names}}。机密内容不会导出。',
+  'export.vmid-unchecked': '脚本不会检查已删除客户机的备份或权限是否仍在引用新的 VMID。如需检查，请在导出前填写 VMID。',
   'export.asks': '脚本会要求输入前面步骤返回的值',
   'export.elsewhere': '发往其他集群或节点的调用以注释形式列出',
   'export.root-ticket': '其中部分调用需要 root@pam 的登录会话，不接受 API 令牌。',

@@ -19,7 +19,7 @@ export const about = {
   newTakenVmid: 'A change stops if another user is creating a guest with its VMID',
   newSshRemoval: 'SSH access stays removed, even if it was being verified at that moment',
   newExports:
-    'Exported scripts stop after a failed task, handle restores and ISO files correctly, and keep a storage’s content types. Export saved scripts again.',
+    'Exported scripts use the chosen VMID, stop after a failed task, handle restores and ISO files correctly, and keep a storage’s content types. Export saved scripts again.',
   newDamagedBackups: 'A backup that a restore test found damaged is marked, and cannot replace a guest',
   newFormerBackups:
     'New guests do not get the VMID of a removed guest that still has backups. Where that has happened, a problem offers to protect them.',

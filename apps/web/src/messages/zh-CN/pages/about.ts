@@ -20,7 +20,8 @@ export const about = translationOf<typeof english>()({
   newPrivileges: '只有在 PVE 允许时，审计员和 API 令牌才能看到客户机代理报告的地址以及用户的历史记录',
   newTakenVmid: '如果其他用户正在用相同的 VMID 创建客户机，变更会停止',
   newSshRemoval: '即使移除 SSH 访问时正在验证，它也不会重新启用',
-  newExports: '导出的脚本会在任务失败后停止，能正确处理还原和 ISO 文件，并保留存储的内容类型。请重新导出已保存的脚本。',
+  newExports:
+    '导出的脚本会使用所选的 VMID，在任务失败后停止，能正确处理还原和 ISO 文件，并保留存储的内容类型。请重新导出已保存的脚本。',
   newDamagedBackups: '还原测试发现已损坏的备份会被标记，且不能用来替换客户机',
   newFormerBackups: '新客户机不再使用仍有备份的已删除客户机的 VMID。如果 VMID 已被重用，会有问题提示保护这些备份。',
   newIgnoredFields: '面向脚本：计划会列出被忽略的字段；如果其中某个字段本应限制变更，计划会被阻止',
