@@ -17,7 +17,7 @@ export const about = translationOf<typeof english>()({
   updatesSmall: '新功能和更新命令',
   versionOf: 'Steward {{version}}',
   newIn: '{{version}} 的新功能',
-  newPrivileges: '只有在 PVE 允许时，审计员和 API 令牌才能看到客户机代理报告的地址以及用户的历史记录',
+  newPrivileges: '只有在 PVE 允许时，审计员和 API 令牌才能看到 Guest Agent 报告的地址以及用户的历史记录',
   newTakenVmid: '如果其他用户正在用相同的 VMID 创建客户机，变更会停止',
   newSshRemoval: '即使移除 SSH 访问时正在验证，它也不会重新启用',
   newExports:
