@@ -78,6 +78,8 @@ function commandOf(given: Act): string | null {
   const act = toPlannedAct(given)
   if (act.kind === 'shell') return act.command
   if (act.kind !== 'pve' || act.at) return null
+  // The agent returns at once, so the next command would not wait for this one.
+  if (typeof act.path === 'string' && act.path.endsWith('/agent/exec')) return null
   if (typeof act.shell === 'string') return act.shell
   const options = Object.entries(act.parameters)
   const plain = options.filter((option): option is [string, string] => typeof option[1] === 'string')

@@ -57,6 +57,11 @@ testChecks('template-from-guest', { input: { vmid: 101, way: 'itself' } }, [
   ['the guest has a snapshot', { 'guest.snapshots': [snapshot('before')] }, 'convert.snapshots'],
   ['HA manages the guest', { guest: managed('started') }, 'convert.ha'],
   ['Steward runs in the guest', { self: { vmid: 101, node: 'alder' } }, 'check.self-refused'],
+  [
+    'Steward runs in the guest, which its agent would clean',
+    { self: { vmid: 101, node: 'alder' }, 'guest.agent': 'answers', 'guest.agentRuns': true },
+    'check.self-refused',
+  ],
 ])
 
 const trial: Situation = {
