@@ -31,7 +31,7 @@ export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyCon
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration (docs/dev/pve-behaviour.md §6.3). */
 const quorumCheck = async (node: string, pve: PveReader): Promise<RunCheck> =>
-  (await pve.cluster.quorate(node)) === true
+  (await pve.cluster.quorate(node, { fresh: true })) === true
     ? ok('quorum', say('check.quorum-ok'))
     : block('quorum', say('delete.no-quorum'))
 

@@ -57,4 +57,5 @@ testGuard('guest-delete', 'destroy', removal, [
   ['only its memory changes', { config: { memory: '2048' } }, null],
   ['quorum is lost', { quorate: false }, 'delete.no-quorum'],
   ['quorum is unknown', { quorate: null }, 'delete.no-quorum'],
+  ['quorum was lost after the last poll', { 'cluster.quorate': (_, options) => !options?.fresh }, 'delete.no-quorum'],
 ])

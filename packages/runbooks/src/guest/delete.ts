@@ -171,4 +171,4 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration. */
 export const lostQuorumReason = async (pve: PveReader, node: string): Promise<TranslatableMessage | null> =>
-  (await pve.cluster.quorate(node)) === true ? null : say('delete.no-quorum')
+  (await pve.cluster.quorate(node, { fresh: true })) === true ? null : say('delete.no-quorum')

@@ -78,8 +78,11 @@ export type SavePointExtras = { networks: Readonly<Record<string, StoredSettings
 
 export type ClusterReader = {
   nodes(): Promise<readonly NodeWithKvm[]>
-  /** Whether changes are possible, optionally as one node sees it; null when unknown. */
-  quorate(node?: string): Promise<boolean | null>
+  /**
+   * Whether changes are possible, optionally as one node sees it; null when unknown. `fresh` has PVE confirm a node's
+   * quorum, because the last poll is some seconds old.
+   */
+  quorate(node?: string, options?: { fresh: boolean }): Promise<boolean | null>
   /** The cluster's votes; null if they are not known. */
   votes(): Promise<VotesNow | null>
   /** The cluster's members as the queried node sees them; null if the node is in no cluster. */

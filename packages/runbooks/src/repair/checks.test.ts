@@ -73,6 +73,7 @@ testGuard('guest-discard', 'move', discard, returns)
 testGuard('guest-discard', 'destroy', { ...discard, atStep: { guest: { node: 'beech' } } }, [
   ['quorum is lost', { quorate: false }, 'delete.no-quorum'],
   ['quorum is unknown', { quorate: null }, 'delete.no-quorum'],
+  ['quorum was lost after the last poll', { 'cluster.quorate': (_, options) => !options?.fresh }, 'delete.no-quorum'],
   ['the guest starts', { guest: { status: 'running' } }, 'delete.changed'],
   ['the guest moves', { guest: { node: 'cedar' } }, 'delete.changed'],
 ])

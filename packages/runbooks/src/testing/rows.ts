@@ -37,6 +37,7 @@ export const vmidTaken = (key: RunMessageKey): Row => ['another guest has the VM
 /** For a step that deletes disks; `key` names a disk that another guest uses. */
 export const diskDeletionRows = (key: RunMessageKey): Row[] => [
   ['quorum is unknown', { quorate: null }, 'delete.no-quorum'],
+  ['quorum was lost after the last poll', { 'cluster.quorate': (_, options) => !options?.fresh }, 'delete.no-quorum'],
   [
     'another guest uses the disk',
     { 'storage.usersOf': (volid) => (/^\w+:(?:vm|subvol)-/.test(volid) ? [101, 102, 103] : []) },

@@ -1,6 +1,6 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
-  { version: '0.7.1', keys: ['newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'] },
+  { version: '0.7.1', keys: ['newFreshQuorum', 'newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'] },
   { version: '0.7.0', keys: ['newDamagedBackups', 'newFormerBackups', 'newIgnoredFields', 'newGuards'] },
   { version: '0.6.0', keys: ['newGuestUpdates'] },
   { version: '0.5.0', keys: ['newBackups', 'newRestoreTests', 'newSchedules', 'newStorages'] },

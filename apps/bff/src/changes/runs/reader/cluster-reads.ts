@@ -67,6 +67,14 @@ async function askQuorum(api: PveApi): Promise<{ status: Status; there: There }>
   return { status, there: {} }
 }
 
+/** Whether this node is on the side with quorum now. */
+export async function readNodeQuorum(api: PveApi, node: string): Promise<boolean> {
+  const { status } = await askQuorum(api)
+  const cluster = status.find((row) => row.type === 'cluster')
+  if (!cluster) return true
+  return cluster.quorate === 1 && status.some((row) => row.type === 'node' && row.name === node && row.online === 1)
+}
+
 function whenSilent(error: unknown): null {
   if (error instanceof PveError) return null
   throw error

@@ -2,6 +2,7 @@ import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import {
   readBackupJobs,
   readMembership,
+  readNodeQuorum,
   readNotifications,
   readQdevice,
   readCorosyncFileVersion,
@@ -10,7 +11,7 @@ import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
 import { readOwnSettings } from './own-settings.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
 import { readAccessNames, readVersionedSettings } from './versioned-settings.ts'
 
@@ -18,7 +19,7 @@ type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
 
 export const clusterReader = (
-  { api, asked, clusterView, picture: clusterState, unread }: ReaderContext,
+  { api, asked, cluster, clusterView, may, picture: clusterState, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   nodes: async () =>
@@ -31,7 +32,13 @@ export const clusterReader = (
       maintenance: node.maintenance,
       hvm: node.hvm,
     })),
-  quorate: async (node) => quorateOf(((await unread()) ?? clusterView().status()).quorum, node),
+  async quorate(node, options) {
+    const { quorum } = (await unread()) ?? clusterView().status()
+    const polled = quorateOf(quorum, node)
+    if (!polled || !options?.fresh || node === undefined || quorum.state === 'single-node') return polled
+    const auditor = () => (may('/', 'Sys.Audit') ? api() : (cluster.reader?.() ?? api()))
+    return (await asked(() => readNodeQuorum(auditor(), node).catch(nullIfForbidden))) ?? polled
+  },
   votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
   membership: () => asked(() => readMembership(api())),
   ownName: () =>

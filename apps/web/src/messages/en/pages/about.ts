@@ -14,6 +14,7 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newFreshQuorum: 'A guest’s disks are not deleted if the cluster lost quorum seconds before',
   newPrivileges:
     'Auditors and API tokens only see addresses from guest agents, and the history of users, if PVE permits it',
   newTakenVmid: 'A change stops if another user is creating a guest with its VMID',

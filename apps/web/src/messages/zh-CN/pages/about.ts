@@ -17,6 +17,7 @@ export const about = translationOf<typeof english>()({
   updatesSmall: '新功能和更新命令',
   versionOf: 'Steward {{version}}',
   newIn: '{{version}} 的新功能',
+  newFreshQuorum: '即使集群几秒前才失去仲裁，也不会删除客户机的磁盘',
   newPrivileges: '只有在 PVE 允许时，审计员和 API 令牌才能看到 Guest Agent 报告的地址以及用户的历史记录',
   newTakenVmid: '如果其他用户正在用相同的 VMID 创建客户机，变更会停止',
   newSshRemoval: '即使移除 SSH 访问时正在验证，它也不会重新启用',
