@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { FindingRow, NotificationTarget, TargetSettings } from '@steward/contracts'
 import { cluster, type RunWorld } from '../../../changes/runs/testing/world.ts'
 import { freePort } from '../../../testing/listen.ts'
-import { eventually, clusterStatusOf, pollInRealTime } from '../../../testing/steward.ts'
+import { eventually, clusterStatusOf, pollInRealTime, waitUntilIdle } from '../../../testing/steward.ts'
 import type { TargetInput } from '../targets.ts'
 
 /** Starts an MQTT broker on this machine, and waits until it accepts connections. */
@@ -31,6 +31,8 @@ export async function advanceClocks({ simulator, steward }: RunWorld, seconds: n
 /** Advances PVE's and Steward's time, and waits for the next reading and check. */
 export async function advanceAndAwaitCheck(world: RunWorld, seconds: number): Promise<void> {
   await advanceClocks(world, seconds)
+  // Otherwise the machine's speed would decide how many jumps pass before a reading or a message arrives.
+  await waitUntilIdle()
   const from = world.steward.clock.now() / 1000 - 1
   await eventually(async () => {
     const { parts } = await clusterStatusOf(world.root, cluster)
