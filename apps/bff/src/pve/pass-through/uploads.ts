@@ -89,7 +89,11 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
 
   async function follow(actor: Actor, kept: Kept, upid: string) {
     const { cluster, auth } = actor
-    const end = await waitForTask(cluster.api(auth), upid, { signal: kept.ending.signal })
+    const end = await waitForTask(cluster.api(auth), upid, {
+      signal: kept.ending.signal,
+      now: () => clock.monotonic(),
+      sleep: (ms, signal) => clock.sleep(ms, signal),
+    })
     if (end.outcome === 'ok' || end.outcome === 'warnings') change(kept, { state: 'done' })
     else change(kept, { state: 'failed', problem: whyNotStored(end.exitStatus, kept.wish), words: end.exitStatus })
   }
