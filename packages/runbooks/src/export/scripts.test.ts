@@ -22,7 +22,7 @@ async function exported(form: ExportForm, [runbook, situation]: Request) {
 }
 const playOf = async (request: Request) => parse(await exported('ansible', request), { logLevel: 'error' })[0]
 
-/** Stands in for PVE's programs. Each write starts a task, and is logged to descriptor 3. */
+/** A stub of PVE's programs. Each write starts a task, and is logged to descriptor 3. */
 const programs = `
 reply() {
   case "$*" in
