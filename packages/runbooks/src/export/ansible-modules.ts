@@ -115,15 +115,13 @@ function vmTasks(vm: DeclaredVm, made: string): object[] {
       'ansible.builtin.assert': {
         that: [
           `${now} | map(attribute='config.name') | list == [${JSON.stringify(name)}]`,
-          // By name alone, a VM that is not a template yet might be another one.
-          ...(template && vm.vmid === null
-            ? [`${made} is changed or ${now}[0].config.template | default(0) | int == 1`]
-            : []),
+          // A VM that is not a template may be in use, and the conversion cannot be undone.
+          ...(template ? [`${made} is changed or ${now}[0].config.template | default(0) | int == 1`] : []),
         ],
         fail_msg:
           vm.vmid === null
             ? `${name} exists and is not a template. Remove or rename it.`
-            : `Another guest has this VMID, or ${name} was renamed.`,
+            : `Another guest has this VMID, or ${name} ${template ? 'exists and is not a template' : 'was renamed'}.`,
         quiet: true,
       },
     },

@@ -131,7 +131,7 @@ for vm in vms:
         else:
             run(pve.nodes(node).qemu.post(vmid=vmid, name=vm["name"], **vm["options"]))
     config = qemu.config.get()
-    if there and vm["template"] and not vm["vmid"] and not config.get("template"):
+    if there and vm["template"] and not config.get("template"):
         sys.exit(f'{vm["name"]} ({vmid}) exists and is not a template. Remove or rename it.')
     if vm["source"]:
         # PVE never tells a password: that of the source is replaced once, and then stays.

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { hasPulumi, pulumiDirectory } from '@steward/testing/pulumi'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import hcl from 'hcl2-parser'
-import { pollInRealTime } from '../../../testing/steward.ts'
+import { callAsRoot, pollInRealTime } from '../../../testing/steward.ts'
 import { openExports, type Exports } from '../testing/exports.ts'
 import { openWorld, type RunWorld } from '../testing/world.ts'
 
@@ -47,6 +47,20 @@ const configsOf = (guests: Dump['guests']) => guests.map(({ vmid, config }) => [
 /** PVE sorts tags and converts them to lower case. */
 const sortTags = (vmid: number) => world.simulator.event('guest-set', { vmid, config: { tags: 'app;web' } })
 
+/** Exports a template, and then creates an ordinary VM with its name and VMID. */
+async function exportWithTakenVmid(form: 'python' | 'ansible', newid: number) {
+  const name = `taken-${newid}`
+  const file = await exports.write(form, 'template-create', { ...template, name, newid })
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: `/nodes/alder/qemu?vmid=${newid}&name=${name}&scsi0=local-lvm:8`,
+  })
+  await listed()
+  await listed()
+  expect(await made(name)).toHaveLength(1)
+  return file
+}
+
 const password = { PASSWORD: 'correct horse' }
 
 const isRequired = (name: string) => (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes(name)
@@ -66,6 +80,11 @@ describe.skipIf(!hasProxmoxer && !isRequired('ansible'))('Python (skipped: proxm
     expect((await exports.run('/usr/bin/python3', other)).stderr).toContain(
       'py-other (101) exists and is not a template',
     )
+  })
+
+  test('does not convert a VM that has the chosen VMID and name', async () => {
+    const { stderr } = await exports.run('/usr/bin/python3', await exportWithTakenVmid('python', 811))
+    expect(stderr).toContain('exists and is not a template')
   })
 
   test('creates clones with all settings, and changes nothing the second time', async () => {
@@ -225,6 +244,10 @@ describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible (skipped: ansibl
     const other = await exports.write('ansible', 'template-create', { ...template, name: 'an-other' })
     await world.simulator.event('guest-set', { vmid: 101, config: { name: 'an-other' } })
     expect(await changesNothing(other)).toContain('an-other exists and is not a template')
+  })
+
+  test('does not convert a VM that has the chosen VMID and name', async () => {
+    expect(await changesNothing(await exportWithTakenVmid('ansible', 812))).toContain('exists and is not a template')
   })
 
   test('creates clones, and the second time changes neither them, their source, nor a guest that now has their VMID', async () => {
