@@ -229,6 +229,9 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../../packages/runbooks
+      '@steward/verdicts':
+        specifier: workspace:*
+        version: link:../../packages/verdicts
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0
@@ -378,6 +381,9 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../../packages/runbooks
+      '@steward/verdicts':
+        specifier: workspace:*
+        version: link:../../packages/verdicts
       '@tanstack/react-query':
         specifier: 'catalog:'
         version: 5.108.0(@types/react@19.3.0)(react@19.3.1)
@@ -506,6 +512,9 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../pve-format
+      '@steward/verdicts':
+        specifier: workspace:*
+        version: link:../verdicts
     devDependencies:
       fast-check:
         specifier: 'catalog:'
@@ -528,6 +537,9 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../pve-format
+      '@steward/verdicts':
+        specifier: workspace:*
+        version: link:../verdicts
 
   packages/images: {}
 
@@ -620,6 +632,9 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../pve-format
+      '@steward/verdicts':
+        specifier: workspace:*
+        version: link:../verdicts
       p-map:
         specifier: ^7.1.2
         version: 7.1.2
@@ -646,6 +661,15 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
+
+  packages/verdicts:
+    dependencies:
+      '@steward/contracts':
+        specifier: workspace:*
+        version: link:../contracts
+      '@steward/pve-format':
+        specifier: workspace:*
+        version: link:../pve-format
 
   tools:
     dependencies:
