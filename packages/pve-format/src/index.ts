@@ -45,7 +45,7 @@ export { defaultAppUrl } from './guest/known-apps.ts'
 export { guessWebPageFromNotes, normalizeWebPageUrl, findWebPageInNotes, setWebPageInNotes } from './guest/web-page.ts'
 export { getOwnProperty } from './own-property.ts'
 export { diskMaySpinDown } from './node-disks.ts'
-export { isDamagedBackup, type BackupMarks } from './backup-marks.ts'
+export type { BackupMarks } from './backup-marks.ts'
 export { guestIdentitySettings, isSameGuest, configuredGuestName } from './guest/identity.ts'
 export {
   hasAddress,

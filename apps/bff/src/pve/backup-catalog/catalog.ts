@@ -1,13 +1,8 @@
 import type { ClusterState } from '@steward/cluster-state'
 import type { GuestBackup } from '@steward/contracts'
 import type { NewestBackups } from '@steward/diagnostics'
-import {
-  isDamagedBackup,
-  parseBackupName,
-  parseProperty,
-  type BackupMarks,
-  type ConfigValues,
-} from '@steward/pve-format'
+import { parseBackupName, parseProperty, type BackupMarks, type ConfigValues } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
 import { recordReading, type ReadingStore } from '../readers/reading-store.ts'

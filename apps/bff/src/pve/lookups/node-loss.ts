@@ -1,6 +1,6 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { isDamagedBackup } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import {
   disksOfConfig,

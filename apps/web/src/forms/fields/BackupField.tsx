@@ -1,4 +1,5 @@
-import { parseBackupName, isDamagedBackup } from '@steward/pve-format'
+import { parseBackupName } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import type { FormContext } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'

@@ -1,5 +1,5 @@
 import type { GuestBackup, RemovedGuestBackups } from '@steward/contracts'
-import { isDamagedBackup } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import { useState } from 'react'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, sizeQuantity } from '../../format/index.ts'

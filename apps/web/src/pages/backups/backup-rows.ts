@@ -6,7 +6,7 @@ import type {
   GuestBackupHistory,
   GuestRow,
 } from '@steward/contracts'
-import { isDamagedBackup } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import { sortRows } from '../../ui/index.ts'
 
 /** A backup that exists, or the result of one that does not. */

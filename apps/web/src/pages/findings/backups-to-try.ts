@@ -1,4 +1,5 @@
-import { isDamagedBackup, type StorageVolume } from '@steward/pve-format'
+import type { StorageVolume } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 type Backup = Pick<StorageVolume, 'volid' | 'ctime' | 'verification' | 'failedRestoreTest'>
 
 /** The number of backups that are offered. */

@@ -1,4 +1,5 @@
-import { isDamagedBackup, type StorageVolume } from '@steward/pve-format'
+import type { StorageVolume } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { formatAge, formatDateTime, formatSize, sizeQuantity } from '../../format/index.ts'

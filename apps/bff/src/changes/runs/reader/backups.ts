@@ -1,11 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import {
-  isSameGuest,
-  parseGuestConfigFile,
-  isDamagedBackup,
-  type ConfigValues,
-  type StorageVolume,
-} from '@steward/pve-format'
+import { isSameGuest, parseGuestConfigFile, type ConfigValues, type StorageVolume } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import type { BackupNow, FileNow } from '@steward/runbooks'
 import { isOfOtherType } from '../../../pve/backup-catalog/ownership.ts'
 import type { ReaderView } from './reader-context.ts'

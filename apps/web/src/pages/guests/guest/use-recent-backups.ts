@@ -1,5 +1,5 @@
 import type { GuestRow, StorageRow } from '@steward/contracts'
-import { isDamagedBackup } from '@steward/pve-format'
+import { isDamagedBackup } from '@steward/verdicts'
 import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../../api/index.ts'
 import { useClusterId, useStorages } from '../../../cluster/index.ts'
