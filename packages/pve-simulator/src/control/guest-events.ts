@@ -74,6 +74,11 @@ function killTask(world: World, body: JsonFields): void {
 export const guestEvents: Readonly<Record<string, WorldEvent>> = {
   'guest-set': setGuest,
   'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
+  // The application in a guest stops until the guest's next start.
+  'guest-service-crash': (world, body) => {
+    const guest = guestOf(world, body)
+    guest.system = { ...guest.system, broken: body.on === false ? [] : [{ name: 'app', boot: guest.startedAt }] }
+  },
   'snapshot-add': (world, body) => addSnapshot(world, guestOf(world, body), body),
   'task-start': startTask,
   'task-kill': killTask,

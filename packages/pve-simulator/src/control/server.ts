@@ -10,6 +10,7 @@ import { applyEvent } from './events.ts'
 import { setGuestSystem } from './guest-system.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 import { patchWorld } from './patch.ts'
+import { readTruth } from './truth.ts'
 
 type Route = (simulator: Simulator, body: JsonFields) => unknown
 
@@ -38,6 +39,7 @@ const routes: Readonly<Record<string, Route>> = {
     return { ok: true }
   },
   'GET /world': (simulator) => dumpWorld(simulator.world),
+  'GET /truth': (simulator) => readTruth(simulator.world),
   'POST /world': changeWorld,
 }
 

@@ -1,6 +1,7 @@
 import { publishNodeMetrics } from '../stats/publish.ts'
 import { UsageError } from '../usage-error.ts'
 import { makeCeph } from '../world/ceph.ts'
+import { startJobScheduler } from '../world/job-scheduler.ts'
 import { addUsedBytes, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import type { WorldEvent } from './event-target.ts'
@@ -25,6 +26,16 @@ function recoverStorage(world: World, body: JsonFields): void {
 export const storageEvents: Readonly<Record<string, WorldEvent>> = {
   'storage-hang': hangStorage,
   'storage-recover': recoverStorage,
+  'storage-offline': (world, body) => {
+    const { offlineOn } = world.storage(stringField(body, 'storage') ?? '')
+    if (body.on === false) offlineOn.clear()
+    else for (const node of world.nodes.keys()) offlineOn.add(node)
+  },
+  'storage-read-only': (world, body) => {
+    const { id } = world.storage(stringField(body, 'storage') ?? '')
+    if (body.on === false) world.readOnlyStorages.delete(id)
+    else world.readOnlyStorages.add(id)
+  },
   'storage-set': (world, body) => {
     const storage = world.storages.get(stringField(body, 'storage') ?? '')
     if (storage) storage.content = stringField(body, 'content') ?? storage.content
@@ -69,6 +80,7 @@ export const storageEvents: Readonly<Record<string, WorldEvent>> = {
       archived: { hostname: 'former' },
     })
   },
+  'backup-jobs-schedule': startJobScheduler,
   'backup-jobs-remove': (world) => {
     world.jobs = []
   },

@@ -109,6 +109,8 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
   worker.log(`INFO: status = ${isRunning(guest) ? 'running' : 'stopped'}`)
   if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
   requireDisksExist(world, guest)
+  if (world.readOnlyStorages.has(wish.storage.id))
+    throw new Error(`unable to create temporary directory '/mnt/pve/${wish.storage.id}/dump/${guest.vmid}.tmp'`)
   const limit = backupLimitOf(wish.keep)
   // A protected backup does not count towards the limit.
   if (

@@ -9,6 +9,7 @@ import { findNextRun, nextRun } from '../sim/calendar.ts'
 import { hash, seededHex, shuffled } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
+import { jobCovers } from '../world/job-scheduler.ts'
 import { isOnNode, volumesOn } from '../world/storage.ts'
 import { rejectRootOnlyParams } from './guest/power-qemu.ts'
 
@@ -256,18 +257,13 @@ const replaceJob = (call: ApiCall, id: string, job?: BackupJobDescription): null
   return null
 }
 
-const covers = (job: BackupJobDescription, vmid: number, pool: string | undefined): boolean =>
-  job.all
-    ? !(job.exclude ?? '').split(',').includes(String(vmid))
-    : (job.vmid ?? '').split(',').includes(String(vmid)) || (pool !== undefined && job.more?.pool === pool)
-
 /**
  * Lists the guests that no backup job covers. Disabled and failing jobs count as covering, and templates are listed
  * too.
  */
 const notBackedUp = (call: ApiCall): Row[] =>
   [...call.world.guests.values()]
-    .filter((guest) => !call.world.jobs.some((job) => covers(job, guest.vmid, call.world.access.poolOf(guest.vmid))))
+    .filter((guest) => !call.world.jobs.some((job) => jobCovers(job, guest.vmid, call.world.access.poolOf(guest.vmid))))
     .map((guest) => ({ vmid: guest.vmid, name: nameOf(guest), type: guest.type }))
 
 /**
@@ -279,7 +275,7 @@ function includedVolumes(call: ApiCall): Row {
   const guests = [...call.world.guests.values()].filter(
     (guest) =>
       (only === undefined || guest.node === only) &&
-      covers(job, guest.vmid, call.world.access.poolOf(guest.vmid)) &&
+      jobCovers(job, guest.vmid, call.world.access.poolOf(guest.vmid)) &&
       call.may(`/vms/${guest.vmid}`, 'VM.Audit'),
   )
   return {

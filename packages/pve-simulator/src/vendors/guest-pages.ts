@@ -1,5 +1,4 @@
-import { brokenNames } from '../guest-system/state.ts'
-import { isRunning } from '../world/guest.ts'
+import { guestFaultOf } from '../guests/fault.ts'
 import type { World } from '../world/world.ts'
 
 /**
@@ -11,5 +10,5 @@ export function guestPageStatus(world: World, url: string): number | null {
   if (!hostname.endsWith('.home.arpa')) return null
   const guest = [...world.guests.values()].find(({ config }) => String(config['description'] ?? '').includes(origin))
   if (!guest) return null
-  return isRunning(guest) && brokenNames(guest).length === 0 ? 200 : 502
+  return guestFaultOf(world, guest) === null ? 200 : 502
 }

@@ -102,6 +102,10 @@ export class World {
   vnets: readonly VnetDescription[] = []
   proxyName: string | undefined
   jobs: BackupJobDescription[] = []
+  /** `job/node` for each backup job whose last turn on that node failed or was missed. */
+  readonly undeliveredJobs = new Set<string>()
+  /** Storages that look fine, but refuse new backups. */
+  readonly readOnlyStorages = new Set<string>()
   readonly webhooks = new Map<string, Webhook>()
   readonly matchers = new Map<string, Matcher>()
   replications: ReplicationJob[] = []
