@@ -13,6 +13,7 @@ const packages = [
   'pve-simulator',
   'runbooks',
   'cluster-state',
+  'verdicts',
 ]
 
 const tests = '**/*.test.{ts,tsx}'
