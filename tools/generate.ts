@@ -6,6 +6,7 @@ import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve
 import { joinShellSources } from './generate/shell-sources.ts'
 import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
+import { pveWrites } from './generate/pve-writes.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 
@@ -102,6 +103,7 @@ function ruleIndex(): string {
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
 put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
+put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 
 const guestUpdate = join(root, 'packages/runbooks/src/guest-update/script')
 const guestScript = joinGuestScript(join(guestUpdate, 'source'))

@@ -4,6 +4,7 @@ import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { resultWithMaximum, type Benchmark } from '../result.ts'
 import { scrapeMetrics } from '../scrape.ts'
+import { sendPower } from '../send-power.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { signInAsRoot, withSimulator } from '../world.ts'
@@ -106,12 +107,12 @@ const guestState: Benchmark = {
         const seconds: number[] = []
         for (const afterMs of offsetsMs)
           for (const [call, button] of [
-            ['lxcStop', 'Start'],
-            ['lxcStart', 'Shutdown'],
+            ['stop', 'Start'],
+            ['start', 'Shutdown'],
           ] as const) {
             await wait(12_000 + afterMs)
             if (await hasButton(page, button)()) throw new Error(`${button} is enabled before the task`)
-            const upid = (await api.call(call, pihole)).data
+            const upid = await sendPower(api, 'lxc', pihole, call)
             const endedAt = await momentOf(
               async () => (await api.call('taskStatus', { node: pihole.node, upid })).data.status === 'stopped',
             )
@@ -136,7 +137,7 @@ const hangingShutdown: Benchmark = {
           await page.goto(`${lab.steward.url}/c/cluster/guests/${guest.vmid}`)
           await momentOf(hasButton(page, 'Shutdown'))
           const from = performance.now()
-          await lab.api.call('lxcShutdown', guest)
+          await sendPower(lab.api, 'lxc', guest, 'shutdown')
           seconds.push(secondsBetween(from, await momentOf(hasButton(page, 'Force stop'))))
         }
         return [resultWithMaximum('notice.hang-seconds', Math.max(...seconds), 15, 's')]

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { PveApi } from '@steward/pve-client'
 import type { RunPlan, RunReply } from '@steward/contracts'
 import { resultWithMaximum, median, type Benchmark } from '../result.ts'
+import { sendPower } from '../send-power.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { signInAsRoot, withSimulator } from '../world.ts'
 
@@ -160,13 +161,13 @@ async function byRun(
 /** Times the bare PVE call, polling its task once a second. */
 async function byHand(api: PveApi): Promise<number> {
   const begin = performance.now()
-  const { data: upid } = await api.call('qemuStart', { node, vmid })
+  const upid = await sendPower(api, 'qemu', { node, vmid }, 'start')
   await untilEnded(api, upid)
   return performance.now() - begin
 }
 
 async function switchOff(api: PveApi) {
-  await untilEnded(api, (await api.call('qemuStop', { node, vmid })).data)
+  await untilEnded(api, await sendPower(api, 'qemu', { node, vmid }, 'stop'))
 }
 
 async function untilEnded(api: PveApi, upid: string) {

@@ -19,7 +19,6 @@ import { defineRunbook } from '../../define-runbook.ts'
 import { guest, text } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
 
@@ -44,7 +43,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     const found = requireGuest(readings)
     const { node, kind, vmid } = found
     const put = (description: string) =>
-      pveAct('PUT', path\`/nodes/\${node}/\${kind}/\${vmid}/config\`, {
+      pveAct('PUT /nodes/{node}/{kind}/{vmid}/config', { node, kind, vmid }, {
         node,
         parameters: { description },
         shell: [kind === 'qemu' ? 'qm' : 'pct', 'set', String(vmid), '--description', description],

@@ -82,7 +82,7 @@ describe('requests', () => {
 
   it('have length 0 and no content type for a write without parameters', async () => {
     const { server, api } = await setUp(respondOk('UPID:pve1:00000001:00000002:6B02FE00:qmstart:100:root@pam:'))
-    const { data } = await api.call('qemuStart', { node: 'pve1', vmid: 100 })
+    const { data } = await api.callRaw({ method: 'POST', path: '/nodes/pve1/qemu/100/status/start' })
     expect(data).toMatch(/^UPID:pve1/)
     expect(server.seen[0]?.headers['content-length']).toBe('0')
     expect(server.seen[0]?.headers['content-type']).toBeUndefined()

@@ -7,9 +7,8 @@ it('the name of a call determines the types of its arguments and reply', () => {
   expectTypeOf<CallArgs<'nodeRrd'>['timeframe']>().toEqualTypeOf<
     'hour' | 'day' | 'week' | 'month' | 'year' | 'decade'
   >()
-  expectTypeOf<CallArgs<'qemuStop'>['overrule-shutdown']>().toEqualTypeOf<boolean | undefined>()
+  expectTypeOf<CallArgs<'qemuConfig'>['current']>().toEqualTypeOf<boolean | undefined>()
   expectTypeOf<CallReply<'clusterResources'>[number]['cpu']>().toEqualTypeOf<number | undefined>()
-  expectTypeOf<CallReply<'qemuStart'>>().toEqualTypeOf<string>()
 })
 
 it('arguments that a call does not have are refused', () => {

@@ -97,9 +97,6 @@ function isPlain(value: unknown, kinds: ReadonlyMap<string, string>): boolean {
 /** The schema for calls that return `{"data":null}`, or whose result does not matter. */
 export const ignoredReply = z.unknown().transform(() => null)
 
-/** The id of the started task. */
-export const upidText = z.string().regex(/^UPID:/)
-
 /** Describes the first schema mismatch in a reply by its path and value. */
 export function describeMismatch(error: z.ZodError, data: unknown): string {
   const first = error.issues[0]

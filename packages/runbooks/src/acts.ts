@@ -1,7 +1,10 @@
 import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRunner } from '@steward/contracts'
 import { commandRisk, commandText, type ShellCommand } from './channel/commands.ts'
 import type { Secret } from './form/fields.ts'
+import { parameterPairs } from './list-parameters.ts'
+import { methodAndPath, type CheckedParameters, type PathValues, type PveWrite } from './pve-write.ts'
 import {
+  decodePath,
   resolveTextRefs,
   isSecret,
   refsIn,
@@ -66,12 +69,16 @@ export type ManualAct = {
 
 export type Act = PveAct | ShellAct | ManualAct
 
-type PveActOptions = Partial<Pick<PveAct, 'parameters' | 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
+type PveActOptions = Partial<Pick<PveAct, 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
-export const pveAct = (method: PveAct['method'], to: ActText, options: PveActOptions = {}): PveAct => ({
+/** A write to PVE. Its method, path and parameters are checked against PVE's schema at compile time. */
+export const pveAct = <Call extends PveWrite, const Given extends PveAct['parameters']>(
+  call: Call,
+  values: PathValues<Call>,
+  options: PveActOptions & { parameters?: CheckedParameters<Call, Given> } = {},
+): PveAct => ({
   kind: 'pve',
-  method,
-  path: to,
+  ...methodAndPath(call, values),
   parameters: options.parameters ?? {},
   ...(options.lists && { lists: options.lists }),
   node: options.node ?? null,
@@ -80,6 +87,20 @@ export const pveAct = (method: PveAct['method'], to: ActText, options: PveActOpt
   task: options.task ?? null,
   ...(options.at && { at: options.at }),
 })
+
+export const pveshVerbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
+
+/** A call with its equivalent for a shell: `qm` reads keys from files, `pvesh` accepts everything that the API does. */
+export function pveshAct<Call extends PveWrite, const Given extends Readonly<Record<string, ActText>>>(
+  call: Call,
+  values: PathValues<Call>,
+  options: Omit<PveActOptions, 'shell' | 'at'> & { node: string | null; parameters?: CheckedParameters<Call, Given> },
+): PveAct {
+  const act = pveAct<Call, Given>(call, values, options)
+  const parameters: Readonly<Record<string, ActText>> = options.parameters ?? {}
+  const words = parameterPairs({ parameters, lists: act.lists }).flatMap(([name, value]) => [`--${name}`, value])
+  return { ...act, shell: ['pvesh', pveshVerbs[act.method], decodePath(act.path), ...words] }
+}
 
 /** PVE takes booleans as 0 and 1 (docs/dev/pve-behaviour.md §2.2). */
 const wireText = (value: ActValue): ActText =>

@@ -125,7 +125,6 @@ export {
   resolveInputRefs,
   outputOrValue,
   output,
-  path,
   text,
   type StepOutputs,
   type OutputLookup,

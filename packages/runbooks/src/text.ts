@@ -84,8 +84,10 @@ export const text = (parts: TemplateStringsArray, ...values: (string | number | 
 export function path(parts: TemplateStringsArray, ...values: (string | number)[]): string
 export function path(parts: TemplateStringsArray, ...values: (string | number | ActRef)[]): ActText
 export function path(parts: TemplateStringsArray, ...values: (string | number | ActRef)[]): ActText {
-  return join(parts.flatMap((part, at) => [part, encoded(values[at] ?? '')]))
+  return joinPath(parts, values)
 }
+export const joinPath = (parts: readonly string[], values: readonly (string | number | ActRef)[]): ActText =>
+  join(parts.flatMap((part, at) => [part, encoded(values[at] ?? '')]))
 const encoded = (value: string | number | ActRef) => (typeof value === 'object' ? value : encodeURIComponent(value))
 
 /** A path as `pvesh` needs it: unlike the API, it decodes nothing. */

@@ -1,4 +1,4 @@
-import { tolerantList, text, upidText } from '../reply-schemas.ts'
+import { tolerantList, text } from '../reply-schemas.ts'
 import * as guest from '../schemas/guest.ts'
 import { RrdPoint } from '../schemas/node.ts'
 import { defineCall } from './define.ts'
@@ -140,60 +140,6 @@ export const guestCalls = {
     since: '8.0',
   }),
 
-  qemuStart: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/qemu/{vmid}/status/start',
-    params: { timeout: 'integer?' },
-    reply: upidText,
-  }),
-  qemuShutdown: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/qemu/{vmid}/status/shutdown',
-    params: { timeout: 'integer?', forceStop: 'boolean?' },
-    reply: upidText,
-  }),
-  // `overrule-shutdown` exists since 8.2. PVE silently ignores it if the user may not stop the shutdown task.
-  qemuStop: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/qemu/{vmid}/status/stop',
-    params: { timeout: 'integer?', 'overrule-shutdown': 'boolean?' },
-    reply: upidText,
-  }),
-  qemuReboot: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/qemu/{vmid}/status/reboot',
-    params: { timeout: 'integer?' },
-    reply: upidText,
-  }),
-  qemuReset: defineCall({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/reset', reply: upidText }),
-  qemuSuspend: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/qemu/{vmid}/status/suspend',
-    params: { todisk: 'boolean?', statestorage: 'string?' },
-    reply: upidText,
-  }),
-  qemuResume: defineCall({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/resume', reply: upidText }),
-  lxcStart: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/start', reply: upidText }),
-  lxcShutdown: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/lxc/{vmid}/status/shutdown',
-    params: { timeout: 'integer?', forceStop: 'boolean?' },
-    reply: upidText,
-  }),
-  lxcStop: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/lxc/{vmid}/status/stop',
-    params: { 'overrule-shutdown': 'boolean?' },
-    reply: upidText,
-  }),
-  lxcReboot: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/lxc/{vmid}/status/reboot',
-    params: { timeout: 'integer?' },
-    reply: upidText,
-  }),
-  lxcSuspend: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/suspend', reply: upidText }),
-  lxcResume: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/resume', reply: upidText }),
   qemuConsole: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/vncproxy',

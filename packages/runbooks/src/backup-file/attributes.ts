@@ -1,10 +1,10 @@
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { defineRunbook, type PermissionRule } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path, type Json } from '../text.ts'
+import { type Json } from '../text.ts'
 import {
   backupExistsChecks,
   BackupPlace,
@@ -76,10 +76,14 @@ export function attributeStep(place: BackupPlace, what: Attribute, from: string 
   const now = (pve: PveReader) => readAttribute(place, what, pve)
   const former = (before: Json) => (typeof before === 'string' ? before : (from ?? ''))
   const act = (to: string) =>
-    pveshAct('PUT', path`/nodes/${node}/storage/${storage}/content/${place.volid}`, {
-      node,
-      parameters: { [what]: to },
-    })
+    pveshAct(
+      'PUT /nodes/{node}/storage/{storage}/content/{volume}',
+      { node, storage, volume: place.volid },
+      {
+        node,
+        parameters: { [what]: to },
+      },
+    )
   const verify = async (pve: PveReader, wanted: string) =>
     (await now(pve)) === wanted ? null : say('backup-file.differs')
   return {

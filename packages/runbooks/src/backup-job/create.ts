@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
@@ -9,8 +10,6 @@ import { quorateCheck } from '../guest/shared/checks.ts'
 import type { BackupJobNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 import { selectedGuests } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
 
@@ -113,12 +112,12 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       {
         id: 'create',
         title: say('job.step', { storage: input.storage }),
-        act: pveshAct('POST', path`/cluster/backup`, { node: null, parameters: { id, ...settingsOf(input) } }),
+        act: pveshAct('POST /cluster/backup', {}, { node: null, parameters: { id, ...settingsOf(input) } }),
         isAlreadyDone: isMade,
         verify: async (pve) => ((await isMade(pve)) ? null : say('job.missing')),
         undo: {
           says: say('job.undo'),
-          act: () => pveshAct('DELETE', path`/cluster/backup/${id}`, { node: null }),
+          act: () => pveshAct('DELETE /cluster/backup/{id}', { id }, { node: null }),
           verify: async (pve) => ((await found(pve)) ? say('job.still') : null),
           overwrites: {
             now: async (pve) => ({ ...(await found(pve))?.settings }),

@@ -1,14 +1,12 @@
 import type { RunCheck, RunSubject } from '@steward/contracts'
 import { backupJobSelection, guestsOfBackupJob, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
-import type { PveAct } from '../acts.ts'
+import { pveshAct, type PveAct } from '../acts.ts'
 import { block, type Permission } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 
 export type Options = JobOptions['options']
 /** null removes an option. */
@@ -98,11 +96,15 @@ export function updateJobStep(id: string, options: Options, changes: OptionChang
   }
   const act = (wanted: OptionChanges): PveAct => {
     const removed = keys.filter((key) => wanted[key] === null && before[key] !== changes[key])
-    return pveshAct('PUT', path`/cluster/backup/${id}`, {
-      node: null,
-      parameters: { ...withChanges({}, wanted), ...(removed.length > 0 && { delete: removed.join() }) },
-      asRoot: 'dumpdir' in options,
-    })
+    return pveshAct(
+      'PUT /cluster/backup/{id}',
+      { id },
+      {
+        node: null,
+        parameters: { ...withChanges({}, wanted), ...(removed.length > 0 && { delete: removed.join() }) },
+        asRoot: 'dumpdir' in options,
+      },
+    )
   }
   return {
     id: 'update',

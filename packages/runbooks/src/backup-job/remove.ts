@@ -1,9 +1,8 @@
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { defineRunbook, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 import {
   hasRootOnlyOption,
   JobId,
@@ -52,7 +51,7 @@ export const backupJobRemove = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'remove',
         title: say('job.remove-step'),
-        act: pveshAct('DELETE', path`/cluster/backup/${id}`, { node: null }),
+        act: pveshAct('DELETE /cluster/backup/{id}', { id }, { node: null }),
         isAlreadyDone: isGone,
         // The undo brings back the options of the plan.
         async guard(pve) {
@@ -65,12 +64,16 @@ export const backupJobRemove = defineRunbook<z.infer<typeof Input>, Readings>({
         undo: {
           says: say('job.remove-undo'),
           act: () =>
-            pveshAct('POST', path`/cluster/backup`, {
-              node: null,
-              parameters: { id: acceptedId(id), ...options },
-              lists: readings.job?.lists ?? [],
-              asRoot: hasRootOnlyOption(options),
-            }),
+            pveshAct(
+              'POST /cluster/backup',
+              {},
+              {
+                node: null,
+                parameters: { id: acceptedId(id), ...options },
+                lists: readings.job?.lists ?? [],
+                asRoot: hasRootOnlyOption(options),
+              },
+            ),
           verify: async (pve) => ((await pve.backup.job(acceptedId(id))) ? null : say('job.missing')),
         },
       },

@@ -1,14 +1,14 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { stopTaskAct } from '../guest/power/end-task.ts'
 import type { ListedGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path, type Json } from '../text.ts'
+import { type Json } from '../text.ts'
 import {
   aclStorageOf,
   fleecingPermissions,
@@ -182,13 +182,17 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
     id: `backup-${node}`,
     title: say('job.run-step', { node, names: namesOf(guests) }),
     branch: node,
-    act: pveshAct('POST', path`/nodes/${node}/vzdump`, {
-      node,
-      parameters: { vmid: vmids.join(), ...sentOptions(backup, readings) },
-      lists: readings.job?.lists ?? [],
-      asRoot: hasRootOnlyOption(optionsOf(readings)),
-      task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/vzdump',
+      { node },
+      {
+        node,
+        parameters: { vmid: vmids.join(), ...sentOptions(backup, readings) },
+        lists: readings.job?.lists ?? [],
+        asRoot: hasRootOnlyOption(optionsOf(readings)),
+        task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
+      },
+    ),
     effects:
       storage === null
         ? []

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { toPlannedAct, type Act } from '../acts.ts'
+import { pveshVerbs, toPlannedAct, type Act } from '../acts.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { timeParameter, say } from '../say.ts'
@@ -71,8 +71,6 @@ function refusal(steps: readonly EffectSource[], params: { name: string; node: s
     : { ...block('self', say('check.self-by-hand', params)), command: commands.join(' && ') }
 }
 
-const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
-
 /** The shell command for an act; null if it needs the user, a secret or the output of an earlier step. */
 function commandOf(given: Act): string | null {
   const act = toPlannedAct(given)
@@ -86,7 +84,7 @@ function commandOf(given: Act): string | null {
   if (typeof act.path !== 'string' || plain.length < options.length) return null
   return shellLine([
     'pvesh',
-    verbs[act.method],
+    pveshVerbs[act.method],
     decodeURIComponent(act.path),
     ...optionWords(Object.fromEntries(plain)),
   ])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { pveAct } from '../acts.ts'
+import { rawAct } from '../testing/raw-act.ts'
 import { effectsOfCall } from './required.ts'
 
 test.each([
@@ -21,5 +21,5 @@ test.each([
   ['POST', 'vzdump', {}, ['takes-space']],
   ['POST', 'vzdump', { stop: '1' }, []],
 ] as const)('%s %s with %j has to declare %j', (method, path, parameters, effects) => {
-  expect(effectsOfCall(pveAct(method, [`/nodes/alder/${path}`], { parameters }))).toEqual(effects)
+  expect(effectsOfCall(rawAct(method, [`/nodes/alder/${path}`], { parameters }))).toEqual(effects)
 })

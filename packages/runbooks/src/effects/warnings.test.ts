@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
-import { pveAct } from '../acts.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { ProblemNow } from '../pve-reader.ts'
+import { rawAct } from '../testing/raw-act.ts'
 import { archive, backup, disk, gib, managed, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
 import { checkEffects } from './check.ts'
@@ -250,13 +250,13 @@ test.each<[string, string[], Effect[]]>([
   ['is stopped and another started', ['check.self-off'], [stop, { ...start, guest: { ...guest, vmid: 102 } }]],
   ['is not the one that stops', [], [{ ...stop, guest: { ...guest, vmid: 102 } }]],
 ])('if Steward’s own guest %s, the plan warns with %j', async (_, keys, effects) => {
-  const steps = [{ act: pveAct('POST', ['/'], {}), effects }]
+  const steps = [{ act: rawAct('POST', ['/'], {}), effects }]
   const checks = await ownGuestChecks({ steps, effects: [], hasSiblings: false }, readerFor({ self }))
   expect(checks.map(({ says }) => says.key)).toEqual(keys)
 })
 
 test('Steward’s own guest is also found on a node that is about to join', async () => {
-  const steps = [{ act: pveAct('POST', ['/'], { at: { cluster: 'joining' } }), effects: [stop] }]
+  const steps = [{ act: rawAct('POST', ['/'], { at: { cluster: 'joining' } }), effects: [stop] }]
   const pve = readerFor({ at: async () => readerFor({ self }) })
   expect(await ownGuestChecks({ steps, effects: [], hasSiblings: true }, pve)).toMatchObject([{ level: 'block' }])
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { pveAct } from '../acts.ts'
 import type { Step } from '../step.ts'
+import { rawAct } from '../testing/raw-act.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
 import { PveUnreachable, TicketExpired, ReadRefused } from './ports.ts'
@@ -394,7 +394,7 @@ describe('a task', () => {
     const found = { name: 'new' }
     const filename = output('first', 'name', 'old')
     const named = (value: number, isTask: boolean) =>
-      pveAct('POST', '/toy', {
+      rawAct('POST', '/toy', {
         parameters: { value, name: text`${filename}` },
         task: isTask ? { types: ['toy'], id: '1' } : null,
       })

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { pveAct, toPlannedAct } from '../acts.ts'
+import { toPlannedAct } from '../acts.ts'
 import type { Step } from '../step.ts'
+import { rawAct } from '../testing/raw-act.ts'
 import { output, path, text } from '../text.ts'
 import { makePlan } from './plan.ts'
 import { openToy, toySays, toyStep, type Toy } from './testing/toy.ts'
@@ -21,7 +22,7 @@ const allocate: Step = {
   undo: 'nothing-to-undo',
 }
 const secret = { secret: 'password', id: 'a'.repeat(24) }
-const create = pveAct('POST', path`/nodes/${'a'}/qemu/${vmid}/clone`, {
+const create = rawAct('POST', path`/nodes/${'a'}/qemu/${vmid}/clone`, {
   parameters: { value: 1, disk: text`nas:${vmid}/disk one`, password: text`${secret}` },
   shell: ['qm', 'clone', text`${vmid}`, '--name', 'it’s'],
   task: { types: ['qmclone'], id: text`${vmid}` },
@@ -105,7 +106,7 @@ describe('a plan', () => {
 
   test('does not mistake typed text for a reference', () => {
     const typed = '{"output":"vmid","of":"allocate"} ‹VMID from step 1›'
-    const act = toPlannedAct(pveAct('POST', '/x', { parameters: { name: typed } }))
+    const act = toPlannedAct(rawAct('POST', '/x', { parameters: { name: typed } }))
     expect(act).toMatchObject({ parameters: { name: typed } })
   })
 })

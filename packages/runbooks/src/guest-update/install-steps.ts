@@ -4,7 +4,7 @@ import { guestMovedReason } from '../guest/power/power.ts'
 import type { PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { output, path, text } from '../text.ts'
+import { output, text } from '../text.ts'
 import { countUpdates, resolveIfRepaired } from './count.ts'
 import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport } from './report.ts'
 import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
@@ -60,11 +60,15 @@ function unseenChange({ input, readings }: Update, fresh: StoredCount): Translat
 function startAct({ guest: { kind, node, vmid }, label }: Update): Act {
   const id = installIdOf(label)
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
-  return pveAct('POST', path`/nodes/${node}/qemu/${vmid}/agent/exec`, {
-    node,
-    parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
-    lists: ['command'],
-  })
+  return pveAct(
+    'POST /nodes/{node}/qemu/{vmid}/agent/exec',
+    { node, vmid },
+    {
+      node,
+      parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
+      lists: ['command'],
+    },
+  )
 }
 
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */

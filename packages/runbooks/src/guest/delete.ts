@@ -9,7 +9,6 @@ import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { path } from '../text.ts'
 import { unlockGuestStep, creationLocks, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
 import { guestExistsCheck, lockFileChecks, unlockedChecks } from './shared/checks.ts'
 import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from './shared/identity.ts'
@@ -145,12 +144,16 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
   return {
     id: 'destroy',
     title: say('delete.step'),
-    act: pveAct('DELETE', path`/nodes/${node}/${kind}/${vmid}`, {
-      node,
-      parameters: { purge: true },
-      shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
-      task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
-    }),
+    act: pveAct(
+      'DELETE /nodes/{node}/{kind}/{vmid}',
+      { node, kind, vmid },
+      {
+        node,
+        parameters: { purge: true },
+        shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
+        task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
+      },
+    ),
     effects: [{ kind: 'deletes-disks', guest, by: 'removal' }],
     ...(doomed && { deletes: [doomed.digest] }),
     isAlreadyDone: async (pve) => (await pve.guest.find(vmid)) === null,

@@ -14,7 +14,6 @@ import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { path } from '../text.ts'
 import { snapshotsContainingVolume } from './remove-disk.ts'
 
 const Input = z.object({
@@ -150,24 +149,29 @@ function moveAct(
   { disk, storage, format, digest }: { disk: string; storage: string; format: string | null; digest?: string },
 ): PveAct {
   const isVm = kind === 'qemu'
-  return pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/${isVm ? 'move_disk' : 'move_volume'}`, {
-    node,
-    parameters: {
-      [isVm ? 'disk' : 'volume']: disk,
-      storage,
-      ...(isVm && format !== null && { format }),
-      delete: true,
-      ...(digest !== undefined && { digest }),
+  const call = isVm ? 'POST /nodes/{node}/qemu/{vmid}/move_disk' : 'POST /nodes/{node}/lxc/{vmid}/move_volume'
+  return pveAct(
+    call,
+    { node, vmid },
+    {
+      node,
+      parameters: {
+        [isVm ? 'disk' : 'volume']: disk,
+        storage,
+        ...(isVm && format !== null && { format }),
+        delete: true,
+        ...(digest !== undefined && { digest }),
+      },
+      shell: [
+        ...(isVm ? ['qm', 'disk', 'move'] : ['pct', 'move-volume']),
+        String(vmid),
+        disk,
+        storage,
+        '--delete',
+        '1',
+        ...(isVm && format !== null ? ['--format', format] : []),
+      ],
+      task: { types: [isVm ? 'qmmove' : 'move_volume'], id: String(vmid) },
     },
-    shell: [
-      ...(isVm ? ['qm', 'disk', 'move'] : ['pct', 'move-volume']),
-      String(vmid),
-      disk,
-      storage,
-      '--delete',
-      '1',
-      ...(isVm && format !== null ? ['--format', format] : []),
-    ],
-    task: { types: [isVm ? 'qmmove' : 'move_volume'], id: String(vmid) },
-  })
+  )
 }

@@ -1,14 +1,13 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { getOwnProperty, parseNetworkDiff, type NodeInterface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 import { abbreviateNames } from './change.ts'
 import {
   findInterface,
@@ -202,7 +201,7 @@ function applyStep(node: string, readings: Readings): Step {
   return {
     id: 'apply',
     title: say('network.apply-step'),
-    act: pveshAct('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
+    act: pveshAct('PUT /nodes/{node}/network', { node }, { node, task: { types: ['srvreload'], id: 'networking' } }),
     change: shown(readings),
     staged: readings.changes,
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
@@ -240,7 +239,7 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
     {
       id: 'discard',
       title: say('network.discard-step'),
-      act: pveshAct('DELETE', path`/nodes/${node}/network`, { node }),
+      act: pveshAct('DELETE /nodes/{node}/network', { node }, { node }),
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
       staged: readings.changes,
       isAlreadyDone: (pve) => nothingWaits(node, pve),

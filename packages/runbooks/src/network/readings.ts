@@ -6,14 +6,12 @@ import {
   interfaceWithDependencies,
   type NodeInterface,
 } from '@steward/pve-format'
-import type { PveAct } from '../acts.ts'
+import { pveshAct, type PveAct } from '../acts.ts'
 import { block, ok, warn, type RequiredPrivilege, type NextRun } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 
 export type NetworkReadings = NetworkNow & { online: boolean }
 export type InterfaceSettings = Readonly<Record<string, string>>
@@ -76,19 +74,23 @@ export type InterfaceWrite = {
 export function writeInterface({ node, name, type, from, to }: InterfaceWrite): PveAct {
   const set = Object.entries(to).filter(([key, value]) => addressKeys.includes(key) || from?.[key] !== value)
   const gone = Object.keys(from ?? {}).filter((key) => to[key] === undefined)
-  return pveshAct(from ? 'PUT' : 'POST', from ? path`/nodes/${node}/network/${name}` : path`/nodes/${node}/network`, {
-    node,
-    parameters: {
-      ...(from === null && { iface: name }),
-      type,
-      ...Object.fromEntries(set),
-      ...(gone.length > 0 && { delete: gone.join(',') }),
+  return pveshAct(
+    from ? 'PUT /nodes/{node}/network/{iface}' : 'POST /nodes/{node}/network',
+    { node, iface: name },
+    {
+      node,
+      parameters: {
+        ...(from === null && { iface: name }),
+        type,
+        ...Object.fromEntries(set),
+        ...(gone.length > 0 && { delete: gone.join(',') }),
+      },
     },
-  })
+  )
 }
 
 export const removeInterface = (node: string, name: string): PveAct =>
-  pveshAct('DELETE', path`/nodes/${node}/network/${name}`, { node })
+  pveshAct('DELETE /nodes/{node}/network/{iface}', { node, iface: name }, { node })
 
 /** PVE sorts lists of ports. */
 const sameText = (a: string | undefined, b: string | undefined) =>

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
@@ -22,8 +23,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { fileExists, type FileLocation, volidOf } from '../storage/files.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path, text } from '../text.ts'
+import { text } from '../text.ts'
 import {
   placementChecks,
   readPlacement,
@@ -240,11 +240,15 @@ function fetchTemplate(input: Input): Step {
   return {
     id: 'template',
     title: say('storage.download', { file }),
-    act: pveshAct('POST', path`/nodes/${node}/aplinfo`, {
-      node,
-      parameters: { storage, template: file },
-      task: { types: ['download'], id: file },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/aplinfo',
+      { node },
+      {
+        node,
+        parameters: { storage, template: file },
+        task: { types: ['download'], id: file },
+      },
+    ),
     isAlreadyDone: has,
     provenByTask: true,
     verify: async (pve) => ((await has(pve)) ? null : say('storage.not-downloaded', { file })),

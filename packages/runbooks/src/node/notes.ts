@@ -1,12 +1,12 @@
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { defineRunbook, ok } from '../define-runbook.ts'
 import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path, type Json } from '../text.ts'
+import { type Json } from '../text.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -35,13 +35,17 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
   ],
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>
-      pveshAct('PUT', path`/nodes/${node}/config`, {
-        node,
-        parameters: {
-          ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),
-          ...(of !== null && { digest: of }),
+      pveshAct(
+        'PUT /nodes/{node}/config',
+        { node },
+        {
+          node,
+          parameters: {
+            ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),
+            ...(of !== null && { digest: of }),
+          },
         },
-      })
+      )
     const is = async (pve: PveReader, text: string) => isSame((await pve.node.notes(node)).notes, text)
     const notSo = say('config.not-so', { keys: 'description' })
     return [

@@ -8,7 +8,7 @@ import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
-import { path, type Json } from '../text.ts'
+import { type Json } from '../text.ts'
 import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from '../updates/ceph.ts'
 
 const Input = z.object({
@@ -142,11 +142,15 @@ export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick
   return {
     id: command,
     title: say(`node-power.step-${command}`),
-    act: pveAct('POST', path`/nodes/${node}/status`, {
-      node,
-      parameters: { command },
-      shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
-    }),
+    act: pveAct(
+      'POST /nodes/{node}/status',
+      { node },
+      {
+        node,
+        parameters: { command },
+        shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
+      },
+    ),
     effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
     neverRepeat: say('node-power.once'),
     async guard(pve) {

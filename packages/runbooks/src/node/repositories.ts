@@ -1,13 +1,12 @@
 import { parseAptUpdateLog } from '@steward/pve-format'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
@@ -73,10 +72,14 @@ function disable(node: string, entry: RepositoryNow): Step {
       (one) => one.enabled && one.file === file && one.components.join() === components.join() && isPaid(one),
     ) ?? true
   const act = (enabled: '0' | '1', at: number) =>
-    pveshAct('POST', path`/nodes/${node}/apt/repositories`, {
-      node,
-      parameters: { path: file, index: String(at), enabled },
-    })
+    pveshAct(
+      'POST /nodes/{node}/apt/repositories',
+      { node },
+      {
+        node,
+        parameters: { path: file, index: String(at), enabled },
+      },
+    )
   /** PVE identifies an entry by its position, which changes if the file is edited meanwhile. */
   let place: number | null = index
   const findOff = async (pve: PveReader) => {
@@ -114,7 +117,7 @@ function enableFree(node: string): Step {
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),
-    act: pveshAct('PUT', path`/nodes/${node}/apt/repositories`, { node, parameters: { handle: 'no-subscription' } }),
+    act: pveshAct('PUT /nodes/{node}/apt/repositories', { node }, { node, parameters: { handle: 'no-subscription' } }),
     isAlreadyDone: isOn,
     verify: async (pve) => ((await isOn(pve)) ? null : say('sources.not-on', { name: 'pve-no-subscription' })),
     undo: 'nothing-to-undo',
@@ -125,7 +128,7 @@ function enableFree(node: string): Step {
 export const refreshPackagesStep = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),
-  act: pveshAct('POST', path`/nodes/${node}/apt/update`, { node, task: { types: ['aptupdate'], id: '' } }),
+  act: pveshAct('POST /nodes/{node}/apt/update', { node }, { node, task: { types: ['aptupdate'], id: '' } }),
   provenByTask: true,
   verify: async () => null,
   failedInLog(log) {

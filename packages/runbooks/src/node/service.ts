@@ -8,7 +8,6 @@ import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { path } from '../text.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -80,11 +79,15 @@ function startStep(input: Wanted, { state }: Readings): Step {
 }
 
 const byApi = ({ node, service }: Wanted): Act =>
-  pveAct('POST', path`/nodes/${node}/services/${service}/start`, {
-    node,
-    shell: ['systemctl', 'start', service],
-    task: { types: ['srvstart'], id: service },
-  })
+  pveAct(
+    'POST /nodes/{node}/services/{service}/start',
+    { node, service },
+    {
+      node,
+      shell: ['systemctl', 'start', service],
+      task: { types: ['srvstart'], id: service },
+    },
+  )
 
 async function stillMember(pve: PveReader, name: string): Promise<TranslatableMessage | null> {
   return (await pve.cluster.nodes()).some((node) => node.name === name)

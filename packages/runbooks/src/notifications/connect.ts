@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
@@ -7,7 +8,6 @@ import type { PveReader, WebhookNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { networkAccessPermissions, mayDownloadAt } from '../storage/download-permission.ts'
-import { pveshAct } from '../template/calls.ts'
 import { text as joined } from '../text.ts'
 
 const Input = z.object({
@@ -93,14 +93,21 @@ function checksOf({ url }: Input, readings: Readings): RunCheck[] {
 
 function targetStep({ url, key }: Input, { before }: Readings): Step {
   const settings = { url, method: 'post', header, body, secret: key ? joined`name=key,value=${key}` : '' }
-  const list = '/cluster/notifications/endpoints/webhook'
   return {
     id: 'target',
     title: say('notify.target'),
     act:
       before === null
-        ? pveshAct('POST', list, { node: null, parameters: { name: target, ...settings, comment: 'Steward' } })
-        : pveshAct('PUT', `${list}/${target}`, { node: null, parameters: settings }),
+        ? pveshAct(
+            'POST /cluster/notifications/endpoints/webhook',
+            {},
+            { node: null, parameters: { name: target, ...settings, comment: 'Steward' } },
+          )
+        : pveshAct(
+            'PUT /cluster/notifications/endpoints/webhook/{name}',
+            { name: target },
+            { node: null, parameters: settings },
+          ),
     // A key cannot be read back, so an existing one is always replaced.
     isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
@@ -111,7 +118,8 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
       before === null
         ? {
             says: say('notify.undo'),
-            act: () => pveshAct('DELETE', `${list}/${target}`, { node: null }),
+            act: () =>
+              pveshAct('DELETE /cluster/notifications/endpoints/webhook/{name}', { name: target }, { node: null }),
             verify: async (pve) => ((await hookIn(pve)) ? say('notify.still') : null),
           }
         : { notPossible: say('notify.undo-not') },
@@ -119,18 +127,21 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
 }
 
 function matcherStep({ matcher: before }: Readings): Step {
-  const list = '/cluster/notifications/matchers'
   return {
     id: 'matcher',
     title: say('notify.matcher'),
-    act: pveshAct('POST', list, { node: null, parameters: { name: matcher, target, comment: 'Steward' } }),
+    act: pveshAct(
+      'POST /cluster/notifications/matchers',
+      {},
+      { node: null, parameters: { name: matcher, target, comment: 'Steward' } },
+    ),
     isAlreadyDone: async (pve) => (await targetsIn(pve)) !== null,
     verify: async (pve) => ((await targetsIn(pve))?.includes(target) ? null : say('notify.matcher-missing')),
     undo:
       before === null
         ? {
             says: say('notify.undo-matcher'),
-            act: () => pveshAct('DELETE', `${list}/${matcher}`, { node: null }),
+            act: () => pveshAct('DELETE /cluster/notifications/matchers/{name}', { name: matcher }, { node: null }),
             verify: async (pve) => ((await targetsIn(pve)) ? say('notify.still') : null),
           }
         : 'nothing-to-undo',
@@ -141,7 +152,7 @@ function matcherStep({ matcher: before }: Readings): Step {
 const testStep: Step = {
   id: 'test',
   title: say('notify.test'),
-  act: pveshAct('POST', `/cluster/notifications/targets/${target}/test`, { node: null }),
+  act: pveshAct('POST /cluster/notifications/targets/{name}/test', { name: target }, { node: null }),
   // Only PVE's response verifies the test; a second test does no harm.
   provenByTask: true,
   verify: async () => null,

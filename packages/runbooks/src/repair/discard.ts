@@ -9,7 +9,6 @@ import type { ConfiguredGuest, GuestLocation, NodeLiveness } from '../pve-reader
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
-import { path } from '../text.ts'
 import { nodesOffDeclaration, nodeName, nodeOffCheck } from './node-off.ts'
 import { suggestDirectoryRemoval } from './remove-directory.ts'
 import {
@@ -119,10 +118,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
  * step.
  */
 const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
-  unprotectStep(
-    { kind, node, vmid: () => vmid, configPath: path`/nodes/${node}/${kind}/${vmid}/config` },
-    say('discard.unprotect'),
-  )
+  unprotectStep({ kind, node, vmid: () => vmid, plannedVmid: vmid }, say('discard.unprotect'))
 
 function checksFor({ by }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { life, quorate, unfreeable, neededBy } = readings

@@ -2,7 +2,6 @@ import { pveAct, type PveAct } from '../acts.ts'
 import type { NodeReferences, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { path } from '../text.ts'
 
 /** Steps that remove a node from the cluster's lists. An entry for this node only is removed completely. */
 export function removeNodeReferenceSteps(
@@ -15,10 +14,14 @@ export function removeNodeReferenceSteps(
         id: `replication-${id}`,
         title: say('remove.replication', { id }),
         // The copies remain: nothing can be cleaned up on a node that is off.
-        act: pveAct('DELETE', path`/cluster/replication/${id}`, {
-          parameters: { force: true },
-          shell: ['pvesr', 'delete', id, '--force', '1'],
-        }),
+        act: pveAct(
+          'DELETE /cluster/replication/{id}',
+          { id },
+          {
+            parameters: { force: true },
+            shell: ['pvesr', 'delete', id, '--force', '1'],
+          },
+        ),
         isNamed: async (pve) => (await pve.node.mentions(node)).replications.includes(id),
       }),
     ),
@@ -26,7 +29,7 @@ export function removeNodeReferenceSteps(
       entryStep({
         id: `storage-${id}`,
         title: say(nodes.length > 1 ? 'remove.storage' : 'remove.storage-only', { id }),
-        act: withoutNode(path`/storage/${id}`, {
+        act: withoutNode('/storage/{storage}', id, {
           others: nodes.filter((one) => one !== node),
           shell: (rest) => (rest === null ? ['pvesm', 'remove', id] : ['pvesm', 'set', id, '--nodes', rest]),
         }),
@@ -37,10 +40,14 @@ export function removeNodeReferenceSteps(
       entryStep({
         id: `backup-${id}`,
         title: say('remove.backup', { id }),
-        act: pveAct('PUT', path`/cluster/backup/${id}`, {
-          parameters: { delete: 'node' },
-          shell: ['pvesh', 'set', `/cluster/backup/${id}`, '--delete', 'node'],
-        }),
+        act: pveAct(
+          'PUT /cluster/backup/{id}',
+          { id },
+          {
+            parameters: { delete: 'node' },
+            shell: ['pvesh', 'set', `/cluster/backup/${id}`, '--delete', 'node'],
+          },
+        ),
         isNamed: async (pve) => (await pve.node.mentions(node)).backups.includes(id),
       }),
     ),
@@ -48,7 +55,7 @@ export function removeNodeReferenceSteps(
       entryStep({
         id: `rule-${id}`,
         title: say('remove.rule', { id }),
-        act: withoutNode(path`/cluster/ha/rules/${id}`, {
+        act: withoutNode('/cluster/ha/rules/{rule}', id, {
           others: nodes.filter((one) => nameOf(one) !== node),
           more: { type: 'node-affinity' },
           shell: (rest) =>
@@ -63,7 +70,7 @@ export function removeNodeReferenceSteps(
       entryStep({
         id: `group-${id}`,
         title: say('remove.group', { id }),
-        act: withoutNode(path`/cluster/ha/groups/${id}`, {
+        act: withoutNode('/cluster/ha/groups/{group}', id, {
           others: nodes.filter((one) => nameOf(one) !== node),
           shell: (rest) =>
             rest === null ? ['ha-manager', 'groupremove', id] : ['ha-manager', 'groupset', id, '--nodes', rest],
@@ -79,14 +86,23 @@ const nameOf = (entry: string): string => entry.split(':')[0] ?? ''
 
 type Without = {
   others: readonly string[]
-  more?: Readonly<Record<string, string>>
+  more?: { type?: 'node-affinity' }
   /** The shell command that saves the remaining nodes; with null, it removes the entry. */
   shell: (rest: string | null) => readonly string[]
 }
-function withoutNode(at: PveAct['path'], { others, more = {}, shell }: Without): PveAct {
-  if (others.length === 0) return pveAct('DELETE', at, { shell: shell(null) })
+function withoutNode(
+  entry: '/storage/{storage}' | '/cluster/ha/rules/{rule}' | '/cluster/ha/groups/{group}',
+  id: string,
+  { others, more = {}, shell }: Without,
+): PveAct {
+  if (others.length === 0)
+    return pveAct(`DELETE ${entry}`, { storage: id, rule: id, group: id }, { shell: shell(null) })
   const nodes = others.join(',')
-  return pveAct('PUT', at, { parameters: { ...more, nodes }, shell: shell(nodes) })
+  return pveAct(
+    `PUT ${entry}`,
+    { storage: id, rule: id, group: id },
+    { parameters: { ...more, nodes }, shell: shell(nodes) },
+  )
 }
 
 type Entry = Pick<Step, 'id' | 'title'> & { act: PveAct; isNamed: (pve: PveReader) => Promise<boolean> }

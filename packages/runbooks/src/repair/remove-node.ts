@@ -8,7 +8,6 @@ import type { ConfiguredGuest, MembershipNow, NodeLiveness, NodeReferences, PveR
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
-import { path } from '../text.ts'
 import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
 import { removeNodeReferenceSteps } from './node-references.ts'
 import { suggestDirectoryRemoval } from './remove-directory.ts'
@@ -142,7 +141,7 @@ function removeStep(node: string): Step {
   return {
     id: 'remove',
     title: say('remove.step', { node }),
-    act: pveAct('DELETE', path`/cluster/config/nodes/${node}`, { shell: ['pvecm', 'delnode', node], asRoot: true }),
+    act: pveAct('DELETE /cluster/config/nodes/{node}', { node }, { shell: ['pvecm', 'delnode', node], asRoot: true }),
     isAlreadyDone: async (pve) => !(await isMember(pve, node)),
     guard: (pve) => nodeBackReason(pve, [node]),
     verify: async (pve) => ((await isMember(pve, node)) ? say('remove.still-member', { node }) : null),

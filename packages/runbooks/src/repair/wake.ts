@@ -4,7 +4,6 @@ import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { path } from '../text.ts'
 import { nodeName } from './node-off.ts'
 
 const Input = z.object({ node: nodeName })
@@ -23,7 +22,7 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
     {
       id: 'wake',
       title: say('wake.step', { node }),
-      act: pveAct('POST', path`/nodes/${node}/wakeonlan`),
+      act: pveAct('POST /nodes/{node}/wakeonlan', { node }),
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
       isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
       waitSec: 600,

@@ -1,11 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, node as nodeField } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { pveshAct } from '../template/calls.ts'
 import {
   commentField,
   defaultSchedule,
@@ -79,17 +79,21 @@ export const replicationCreate = defineRunbook<Input, Readings>({
       {
         id: 'create',
         title: say('replication.create-step', { id }),
-        act: pveshAct('POST', '/cluster/replication', {
-          node: null,
-          parameters: {
-            id,
-            type: 'local',
-            target,
-            schedule,
-            ...(rate !== undefined && { rate: String(rate) }),
-            ...(comment !== undefined && { comment }),
+        act: pveshAct(
+          'POST /cluster/replication',
+          {},
+          {
+            node: null,
+            parameters: {
+              id,
+              type: 'local',
+              target,
+              schedule,
+              ...(rate !== undefined && { rate: String(rate) }),
+              ...(comment !== undefined && { comment }),
+            },
           },
-        }),
+        ),
         isAlreadyDone: exists,
         verify: async (pve) => ((await exists(pve)) ? null : say('replication.missing', { id })),
         atomic: true,

@@ -4,7 +4,6 @@ import { defineRunbook, warn } from '../define-runbook.ts'
 import { toggle } from '../form/fields.ts'
 import { say } from '../say.ts'
 import { editEntryStep, effectiveEdits } from '../settings/list-entry.ts'
-import { path } from '../text.ts'
 import {
   commentField,
   defaultSchedule,
@@ -52,7 +51,8 @@ export const replicationEdit = defineRunbook<Input, JobReadings>({
     return [
       editEntryStep({
         id,
-        path: path`/cluster/replication/${id}`,
+        call: 'PUT /cluster/replication/{id}',
+        entry: id,
         title: titleOf(input, readings),
         current,
         edits: effectiveEdits(current, {

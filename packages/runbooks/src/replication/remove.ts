@@ -1,9 +1,8 @@
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import type { PveReader, ReplicationJobNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 import {
   findJob,
   jobChecks,
@@ -79,10 +78,14 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>(
       {
         id: 'remove',
         title: say('replication.remove', jobTitleParams(id, readings)),
-        act: pveshAct('DELETE', path`/cluster/replication/${id}`, {
-          node: null,
-          parameters,
-        }),
+        act: pveshAct(
+          'DELETE /cluster/replication/{id}',
+          { id },
+          {
+            node: null,
+            parameters,
+          },
+        ),
         isAlreadyDone: isMarked,
         async guard(pve) {
           const { job, guest, offline } = await readJob({ id }, pve)

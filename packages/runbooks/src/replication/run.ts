@@ -1,10 +1,9 @@
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 import {
   jobChecks,
   jobIdField,
@@ -59,7 +58,7 @@ export const replicationRun = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'run',
         title: say('replication.run', jobTitleParams(id, readings)),
-        act: pveshAct('POST', path`/nodes/${node}/replication/${id}/schedule_now`, { node }),
+        act: pveshAct('POST /nodes/{node}/replication/{id}/schedule_now', { node, id }, { node }),
         capture: async (pve) => (await status(pve))?.syncedAt ?? 0,
         async verify(pve, before) {
           const now = await status(pve)

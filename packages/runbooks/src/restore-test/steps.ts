@@ -1,11 +1,11 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
+import { pveshAct } from '../acts.ts'
 import { takesSpace } from '../effects/effect.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path, text, type OutputLookup } from '../text.ts'
+import { text, type OutputLookup } from '../text.ts'
 import { copyName, isTestCopy, testPool, testVmids, unsafeSettings } from './copy.ts'
 import { explainRestoreLog } from './failure.ts'
 import { freeMemoryOn, hasMemoryFor, isStartable, type TestInput, type TestReadings } from './readings.ts'
@@ -44,8 +44,7 @@ export function testSteps(
   ]
 }
 
-const copyPath = ({ original: { node, kind } }: Test, rest = '') =>
-  [path`/nodes/${node}/${kind}/`, copyVmid, rest].filter((part) => part !== '')
+const copyPath = ({ original: { node, kind } }: Test) => ({ node, kind, vmid: copyVmid })
 const taskOf = (...types: string[]) => ({ types, id: text`${copyVmid}` })
 
 /** A backup job for all guests may lock the copy for hours. Of a stopped container, PVE only says that it is off. */
@@ -87,7 +86,11 @@ function protection({ original: { node }, backup: { volid } }: Test, isProtected
   }
   const parameters = { protected: isProtected ? '1' : '0' }
   return {
-    act: pveshAct('PUT', path`/nodes/${node}/storage/${storage}/content/${volid}`, { node, parameters }),
+    act: pveshAct(
+      'PUT /nodes/{node}/storage/{storage}/content/{volume}',
+      { node, storage, volume: volid },
+      { node, parameters },
+    ),
     isAlreadyDone: isDone,
     verify: async (pve) =>
       (await isDone(pve)) ? null : say(isProtected ? 'restore-test.unprotected' : 'restore-test.still-protected'),
@@ -119,20 +122,24 @@ function restoreStep(test: Test): Step {
   return {
     id: 'restore',
     title: say('restore-test.step-restore', { name, storage }),
-    act: pveshAct('POST', path`/nodes/${node}/${kind}`, {
-      node,
-      parameters: {
-        vmid: text`${copyVmid}`,
-        ...(kind === 'qemu'
-          ? { archive: backup.volid, name }
-          : { ostemplate: backup.volid, restore: '1', hostname: name }),
-        storage,
-        pool: testPool,
-        description: text`Temporary copy for a restore test by Steward: ${copyMark}`,
-        ...plan.replaced,
+    act: pveshAct(
+      'POST /nodes/{node}/{kind}',
+      { node, kind },
+      {
+        node,
+        parameters: {
+          vmid: text`${copyVmid}`,
+          ...(kind === 'qemu'
+            ? { archive: backup.volid, name }
+            : { ostemplate: backup.volid, restore: '1', hostname: name }),
+          storage,
+          pool: testPool,
+          description: text`Temporary copy for a restore test by Steward: ${copyMark}`,
+          ...plan.replaced,
+        },
+        task: taskOf('qmrestore', 'vzrestore'),
       },
-      task: taskOf('qmrestore', 'vzrestore'),
-    }),
+    ),
     effects: [
       { kind: 'relies-on-backup', node, volid: backup.volid },
       takesSpace({ node, storage }, 'copy', plan.diskBytes),
@@ -150,7 +157,7 @@ function disconnectStep(test: Test): Step {
   return {
     id: 'disconnect',
     title: say('restore-test.step-disconnect'),
-    act: pveshAct('PUT', copyPath(test, '/config'), {
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', copyPath(test), {
       node: original.node,
       parameters: { delete: plan.deleted.join(',') },
     }),
@@ -198,7 +205,10 @@ function startStep(test: Test): Step {
   return {
     id: 'start',
     title: say('restore-test.step-start'),
-    act: pveshAct('POST', copyPath(test, '/status/start'), { node, task: taskOf('qmstart', 'vzstart') }),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', copyPath(test), {
+      node,
+      task: taskOf('qmstart', 'vzstart'),
+    }),
     effects: [{ kind: 'starts-guest', node, guest: null, ...(kind === 'qemu' && { config: { values: plan.cpu } }) }],
     guard: async (pve) =>
       (await isolationProblem(test, pve)) ?? (await storageProblem(test, pve)) ?? memoryProblem(pve),
@@ -215,7 +225,10 @@ function stopStep(test: Test): Step {
   return {
     id: 'stop',
     title: say('restore-test.step-stop'),
-    act: pveshAct('POST', copyPath(test, '/status/stop'), { node, task: taskOf('qmstop', 'vzstop') }),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', copyPath(test), {
+      node,
+      task: taskOf('qmstop', 'vzstop'),
+    }),
     effects: [{ kind: 'stops-guest', node, guest: null }],
     always: true,
     // A backup in stop mode starts the copy again when it ends.
@@ -239,7 +252,7 @@ function removeStep(test: Test): Step {
     id: 'remove',
     title: say('restore-test.step-remove'),
     // `destroy-unreferenced-disks` would also delete another cluster's volumes with this VMID on a shared storage.
-    act: pveshAct('DELETE', copyPath(test), {
+    act: pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', copyPath(test), {
       node,
       parameters: { purge: '1' },
       task: taskOf('qmdestroy', 'vzdestroy'),

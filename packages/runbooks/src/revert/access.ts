@@ -1,12 +1,11 @@
 import { parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import type { PveAct } from '../acts.ts'
+import { pveshAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
 import { changedAgainChecks, revertInputShape, unrevertableChecks } from './revert-input.ts'
 
 const Input = z.object({
@@ -81,7 +80,7 @@ function write(path: string, { holder, role }: Entry, inherited: boolean | null)
     ? { groups: holder.slice(1) }
     : { [holder.includes('!') ? 'tokens' : 'users']: holder }
   const how = inherited === null ? { delete: '1' } : { propagate: inherited ? '1' : '0' }
-  return pveshAct('PUT', '/access/acl', { node: null, parameters: { path, roles: role, ...who, ...how } })
+  return pveshAct('PUT /access/acl', {}, { node: null, parameters: { path, roles: role, ...who, ...how } })
 }
 
 function step(path: string, entry: Entry): Step {

@@ -1,13 +1,12 @@
 import { alwaysPresentSetting, type RunCheck, type TranslatableMessage } from '@steward/contracts'
 import { canRevert, inOneSpelling, parseExcludedPaths, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import type { PveAct } from '../acts.ts'
+import { pveshAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
 import { settingsLists, type SettingsList } from './lists.ts'
 import { shorterRetention } from './retention.ts'
 import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './revert-input.ts'
@@ -208,7 +207,7 @@ type Change = { from: State; to: State }
 function write(input: Wanted, { from, to }: Change): PveAct {
   const { id } = input
   const list = listOf(input)
-  if (to === null) return pveshAct('DELETE', list.pathOf(id), { node: null })
+  if (to === null) return pveshAct(`DELETE ${list.entry}`, { id, sid: id, storage: id }, { node: null })
   const keys = from === null ? Object.keys(to).filter((key) => list.keys.has(key)) : differing(list, from, to)
   // PVE refuses to delete some settings that have a default, such as whether a job is enabled.
   const lineOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
@@ -220,18 +219,26 @@ function write(input: Wanted, { from, to }: Change): PveAct {
   if (Object.keys(set).some(needsStorage) && to['storage']) set['storage'] = to['storage']
   const lists = set['exclude-path']?.includes('\n') ? { lists: ['exclude-path'] } : {}
   if (from === null && list.add)
-    return pveshAct('POST', list.add.path, {
+    return pveshAct(
+      `POST ${list.add.path}`,
+      {},
+      {
+        node: null,
+        asRoot,
+        ...lists,
+        parameters: { [list.add.idKey]: id, ...set },
+      },
+    )
+  return pveshAct(
+    `PUT ${list.entry}`,
+    { id, sid: id, storage: id },
+    {
       node: null,
       asRoot,
       ...lists,
-      parameters: { [list.add.idKey]: id, ...set },
-    })
-  return pveshAct('PUT', list.pathOf(id), {
-    node: null,
-    asRoot,
-    ...lists,
-    parameters: { ...set, ...(gone.length > 0 && { delete: gone.join(',') }) },
-  })
+      parameters: { ...set, ...(gone.length > 0 && { delete: gone.join(',') }) },
+    },
+  )
 }
 
 function step(input: Wanted, { from, to }: Change): Step {

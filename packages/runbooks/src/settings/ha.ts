@@ -8,7 +8,6 @@ import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } fro
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { path } from '../text.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),
@@ -129,10 +128,14 @@ function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunChe
 
 function writeAct(sid: string, resource: StoredSettings | null): PveAct {
   if (resource === null)
-    return pveAct('DELETE', path`/cluster/ha/resources/${sid}`, { shell: ['ha-manager', 'remove', sid] })
+    return pveAct('DELETE /cluster/ha/resources/{sid}', { sid }, { shell: ['ha-manager', 'remove', sid] })
   const settings = Object.entries(resource).filter(([key]) => revertibleKeys.ha.has(key))
-  return pveAct('POST', '/cluster/ha/resources', {
-    parameters: { sid, ...Object.fromEntries(settings) },
-    shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],
-  })
+  return pveAct(
+    'POST /cluster/ha/resources',
+    {},
+    {
+      parameters: { sid, ...Object.fromEntries(settings) },
+      shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],
+    },
+  )
 }

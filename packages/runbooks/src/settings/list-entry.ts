@@ -1,9 +1,9 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { inOneSpelling, type StoredSettings } from '@steward/pve-format'
+import { pveshAct } from '../acts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
 import type { ActText } from '../text.ts'
 
 /** New values by PVE's keys; null removes a setting. */
@@ -27,7 +27,8 @@ export const effectiveEdits = (
 
 type EntryEdit = {
   id: string
-  path: string
+  call: 'PUT /storage/{storage}' | 'PUT /cluster/replication/{id}'
+  entry: string
   title: TranslatableMessage
   current: StoredSettings
   edits: SettingEdits
@@ -37,7 +38,7 @@ type EntryEdit = {
 }
 
 /** Edits an entry of one of the cluster's lists. Only the edited keys are sent, so PVE keeps all others. */
-export function editEntryStep({ id, path, title, current, edits, writeOnly, read }: EntryEdit): Step {
+export function editEntryStep({ id, call, entry, title, current, edits, writeOnly, read }: EntryEdit): Step {
   const keys = Object.keys(edits)
   const pick = (settings: SettingEdits) => Object.fromEntries(keys.map((key) => [key, valueIn(settings, key)]))
   const has = async (pve: PveReader, wanted: SettingEdits) => {
@@ -50,10 +51,14 @@ export function editEntryStep({ id, path, title, current, edits, writeOnly, read
     const values = Object.entries(pick(wanted))
     const removed = values.flatMap(([key, value]) => (value === null ? [key] : []))
     const set = Object.fromEntries(values.flatMap(([key, value]) => (value === null ? [] : [[key, value]])))
-    return pveshAct('PUT', path, {
-      node: null,
-      parameters: { ...set, ...more, ...(removed.length > 0 && { delete: removed.join(',') }) },
-    })
+    return pveshAct(
+      call,
+      { id: entry, storage: entry },
+      {
+        node: null,
+        parameters: { ...set, ...more, ...(removed.length > 0 && { delete: removed.join(',') }) },
+      },
+    )
   }
   const step = {
     id: 'write',

@@ -1,8 +1,7 @@
+import { pveshAct } from '../acts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { path } from '../text.ts'
 
 /** The content types that runs need. */
 export const contentTypes = ['import', 'iso', 'vztmpl', 'images', 'snippets'] as const
@@ -21,9 +20,8 @@ export const allowContentSteps = (
 const listed = (content: readonly string[]): string => content.toSorted().join(', ')
 
 function allowOne(storage: string, before: readonly string[], kind: ContentType): Step {
-  const to = path`/storage/${storage}`
   const set = (content: readonly string[]) =>
-    pveshAct('PUT', to, { node: null, parameters: { content: content.join(',') } })
+    pveshAct('PUT /storage/{storage}', { storage }, { node: null, parameters: { content: content.join(',') } })
   const now = async (pve: PveReader) => (await pve.storage.content(storage)) ?? []
   return {
     id: kind === 'import' ? 'content' : `content-${kind}`,

@@ -1,12 +1,11 @@
 import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
-import type { PveAct } from '../acts.ts'
+import { pveshAct, type PveAct } from '../acts.ts'
 import { stopTaskAct } from '../guest/power/end-task.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { timeParameter, say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { pveshAct } from '../template/calls.ts'
-import { output, path, text, type OutputLookup, type Output, type Json } from '../text.ts'
+import { output, text, type OutputLookup, type Output, type Json } from '../text.ts'
 import { volumeInUseMessage } from './in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
@@ -30,10 +29,14 @@ export const removeFileAct = (place: FileLocation): PveAct => removeVolumeAct({ 
 type Volume = { node: string; storage: string; volid: string; vmid?: number }
 /** The call that deletes a volume. The task for a guest's disk also has the VMID in its id. */
 export const removeVolumeAct = ({ node, storage, volid, vmid }: Volume): PveAct =>
-  pveshAct('DELETE', path`/nodes/${node}/storage/${storage}/content/${volid}`, {
-    node,
-    task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` },
-  })
+  pveshAct(
+    'DELETE /nodes/{node}/storage/{storage}/content/{volume}',
+    { node, storage, volume: volid },
+    {
+      node,
+      task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` },
+    },
+  )
 
 const step = 'download'
 /** The name and the volume of the file from `download`, whose name may differ from the plan. */
@@ -68,16 +71,20 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
   return {
     id: step,
     title: there ? say('storage.use', { file, storage }) : say('storage.download', { file }),
-    act: pveshAct('POST', path`/nodes/${node}/storage/${storage}/download-url`, {
-      node,
-      parameters: {
-        content,
-        filename: text`${name}`,
-        url,
-        ...(sum && { checksum: sum.value, 'checksum-algorithm': sum.algorithm }),
+    act: pveshAct(
+      'POST /nodes/{node}/storage/{storage}/download-url',
+      { node, storage },
+      {
+        node,
+        parameters: {
+          content,
+          filename: text`${name}`,
+          url,
+          ...(sum && { checksum: sum.value, 'checksum-algorithm': sum.algorithm }),
+        },
+        task: { types: ['download'], id: text`${name}` },
       },
-      task: { types: ['download'], id: text`${name}` },
-    }),
+    ),
     // The existence of a file with this name says nothing about its content.
     provenByTask: true,
     capture: async (pve) => (await pve.storage.files({ node, storage, content })).map(({ volid }) => volid),

@@ -1,4 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import { pveshAct } from '../acts.ts'
 import { defineRunbook, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
@@ -11,9 +12,8 @@ import { allowContentSteps } from '../storage/content.ts'
 import { networkAccessPermissions } from '../storage/download-permission.ts'
 import { downloadFileStep, downloadedVolume, fileLocationOf } from '../storage/files.ts'
 import type { WithOptional } from '../stored-readings.ts'
-import { path, text, type OutputLookup } from '../text.ts'
+import { text, type OutputLookup } from '../text.ts'
 import { installsAgent, writeAgentSnippet } from './agent-snippet.ts'
-import { pveshAct } from './calls.ts'
 import { templateChecks } from './checks.ts'
 import { formValuesFromTemplate } from './copy-settings.ts'
 import { isDownloadedImage, upgradeImageSource } from './image-source.ts'
@@ -136,11 +136,15 @@ function setPassword({ node, password }: TemplateInput, known: OutputLookup): St
   return {
     id: 'password',
     title: say('template.password'),
-    act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/config`, {
-      node,
-      parameters: { cipassword: password ? text`${password}` : '' },
-      task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/qemu/{vmid}/config',
+      { node, vmid: allocatedVmid },
+      {
+        node,
+        parameters: { cipassword: password ? text`${password}` : '' },
+        task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
+      },
+    ),
     verify: async (pve) => ((await kept(pve)) ? null : say('template.no-password')),
     undo: 'nothing-to-undo',
   }
@@ -151,10 +155,14 @@ function convert({ node, name }: TemplateInput, known: OutputLookup): Step {
   return {
     id: 'convert',
     title: say('template.convert', { name }),
-    act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/template`, {
-      node,
-      task: { types: ['qmtemplate'], id: text`${allocatedVmid}` },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/{kind}/{vmid}/template',
+      { node, kind: 'qemu', vmid: allocatedVmid },
+      {
+        node,
+        task: { types: ['qmtemplate'], id: text`${allocatedVmid}` },
+      },
+    ),
     isAlreadyDone: isTemplate,
     verify: async (pve): Promise<TranslatableMessage | null> =>
       (await isTemplate(pve)) ? null : say('template.not-converted'),

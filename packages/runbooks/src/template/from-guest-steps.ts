@@ -1,5 +1,6 @@
 import { guestSourceLabel, replaceTemplateNotes } from '@steward/images'
 import { isSettingEnabled, isNetworkKey, withOption } from '@steward/pve-format'
+import { pveshAct } from '../acts.ts'
 import { allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
@@ -9,8 +10,7 @@ import { needsRootToCopy } from '../guest/shared/vm-privileges.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { path, text, type OutputLookup, type ActText } from '../text.ts'
-import { pveshAct } from './calls.ts'
+import { text, type Output, type OutputLookup, type ActText } from '../text.ts'
 import {
   manualPreparationCommands,
   cleaningScript,
@@ -31,8 +31,8 @@ type Subject = {
   name: string
   isCopy: boolean
   vmid: () => number
-  /** Builds the API path of a call for the future template. */
-  to: (rest: string) => ActText
+  /** Its place in the path of a call. */
+  to: { node: string; kind: 'qemu'; vmid: number | Output<'vmid'> }
   id: ActText
 }
 
@@ -52,7 +52,7 @@ export function fromGuestSteps(making: Making): Step[] {
     isCopy,
     name: (isCopy ? input.name : undefined) ?? source.name,
     vmid: () => (isCopy ? known(allocatedVmid) : vmid),
-    to: (rest) => text`${path`/nodes/${node}/qemu/`}${ref}${rest}`,
+    to: { node, kind: 'qemu', vmid: ref },
     id: text`${ref}`,
   }
   const packages = packagesOf(input)
@@ -99,12 +99,16 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
   return {
     id: 'clone',
     title: say('convert.clone', { name }),
-    act: pveshAct('POST', path`/nodes/${node}/qemu/${source.vmid}/clone`, {
-      node,
-      asRoot: needsRootToCopy(config),
-      parameters: { newid: id, name, full: '1' },
-      task: { types: ['qmclone'], id: String(source.vmid) },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/{kind}/{vmid}/clone',
+      { node, kind: 'qemu', vmid: source.vmid },
+      {
+        node,
+        asRoot: needsRootToCopy(config),
+        parameters: { newid: id, name, full: '1' },
+        task: { types: ['qmclone'], id: String(source.vmid) },
+      },
+    ),
     isAlreadyDone: isThere,
     guard: async (pve) => ((await pve.guest.find(vmid())) ? say('template.vmid-taken', { vmid: vmid() }) : null),
     verify: async (pve) => {
@@ -113,7 +117,12 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
     },
     undo: {
       says: say('template.create-undo', { name }),
-      act: () => pveshAct('DELETE', to(''), { node, parameters: { purge: '1' }, task: { types: ['qmdestroy'], id } }),
+      act: () =>
+        pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', to, {
+          node,
+          parameters: { purge: '1' },
+          task: { types: ['qmdestroy'], id },
+        }),
       verify: async (pve) => ((await isThere(pve)) ? say('template.still-there', { name, vmid: vmid() }) : null),
       effects: () => [{ kind: 'deletes-disks', guest: { kind: 'qemu', node, name, vmid: vmid() }, by: 'undo' }],
       harmless: true,
@@ -124,7 +133,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
 
 /** A clone inherits the protection of its source, and could not be removed again. */
 const unprotectCopy = ({ node, vmid, to, name }: Subject): Step =>
-  unprotectStep({ kind: 'qemu', node, vmid, configPath: to('/config') }, say('convert.unprotect', { name }))
+  unprotectStep({ kind: 'qemu', node, vmid, plannedVmid: to.vmid }, say('convert.unprotect', { name }))
 
 /** The network cards without their MAC addresses, so that PVE creates new ones. */
 const networksIn = (config: FromGuestReadings['config']): Record<string, string> =>
@@ -147,7 +156,7 @@ function cableStep({ node, vmid, to, name }: Subject, cables: Record<string, str
   return {
     id: way,
     title: say(`convert.${way}`, { name }),
-    act: pveshAct('PUT', to('/config'), { node, parameters }),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', to, { node, parameters }),
     isAlreadyDone: isSet,
     verify: async (pve) => ((await isSet(pve)) ? null : say(`convert.not-${way}`)),
     undo: 'nothing-to-undo',
@@ -161,13 +170,14 @@ function startStep(subject: Subject): Step {
   return {
     id: 'start',
     title: say('template.test-start', { name }),
-    act: pveshAct('POST', to('/status/start'), { node, task: { types: ['qmstart'], id } }),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', to, { node, task: { types: ['qmstart'], id } }),
     isAlreadyDone: async (pve) => !(await isOff(pve, subject)),
     verify: async (pve) => ((await isOff(pve, subject)) ? say('clone.not-running') : null),
     undo: isCopy
       ? {
           says: say('template.test-stop', { name }),
-          act: () => pveshAct('POST', to('/status/stop'), { node, task: { types: ['qmstop'], id } }),
+          act: () =>
+            pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', to, { node, task: { types: ['qmstop'], id } }),
           effects: () => [{ kind: 'stops-guest', node, guest: null }],
           verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name })),
           harmless: true,
@@ -191,7 +201,10 @@ const agentStep = ({ node, name, vmid }: Subject): Step => ({
 
 /** The script is sent to the shell's standard input: it needs no quoting, and the plan shows it unchanged. */
 const execute = ({ node, to }: Subject, script: string) =>
-  pveshAct('POST', to('/agent/exec'), { node, parameters: { command: '/bin/sh', 'input-data': script } })
+  pveshAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', to, {
+    node,
+    parameters: { command: '/bin/sh', 'input-data': script },
+  })
 
 const endOf = async (pve: PveReader, { node, vmid }: Subject) =>
   (await pve.guest.fileInside({ node, vmid: vmid() }, installResultFile))?.text ?? null
@@ -242,7 +255,7 @@ const cleanStep = (subject: Subject): Step => ({
 const shutdownStep = (subject: Subject): Step => ({
   id: 'shutdown',
   title: say('power.title-shutdown', { name: subject.name }),
-  act: pveshAct('POST', subject.to('/status/shutdown'), {
+  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/shutdown', subject.to, {
     node: subject.node,
     task: { types: ['qmshutdown'], id: subject.id },
   }),
@@ -274,7 +287,7 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
 const convertStep = (subject: Subject): Step => ({
   id: 'convert',
   title: say('template.convert', { name: subject.name }),
-  act: pveshAct('POST', subject.to('/template'), {
+  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/template', subject.to, {
     node: subject.node,
     task: { types: ['qmtemplate'], id: subject.id },
   }),
@@ -302,7 +315,7 @@ function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Ste
   return {
     id: 'notes',
     title: say('convert.notes'),
-    act: pveshAct('PUT', to('/config'), { node, parameters: { description } }),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', to, { node, parameters: { description } }),
     isAlreadyDone: isKept,
     verify: async (pve) => ((await isKept(pve)) ? null : say('template.changed', { option: 'description' })),
     undo: 'nothing-to-undo',

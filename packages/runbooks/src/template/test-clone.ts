@@ -1,6 +1,7 @@
 import { isSettingEnabled } from '@steward/pve-format'
 import { parseTemplateNotes } from '@steward/images'
 import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
@@ -24,8 +25,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { output, path, text, type OutputLookup } from '../text.ts'
-import { pveshAct } from './calls.ts'
+import { output, text, type OutputLookup } from '../text.ts'
 
 const Input = z.object({
   vmid: guest({ label: 'template.template', fits: ({ template, kind }) => template && kind === 'qemu' }),
@@ -141,15 +141,23 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     return found?.name === copy ? found : null
   }
   const isOff = async (pve: PveReader) => ((await clone(pve))?.status ?? 'stopped') === 'stopped'
-  const remove = pveshAct('DELETE', path`/nodes/${node}/qemu/${allocatedVmid}`, {
-    node,
-    parameters: { purge: '1' },
-    task: { types: ['qmdestroy'], id: text`${allocatedVmid}` },
-  })
-  const stop = pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/status/stop`, {
-    node,
-    task: { types: ['qmstop'], id: text`${allocatedVmid}` },
-  })
+  const remove = pveshAct(
+    'DELETE /nodes/{node}/{kind}/{vmid}',
+    { node, kind: 'qemu', vmid: allocatedVmid },
+    {
+      node,
+      parameters: { purge: '1' },
+      task: { types: ['qmdestroy'], id: text`${allocatedVmid}` },
+    },
+  )
+  const stop = pveshAct(
+    'POST /nodes/{node}/{kind}/{vmid}/status/stop',
+    { node, kind: 'qemu', vmid: allocatedVmid },
+    {
+      node,
+      task: { types: ['qmstop'], id: text`${allocatedVmid}` },
+    },
+  )
   // The clone inherits the protection, and could not be removed again.
   const isProtected = isSettingEnabled(readings.config, 'protection')
   const stillThere = say('template.test-still', { name: copy })
@@ -166,12 +174,16 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'clone',
       title: say('template.test-clone', { name: copy }),
-      act: pveshAct('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
-        node,
-        parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
-        asRoot: needsRootToCopy(readings.config),
-        task: { types: ['qmclone'], id: String(vmid) },
-      }),
+      act: pveshAct(
+        'POST /nodes/{node}/{kind}/{vmid}/clone',
+        { node, kind: 'qemu', vmid },
+        {
+          node,
+          parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
+          asRoot: needsRootToCopy(readings.config),
+          task: { types: ['qmclone'], id: String(vmid) },
+        },
+      ),
       guard: async (pve) =>
         (await pve.guest.find(known(allocatedVmid)))
           ? say('template.vmid-taken', { vmid: known(allocatedVmid) })
@@ -191,11 +203,15 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'settings',
       title: say('template.test-settings'),
-      act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/config`, {
-        node,
-        parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
-        task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
-      }),
+      act: pveshAct(
+        'POST /nodes/{node}/qemu/{vmid}/config',
+        { node, vmid: allocatedVmid },
+        {
+          node,
+          parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
+          task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
+        },
+      ),
       async verify(pve) {
         const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(allocatedVmid) })
         const changed = Object.entries(settings).find(([key, value]) => values[key] !== value)
@@ -208,10 +224,14 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'start',
       title: say('template.test-start', { name: copy }),
-      act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/status/start`, {
-        node,
-        task: { types: ['qmstart'], id: text`${allocatedVmid}` },
-      }),
+      act: pveshAct(
+        'POST /nodes/{node}/{kind}/{vmid}/status/start',
+        { node, kind: 'qemu', vmid: allocatedVmid },
+        {
+          node,
+          task: { types: ['qmstart'], id: text`${allocatedVmid}` },
+        },
+      ),
       isAlreadyDone: async (pve) => !(await isOff(pve)),
       verify: async (pve) => ((await isOff(pve)) ? say('template.test-off') : null),
       undo: {

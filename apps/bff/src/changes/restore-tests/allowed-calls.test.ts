@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { mayTestSend } from './allowed-calls.ts'
 
 type Call = [method: 'POST' | 'PUT' | 'DELETE', path: string, parameters: Record<string, string>]
-const maySend = (...[method, path, parameters]: Call) => mayTestSend(pveAct(method, [path], { parameters }))
+const maySend = (...[method, path, parameters]: Call) =>
+  mayTestSend({ ...pveAct('PUT /pools', {}), method, path: [path], parameters })
 
 const vmid = '999000001'
 const backup = '/nodes/pve/storage/nas/content/nas%3Abackup%2Fvzdump-qemu-101.vma'

@@ -1,9 +1,10 @@
 import type { PausedFor } from '@steward/contracts'
-import { pveAct, type Act } from '../../acts.ts'
+import { type Act } from '../../acts.ts'
 import type { AutomaticRollback, Runbook } from '../../define-runbook.ts'
 import type { TaskEndNow } from '../../pve-reader.ts'
 import { readerWith } from '../../reader/testing.ts'
 import type { Step } from '../../step.ts'
+import { rawAct } from '../../testing/raw-act.ts'
 import type { OutputLookup, Json } from '../../text.ts'
 import { advanceRun } from '../advance.ts'
 import type { EnginePorts, WriteResult } from '../ports.ts'
@@ -38,7 +39,7 @@ export const taskOk: TaskEndNow = { outcome: 'ok', words: 'OK', warnings: 0 }
 export const taskFailed: TaskEndNow = { outcome: 'failed', words: 'it broke', warnings: 0 }
 
 export const setTo = (value: number, task = false): Act =>
-  pveAct('POST', '/toy', { parameters: { value }, node: 'a', task: task ? { types: ['toy'], id: '1' } : null })
+  rawAct('POST', '/toy', { parameters: { value }, node: 'a', task: task ? { types: ['toy'], id: '1' } : null })
 
 export const valueOf = (act: Act): number => (act.kind === 'pve' ? Number(act.parameters['value']) : NaN)
 

@@ -20,7 +20,7 @@ import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { WithOptional } from '../../stored-readings.ts'
-import { path, type Json } from '../../text.ts'
+import { type Json } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { stopTaskAct } from '../power/end-task.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
@@ -262,12 +262,16 @@ export const backupAct = (
   { vmid, node }: Pick<GuestNow, 'vmid' | 'node'>,
   options: Readonly<Record<string, string>>,
 ): PveAct =>
-  pveAct('POST', path`/nodes/${node}/vzdump`, {
-    node,
-    parameters: { vmid, ...options },
-    shell: ['vzdump', String(vmid), ...optionWords(options)],
-    task: { types: ['vzdump'], id: String(vmid) },
-  })
+  pveAct(
+    'POST /nodes/{node}/vzdump',
+    { node },
+    {
+      node,
+      parameters: { vmid, ...options },
+      shell: ['vzdump', String(vmid), ...optionWords(options)],
+      task: { types: ['vzdump'], id: String(vmid) },
+    },
+  )
 
 /**
  * The step members that verify a new backup: one on this storage that did not exist before. A storage that cannot be

@@ -1,11 +1,11 @@
 import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import { parseDisk, parseProperty } from '@steward/pve-format'
+import { pveshAct } from '../../acts.ts'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { listGuestVolumes } from '../../storage/guest-volumes.ts'
-import { pveshAct } from '../../template/calls.ts'
-import { output, path, text, type OutputLookup, type ActText } from '../../text.ts'
+import { output, text, type OutputLookup, type ActText } from '../../text.ts'
 
 /** A reference to the VMID that the step `allocate` chooses. */
 export const allocatedVmid = output('allocate', 'vmid')
@@ -42,12 +42,16 @@ export function createGuestStep(making: Making): Step {
     id: 'create',
     createsGuest: { vmid: allocatedVmid, name },
     title,
-    act: pveshAct('POST', path`/nodes/${node}/${kind}`, {
-      node,
-      parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
-      asRoot,
-      task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
-    }),
+    act: pveshAct(
+      'POST /nodes/{node}/{kind}',
+      { node, kind },
+      {
+        node,
+        parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
+        asRoot,
+        task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
+      },
+    ),
     // A guest that is still being created has no name yet, so it may be anybody's.
     isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.lock !== 'create' && isOwn(pve),
     guard: async (pve) =>
@@ -70,11 +74,15 @@ export function createGuestStep(making: Making): Step {
     undo: {
       says: say('template.create-undo', { name }),
       act: () =>
-        pveshAct('DELETE', path`/nodes/${node}/${kind}/${allocatedVmid}`, {
-          node,
-          parameters: { purge: '1' },
-          task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
-        }),
+        pveshAct(
+          'DELETE /nodes/{node}/{kind}/{vmid}',
+          { node, kind, vmid: allocatedVmid },
+          {
+            node,
+            parameters: { purge: '1' },
+            task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
+          },
+        ),
       verify: async (pve) =>
         (await isOwn(pve)) ? say('template.still-there', { name, vmid: known(allocatedVmid) }) : null,
       effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(allocatedVmid) }, by: 'undo' }],
@@ -93,10 +101,14 @@ export const startNewGuestStep = ({
 }: Pick<Making, 'kind' | 'node' | 'name' | 'known'>): Step => ({
   id: 'start',
   title: say('import.start', { name }),
-  act: pveshAct('POST', path`/nodes/${node}/${kind}/${allocatedVmid}/status/start`, {
-    node,
-    task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` },
-  }),
+  act: pveshAct(
+    'POST /nodes/{node}/{kind}/{vmid}/status/start',
+    { node, kind, vmid: allocatedVmid },
+    {
+      node,
+      task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` },
+    },
+  ),
   effects: [{ kind: 'starts-guest', node, guest: null }],
   isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.status === 'running',
   verify: async (pve) =>
@@ -118,11 +130,15 @@ export function growNewDiskStep({
   return {
     id: 'grow',
     title: say('template.grow', { gib: wanted }),
-    act: pveshAct('PUT', path`/nodes/${node}/qemu/${allocatedVmid}/resize`, {
-      node,
-      parameters: { disk: place, size: `${wanted}G` },
-      task: { types: ['resize'], id: text`${allocatedVmid}` },
-    }),
+    act: pveshAct(
+      'PUT /nodes/{node}/{kind}/{vmid}/resize',
+      { node, kind: 'qemu', vmid: allocatedVmid },
+      {
+        node,
+        parameters: { disk: place, size: `${wanted}G` },
+        task: { types: ['resize'], id: text`${allocatedVmid}` },
+      },
+    ),
     isAlreadyDone: async (pve) => (await size(pve)) >= wanted * gib,
     verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),
     undo: 'nothing-to-undo',

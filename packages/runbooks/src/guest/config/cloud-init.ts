@@ -6,7 +6,6 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
 import { retryAfterCleanUp } from '../shared/lock-file.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -56,10 +55,14 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
 export const regenerateCloudInitStep = (guest: GuestNow): Step => ({
   id: 'write',
   title: say('cloudinit.step'),
-  act: pveAct('PUT', path`/nodes/${guest.node}/qemu/${guest.vmid}/cloudinit`, {
-    node: guest.node,
-    shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
-  }),
+  act: pveAct(
+    'PUT /nodes/{node}/qemu/{vmid}/cloudinit',
+    { node: guest.node, vmid: guest.vmid },
+    {
+      node: guest.node,
+      shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
+    },
+  ),
   retry: retryAfterCleanUp(guest),
   async verify(pve) {
     const waiting = await pve.guest.cloudInitWaiting(guest)

@@ -11,7 +11,6 @@ import { say } from '../../say.ts'
 import { shellWord } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
 import { retryAfterCleanUp } from '../shared/lock-file.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
@@ -186,12 +185,16 @@ export const growAct = (
   { node, kind, vmid }: GuestNow,
   { disk, gib, digest }: { disk: string; gib: number; digest?: string },
 ): PveAct =>
-  pveAct('PUT', path`/nodes/${node}/${kind}/${vmid}/resize`, {
-    node,
-    parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
-    shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
-    task: { types: ['resize'], id: String(vmid) },
-  })
+  pveAct(
+    'PUT /nodes/{node}/{kind}/{vmid}/resize',
+    { node, kind, vmid },
+    {
+      node,
+      parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
+      shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
+      task: { types: ['resize'], id: String(vmid) },
+    },
+  )
 
 export const readDiskGib = async (pve: PveReader, guest: GuestNow, disk: string): Promise<number | null> =>
   diskGibOf((await pve.guest.config(guest)).values[disk])

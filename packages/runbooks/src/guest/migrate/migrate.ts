@@ -9,7 +9,6 @@ import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path } from '../../text.ts'
 import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
 import { stopTaskAct } from '../power/end-task.ts'
 import { readMissingDisks } from '../power/next-start.ts'
@@ -225,12 +224,16 @@ export function migrateStep(
   return {
     id: 'migrate',
     title: say('migrate.step', { target }),
-    act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/migrate`, {
-      node,
-      parameters,
-      shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
-      task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
-    }),
+    act: pveAct(
+      'POST /nodes/{node}/{kind}/{vmid}/migrate',
+      { node, kind, vmid },
+      {
+        node,
+        parameters,
+        shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
+        task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
+      },
+    ),
     change: [{ what: 'node', from: node, to: target }],
     effects: [
       ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest, after: 'restarts' } as const] : []),

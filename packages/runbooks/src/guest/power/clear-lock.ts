@@ -7,7 +7,6 @@ import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../repair/node-o
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, lockFileChecks, quorateCheck } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
@@ -210,12 +209,16 @@ export function unlockGuestStep(readings: LockReadings, guest: GuestNow): Step {
 function clearAct({ digest }: LockReadings, { kind, node, vmid, lock }: GuestNow): Act {
   if (lock === 'mounted') return { kind: 'shell', node, command: { name: 'container-unmount', vmid } }
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-unlock', kind, vmid } }
-  return pveAct('PUT', path`/nodes/${node}/qemu/${vmid}/config`, {
-    node,
-    parameters: { delete: 'lock', skiplock: true, digest },
-    shell: ['qm', 'unlock', String(vmid)],
-    asRoot: true,
-  })
+  return pveAct(
+    'PUT /nodes/{node}/{kind}/{vmid}/config',
+    { node, kind: 'qemu', vmid },
+    {
+      node,
+      parameters: { delete: 'lock', skiplock: true, digest },
+      shell: ['qm', 'unlock', String(vmid)],
+      asRoot: true,
+    },
+  )
 }
 
 /** Repeats all checks before the write. */

@@ -5,7 +5,6 @@ import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbo
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, notOwnGuestChecks } from '../shared/checks.ts'
 import {
   displayName,
@@ -148,14 +147,18 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
 }
 
 export const stopTaskAct = (node: string, upid: string): PveAct =>
-  pveAct('DELETE', path`/nodes/${node}/tasks/${upid}`, {
-    node,
-    shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
-  })
+  pveAct(
+    'DELETE /nodes/{node}/tasks/{upid}',
+    { node, upid },
+    {
+      node,
+      shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
+    },
+  )
 
 /** Stops the only backup on the node; vzdump removes the lock itself. */
 const stopBackup = (node: string): PveAct =>
-  pveAct('POST', path`/nodes/${node}/vzdump`, { node, parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
+  pveAct('POST /nodes/{node}/vzdump', { node }, { node, parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
 
 /** Reads what the task has left behind, after a delay, because an ended task still cleans up. */
 const leftOvers = ({ vmid }: GuestNow): Step => ({

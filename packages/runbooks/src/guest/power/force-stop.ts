@@ -7,7 +7,6 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, lockFileChecks } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { stopTaskAct } from './end-task.ts'
@@ -177,12 +176,16 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
     title: say('rescue.step-overrule', guestTitleParams(vmid, guest)),
     // Checked again right before, because the run may have been paused since the last check.
     guard: (pve) => changedSince(pve, guest, waiting),
-    act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/stop`, {
-      node,
-      parameters: { 'overrule-shutdown': true },
-      shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
-      task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
-    }),
+    act: pveAct(
+      'POST /nodes/{node}/{kind}/{vmid}/status/stop',
+      { node, kind, vmid },
+      {
+        node,
+        parameters: { 'overrule-shutdown': true },
+        shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
+        task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
+      },
+    ),
   }
 }
 

@@ -7,7 +7,6 @@ import { seemsOff } from '../../repair/node-off.ts'
 import { guestOnTarget } from '../../repair/start-elsewhere.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, quorateCheck } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 
@@ -51,10 +50,14 @@ function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[
 
 const setState = ({ kind, vmid }: GuestNow, state: string) => {
   const sid = `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`
-  return pveAct('PUT', path`/cluster/ha/resources/${sid}`, {
-    parameters: { state },
-    shell: ['ha-manager', 'set', sid, '--state', state],
-  })
+  return pveAct(
+    'PUT /cluster/ha/resources/{sid}',
+    { sid },
+    {
+      parameters: { state },
+      shell: ['ha-manager', 'set', sid, '--state', state],
+    },
+  )
 }
 
 /** HA does not recover a guest in its error state from a failed node, until that state is cleared. */

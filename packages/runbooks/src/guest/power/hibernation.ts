@@ -6,7 +6,6 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { path } from '../../text.ts'
 import { guestExistsCheck, quorateCheck } from '../shared/checks.ts'
 import { retryAfterCleanUp } from '../shared/lock-file.ts'
 import {
@@ -69,11 +68,15 @@ function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNo
   return {
     id: 'discard',
     title: say('hibernation.step'),
-    act: pveAct('PUT', path`/nodes/${node}/${kind}/${vmid}/config`, {
-      node,
-      parameters: { delete: 'vmstate', digest },
-      shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'],
-    }),
+    act: pveAct(
+      'PUT /nodes/{node}/{kind}/{vmid}/config',
+      { node, kind, vmid },
+      {
+        node,
+        parameters: { delete: 'vmstate', digest },
+        shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'],
+      },
+    ),
     change: [
       { what: 'vmstate', from: volume, to: null },
       { what: 'lock', from: 'suspended', to: null },

@@ -6,15 +6,16 @@ import {
   type TranslatableMessage,
 } from '@steward/contracts'
 import * as z from 'zod'
-import { pveAct, type ActValue, type PveAct } from '../../acts.ts'
+import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
+import type { PveWrite } from '../../pve-write.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path, type Json } from '../../text.ts'
+import { type Json } from '../../text.ts'
 import {
   configLockChecks,
   guestExistsCheck,
@@ -41,8 +42,8 @@ type Readings = GuestReadings & {
 }
 
 type Way = {
-  call: string
-  parameters?: Readonly<Record<string, ActValue>>
+  call: Extract<PveWrite, `${string}/status/${string}`>
+  parameters?: { todisk: true }
   /**
    * Task types for VMs, containers and guests of HA (qemu-server: src/PVE/API2/Qemu.pm; pve-container:
    * src/PVE/API2/LXC/Status.pm).
@@ -72,7 +73,7 @@ const quiet: RunImpact = { downtime: 'none', data: 'none', says: null }
 
 const ways: Readonly<Record<PowerAction, Way>> = {
   start: {
-    call: 'start',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/start',
     tasks: ['qmstart', 'vzstart', 'hastart'],
     shell: (vmid, tool) => [tool, 'start', String(vmid)],
     reached: runs,
@@ -80,7 +81,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: quiet,
   },
   shutdown: {
-    call: 'shutdown',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/shutdown',
     tasks: ['qmshutdown', 'vzshutdown', 'hastop'],
     shell: (vmid, tool) => [tool, 'shutdown', String(vmid)],
     reached: off,
@@ -88,7 +89,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'off', data: 'none', says: null },
   },
   stop: {
-    call: 'stop',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/stop',
     tasks: ['qmstop', 'vzstop', 'hastop'],
     shell: (vmid, tool) => [tool, 'stop', String(vmid)],
     reached: off,
@@ -96,7 +97,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'off', data: 'unsaved-work', says: say('power.stop-costs') },
   },
   reboot: {
-    call: 'reboot',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/reboot',
     tasks: ['qmreboot', 'vzreboot'],
     shell: (vmid, tool) => [tool, 'reboot', String(vmid)],
     reached: restarted,
@@ -104,7 +105,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'restart', data: 'none', says: null },
   },
   reset: {
-    call: 'reset',
+    call: 'POST /nodes/{node}/qemu/{vmid}/status/reset',
     tasks: ['qmreset'],
     shell: (vmid, tool) => [tool, 'reset', String(vmid)],
     // The process stays the same, so only the task's end shows a reset.
@@ -113,7 +114,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'restart', data: 'unsaved-work', says: say('power.stop-costs') },
   },
   pause: {
-    call: 'suspend',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/suspend',
     tasks: ['qmpause'],
     shell: (vmid, tool) => [tool, 'suspend', String(vmid)],
     reached: (guest) => guest.qmp === 'paused',
@@ -121,7 +122,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'paused', data: 'none', says: null },
   },
   hibernate: {
-    call: 'suspend',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/suspend',
     parameters: { todisk: true },
     tasks: ['qmsuspend'],
     shell: (vmid, tool) => [tool, 'suspend', String(vmid), '--todisk', '1'],
@@ -130,7 +131,7 @@ const ways: Readonly<Record<PowerAction, Way>> = {
     impact: { downtime: 'off', data: 'none', says: null },
   },
   resume: {
-    call: 'resume',
+    call: 'POST /nodes/{node}/{kind}/{vmid}/status/resume',
     tasks: ['qmresume'],
     shell: (vmid, tool) => [tool, 'resume', String(vmid)],
     reached: runs,
@@ -413,12 +414,16 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
 }
 
 function powerAct(way: Way, { vmid, node, kind }: GuestNow): PveAct {
-  return pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/${way.call}`, {
-    node,
-    parameters: way.parameters ?? {},
-    shell: way.shell(vmid, kind === 'qemu' ? 'qm' : 'pct'),
-    task: { types: way.tasks, id: String(vmid) },
-  })
+  return pveAct(
+    way.call,
+    { node, kind, vmid },
+    {
+      node,
+      parameters: way.parameters ?? {},
+      shell: way.shell(vmid, kind === 'qemu' ? 'qm' : 'pct'),
+      task: { types: way.tasks, id: String(vmid) },
+    },
+  )
 }
 
 /** Checks that the guest was neither moved nor removed since the plan was made. */

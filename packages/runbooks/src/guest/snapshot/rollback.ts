@@ -8,7 +8,6 @@ import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path } from '../../text.ts'
 import { powerStep } from '../power/power.ts'
 import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
 import { retryAfterCleanUp } from '../shared/lock-file.ts'
@@ -20,7 +19,6 @@ import {
   readSnapshots,
   snapshotExistsCheck,
   SnapshotName,
-  snapshotsPath,
   expectedTasksOf,
   cliToolOf,
   snapshotReadingDefaults,
@@ -165,12 +163,16 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
   return {
     id: 'rollback',
     title: say('snapshot.step-rollback'),
-    act: pveAct('POST', `${snapshotsPath(guest)}${path`/${name}`}/rollback`, {
-      node: guest.node,
-      parameters: start ? { start: true } : {},
-      shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
-      task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
-    }),
+    act: pveAct(
+      'POST /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/rollback',
+      { ...guest, snapname: name },
+      {
+        node: guest.node,
+        parameters: start ? { start: true } : {},
+        shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
+        task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
+      },
+    ),
     effects: [{ kind: 'rolls-back-snapshot', guest, name }, ...more],
     neverRepeat: say('snapshot.once-rollback'),
     targetState: guestTargetState(guest),
@@ -199,10 +201,14 @@ function replicateStep(guest: GuestNow, { id, target }: Pick<ReplicationNow, 'id
   return {
     id: `replicate-${id}`,
     title: say('snapshot.step-replicate', { target }),
-    act: pveAct('POST', path`/nodes/${guest.node}/replication/${id}/schedule_now`, {
-      node: guest.node,
-      shell: ['pvesr', 'schedule-now', id],
-    }),
+    act: pveAct(
+      'POST /nodes/{node}/replication/{id}/schedule_now',
+      { node: guest.node, id },
+      {
+        node: guest.node,
+        shell: ['pvesr', 'schedule-now', id],
+      },
+    ),
     isAlreadyDone: async () => false,
     capture: syncedAt,
     verify: async (pve, before) =>

@@ -10,7 +10,6 @@ import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { timeParameter, say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { path } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { readMissingDisks } from '../power/next-start.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
@@ -74,7 +73,6 @@ const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<b
   (await pve.guest.snapshots(guest)).some((one) => one.name === name && one.state === null)
 const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((one) => one.name === name)
-export const snapshotsPath = ({ node, kind, vmid }: GuestNow) => path`/nodes/${node}/${kind}/${vmid}/snapshot`
 export const cliToolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
 export const expectedTasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({
   types: [qemu, lxc],
@@ -161,7 +159,7 @@ export function takeStep(guest: GuestNow, { name, description, memory, within = 
   return {
     id: 'take',
     title: say('snapshot.step-take'),
-    act: pveAct('POST', snapshotsPath(guest), {
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/snapshot', guest, {
       node: guest.node,
       parameters: {
         snapname: name,
@@ -206,12 +204,16 @@ function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null
 }
 
 const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
-  pveAct('DELETE', `${snapshotsPath(guest)}${path`/${name}`}`, {
-    node: guest.node,
-    parameters: force ? { force: true } : {},
-    shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
-    task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
-  })
+  pveAct(
+    'DELETE /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}',
+    { ...guest, snapname: name },
+    {
+      node: guest.node,
+      parameters: force ? { force: true } : {},
+      shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
+      task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
+    },
+  )
 
 const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
 

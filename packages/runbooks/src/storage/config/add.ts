@@ -1,11 +1,10 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { pveshAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { quorateCheck } from '../../guest/shared/checks.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step, Undo } from '../../step.ts'
-import { pveshAct } from '../../template/calls.ts'
-import { path } from '../../text.ts'
 import { AddStorageInput, locationOf, parametersOf } from './add-input.ts'
 import {
   accessCheckStep,
@@ -108,10 +107,14 @@ function createStep(input: AddStorageInput, nodes: readonly string[]): Step {
   return {
     id: 'create',
     title: say('storage-add.title', { storage }),
-    act: pveshAct('POST', '/storage', {
-      node: null,
-      parameters: { storage, ...parametersOf(input), ...(nodes.length > 0 && { nodes: nodes.join(',') }) },
-    }),
+    act: pveshAct(
+      'POST /storage',
+      {},
+      {
+        node: null,
+        parameters: { storage, ...parametersOf(input), ...(nodes.length > 0 && { nodes: nodes.join(',') }) },
+      },
+    ),
     isAlreadyDone: exists,
     verify: async (pve) => ((await exists(pve)) ? null : say('storage-config.missing', { storage })),
     atomic: true,
@@ -131,7 +134,7 @@ function explain({ type, server = '', nfs4 }: AddStorageInput, error: string): T
 
 const removal = (storage: string): Undo => ({
   says: say('storage-add.undo', { storage }),
-  act: () => pveshAct('DELETE', path`/storage/${storage}`, { node: null }),
+  act: () => pveshAct('DELETE /storage/{storage}', { storage }, { node: null }),
   async guard(pve) {
     // A key may have been added since, and PVE would delete it with the storage.
     if ((await find(pve, storage))?.key) return say('storage-add.undo-key')
@@ -151,10 +154,14 @@ function widenStep({ storage, nodes }: AddStorageInput, first: string): Step {
   return {
     id: 'widen',
     title: say('storage-add.widen', { storage }),
-    act: pveshAct('PUT', path`/storage/${storage}`, {
-      node: null,
-      parameters: wanted === '' ? { delete: 'nodes' } : { nodes: wanted },
-    }),
+    act: pveshAct(
+      'PUT /storage/{storage}',
+      { storage },
+      {
+        node: null,
+        parameters: wanted === '' ? { delete: 'nodes' } : { nodes: wanted },
+      },
+    ),
     change: [{ what: 'nodes', from: first, to: wanted || null }],
     isAlreadyDone: isWide,
     verify: async (pve) => ((await isWide(pve)) ? null : say('storage-edit.not-saved', { storage })),

@@ -10,7 +10,6 @@ import { applySettingLines } from '../../revert/revert-input.ts'
 import { findExcludedStorageUsers, type ExcludedStorageUsers } from '../../revert/storage-users.ts'
 import { say } from '../../say.ts'
 import { editEntryStep, effectiveEdits, type SettingEdits } from '../../settings/list-entry.ts'
-import { path } from '../../text.ts'
 import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
 import {
   accessCheckStep,
@@ -125,7 +124,8 @@ export const storageEdit = defineRunbook<Input, Readings>({
     return [
       editEntryStep({
         id: storage,
-        path: path`/storage/${storage}`,
+        call: 'PUT /storage/{storage}',
+        entry: storage,
         title: say('storage-edit.title', { storage }),
         current,
         edits: editsOf(input, current),

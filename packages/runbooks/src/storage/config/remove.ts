@@ -1,14 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
+import { pveshAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { PveUnreachable, ReadRefused } from '../../engine/ports.ts'
 import { storage as storageField } from '../../form/fields.ts'
 import { quorateCheck } from '../../guest/shared/checks.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { pveshAct } from '../../template/calls.ts'
-import { path } from '../../text.ts'
 import { nodeListOf, nodesServed, readNodeStates, storageConfigPermissions } from './node-checks.ts'
 import { listNames, readStorageUsers, type StorageUsers } from './users.ts'
 
@@ -46,7 +45,7 @@ export const storageRemove = defineRunbook<z.infer<typeof Input>, Readings>({
     {
       id: 'remove',
       title: say('storage-remove.title', { storage }),
-      act: pveshAct('DELETE', path`/storage/${storage}`, { node: null }),
+      act: pveshAct('DELETE /storage/{storage}', { storage }, { node: null }),
       change: Object.entries(config?.settings ?? {})
         .toSorted(([a], [b]) => a.localeCompare(b))
         .map(([what, from]) => ({ what, from, to: null })),

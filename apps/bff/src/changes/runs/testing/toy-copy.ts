@@ -1,4 +1,4 @@
-import { defineRunbook, output, path, pveAct, secret, text, type PveReader, type CallTarget } from '@steward/runbooks'
+import { defineRunbook, output, pveAct, secret, text, type PveReader, type CallTarget } from '@steward/runbooks'
 import * as z from 'zod'
 
 const says = (key: string) => ({ key: `toy.${key}` })
@@ -57,12 +57,16 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'copy',
         title: says('copy'),
-        act: pveAct('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
-          node,
-          parameters: { newid: text`${made}`, full: true },
-          shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
-          task: { types: ['qmclone'], id: String(vmid) },
-        }),
+        act: pveAct(
+          'POST /nodes/{node}/{kind}/{vmid}/clone',
+          { node, kind: 'qemu', vmid },
+          {
+            node,
+            parameters: { newid: text`${made}`, full: true },
+            shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
+            task: { types: ['qmclone'], id: String(vmid) },
+          },
+        ),
         effects: [{ kind: 'takes-space', node, storage: 'local-lvm', use: 'copy', bytes: null }],
         isAlreadyDone: async (pve) => (await pve.guest.find(known(made)))?.lock === null,
         verify: async (pve) => ((await pve.guest.find(known(made)))?.lock === null ? null : says('no-copy')),
@@ -70,22 +74,30 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
           says: says('destroy'),
           effects: () => [{ kind: 'deletes-disks', guest: null, by: 'undo' }],
           act: () =>
-            pveAct('DELETE', path`/nodes/${node}/qemu/${made}`, {
-              node,
-              task: { types: ['qmdestroy'], id: text`${made}` },
-            }),
+            pveAct(
+              'DELETE /nodes/{node}/{kind}/{vmid}',
+              { node, kind: 'qemu', vmid: made },
+              {
+                node,
+                task: { types: ['qmdestroy'], id: text`${made}` },
+              },
+            ),
           verify: async (pve) => ((await pve.guest.find(known(made))) === null ? null : says('still-there')),
         },
       },
       {
         id: 'password',
         title: says('password'),
-        act: pveAct('POST', path`/nodes/${node}/qemu/${made}/config`, {
-          node,
-          parameters: { cipassword: text`${password}` },
-          shell: ['qm', 'set', text`${made}`, '--cipassword', text`${password}`],
-          task: { types: ['qmconfig'], id: text`${made}` },
-        }),
+        act: pveAct(
+          'POST /nodes/{node}/qemu/{vmid}/config',
+          { node, vmid: made },
+          {
+            node,
+            parameters: { cipassword: text`${password}` },
+            shell: ['qm', 'set', text`${made}`, '--cipassword', text`${password}`],
+            task: { types: ['qmconfig'], id: text`${made}` },
+          },
+        ),
         verify: async (pve) =>
           'cipassword' in (await pve.guest.config({ ...copy, vmid: known(made) })).values ? null : says('no-password'),
         undo: 'nothing-to-undo',
@@ -93,22 +105,30 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'note',
         title: says('note'),
-        act: pveAct('POST', path`/nodes/${nodeThere}/qemu/${note}/config`, {
-          at,
-          node: nodeThere,
-          parameters: { description: text`copied to ${made}` },
-          task: { types: ['qmconfig'], id: String(note) },
-        }),
+        act: pveAct(
+          'POST /nodes/{node}/qemu/{vmid}/config',
+          { node: nodeThere, vmid: note },
+          {
+            at,
+            node: nodeThere,
+            parameters: { description: text`copied to ${made}` },
+            task: { types: ['qmconfig'], id: String(note) },
+          },
+        ),
         verify: async (pve) => ((await notes(pve)) === `copied to ${known(made)}` ? null : says('no-note')),
         undo: {
           says: says('old-note'),
           act: () =>
-            pveAct('POST', path`/nodes/${nodeThere}/qemu/${note}/config`, {
-              at,
-              node: nodeThere,
-              parameters: notesThere === null ? { delete: 'description' } : { description: notesThere },
-              task: { types: ['qmconfig'], id: String(note) },
-            }),
+            pveAct(
+              'POST /nodes/{node}/qemu/{vmid}/config',
+              { node: nodeThere, vmid: note },
+              {
+                at,
+                node: nodeThere,
+                parameters: notesThere === null ? { delete: 'description' } : { description: notesThere },
+                task: { types: ['qmconfig'], id: String(note) },
+              },
+            ),
           verify: async (pve) => ((await notes(pve)) === (notesThere?.trim() ?? null) ? null : says('other-note')),
         },
       },

@@ -1,14 +1,5 @@
 import { uncheckedRequest } from '@steward/contracts'
-import {
-  defineRunbook,
-  outputOrValue,
-  output,
-  path,
-  pveAct,
-  text,
-  type PveReader,
-  type Runbook,
-} from '@steward/runbooks'
+import { defineRunbook, outputOrValue, output, pveAct, text, type PveReader, type Runbook } from '@steward/runbooks'
 import * as z from 'zod'
 
 const says = (key: string) => ({ key: `toy.${key}` })
@@ -21,12 +12,16 @@ const Vmid = z.number()
 
 const isThere = async (pve: PveReader, vmid: number) =>
   (await pve.guest.find(vmid))?.lock === null ? null : says('not-there')
-const clone = (node: string, source: Parameters<typeof path>[1], newid: Parameters<typeof text>[1]) =>
-  pveAct('POST', path`/nodes/${node}/qemu/${source ?? 0}/clone`, {
-    node,
-    parameters: { newid: text`${newid ?? 0}`, full: true },
-    task: { types: ['qmclone'], id: text`${source ?? 0}` },
-  })
+const clone = (node: string, source: Parameters<typeof text>[1], newid: Parameters<typeof text>[1]) =>
+  pveAct(
+    'POST /nodes/{node}/{kind}/{vmid}/clone',
+    { node, kind: 'qemu', vmid: source ?? 0 },
+    {
+      node,
+      parameters: { newid: text`${newid ?? 0}`, full: true },
+      task: { types: ['qmclone'], id: text`${source ?? 0}` },
+    },
+  )
 const nodeOf = async (pve: PveReader, vmid: number) => ({ node: (await pve.guest.find(vmid))?.node ?? '' })
 
 /** Copies a VM to any free VMID. */
