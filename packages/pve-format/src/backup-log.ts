@@ -38,6 +38,8 @@ export function parseBackupLog(lines: Iterable<string>): BackupLog {
   if (abort !== null)
     for (const vmid of selected)
       if (!results.has(vmid) && !skipped.includes(vmid)) results.set(vmid, failure(vmid, abort))
+  // A task that cannot use its storage ends before it logs its command.
+  storage ??= /\bstorage '([A-Za-z][\w.-]*)'/.exec(abort ?? '')?.[1] ?? null
   return { storage, results: [...results.values()] }
 }
 

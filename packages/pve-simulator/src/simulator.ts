@@ -11,12 +11,16 @@ import { scenarioPveVersions, scenarios } from './scenarios/index.ts'
 import { SshPort } from './shell/ssh-port.ts'
 import { accountNotes, demoPassword, demoRecoveryCodes, demoTotpSecret, readingToken } from './world/accounts.ts'
 import { startBackgroundActivity, defaultBackgroundActivity } from './world/background-activity.ts'
+import { startJobScheduler } from './world/job-scheduler.ts'
 import { buildWorld } from './world/build.ts'
 import { certificateFor } from './world/certificates.ts'
 import type { PveVersion, WorldDescription } from './world/description.ts'
 import type { Node } from './world/node.ts'
 import type { World } from './world/world.ts'
 import type { LoadedWorld } from './world/world-file.ts'
+
+/** Jobs that are due earlier start late, so that a world begins in the same way at any time of day. */
+const undisturbedSec = 45 * 60
 
 export interface SimulatorInfo {
   readonly ready: true
@@ -188,6 +192,7 @@ export class Simulator {
     )
     world.proxyName = description.proxy
     startHa(world)
+    if (!quiet) startJobScheduler(world, { afterSec: undisturbedSec })
     if (!quiet) startBackgroundActivity(world, description.life ?? (file ? defaultBackgroundActivity(description) : []))
     return world
   }

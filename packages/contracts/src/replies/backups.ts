@@ -52,6 +52,15 @@ export const GuestBackupHistory = z.object({
   timeZone: z.string().optional().describe('Of the guest’s node, if known. Retention counts days in it.'),
   backups: z.array(GuestBackup).describe('The backups that the user may see, newest first.'),
   attempts: z.array(BackupAttempt).describe('Newest first.'),
+  failures: z
+    .array(
+      BackupAttempt.pick({ upid: true, line: true }).extend({
+        job: z.string().nullable().describe('null for a backup outside its jobs, or if the user may not see jobs.'),
+        cause: z.enum(['failed', 'damaged', 'missing']),
+        at: z.number().describe('When the backup began or was due, in Unix seconds.'),
+      }),
+    )
+    .describe('One for each job whose latest backup of this guest is not a good one.'),
   known: z
     .object({ from: z.number(), until: z.number().nullable() })
     .nullable()
@@ -77,13 +86,17 @@ export const BackupJobRow = z.object({
   isEnabled: z.boolean(),
   schedule: z.string(),
   nextRun: z.number().nullable().describe('Unix seconds.'),
-  storage: z.string().nullable().describe('null if the job writes to a directory.'),
-  mode: z.string().nullable(),
+  storage: z
+    .string()
+    .nullable()
+    .describe('null if the job writes to a directory, or has no storage and its nodes have no known common default.'),
+  mode: z.string().nullable().describe('null if the job has no mode and its nodes have no known common default.'),
   node: z.string().nullable().describe('The only node on which the job runs.'),
   selection: z.enum(['all', 'some', 'pool']),
   vmids: z.array(z.int()).describe('The VMIDs that the job lists: included for `some`, and excluded for `all`.'),
   pool: z.string().nullable(),
   guests: z.array(z.int()).describe('The selected guests that the user may see.'),
+  delivered: z.int().describe('How many of them have the backup that was last due.'),
   keep: retention.nullable().describe("Rules such as `keep-daily`; empty to keep all, null to follow the storage's."),
   storageKeep: retention.nullable().describe("The storage's rules; null if they are not known."),
 })

@@ -64,7 +64,8 @@ export const LastBackup = z
   .object({ at: z.number().nullable(), failed: z.boolean() })
   .describe(
     "A guest's latest backup. `at`: the newest successful one. If that is null and `failed` is false, all " +
-      'backup storages were read and the guest has no backup. `failed`: the latest attempt failed.',
+      'backup storages were read and the guest has no backup. `failed`: its latest backup, or the latest of one of ' +
+      'its jobs, failed, is damaged or did not run.',
   )
 export type LastBackup = z.infer<typeof LastBackup>
 

@@ -17,6 +17,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   tasks: 'context',
 
   backupJobs: 'lasting',
+  backupResults: 'lasting',
   brokenBackups: 'lasting',
   cloudInit: 'lasting',
   clusterNodes: 'lasting',

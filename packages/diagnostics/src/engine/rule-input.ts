@@ -91,6 +91,20 @@ export type NewestBackups = readonly {
    */
   former?: { unprotected: number; prunable: number; isUnsure: boolean }
 }[]
+/** `error` is the task's status, and `line` the line of its log that explains one guest's failure. */
+export type FailedBackupTask = { upid: string; node: string; error: string | null; line: string | null }
+/** A guest whose newest backup in a job, or outside its jobs (`job` is null), is not a good one. */
+export type BackupFailure = {
+  vmid: string
+  job: string | null
+  /** `aborted`: the task failed before it reached the guest. */
+  cause: 'failed' | 'aborted' | 'damaged' | 'missing'
+  /** The first failure in a row. */
+  since: number
+  /** When the last attempt began, or was due. */
+  at: number
+  task: FailedBackupTask | null
+}
 /** A pool with the output of `zpool status`, if that could be read. */
 export type ZfsPoolStatus = ZfsPool & {
   /** The error summary from ZFS, such as "No known data errors". */
@@ -160,6 +174,13 @@ export type RuleInput = {
   haResources: InputReading<readonly HaResource[]>
   clusterNodes: InputReading<readonly PveConfigNode[]>
   backupJobs: InputReading<readonly BackupJob[]>
+  backupResults: InputReading<{
+    failures: readonly BackupFailure[]
+    /** Failed tasks that belong to no guest or job, newest first. */
+    aborted: readonly (FailedBackupTask & { at: number })[]
+    /** By node: where a job without a storage writes. */
+    defaultStorages: ReadonlyMap<string, string | undefined>
+  }>
   notBackedUp: InputReading<readonly NotBackedUp[]>
   storageConfig: InputReading<readonly StorageConfig[]>
   /** Removed storages that guests still refer to. */

@@ -1,7 +1,7 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import type { ProblemSubject } from '../engine/define-rule.ts'
 import { isMissingInput, type BackupJob, type RuleInputs, type StorageConfig } from '../engine/rule-input.ts'
-import { parseProperty } from '@steward/pve-format'
+import { guestsOfBackupJob, parseProperty } from '@steward/pve-format'
 
 export const jobSubject = (job: BackupJob): ProblemSubject => ({ kind: 'job', id: job.id })
 
@@ -29,12 +29,8 @@ export function hasNoRetentionLimit(job: BackupJob, storages: readonly StorageCo
 }
 
 /** Whether an enabled job backs this guest up. */
-export function jobCoversGuest(job: BackupJob, guest: GuestWithoutMetrics): boolean {
-  const lists = (text: string | undefined) => text?.split(/[,;\s]+/).includes(guest.id) ?? false
-  if (job.enabled === 0 || (job.node !== undefined && job.node !== guest.node)) return false
-  if (job.all === 1) return !lists(job.exclude)
-  return job.pool === undefined ? lists(job.vmid) : job.pool === guest.pool
-}
+export const jobCoversGuest = (job: BackupJob, guest: GuestWithoutMetrics): boolean =>
+  job.enabled !== 0 && guestsOfBackupJob(job, [guest]).length > 0
 
 /**
  * Whether the job seems to wake a backup server that is off between backups, using a hook script that also enables the

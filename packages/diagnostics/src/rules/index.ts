@@ -4,6 +4,7 @@ import { backupFailed } from './backup/backup-failed.ts'
 import { backupJobDisabled } from './backup/backup-job-disabled.ts'
 import { backupJobMissing } from './backup/backup-job-missing.ts'
 import { backupKeyNotSaved } from './backup/backup-key-not-saved.ts'
+import { backupMissed } from './backup/backup-missed.ts'
 import { backupRetentionMissing } from './backup/backup-retention-missing.ts'
 import { backupStorageMissing } from './backup/backup-storage-missing.ts'
 import { backupVerificationFailed } from './backup/backup-verification-failed.ts'
@@ -197,6 +198,7 @@ export const rules: readonly AnyRule[] = [
   backupJobDisabled,
   backupJobMissing,
   backupKeyNotSaved,
+  backupMissed,
   backupRetentionMissing,
   backupStorageMissing,
   backupVerificationFailed,

@@ -92,6 +92,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'haResources',
     'clusterNodes',
     'backupJobs',
+    'backupResults',
     'notBackedUp',
     'storageConfig',
     'goneStorages',

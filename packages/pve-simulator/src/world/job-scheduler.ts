@@ -11,19 +11,28 @@ export const jobCovers = (job: BackupJobDescription, vmid: number, pool: string 
     : (job.vmid ?? '').split(',').includes(String(vmid)) || (pool !== undefined && job.more?.pool === pool)
 
 /** Starts backup jobs at their times, like pvescheduler. A node that is off or has no quorum misses its turn. */
-export function startJobScheduler(world: World): void {
+export function startJobScheduler(world: World, { afterSec = 0 } = {}): void {
   const nextRuns = new WeakMap<BackupJobDescription, number | null>()
   const check = (): void => {
     for (const job of world.jobs) {
       const dueAt = nextRuns.get(job)
       if (dueAt === null || (dueAt !== undefined && dueAt > world.seconds())) continue
-      nextRuns.set(job, findNextRun(job.schedule, world.seconds()))
+      nextRuns.set(job, nextRunOf(job, world))
       if (dueAt !== undefined && job.enabled !== false) for (const node of world.members()) runJob(world, job, node)
     }
   }
   check()
   const { speed } = world.scheduler
-  world.scheduler.every(60 * speed, check, (61 - (world.seconds() % 60)) * speed)
+  world.scheduler.every(60 * speed, check, (afterSec + 61 - (world.seconds() % 60)) * speed)
+}
+
+function nextRunOf({ schedule }: BackupJobDescription, world: World): number | null {
+  try {
+    return findNextRun(schedule, world.seconds())
+  } catch {
+    // A world file may have a schedule that the simulator cannot parse.
+    return null
+  }
 }
 
 function runJob(world: World, job: BackupJobDescription, node: Node): void {

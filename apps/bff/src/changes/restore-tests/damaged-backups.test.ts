@@ -32,6 +32,7 @@ test('an archive that a restore test found damaged counts as damaged in plans an
       (await guestsOf(world.root, cluster)).find(({ vmid }) => vmid === 101)?.lastBackup?.at === older?.takenAt,
     'the older backup in the row of the guest',
   )
+  expect(history.guests.find(({ vmid }) => vmid === 101)?.failures).toMatchObject([{ cause: 'damaged' }])
 
   await world.restart()
   await world.root.signIn(cluster)

@@ -2,7 +2,7 @@ import type { ClusterState } from '@steward/cluster-state'
 import type { GuestBackup } from '@steward/contracts'
 import type { NewestBackups } from '@steward/diagnostics'
 import { parseBackupName, parseProperty, type BackupMarks, type ConfigValues } from '@steward/pve-format'
-import { isDamagedBackup } from '@steward/verdicts'
+import { backupVerdict } from '@steward/verdicts'
 import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
 import { recordReading, type ReadingStore } from '../readers/reading-store.ts'
@@ -17,8 +17,8 @@ type ListedFile = { volid: string; vmid?: number | undefined; takenAt?: number; 
  */
 export type BackupCatalog = {
   marksOf(file: ListedFile): BackupMarks
-  /** When those backups of a guest were taken that failed a restore test. */
-  damagedTimes(vmid: number): number[]
+  /** A guest's own damaged archives, and its newest good one on each storage. */
+  decidingArchives(vmid: number): { volid: string; takenAt: number; isGood: boolean }[]
   /** Backup tasks of this VMID that began earlier belong to a former guest. */
   ownSince(vmid: number): number
   /** The last complete list of each storage. It includes backups that a user may not see. */
@@ -29,10 +29,13 @@ export type BackupCatalog = {
   /** Keeps the complete list of a storage, and returns its summary for the rules. */
   setListing(storage: string, backups: readonly GuestBackup[]): NewestBackups
   setArchivedConfig(backup: GuestBackup, values: ConfigValues | null): void
+  /** The identities in the opened archives, to be stored: only a signed-in user can open them again. */
+  archivedIdentities(): [volid: string, identity: string][]
+  restoreArchivedIdentities(identities: readonly (readonly [string, string])[]): void
   /** When a node's tasks last created a container with each VMID. Only a VM has that time in its configuration. */
   setContainerCreations(node: string, times: ReadonlyMap<number, number>): void
   /** Updates the summaries from the kept lists, because a storage can only be listed while a user is signed in. */
-  update(guests: ClusterState['guests']): void
+  update(state: Pick<ClusterState, 'guests' | 'tasks'>): void
   /** Changes whenever a verdict may have changed. */
   version(): number
 }
@@ -102,12 +105,17 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
       recordReading(inputs.newestBackups, storage, { ...reading, value: summarize(storage) })
   }
 
+  const verdictOf = (backup: GuestBackup) =>
+    backupVerdict({
+      verified: backup.verified,
+      ...(damaged?.has(backup.volid) && { failedRestoreTest: true }),
+      ...(verdicts.get(backup.vmid)?.former.has(backup) && { isOfFormerGuest: true }),
+    })
+
   const summarize = (storage: string): NewestBackups =>
     [...Map.groupBy(listings.get(storage) ?? [], ({ vmid }) => vmid)].flatMap(([vmid, backups]) => {
       const { guest, former } = verdicts.get(vmid) ?? {}
-      const good = backups.filter(
-        (backup) => !former?.has(backup) && !isDamagedBackup(backup) && !damaged?.has(backup.volid),
-      )
+      const good = backups.filter((backup) => verdictOf(backup).isGood)
       const own = good.length > 0 ? [{ vmid, takenAt: newestOf(good) }] : []
       const unprotected = backups.filter((backup) => former?.has(backup) && !backup.isProtected)
       if (!guest || unprotected.length === 0) return own
@@ -124,8 +132,19 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
         ...(guest && isOfFormerGuest({ volid, takenAt }, guest, archived) && { isOfFormerGuest: true }),
       }
     },
-    damagedTimes: (vmid) =>
-      [...(damaged?.values() ?? [])].flatMap((test) => (test.vmid === vmid ? (test.backupAt ?? []) : [])),
+    decidingArchives(vmid) {
+      const found = new Map<string, { volid: string; takenAt: number; isGood: boolean }>()
+      // A test's result also counts while the archive's storage has not been listed.
+      for (const [volid, test] of damaged ?? [])
+        if (test.vmid === vmid && test.backupAt !== null)
+          found.set(volid, { volid, takenAt: test.backupAt, isGood: false })
+      for (const backup of byVmid.get(vmid) ?? []) {
+        const { volid, takenAt, storage } = backup
+        const { isOwn, isGood } = verdictOf(backup)
+        if (isOwn) found.set(isGood ? storage : volid, { volid, takenAt, isGood })
+      }
+      return [...found.values()]
+    },
     ownSince: (vmid) => verdicts.get(vmid)?.ownSince ?? guestSince(String(vmid)),
     listings: () => listings,
     hasBackups: (vmid) => byVmid.has(vmid),
@@ -149,12 +168,23 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
       verdicts.delete(vmid)
       refresh()
     },
+    archivedIdentities: () =>
+      [...archived].flatMap(([volid, identity]): [string, string][] => (identity === null ? [] : [[volid, identity]])),
+    restoreArchivedIdentities(stored) {
+      for (const [volid, identity] of stored) archived.set(volid, identity)
+      verdicts.clear()
+      refresh()
+    },
     setContainerCreations(node, times) {
       creations.set(node, times)
       refresh()
     },
     update(current) {
-      guests = current
+      guests = current.guests
+      // The cluster's list has a new container's task before its node's tasks are read.
+      for (const { type, state, node, subject, startedAt } of current.tasks.values())
+        if (type === 'vzcreate' && state === 'ok' && startedAt > (creations.get(node)?.get(Number(subject)) ?? 0))
+          creations.set(node, new Map(creations.get(node)).set(Number(subject), startedAt))
       refresh()
     },
     version: () => version,

@@ -6,8 +6,16 @@ import {
   parseVmidList,
   type BackupJob,
 } from '@steward/pve-format'
+import type { JobVerdict } from '@steward/verdicts'
+import type { RoundResults } from '../readers/round-results.ts'
 
 type StorageSettings = { storage: string; 'prune-backups'?: unknown }
+
+type Context = {
+  storages: readonly StorageSettings[]
+  defaults: RoundResults['backupDefaults']['read']
+  verdict: JobVerdict | undefined
+}
 
 const rulesOf = (rules: unknown) =>
   typeof rules === 'string' ? parseRetentionRules(rules) : rules ? parseRetentionRules({ ...rules }) : null
@@ -15,10 +23,15 @@ const rulesOf = (rules: unknown) =>
 export function toBackupJobRow(
   job: BackupJob,
   guests: readonly GuestRow[],
-  storages: readonly StorageSettings[],
+  { storages, defaults, verdict }: Context,
 ): BackupJobRow {
   const selection = backupJobSelection(job)
-  const storage = job.storage ?? ('dumpdir' in job ? null : 'local')
+  const selected = guestsOfBackupJob(job, guests)
+  const commonDefault = (option: 'storage' | 'mode') => {
+    const values = new Set(selected.map(({ node }) => defaults.get(node)?.value[option]))
+    return values.size === 1 ? ([...values][0] ?? null) : null
+  }
+  const storage = job.storage ?? ('dumpdir' in job ? null : commonDefault('storage'))
   const settings = storages.find((one) => one.storage === storage)
   return {
     id: job.id,
@@ -27,12 +40,13 @@ export function toBackupJobRow(
     schedule: job.schedule ?? '',
     nextRun: job.enabled === 0 ? null : (job['next-run'] ?? null),
     storage,
-    mode: job.mode ?? null,
+    mode: job.mode ?? commonDefault('mode'),
     node: job.node ?? null,
     selection,
     vmids: parseVmidList(selection === 'all' ? job.exclude : job.vmid),
     pool: job.pool ?? null,
-    guests: guestsOfBackupJob(job, guests).map(({ vmid }) => vmid),
+    guests: selected.map(({ vmid }) => vmid),
+    delivered: selected.filter(({ id }) => verdict?.targets.get(id)?.state === 'delivered').length,
     keep: rulesOf(job['prune-backups']),
     storageKeep: settings ? (rulesOf(settings['prune-backups']) ?? {}) : null,
   }

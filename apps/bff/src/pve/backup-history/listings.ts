@@ -7,6 +7,7 @@ import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { toGuestBackups } from '../lookups/backups.ts'
+import { recordReading } from '../readers/reading-store.ts'
 import { backupStorages } from '../readers/rounds/newest-backups.ts'
 
 export type ListingRequest = {
@@ -47,14 +48,25 @@ export async function listBackupStorages(request: ListingRequest): Promise<Liste
       const mayList = (vmid: number) => listsAll || may(`/vms/${vmid}`, 'VM.Backup')
       const fresh = api && usable.get(id) ? await readListing(row, api, request) : null
       if (fresh && listsAll) await store.saveListing(cluster, id, fresh)
+      // The page must not show a damaged archive that the verdicts do not know yet.
+      if (fresh && listsAll) {
+        const { inputs, backups: catalog } = poller.gathered()
+        const call = `GET /nodes/${row.node}/storage/${row.storage}/content`
+        if (fresh.listedAt >= (inputs.newestBackups.read.get(id)?.readAt ?? 0))
+          recordReading(inputs.newestBackups, id, {
+            value: catalog.setListing(id, fresh.backups),
+            readAt: fresh.listedAt,
+            call,
+          })
+      }
       const known = fresh ?? stored.get(id)
       const backups = (known?.backups ?? [])
         .filter(({ vmid, formerVmid = vmid }) => mayList(formerVmid))
-        .map((backup) => ({ ...backup, ...poller.gathered().backups.marksOf(backup) }))
+        // The node that listed a shared storage may be off by now.
+        .map((backup) => ({ ...backup, ...poller.gathered().backups.marksOf(backup), node: row.node }))
       return {
         row,
-        // The node that listed a shared storage may be off by now.
-        listing: known ? { ...known, backups: backups.map((backup) => ({ ...backup, node: row.node })) } : null,
+        listing: known ? { ...known, backups } : null,
         mayList,
         problem: !usable.get(id) || (api && !fresh) ? 'unavailable' : known ? null : 'not-read-yet',
       }

@@ -3,6 +3,7 @@ import { PveError } from '@steward/pve-client'
 import { notInBackup, parseUpid } from '@steward/pve-format'
 import type { BackupTaskRecord, KnownPeriod } from '../../data/store/tables/backup-history.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
+import { backupResultsOf } from '../backup-results/backup-results.ts'
 import { clusterWideKey } from '../readers/reading-store.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
 import { attemptsOf } from './attempts.ts'
@@ -30,9 +31,10 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
     ({ result }) => result.vmid,
   )
   // pve-manager: PVE/API2/Tasks.pm, read_task_log
-  const readable = new Set(
-    tasks.filter(({ node, upid }) => may(`/nodes/${node}`, 'Sys.Audit') || parseUpid(upid)?.user === user),
-  )
+  const mayReadLog = ({ node, upid }: { node: string; upid: string }) =>
+    may(`/nodes/${node}`, 'Sys.Audit') || parseUpid(upid)?.user === user
+  const readable = new Set(tasks.filter(mayReadLog))
+  const { failures } = backupResultsOf(poller.gathered(), poller.clusterState())
   const visible = new Set(view.rows('storages').map(({ storage }) => storage))
 
   function historyOf({ id, vmid, node }: GuestRow): GuestBackupHistory {
@@ -56,6 +58,12 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
           seesStorage: (storage) => visible.has(storage),
         },
       ),
+      failures: (since === Infinity ? [] : (failures.get(id) ?? [])).map(({ job, cause, at, task }) => ({
+        job: jobs && job,
+        cause: cause === 'aborted' ? 'failed' : cause,
+        at,
+        ...(task && mayReadLog(task) ? { upid: task.upid, line: task.line ?? task.error } : { upid: null, line: null }),
+      })),
       known: period ? { from: period.from, until: isNodeReadable(nodeRow) ? null : period.readAt } : null,
       notInBackup: config ? notInBackup(config.value.values) : null,
     }
@@ -99,14 +107,21 @@ async function readTasks({ store, cluster, clusterView, clock }: Request) {
 /** As in PVE, jobs are only shown to users who may see the cluster itself. */
 async function readJobs({ clusterView, api }: Request): Promise<BackupHistory['jobs']> {
   if (clusterView.status().quorum.unknown === 'no-right') return null
-  const { backupJobs, storageConfig } = clusterView.poller.gathered().inputs
+  const gathered = clusterView.poller.gathered()
+  const { backupJobs, storageConfig } = gathered.inputs
   const fresh = await api?.call('clusterBackup', {}).catch((error: unknown) => {
     if (!(error instanceof PveError) || error.kind === 'unauthorized') throw error
   })
   const jobs = fresh?.data ?? backupJobs.read.get(clusterWideKey)?.value
   const visible = new Set(clusterView.view.rows('storages').map(({ storage }) => storage))
   const settings = storageConfig.read.get(clusterWideKey)?.value.filter(({ storage }) => visible.has(storage)) ?? []
-  return jobs?.map((job) => toBackupJobRow(job, clusterView.view.rows('guests'), settings)) ?? null
+  const verdicts = backupResultsOf(gathered, clusterView.poller.clusterState()).jobs
+  const context = { storages: settings, defaults: gathered.backupDefaults.read }
+  return (
+    jobs?.map((job) =>
+      toBackupJobRow(job, clusterView.view.rows('guests'), { ...context, verdict: verdicts.get(job.id) }),
+    ) ?? null
+  )
 }
 
 function listedAt(storages: readonly ListedStorage[], task: BackupTaskRecord, vmid: number): number | null {

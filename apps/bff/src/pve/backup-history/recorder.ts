@@ -6,7 +6,7 @@ import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { FinishedBackupTask, RoundResults } from '../readers/round-results.ts'
 import { readBackupLog } from '../readers/rounds/backup-tasks.ts'
-import { extendPeriod, knownSince, needsLog, shownHistorySec, toTaskRecord } from './task-records.ts'
+import { extendPeriod, knownSince, shownHistorySec, toTaskRecord } from './task-records.ts'
 
 type Deps = {
   clock: Clock
@@ -26,6 +26,8 @@ const keptSec = 60 * 86_400
 export function createBackupRecorder({ clock, log, store, clusters, renumbered, isUnpaced }: Deps) {
   /** Readings that need no more work. A node is read again after each backup, and every few hours. */
   const done = new WeakSet<Reading>()
+  const begun = new WeakSet<Reading>()
+  const saved = new WeakMap<Cluster, { jobs: unknown; version: number; text: string }>()
   const busy = new WeakSet<Cluster>()
   // A removed cluster's data must not come back under an id that the next cluster may get.
   const isConnected = (cluster: Cluster) => clusters().includes(cluster)
@@ -35,13 +37,17 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     const { id } = cluster.record
     const stored = await store.taskIds(id, node)
     const since = unixSeconds(clock) - shownHistorySec
-    const fresh = reading.value.filter(({ upid, startedAt }) => startedAt >= since && !stored.has(upid))
-    const unread = fresh.filter(needsLog)
-    const records = fresh.filter((task) => !needsLog(task)).map((task) => toTaskRecord(node, task))
+    const fresh = reading.value.filter(
+      ({ upid, startedAt, log }) =>
+        (log !== null || startedAt >= since) && startedAt >= unixSeconds(clock) - keptSec && !stored.has(upid),
+    )
+    const unread = fresh.filter(({ log }) => log === null)
+    const records = fresh.filter(({ log }) => log !== null).map((task) => toTaskRecord(node, task))
     const asked = unread.slice(0, logsAtMost)
     const read = await readLogs(cluster, node, asked)
     if (!isConnected(cluster)) return asked.length
     await store.saveTasks(id, [...records, ...read])
+    share(cluster, [...records, ...read])
     for (const { upid } of read) stored.add(upid)
     const from = knownSince(reading.value, (upid) => stored.has(upid))
     const before = (await store.periods(id)).get(node)
@@ -49,6 +55,29 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     // After a failure, the rest waits for the node's next reading.
     if (asked.length === unread.length || read.length < asked.length) done.add(reading)
     return asked.length
+  }
+
+  /** The verdicts need the logs that only the recorder reads, and the tasks that PVE no longer lists. */
+  function share(cluster: Cluster, records: readonly BackupTaskRecord[]) {
+    const gathered = cluster.sharedPoller()?.gathered()
+    if (!gathered || records.length === 0) return
+    for (const task of records) gathered.backupRecords.set(task.upid, task)
+    for (const { upid, endedAt } of gathered.backupRecords.values())
+      if (endedAt < unixSeconds(clock) - keptSec) gathered.backupRecords.delete(upid)
+    gathered.backupRuns.version += 1
+    cluster.showChange()
+  }
+
+  /** Returns whether they have changed. */
+  async function saveObservations(cluster: Cluster, { observedJobs: jobs, backups }: RoundResults): Promise<boolean> {
+    const last = saved.get(cluster)
+    if ((last?.jobs === jobs && last.version === backups.version()) || !isConnected(cluster)) return false
+    const version = backups.version()
+    const observations = { jobs, archives: backups.archivedIdentities() }
+    const text = JSON.stringify(observations)
+    if (text !== last?.text) await store.observations(cluster.record.id).save(observations)
+    saved.set(cluster, { jobs, version, text })
+    return text !== last?.text
   }
 
   async function readLogs(cluster: Cluster, node: string, tasks: readonly FinishedBackupTask[]) {
@@ -67,8 +96,9 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     return records
   }
 
-  async function record(cluster: Cluster, { backupRuns, backupListings }: RoundResults) {
-    let hasNews = false
+  async function record(cluster: Cluster, gathered: RoundResults) {
+    const { backupRuns, backupListings } = gathered
+    let hasNews = await saveObservations(cluster, gathered)
     for (const [storage, listing] of backupListings) {
       backupListings.delete(storage)
       if (isConnected(cluster)) await store.saveListing(cluster.record.id, storage, listing)
@@ -76,8 +106,10 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     }
     let logs = isUnpaced() ? Infinity : Math.min(logsPerRound, cluster.room())
     for (const [node, reading] of backupRuns.read) {
-      if (done.has(reading) || logs <= 0) continue
-      logs -= await recordTasks(cluster, node, reading, logs)
+      // The newest results need no request, so they do not wait for the budget.
+      if (done.has(reading) || (logs <= 0 && begun.has(reading))) continue
+      begun.add(reading)
+      logs -= await recordTasks(cluster, node, reading, Math.max(0, logs))
       hasNews = true
     }
     if (hasNews) cluster.publishChange('backups')

@@ -5,10 +5,6 @@ import { backupTasksAtMost } from '../readers/rounds/backup-tasks.ts'
 /** Fourteen nights, in any time zone. */
 export const shownHistorySec = 15 * 86_400
 
-/** Only the log names the guests of a task for several, and the reason for a failure. */
-export const needsLog = ({ log, results }: FinishedBackupTask): boolean =>
-  log === null && (results.size === 0 || [...results.values()].includes(false))
-
 export function toTaskRecord(
   node: string,
   { upid, startedAt, at, results, log }: FinishedBackupTask,

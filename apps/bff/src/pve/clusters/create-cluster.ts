@@ -3,7 +3,7 @@ import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'
 import PQueue from 'p-queue'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
-import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
+import type { StoredBackups } from '../backup-history/stored-backups.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
@@ -43,7 +43,7 @@ export type ClusterDeps = {
   freezes: FreezeStore
   identities: GuestIdentityStore
   webPages: WebPageStore
-  backupHistory: Pick<BackupHistoryStore, 'listings'>
+  backupHistory: StoredBackups
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
@@ -108,7 +108,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     userAccess,
     confirmedPage: webPages.confirmed,
     guestSince,
-    storedListings: () => deps.backupHistory.listings(id),
+    backupHistory: deps.backupHistory,
     damagedBackups: () => damagedBackups,
     record: () => record,
     own: () => deps.own(id),
@@ -154,7 +154,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       retryRecoveredNodes(transport, name, seen)
     }
     identities.unconfirmed(poller)
-    poller.gathered().backups.update(poller.clusterState().guests)
+    poller.gathered().backups.update(poller.clusterState())
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
@@ -302,7 +302,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     async reloadDamagedBackups() {
       damagedBackups = await deps.damagedBackups(id)
-      for (const poller of pollers.all()) poller.gathered().backups.update(poller.clusterState().guests)
+      for (const poller of pollers.all()) poller.gathered().backups.update(poller.clusterState())
       cluster.showChange()
       cluster.publishChange('backups')
     },

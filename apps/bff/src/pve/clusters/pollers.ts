@@ -1,7 +1,7 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
-import type { BackupListing } from '../../data/store/tables/backup-history.ts'
+import { loadStoredBackups, type StoredBackups } from '../backup-history/stored-backups.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
@@ -38,7 +38,7 @@ type Deps = {
   confirmedPage: (vmid: string) => string | null
   guestSince: (vmid: string) => number
   damagedBackups: () => DamagedBackups
-  storedListings(): Promise<ReadonlyMap<string, BackupListing>>
+  backupHistory: StoredBackups
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
@@ -120,12 +120,12 @@ export function createPollers(deps: Deps) {
       if (reading !== 'token' || token === null) return
       const stored = await store.clusterState(id)
       const remembered = await loadFindings(deps.findings, id)
-      const listings = await deps.storedListings()
+      const restoreBackups = await loadStoredBackups(deps.backupHistory, id)
       const restored = stored ? unpackClusterState(stored, unixSeconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.clusterState)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
-      for (const [storage, { backups }] of listings) shared.gathered().backups.setListing(storage, backups)
+      restoreBackups(shared.gathered())
       shared.start()
     },
     attend(user: string) {

@@ -1,3 +1,4 @@
+import { backupResultsOf } from '../backup-results/backup-results.ts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import { readingNames, readingDefinitions as factTable, type ReadingName } from '../readers/reading-definitions.ts'
 import { clusterWideKey, type ReadingSet } from '../readers/reading-store.ts'
@@ -156,6 +157,7 @@ export function ruleInputsOf(
             call: 'GET /cluster/config/nodes',
           })),
     observed: keep('observed', observed, () => ({ value: observed, readAt: readAt ?? 0, call: 'seen by Steward' })),
+    backupResults: backupResultsOf(gathered, clusterState).ruleInput,
     ...own,
     ...gatheredInputs,
   }

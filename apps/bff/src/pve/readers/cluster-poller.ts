@@ -95,7 +95,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const endOfPause = () => AbortSignal.any([stop.signal, wakeUp.signal])
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
-  const gathered = emptyRoundResults(deps)
+  const gathered = emptyRoundResults({ ...deps, nowSec })
   const sections = createSectionStates([
     ...sectionReaders.map(({ section }) => section),
     ...pollingRounds.flatMap(({ section }) => section ?? []),

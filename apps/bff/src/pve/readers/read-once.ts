@@ -29,7 +29,7 @@ export type ReadOnceDeps = {
 const atOnce = 4
 const ofGuests: readonly ReadingName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
 /** Rounds that no rule needs. */
-const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
+const unneeded = ['history', 'storageRoom', 'addresses']
 const needed = pollingRounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
 
 /** Its calls have their own time limits. */
@@ -104,7 +104,7 @@ function assembleNow({ transport }: ReadOnceDeps, state: State) {
   const known = new Set(transport.endpoints().map(({ name }) => name))
   const answers = collectNodeViews(main, { clusterState, answers: gathered.answers, known })
   state.clusterState = buildClusterState({ ...readings, answers }, clusterState)
-  gathered.backups.update(state.clusterState.guests)
+  gathered.backups.update(state.clusterState)
 }
 
 async function readRound(round: PollingRound, deps: ReadOnceDeps, state: State) {

@@ -2,6 +2,8 @@ import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { BackupLog, PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
+import type { BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
+import type { ObservedJob } from '../backup-results/due-times.ts'
 import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../backup-catalog/catalog.ts'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
@@ -20,6 +22,8 @@ export type FinishedBackupTask = {
   at: number
   results: ReadonlyMap<string, boolean>
   log: BackupLog | null
+  /** The status of a failed task. */
+  error?: string
 }
 
 /** Readings that are made node by node or guest by guest. */
@@ -55,6 +59,15 @@ export type RoundResults = {
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
   backupRuns: ReadingSet<readonly FinishedBackupTask[]>
+  /** When the oldest backup task began that was running when a node's tasks were read. */
+  backupRunningSince: Map<string, number>
+  /** The stored tasks, by ID. A change also raises the version of `backupRuns`. */
+  backupRecords: Map<string, BackupTaskRecord>
+  /** Each node's vzdump.conf. Only read if a job relies on it. */
+  backupDefaults: ReadingSet<CallReply<'backupDefaults'>>
+  observedJobs: readonly ObservedJob[]
+  guestSince: (vmid: string) => number
+  nowSec: () => number
   backups: BackupCatalog
   /** Complete lists of backups by storage, until the backup history has stored them. */
   backupListings: Map<string, { listedAt: number; backups: readonly GuestBackup[] }>
@@ -71,7 +84,10 @@ export type RoundResults = {
   history: Map<string, { from: number; step: number; cpu: (number | null)[]; memory: (number | null)[] }>
 }
 
-export const emptyRoundResults = (sources: CatalogSources = {}, inputs = createReadingStore()): RoundResults => ({
+export const emptyRoundResults = (
+  sources: CatalogSources & { nowSec?: () => number } = {},
+  inputs = createReadingStore(),
+): RoundResults => ({
   inputs,
   backups: createBackupCatalog(inputs, sources),
   readingChanges: new Map(),
@@ -95,6 +111,12 @@ export const emptyRoundResults = (sources: CatalogSources = {}, inputs = createR
   agentFailedAt: new Map(),
   agentRefusedAt: new Map(),
   backupRuns: emptyReadingSet(),
+  backupRunningSince: new Map(),
+  backupRecords: new Map(),
+  backupDefaults: emptyReadingSet(),
+  observedJobs: [],
+  guestSince: sources.guestSince ?? (() => 0),
+  nowSec: sources.nowSec ?? (() => 0),
   backupListings: new Map(),
   reserved: new Map(),
   failures: new Map(),

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { callAsRoot, eventually } from '../../testing/steward.ts'
+import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { openBoardWorld, boardViewOf, testTile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
@@ -28,26 +28,25 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
     path: '/cluster/backup',
     args: { id: job, schedule: '02:00', storage: 'nas', vmid: `${one.vmid},${two.vmid}` },
   })
+  // Jobs that are created in PVE are read within half an hour.
+  await passTime(world, 1800)
   const backup = { cluster: 'cluster', kind: 'backup' as const, id: job }
   await world.saveBoard({
     tiles: [testTile('1', 'Films', one.id), testTile('2', 'Backups', '', { watches: [backup] })],
   })
   const tablet = await world.paired('Kitchen')
-  const until = (expected: string) =>
+  const until = (expected: string, after = 0) =>
     eventually(async () => {
       await world.simulator.advance(10)
       world.steward.clock.jump(10)
       const [films, backups] = boardViewOf(await tablet.call('readBoard')).tiles
-      return `${backups?.state} ${films?.backupAt !== null}` === expected && films?.backupAt
+      return `${backups?.state} ${(films?.backupAt ?? 0) > after}` === expected && films?.backupAt
     }, expected)
 
-  expect(boardViewOf(await tablet.call('readBoard')).tiles.map(({ state, backupAt }) => [state, backupAt])).toEqual([
-    ['works', null],
-    ['unknown', null],
-  ])
+  const lastNight = Number(await until('works true'))
   // One task for both guests: only its log names them.
   await callAsRoot(world.simulator, night(one.node, `${one.vmid},${two.vmid}`))
-  const at = await until('works true')
+  const at = await until('works true', lastNight)
   expect(Math.abs(Number(at) - Math.floor(Date.now() / 1000))).toBeLessThan(day)
 
   await world.simulator.event('guest-set', { vmid: two.vmid, lock: 'migrate' })
@@ -57,6 +56,6 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
   await callAsRoot(world.simulator, night(two.node, `${two.vmid}`))
   await until('works true')
 
-  world.steward.clock.jump(2 * day)
+  await passTime(world, 2 * day)
   await until('broken true')
 })

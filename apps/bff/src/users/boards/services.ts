@@ -1,12 +1,11 @@
 import type { Runs } from '../../changes/runs/area.ts'
-import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { Config } from '../../config.ts'
 import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
-import type { Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { createBackupWatch } from './backups.ts'
+import { backupStatusOf } from './backups.ts'
 import type { BoardClusterState } from './cluster-state.ts'
 import type { BoardDeviceService } from './devices.ts'
 import { createBoardEmbedService } from './embeds.ts'
@@ -51,14 +50,7 @@ export function createBoardServices(deps: Deps) {
     tokens,
     guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
     urls: createUrlChecks({ clock, proxy: config.playedOutside }),
-    backups: createBackupWatch({
-      clock,
-      log,
-      seen,
-      reader: (id) => registry.find(id)?.reader() ?? null,
-      ownSince: (id, vmid) => registry.find(id)?.sharedPoller()?.gathered().backups.ownSince(vmid) ?? 0,
-      renumbered: (id) => readRenumberedGuests(runs.store, id),
-    }),
+    backups: (id) => backupStatusOf(registry.find(id)?.sharedPoller() ?? null, unixSeconds(clock)),
     presses: createTileActionService({
       clock,
       log,

@@ -1,7 +1,7 @@
 import { useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import type { BackupRow } from './backup-rows.ts'
-import { failureText, guestNameOf } from './headline.ts'
+import { rowFailureText, guestNameOf } from './headline.ts'
 import { eventsIn, type Night } from './nights.ts'
 import { OpenBackups } from './OpenBackups.tsx'
 
@@ -16,7 +16,7 @@ export function RowDetail({ row, night }: { row: BackupRow; night: Night | null 
   )
   return (
     <div className="grid grid-cols-1 gap-1 text-xs wrap-anywhere">
-      {failure && <p className="font-mono text-warn">{failureText(t, failure)}</p>}
+      {failure && <p className="font-mono text-warn">{rowFailureText(t, row)}</p>}
       {missing.length > 0 && <p className="text-ink-2">{t('backups:missing', { list: missing.join(t('comma')) })}</p>}
       {night && <OpenBackups name={guestNameOf(row)} guest={guest} events={eventsIn(row, night)} />}
     </div>

@@ -75,7 +75,7 @@ export function RowActions({ row, jobs, openDay, onToggle }: ActionProps) {
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
   const { failure, newest, job, guest } = row
-  const upid = failure && 'attempt' in failure ? failure.attempt.upid : null
+  const upid = failure?.upid ?? null
   if (upid !== null)
     return (
       <Link {...paths.task(cluster, upid)} className="link-action tap">

@@ -23,6 +23,7 @@ const job = (id: string, guests: number[], more: Partial<BackupJobRow> = {}): Ba
   vmids: guests,
   pool: null,
   guests,
+  delivered: 0,
   keep: null,
   storageKeep: { 'keep-last': 3 },
   ...more,
@@ -46,9 +47,14 @@ const attempt = (storage: string, time: number, state: BackupAttempt['state']): 
   upid: null,
   line: state === 'failed' ? 'No space left on device' : null,
 })
+const failure = (cause: 'failed' | 'damaged' | 'missing') => ({
+  ...attempt('nas', at(20, 2), 'failed'),
+  job: 'nas',
+  cause,
+})
 
 function groupsOf(jobs: BackupJobRow[], histories: Partial<GuestBackupHistory>[]) {
-  const empty = { backups: [], attempts: [], known: { from: at(15, 0), until: null }, notInBackup: [] }
+  const empty = { backups: [], attempts: [], failures: [], known: { from: at(15, 0), until: null }, notInBackup: [] }
   const guests = histories.map((history, index) => ({ vmid: 101 + index, ...empty, ...history }))
   const rows = guests.map(({ vmid }) => ({ ...guestRow(vmid), name: `guest${vmid}`, lastBackup: null }))
   return groupBackupRows({ jobs, guests, removed: [], unlisted: [] }, rows)
@@ -62,7 +68,14 @@ async function headlineOf(jobs: BackupJobRow[], histories: Partial<GuestBackupHi
 
 test('a job that fails comes first, even if another one has backed up the guest since', async () => {
   const jobs = [job('pbs', [101]), job('nas', [101]), job('empty', [])]
-  const histories = [{ backups: [backup('pbs', at(20, 4))], attempts: [attempt('nas', at(20, 2), 'failed')] }, {}]
+  const histories = [
+    {
+      backups: [backup('pbs', at(20, 4))],
+      attempts: [attempt('nas', at(20, 2), 'failed')],
+      failures: [failure('failed')],
+    },
+    {},
+  ]
   expect(groupsOf(jobs, histories).map(({ key, rows }) => [key, rows.map(({ goodAt }) => goodAt)])).toEqual([
     ['job nas', [null]],
     ['none', [null]],
@@ -79,7 +92,12 @@ test.each([
   ['All 2 backups succeeded last night', {}, { attempts: [attempt('nas', at(20, 2), 'succeeded')] }],
   ['1 backup succeeded last night', {}, { backups: [backup('nas', at(14, 2))] }],
   ['No result known for 1 guest', {}, {}],
-  ['Backup of guest102 failed last night', {}, { backups: [backup('nas', at(20, 2), 'failed')] }],
+  [
+    'Backup of guest102 failed last night',
+    {},
+    { backups: [backup('nas', at(20, 2), 'failed')], failures: [failure('damaged')] },
+  ],
+  ['The backup of 1 guest did not run', {}, { failures: [failure('missing')] }],
   ['All backup jobs are paused', { isEnabled: false }, {}],
 ])('the headline is “%s”', async (title, more, second) => {
   const first = { backups: [backup('nas', at(20, 2))] }

@@ -27,8 +27,8 @@ export type BackupRow = Pick<GuestBackupHistory, 'known' | 'notInBackup'> & {
   newest: GuestBackup | null
   /** When the last backup succeeded that is not known to be gone. */
   goodAt: number | null
-  /** The newest event, if it is a failure. */
-  failure: BackupEvent | null
+  /** Of this job, or else of a backup outside the guest's jobs. */
+  failure: GuestBackupHistory['failures'][number] | null
 }
 
 /** `job` is null for the guests in no job, and for all guests if the jobs are not known. */
@@ -95,7 +95,10 @@ function toRow(
     events,
     newest: kept && 'backup' in kept ? kept.backup : null,
     goodAt: good?.at ?? (elsewhere.size === 0 ? (guest.lastBackup?.at ?? null) : null),
-    failure: events[0] && isFailure(events[0]) ? events[0] : null,
+    failure:
+      history.failures.find((failure) => failure.job === job?.id) ??
+      history.failures.find((failure) => failure.job === null && job === (jobs[0] ?? null)) ??
+      null,
     known: history.known,
     notInBackup: history.notInBackup,
   }

@@ -1,5 +1,6 @@
 import type { BackupJobRow } from '@steward/contracts'
-import { formatAge } from '../../format/index.ts'
+import { backupVerdict } from '@steward/verdicts'
+import { formatAge, formatDateTime } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
 import { joinSentences } from '../../runs/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
@@ -21,8 +22,15 @@ export const guestNameOf = ({ guest }: Pick<BackupRow, 'guest'>): string =>
 
 export const failureText = (t: T, event: BackupEvent): string =>
   'backup' in event
-    ? t(event.backup.failedRestoreTest ? 'backups:failedTest' : 'backups:damaged')
+    ? t(backupVerdict(event.backup).reason === 'restore-test' ? 'backups:failedTest' : 'backups:damaged')
     : sanitizeInlineName(event.attempt.line ?? t('backups:noLine'), 400)
+
+export function rowFailureText(t: T, { failure, events }: BackupRow): string {
+  if (failure?.cause === 'missing') return t('backups:didNotRun', { time: formatDateTime(failure.at, localeOf(t)) })
+  if (failure?.cause !== 'damaged') return sanitizeInlineName(failure?.line ?? t('backups:noLine'), 400)
+  const damaged = events.find(({ state }) => state === 'damaged')
+  return damaged ? failureText(t, damaged) : t('backups:newestDamaged')
+}
 
 const guestsIn = (rows: readonly BackupRow[]) => new Set(rows.map(({ guest }) => guest.id)).size
 
@@ -46,9 +54,11 @@ function resultOf(t: T, { jobs, rows, tooOld, now }: Facts): [string, ...string[
   const [first] = failed
   if (first?.failure) {
     const count = guestsIn(failed)
+    if (failed.every(({ failure }) => failure?.cause === 'missing'))
+      return [t('backups:missed', { count }), rowFailureText(t, first), ...others]
     if (count > 1) return [t('backups:manyFailed', { count }), ...others]
     const key = first.failure.at > now - lastNightSec ? 'backups:failedLastNight' : 'backups:oneFailed'
-    return [t(key, { name: guestNameOf(first) }), sanitizeInlineName(failureText(t, first.failure), 90), ...others]
+    return [t(key, { name: guestNameOf(first) }), sanitizeInlineName(rowFailureText(t, first), 90), ...others]
   }
   if (jobs?.length === 0) return [t('backups:noJobs'), t('backups:noJobsWhy')]
   if (jobs?.every(({ isEnabled }) => !isEnabled)) return [t('backups:allPaused'), t('backups:noJobsWhy')]

@@ -147,7 +147,8 @@ function clusterVerb(
     const runbook = 'backup-job-create'
     return { label: 'actions:create-backup-job', link: paths.askRun(cluster, { runbook }), runbook }
   }
-  if (fix === 'mend-backup-job' || fix === 'limit-backups') return page('jobs', paths.backups(cluster))
+  if (['mend-backup-job', 'limit-backups', 'run-missed-backup'].includes(fix))
+    return page('jobs', paths.backups(cluster))
   if (fix === 'update-nodes') return { label: 'actions:node-update', link: paths.updates(cluster) }
   if (fix === 'grant-reading') return page('permissions', paths.permissions(cluster))
   return area === 'quorum' ? page('wayOut', paths.quorum(cluster)) : null

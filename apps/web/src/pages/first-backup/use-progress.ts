@@ -15,19 +15,22 @@ export function useProgress() {
   const storages = [...new Map(ordered.map((row) => [row.storage, row])).values()].toSorted((a, b) =>
     a.storage.localeCompare(b.storage),
   )
-  // A storage on the node itself is never suggested.
-  const chosen = search.storage ?? storages.find(({ shared, state }) => shared && state === 'available')?.storage
+  const jobs = useQuery(pveQuery(cluster, 'backupJobs', {}))
+  const inUse = storages.find((row) => jobs.data?.data.some((job) => job.storage === row.storage && job.enabled !== 0))
+  // A storage on the node itself is never suggested, but a job shows that the user has chosen it.
+  const chosen =
+    search.storage ?? inUse?.storage ?? storages.find(({ shared, state }) => shared && state === 'available')?.storage
   const nodes = rows.filter((row) => row.storage === chosen && row.state === 'available').map(({ node }) => node)
   const storage = nodes.length > 0 ? chosen : undefined
 
-  const jobs = useQuery(pveQuery(cluster, 'backupJobs', {}))
   const job = jobs.data?.data.find((one) => storage !== undefined && one.storage === storage && one.enabled !== 0)
 
   // The smallest guest gives the quickest answer.
   const guests = useGuests()
     .rows.filter(({ template, node }) => !template && nodes.includes(node))
     .toSorted((a, b) => (a.diskMax ?? Infinity) - (b.diskMax ?? Infinity) || a.vmid - b.vmid)
-  const guest = guests.find(({ id }) => id === search.vmid) ?? guests[0]
+  const guest =
+    guests.find(({ id }) => id === search.vmid) ?? guests.find(({ lastBackup }) => lastBackup?.at) ?? guests[0]
   const backups = useQuery({
     ...apiQuery('listBackups', { params: { cluster, vmid: guest?.id ?? '' } }),
     enabled: guest !== undefined && job !== undefined,

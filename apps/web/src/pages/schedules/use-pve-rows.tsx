@@ -1,6 +1,7 @@
+import type { BackupJobRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useClusterId, useGuests } from '../../cluster/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
@@ -23,22 +24,18 @@ export type Row = {
 export function usePveRows(): Row[] {
   const t = useT()
   const cluster = useClusterId()
-  const guests = useGuests().rows
   const { history } = useBackupHistory()
   const { jobs, guestOf, statusOf } = useReplicationJobs()
   const common = { note: t('schedules:byPve'), actions: null }
-  const failing = new Set(guests.flatMap(({ vmid, lastBackup }) => (lastBackup?.failed ? vmid : [])))
-  const backedUp = new Set(guests.flatMap(({ vmid, lastBackup }) => (lastBackup?.at ? vmid : [])))
 
-  function backupResults(vmids: readonly number[]): ReactNode {
-    const count = vmids.filter((vmid) => failing.has(vmid)).length
+  function backupResults({ id, guests: vmids, delivered: done }: BackupJobRow): ReactNode {
+    const count = history?.guests.filter(({ failures }) => failures.some(({ job }) => job === id)).length ?? 0
     if (count > 0)
       return (
         <StatusLabel mark="warn" tone="warn">
           {t('schedules:backupsFailed', { count })}
         </StatusLabel>
       )
-    const done = vmids.filter((vmid) => backedUp.has(vmid)).length
     return (
       <StatusLabel mark={done > 0 && done === vmids.length ? 'ok' : 'unknown'}>
         {t('schedules:backupsDone', { done, total: vmids.length })}
@@ -53,7 +50,7 @@ export function usePveRows(): Row[] {
     when: scheduleText(t, job),
     nextAt: job.nextRun,
     isPaused: !job.isEnabled,
-    results: backupResults(job.guests),
+    results: backupResults(job),
   }))
   const replications = (jobs.data?.data ?? []).map((job): Row => {
     const status = statusOf(job)

@@ -64,7 +64,10 @@ export const guidesGuest = {
     'For example, keep 7 daily, 4 weekly and 3 monthly backups on the storage:\n$ pvesm set {{storage}} --prune-backups keep-daily=7,keep-weekly=4,keep-monthly=3\nThe next backup of each guest prunes older ones. Protected backups are kept.',
   'make-backup-job.title': 'Create a backup job',
   'make-backup-job.steps':
-    'In Datacenter, Backup, add a job for all guests: nightly, snapshot mode, on a storage with separate disks.\nList guests without a backup job:\n$ pvesh get /cluster/backup-info/not-backed-up\nTest one backup by restoring it with a new ID.',
+    'On the Backups page, create a job for all guests: nightly, snapshot mode, on a storage with separate disks.\nList guests without a backup job:\n$ pvesh get /cluster/backup-info/not-backed-up\nCheck one backup with “Test restore”.',
+  'run-missed-backup.title': 'Run the job and check the scheduler',
+  'run-missed-backup.steps':
+    'On the Backups page, select “Run now” for the job.\nCommon causes: the node was off or had no quorum at that time, or a user stopped the task.\nCheck the scheduler in the shell of the node:\n$ systemctl status pvescheduler\nIf the node is often off at that time, let the job catch up:\n$ pvesh set /cluster/backup/{{job}} --repeat-missed 1',
   'look-at-backup.title': 'Check the backup log',
   'look-at-backup.steps':
     'Open the task: its log shows the guest and the cause.\nCommon causes: full backup storage, locked guest, unavailable storage.\nFix the cause and run the job again.',

@@ -62,7 +62,10 @@ export const guidesGuest = {
     '例如，在存储上保留 7 个每日、4 个每周和 3 个每月备份：\n$ pvesm set {{storage}} --prune-backups keep-daily=7,keep-weekly=4,keep-monthly=3\n每台客户机的下一次备份会清理更早的备份，受保护的备份会保留。',
   'make-backup-job.title': '创建备份作业',
   'make-backup-job.steps':
-    '在 数据中心 → 备份 中为所有客户机添加作业：每晚、快照模式，目标存储使用独立的磁盘。\n列出没有备份作业的客户机：\n$ pvesh get /cluster/backup-info/not-backed-up\n以新 ID 还原一个备份进行测试。',
+    '在“备份”页面为所有客户机创建作业：每晚、快照模式，目标存储使用独立的磁盘。\n列出没有备份作业的客户机：\n$ pvesh get /cluster/backup-info/not-backed-up\n用“测试还原”检查一个备份。',
+  'run-missed-backup.title': '运行作业并检查调度器',
+  'run-missed-backup.steps':
+    '在“备份”页面对该作业选择“立即运行”。\n常见原因：节点当时已关机或没有法定人数，或有用户停止了任务。\n在节点的 Shell 中检查调度器：\n$ systemctl status pvescheduler\n如果节点在该时间经常关机，可让作业补运行：\n$ pvesh set /cluster/backup/{{job}} --repeat-missed 1',
   'look-at-backup.title': '检查备份日志',
   'look-at-backup.steps':
     '打开任务，日志会显示客户机和原因。\n常见原因：备份存储已满、客户机被锁定、存储不可用。\n排除原因后重新运行作业。',

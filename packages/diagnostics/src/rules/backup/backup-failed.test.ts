@@ -1,38 +1,33 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
+import type { BackupFailure } from '../../engine/rule-input.ts'
+import { backupInputs, failedTask } from '../../testing/backups.ts'
+import { now, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { backupFailed } from './backup-failed.ts'
 
-const dump = (age: number, state: 'ok' | 'failed' | 'running', more = {}) =>
-  task({
-    id: `UPID:${age}`,
-    type: 'vzdump',
-    subject: '',
-    state,
-    startedAt: now - age,
-    exit: state === 'failed' ? 'job errors' : 'OK',
-    ...more,
+const old = now - 8 * 86_400
+
+test.each<[string, Partial<BackupFailure>[], string[]]>([
+  ['two failures of a guest are one problem', [{}, { job: null }], ['guest/101']],
+  ['an old failure of a job stays', [{ at: old }], ['guest/101']],
+  ['an old failure of a manual backup ends', [{ at: old, job: null }], []],
+  ['an aborted job is one problem', [{ cause: 'aborted' }, { vmid: '102', cause: 'aborted' }], ['job/nightly']],
+  ['a damaged backup is left to other rules', [{ cause: 'damaged', task: null }], []],
+  ['a guest that no longer exists is no problem', [{ vmid: '999000001' }], []],
+])('%s', (_, failures, subjects) => {
+  expect(subjectsOf(backupFailed, backupInputs(failures))).toEqual(subjects)
+})
+
+test('the problem names the guest and the job', () => {
+  expect(paramsOf(backupFailed, backupInputs([{}]))).toMatchObject({
+    about: 'shop',
+    job: 'nightly',
+    error: 'job errors',
   })
-const of = (...tasks: ReturnType<typeof task>[]) => subjectsOf(backupFailed, { tasks: testReading(tasks) })
-
-test('accepts a backup that succeeded, is running, or succeeded later', () => {
-  expect(of(dump(60, 'ok'))).toEqual([])
-  expect(of(dump(60, 'running'))).toEqual([])
-  expect(of(dump(600, 'failed'), dump(60, 'ok'))).toEqual([])
 })
 
-test('reports a failure of the newest backup', () => {
-  expect(of(dump(60, 'failed'), dump(600, 'ok'))).toEqual(['node/alder/job/vzdump'])
-  expect(paramsOf(backupFailed, { tasks: testReading([dump(60, 'failed')]) })).toMatchObject({ error: 'job errors' })
-})
-
-test('checks each node separately, and ignores cancelled and old backups', () => {
-  expect(of(dump(60, 'failed'), dump(50, 'ok', { node: 'birch' }))).toHaveLength(1)
-  expect(of(dump(60, 'failed', { exit: 'interrupted by signal' }))).toEqual([])
-  expect(of(dump(8 * 86_400, 'failed'))).toEqual([])
-})
-
-test('handles a task without a final message', () => {
-  expect(paramsOf(backupFailed, { tasks: testReading([dump(60, 'failed', { exit: null })]) })).toMatchObject({
-    error: '–',
-  })
+test('an aborted task of no job is a problem of its node, for a week', () => {
+  const subjects = (at: number) =>
+    subjectsOf(backupFailed, backupInputs([], { aborted: [{ ...failedTask, error: null, at }] }))
+  expect(subjects(now)).toEqual(['node/alder/job/vzdump'])
+  expect(subjects(old)).toEqual([])
 })

@@ -1,39 +1,50 @@
-import { defineRule } from '../../engine/define-rule.ts'
+import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import type { FailedBackupTask } from '../../engine/rule-input.ts'
+import { jobSubject } from '../../helpers/backup-jobs.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
-import { wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
-/** The newest backup task of a node (or of one guest on it) decides: a later success ends the problem. */
+/**
+ * A job's failure stays until that job's storage has a new backup of the guest; `within` only ends other failures. A
+ * task that failed as a whole is one problem, of its job or else of its node. Damaged backups have their own rules.
+ */
 export const backupFailed = defineRule({
   id: 'backup-failed',
   area: 'backup',
   severity: 'warning',
   effects: 'none',
-  needs: ['tasks'],
+  needs: ['guests', 'backupResults'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
-  lasting: true,
   fix: 'look-at-backup',
-  check: ({ tasks }, { now, settings }) => {
-    const newest = new Map<string, (typeof tasks.value)[number]>()
-    for (const task of tasks.value) {
-      if (task.type !== 'vzdump' || task.state === 'running') continue
-      const key = `${task.node}/${task.subject === '' ? 'job' : task.subject}`
-      const before = newest.get(key)
-      if (before === undefined || before.startedAt < task.startedAt) newest.set(key, task)
-    }
-    return [...newest].flatMap(([key, task]) => {
-      if (task.state !== 'failed' || wasTaskInterrupted(task.exit) || now - task.startedAt > settings.within * 86_400)
-        return []
-      const error = task.exit ?? '–'
-      return [
-        {
-          subject: nodeSubject(key, 'vzdump'),
-          began: task.endedAt ?? task.startedAt,
-          // A job for several guests names none of them, so its error message is more informative.
-          params: { node: task.node, about: task.subject || error, error, ...(task.subject && { context: 'guest' }) },
-          evidence: [evidenceFrom(tasks, task.id, task.exit)],
-        },
-      ]
+  check: ({ guests, backupResults }, { now, settings }) => {
+    const rows = new Map(guests.value.map((guest) => [guest.id, guest]))
+    const isRecent = (at: number) => now - at <= settings.within * 86_400
+    // The line of the log is left out, because a guest's users may not read it.
+    const about = ({ upid, node, error }: FailedBackupTask, params: RuleMatch['params'] = {}) => ({
+      params: { node, error: error ?? '–', about: error ?? '–', ...params },
+      evidence: [evidenceFrom(backupResults, upid, error)],
     })
+    const { failures, aborted } = backupResults.value
+    const matches = [
+      ...failures.flatMap(({ vmid, job, cause, since: began, at, task }): RuleMatch[] => {
+        const guest = rows.get(vmid)
+        if (!guest || !task || (job === null && !isRecent(at))) return []
+        if (cause === 'aborted' && job !== null)
+          return [{ subject: jobSubject({ id: job }), began, ...about(task, { job, context: 'job' }) }]
+        const origin = job === null ? { context: 'guest' } : { job, context: 'scheduled' }
+        return [
+          {
+            subject: guestSubject(guest),
+            began,
+            ...about(task, { ...guestParams(guest), about: guest.name ?? vmid, ...origin }),
+          },
+        ]
+      }),
+      ...aborted
+        .filter(({ at }) => isRecent(at))
+        .map((task) => ({ subject: nodeSubject(`${task.node}/job`, 'vzdump'), began: task.at, ...about(task) })),
+    ]
+    return [...Map.groupBy(matches, ({ subject }) => subjectKey(subject)).values()].flatMap(([first]) => first ?? [])
   },
 })

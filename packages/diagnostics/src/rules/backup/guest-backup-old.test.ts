@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
 import type { BackupJob } from '../../engine/rule-input.ts'
+import { backupInputs } from '../../testing/backups.ts'
 import { keyedTestReadings, findingsOf, guest, now, testReading } from '../../testing/inputs.ts'
 import { guestBackupOld } from './guest-backup-old.ts'
 
 const ago = (days: number) => [{ vmid: 101, takenAt: now - days * 86_400 - 60 }]
 const found = (backups: Record<string, ReturnType<typeof ago>>, job: Partial<BackupJob> = {}) =>
   findingsOf(guestBackupOld, {
+    ...backupInputs([], { defaultStorages: new Map([['alder', 'pbs']]) }),
     guests: testReading([guest(101, { node: 'alder' })]),
     backupJobs: testReading([{ id: 'nightly', schedule: '02:00', storage: 'pbs', all: 1, ...job }]),
     newestBackups: keyedTestReadings(backups),
@@ -14,6 +16,10 @@ const found = (backups: Record<string, ReturnType<typeof ago>>, job: Partial<Bac
 test('reports a guest in a job whose newest backup is old', () => {
   expect(found({ pbs: ago(427) })).toMatchObject([{ subject: { id: '101' }, params: { days: 427, job: 'nightly' } }])
   expect(found({ 'alder/local': ago(30) }, { storage: 'local' })).toHaveLength(1)
+})
+
+test('a job without a storage uses the default of the node', () => {
+  expect(found({ pbs: ago(30) }, { storage: undefined })).toHaveLength(1)
 })
 
 test('a recent backup on any storage counts', () => {

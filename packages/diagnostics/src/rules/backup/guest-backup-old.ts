@@ -1,5 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { jobCoversGuest } from '../../helpers/backup-jobs.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
@@ -22,10 +23,12 @@ export const guestBackupOld = defineRule({
   severity: 'warning',
   effects: { warns: ['deletes-disks'] },
   needs: ['guests', 'backupJobs', 'newestBackups'],
+  wants: ['backupResults'],
   settings: { age: { unit: 'days', home: 10, production: 8, min: 1, max: 365 } },
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'look-at-old-backup',
-  check: ({ guests, backupJobs, newestBackups }, { settings }) => {
+  check: ({ guests, backupJobs, newestBackups, backupResults }, { settings }) => {
+    const defaults = isMissingInput(backupResults) ? null : backupResults.value.defaultStorages
     const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((one) => ({ ...one, part })))
     const byGuest = Map.groupBy(
       all.filter(({ former }) => !former),
@@ -37,7 +40,7 @@ export const guestBackupOld = defineRule({
       const jobs = backupJobs.value.filter((job) => jobCoversGuest(job, guest))
       // A storage that could not be read, such as a sleeping backup server, may have a newer backup.
       const readAt = jobs.map(
-        ({ storage = 'local' }) =>
+        ({ storage = defaults?.get(guest.node) ?? '' }) =>
           (newestBackups.read.get(storage) ?? newestBackups.read.get(`${guest.node}/${storage}`))?.readAt ?? 0,
       )
       // Backups can only be listed while a user is signed in, so their age is measured at the time of the listing.

@@ -1,15 +1,23 @@
 import type { GuestBackup } from '@steward/contracts'
 import type { BackupLog } from '@steward/pve-format'
+import type { ObservedJob } from '../../../pve/backup-results/due-times.ts'
 import type { Database } from '../database.ts'
+import { jsonSetting } from './settings.ts'
 
 export type BackupTaskRecord = BackupLog & { upid: string; node: string; startedAt: number; endedAt: number }
 /** All backup tasks of a node that began between these times are known. */
 export type KnownPeriod = { from: number; readAt: number }
 export type BackupListing = { listedAt: number; backups: readonly GuestBackup[] }
 
+/** What cannot be read again after a restart. `archives` has the identity of the guest in each opened archive. */
+type Observations = { jobs: readonly ObservedJob[]; archives: readonly (readonly [volid: string, identity: string])[] }
+const observationsOf = (database: Database, cluster: string) =>
+  jsonSetting<Observations>(database, `backups:${cluster}`)
+
 export type BackupHistoryStore = ReturnType<typeof backupHistoryStore>
 
 export const backupHistoryStore = (database: Database) => ({
+  observations: (cluster: string) => observationsOf(database, cluster),
   async tasksSince(cluster: string, since: number): Promise<BackupTaskRecord[]> {
     const rows = await database
       .selectFrom('backup_tasks')
@@ -69,6 +77,7 @@ export const backupHistoryStore = (database: Database) => ({
     await database.deleteFrom('backup_task_periods').where('read_at', '<', time).execute()
   },
   async forget(cluster: string): Promise<void> {
+    await observationsOf(database, cluster).save(null)
     for (const table of ['backup_tasks', 'backup_task_periods', 'backup_listings'] as const)
       await database.deleteFrom(table).where('cluster', '=', cluster).execute()
   },

@@ -1,7 +1,8 @@
-import type { PveApi } from '@steward/pve-client'
+import { PveError, type PveApi } from '@steward/pve-client'
 import { parseBackupLog, type BackupLog } from '@steward/pve-format'
 import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
-import { recordReading } from '../reading-store.ts'
+import { jobGraceSec } from '../../backup-results/due-times.ts'
+import { clusterWideKey, recordMissingReading, recordReading } from '../reading-store.ts'
 import type { FinishedBackupTask } from '../round-results.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound } from '../scheduler/round.ts'
@@ -14,63 +15,109 @@ const logsAtMost = 4
 const linesAtOnce = 5000
 const pagesAtMost = 6
 
-/** Reads a node's backup tasks again when one has ended. */
+/** Reads a node's backup tasks again when one has ended, and when a job should have begun. */
 export const backupTasksRound: PollingRound = {
   id: 'backupRuns',
   section: null,
   everySec: { watched: 6 * 3600, idle: 6 * 3600 },
-  slow: true,
-  last: true,
-  early: true,
   refusedRetryMs: forbiddenRetryMs * 15,
-  targets({ clusterState }) {
+  targets({ clusterState, gathered, nowSec }) {
     const ends = new Map<string, number>()
     for (const { type, node, endedAt } of clusterState.tasks.values())
       if (type === 'vzdump' && endedAt !== null) ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
-    return [...clusterState.nodes.values()]
-      .filter(isNodeReadable)
-      .map(({ id }) => (ends.has(id) ? { id, due: String(ends.get(id)) } : { id }))
+    const overdue = gathered.observedJobs.map(
+      ({ dueTimes }) => dueTimes.findLast((time) => time + jobGraceSec <= nowSec()) ?? 0,
+    )
+    return [...clusterState.nodes.values()].filter(isNodeReadable).map(({ id }) => {
+      // PVE's list drops a task after 25 newer ones, which is no reason to read again.
+      const endedAt = ends.get(id) ?? gathered.backupRuns.read.get(id)?.value[0]?.at ?? 0
+      return { id, due: `${endedAt} ${Math.max(0, ...overdue)}` }
+    })
   },
-  async read({ id: node }, { api, signal, gathered: { backupRuns }, renumbered, nowSec }) {
-    const known = backupRuns.read.get(node)?.value ?? []
-    const value = await readFinishedBackupTasks(api, node, { known, renumbered: (await renumbered?.()) ?? [], signal })
-    recordReading(backupRuns, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/tasks` })
+  async read({ id: node }, { api, signal, gathered, renumbered, nowSec }) {
+    const { backupRuns, backupRecords, backupRunningSince } = gathered
+    const listed = new Map(backupRuns.read.get(node)?.value.map(({ upid, log }) => [upid, log]))
+    const known = (upid: string) => backupRecords.get(upid) ?? listed.get(upid)
+    const readAt = nowSec()
+    try {
+      const { finished, runningSince } = await readBackupTasks(api, node, {
+        known,
+        renumbered: (await renumbered?.()) ?? [],
+        signal,
+      })
+      backupRunningSince.set(node, runningSince)
+      recordReading(backupRuns, node, { value: finished, readAt, call: `GET /nodes/${node}/tasks` })
+    } catch (error) {
+      recordMissingReading(backupRuns, node, error)
+      throw error
+    }
   },
 }
 
-/** `known`: tasks whose logs need not be read again. */
-type Options = { known: readonly FinishedBackupTask[]; renumbered: readonly RenumberedGuest[]; signal?: AbortSignal }
+/** Reads the options that a job without a storage or mode takes from each node. */
+export const backupDefaultsRound: PollingRound = {
+  id: 'backupDefaults',
+  section: null,
+  everySec: { watched: 3600, idle: 3600 },
+  refusedRetryMs: forbiddenRetryMs * 15,
+  targets: ({ clusterState, gathered }) =>
+    gathered.inputs.backupJobs.read.get(clusterWideKey)?.value.some(({ storage, mode }) => !storage || !mode)
+      ? [...clusterState.nodes.values()].filter(isNodeReadable).map(({ id }) => ({ id }))
+      : [],
+  async read({ id: node }, { api, signal, gathered, nowSec }) {
+    const { data: value } = await api.call('backupDefaults', { node }, { signal })
+    recordReading(gathered.backupDefaults, node, {
+      value,
+      readAt: nowSec(),
+      call: `GET /nodes/${node}/vzdump/defaults`,
+    })
+  },
+}
+
+type Options = {
+  /** The log of a task that was listed before; null if it was left unread. */
+  known: (upid: string) => BackupLog | null | undefined
+  renumbered: readonly RenumberedGuest[]
+  signal?: AbortSignal
+}
 
 /**
- * Finished backups of a node, the newest first. PVE names the guest of a task with a single backup; for several guests,
- * only the task's log does.
+ * The backup tasks of a node, the newest first. PVE names the guest of a task with a single backup; only the log names
+ * several guests, and the storage.
  */
-export async function readFinishedBackupTasks(
+export async function readBackupTasks(
   api: PveApi,
   node: string,
-  options: Options,
-): Promise<FinishedBackupTask[]> {
-  const { known, renumbered, signal } = options
-  const call = signal ? { signal } : {}
-  const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: backupTasksAtMost }, call)
-  const runs: FinishedBackupTask[] = []
-  let logs = 0
-  for (const { upid, id, status, starttime: startedAt, endtime: at } of data) {
+  { known, renumbered, ...call }: Options,
+): Promise<{ finished: FinishedBackupTask[]; runningSince: number }> {
+  const { data } = await api.call(
+    'nodeTasks',
+    { node, typefilter: 'vzdump', source: 'all', limit: backupTasksAtMost },
+    call,
+  )
+  const finished: FinishedBackupTask[] = []
+  const logsLeft = { single: logsAtMost, several: logsAtMost }
+  for (const { upid, id, status = '', starttime: startedAt, endtime: at } of data) {
     if (at === undefined) continue
-    const task = { upid, startedAt, at }
-    if (id) {
-      const isOk = status === 'OK' || (status?.startsWith('WARNINGS') ?? false)
-      const vmid = presentVmid(Number(id), { node, at }, renumbered)
-      runs.push({ ...task, results: new Map([[String(vmid), isOk]]), log: null })
-      continue
+    const kind = id ? 'single' : 'several'
+    let log = known(upid)
+    if (log === undefined && logsLeft[kind] > 0) {
+      logsLeft[kind] -= 1
+      log = await readBackupLog(api, { node, upid, at }, { renumbered, ...call }).catch(nullIfRefused)
     }
-    logs += 1
-    const log =
-      known.find((run) => run.upid === upid)?.log ??
-      (logs > logsAtMost ? null : await readBackupLog(api, { node, upid, at }, { renumbered, ...call }))
-    runs.push({ ...task, results: new Map(log?.results.map(({ vmid, isOk }) => [String(vmid), isOk])), log })
+    const isOk = /^(?:OK|WARNINGS)/.test(status)
+    const guests = id ? [{ vmid: presentVmid(Number(id), { node, at }, renumbered), isOk }] : (log?.results ?? [])
+    const results = new Map(guests.map((guest) => [String(guest.vmid), guest.isOk]))
+    finished.push({ upid, startedAt, at, results, log: log ?? null, ...(!isOk && { error: status }) })
   }
-  return runs
+  const running = data.filter(({ endtime }) => endtime === undefined)
+  return { finished, runningSince: Math.min(...running.map(({ starttime }) => starttime)) }
+}
+
+/** A log that has been deleted must not hide the other tasks. */
+function nullIfRefused(error: unknown): null {
+  if (error instanceof PveError && ['failed', 'forbidden', 'bad-request'].includes(error.kind)) return null
+  throw error
 }
 
 export async function readBackupLog(
@@ -84,7 +131,12 @@ export async function readBackupLog(
     lines.push(...data.map(({ t }) => t))
     if (data.length < linesAtOnce) break
   }
-  const { storage, results } = parseBackupLog(lines)
+  const { storage: named, results } = parseBackupLog(lines)
+  const usesDefault = lines.some((line) =>
+    /^INFO: starting new backup job: (?!.* --(?:storage|dumpdir|stdout) )/.test(line),
+  )
+  const defaults = usesDefault ? await api.call('backupDefaults', { node: task.node }, call).catch(nullIfRefused) : null
+  const storage = named ?? defaults?.data.storage ?? null
   const place = { node: task.node, at }
   return { storage, results: results.map((one) => ({ ...one, vmid: presentVmid(one.vmid, place, renumbered) })) }
 }

@@ -31,6 +31,6 @@ export async function readNewestBackups(id: string, context: RoundContext): Prom
   const listedAt = context.nowSec()
   const backups = toGuestBackups(await listAllBackups(row, context), row, renumbered)
   context.gathered.backupListings.set(id, { listedAt, backups })
-  context.gathered.backups.update(context.clusterState.guests)
+  context.gathered.backups.update(context.clusterState)
   return context.gathered.backups.setListing(id, backups)
 }

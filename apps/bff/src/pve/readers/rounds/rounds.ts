@@ -2,7 +2,7 @@ import { archivedConfigsRound, containerCreationsRound } from '../../backup-cata
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
 import { addressRound } from './address-round.ts'
-import { backupTasksRound } from './backup-tasks.ts'
+import { backupDefaultsRound, backupTasksRound } from './backup-tasks.ts'
 import { configRound } from './config-round.ts'
 import { nodeDetailsRound, failedTasksRound, nodeLoadHistoryRound } from './node-rounds.ts'
 import { readingRounds } from './reading-rounds.ts'
@@ -22,9 +22,10 @@ export const pollingRounds: readonly PollingRound[] = [
   configRound,
   ...versionRounds,
   ...readingRounds.filter(({ last }) => !last),
+  backupDefaultsRound,
+  backupTasksRound,
   // One call per storage or node, which must not wait for the addresses of all guests.
   ...readingRounds.filter(isAboutBackups),
-  backupTasksRound,
   containerCreationsRound,
   // Users expect addresses in the guest list, so they come before readings that nobody is waiting for.
   addressRound,

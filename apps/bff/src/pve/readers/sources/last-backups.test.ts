@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { lastBackupOf, type BackupEvidence } from './last-backups.ts'
 
 const judged = (known: Partial<BackupEvidence>) =>
-  lastBackupOf({ archivedAt: null, listedAt: null, runs: [], stored: null, since: 0, ...known })
+  lastBackupOf({ archivedAt: null, listedAt: null, runs: [], stored: null, since: 0, hasFailure: null, ...known })
 const run = (startedAt: number, isOk: boolean) => ({ startedAt, at: startedAt + 50, isOk })
 
 test('a guest only has no backup if all storages were listed', () => {
@@ -18,16 +18,16 @@ test('a task counts until the archives have been listed, which have the exact ti
   expect(judged({ runs, listedAt: 900 })?.at).toBeNull()
 })
 
-test('a failure is shown with the last success, until a later backup', () => {
+test('a failure is shown with the last success, also if that is newer', () => {
   const runs = [run(100, true), run(200, false)]
-  expect(judged({ runs })).toEqual({ at: 150, failed: true })
-  expect(judged({ runs, archivedAt: 300 })).toEqual({ at: 300, failed: false })
+  expect(judged({ runs, hasFailure: true })).toEqual({ at: 150, failed: true })
+  expect(judged({ runs, archivedAt: 300, hasFailure: true })).toEqual({ at: 300, failed: true })
 })
 
 test('what was known before a restart stays until it has been read again', () => {
   const stored = { at: 100, failed: true }
   expect(judged({ stored })).toEqual(stored)
-  expect(judged({ stored, runs: [run(200, true)] })).toEqual({ at: 250, failed: false })
+  expect(judged({ stored, hasFailure: false, runs: [run(200, true)] })).toEqual({ at: 250, failed: false })
 })
 
 test('a guest does not inherit the backups of a former one with its VMID', () => {

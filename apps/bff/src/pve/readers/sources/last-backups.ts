@@ -1,5 +1,7 @@
 import type { LastBackup } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
+import { isMissingInput } from '@steward/diagnostics'
+import { backupResultsOf, type BackupResults } from '../../backup-results/backup-results.ts'
 import type { FinishedBackupTask, RoundResults } from '../round-results.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 
@@ -14,17 +16,20 @@ export type BackupEvidence = {
   stored: LastBackup | null
   /** Earlier backups belong to a former guest with this VMID. */
   since: number
-  /** When the archives were taken that failed a restore test. */
+  /** Whether the verdicts have a failure for the guest; null until the tasks have been read. */
+  hasFailure: boolean | null
+  /** When its damaged archives were taken. */
   damagedAt?: readonly number[]
 }
 
-/** Archives are the better evidence, but only a signed-in user sees them, and only tasks show failures. */
+/** Archives are the better evidence, but only a signed-in user sees them. */
 export function lastBackupOf({
   archivedAt,
   listedAt,
   runs,
   stored,
   since,
+  hasFailure,
   damagedAt = [],
 }: BackupEvidence): LastBackup | null {
   const own = runs.filter(({ startedAt }) => startedAt >= since).toSorted((a, b) => b.at - a.at)
@@ -37,10 +42,7 @@ export function lastBackupOf({
   const isStoredDamaged = [...damagedAt, ...damagedRuns.map((run) => run.at)].includes(storedAt)
   const remembered = listedAt === null && storedAt >= since && !isStoredDamaged ? storedAt : 0
   const at = Math.max(archived, isUnlisted ? good.at : 0, remembered)
-  const [latest] = own
-  const failed = latest
-    ? !latest.isOk && at < latest.startedAt
-    : remembered > 0 && at === remembered && !!stored?.failed
+  const failed = hasFailure ?? (storedAt >= since && !!stored?.failed)
   return at === 0 && !failed && listedAt === null ? null : { at: at === 0 ? null : at, failed }
 }
 
@@ -58,49 +60,52 @@ export function createLastBackups({
   restored,
   since,
 }: Deps): (vmid: string) => LastBackup | null {
-  const { backupRuns, inputs: store } = gathered
+  const { inputs: store } = gathered
   const stored = new Map([...(restored?.guests.values() ?? [])].map(({ id, lastBackup }) => [id, lastBackup]))
   const results = new Map<string, { since: number; backup: LastBackup | null }>()
-  let index = { version: -1, ...indexOf(gathered) }
+  let judged: BackupResults | null = null
+  let archives = new Map<string, number>()
   let listing: { storages: unknown; at: number | null } = { storages: null, at: null }
 
-  function update() {
-    const version = backupRuns.version + store.newestBackups.version + gathered.backups.version()
+  function update(): BackupResults {
+    const current = backupResultsOf(gathered, clusterState())
     const { storages } = clusterState()
-    if (version === index.version && storages === listing.storages) return
+    if (current === judged && storages === listing.storages) return current
     const times = [...backupStorages({ storages }).keys()].map((id) => store.newestBackups.read.get(id)?.readAt ?? 0)
     // An account that sees no backup storage may only lack the permission.
     const at = times.length === 0 || times.includes(0) ? null : Math.min(...times)
-    if (version !== index.version || at !== listing.at) results.clear()
-    if (version !== index.version) index = { version, ...indexOf(gathered) }
+    if (current !== judged || at !== listing.at) results.clear()
+    if (current !== judged) archives = newestArchives(gathered)
+    judged = current
     listing = { storages, at }
+    return current
   }
 
   return (vmid) => {
-    update()
+    const { tasks, failures, ruleInput } = update()
     const from = since(vmid)
     const known = results.get(vmid)
     if (known?.since === from) return known.backup
     const backup = lastBackupOf({
-      archivedAt: index.archives.get(vmid) ?? null,
+      archivedAt: archives.get(vmid) ?? null,
       listedAt: listing.at,
-      runs: index.runs.get(vmid) ?? [],
+      runs: tasks.byGuest.get(vmid) ?? [],
+      hasFailure: failures.has(vmid) || (isMissingInput(ruleInput) ? null : false),
       stored: stored.get(vmid) ?? null,
       since: from,
-      damagedAt: gathered.backups.damagedTimes(Number(vmid)),
+      damagedAt: gathered.backups
+        .decidingArchives(Number(vmid))
+        .flatMap(({ isGood, takenAt }) => (isGood ? [] : takenAt)),
     })
     results.set(vmid, { since: from, backup })
     return backup
   }
 }
 
-function indexOf({ backupRuns, inputs: store }: RoundResults) {
+function newestArchives({ inputs }: RoundResults): Map<string, number> {
   const archives = new Map<string, number>()
-  for (const { value } of store.newestBackups.read.values())
+  for (const { value } of inputs.newestBackups.read.values())
     for (const { vmid, takenAt, former } of value)
       if (!former) archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
-  const all = [...backupRuns.read.values()].flatMap(({ value }) =>
-    value.flatMap(({ startedAt, at, results }) => [...results].map(([vmid, isOk]) => ({ vmid, startedAt, at, isOk }))),
-  )
-  return { archives, runs: Map.groupBy(all, ({ vmid }) => vmid) }
+  return archives
 }

@@ -171,6 +171,7 @@ export const findings = {
   'part-brokenBackups': 'Verification of backups',
   'part-nodeStatus': 'Node status',
   'part-nodeServices': 'Node services',
+  'part-backupResults': 'Backup results',
   'part-newestBackups': 'Age of backups',
   'part-vnets': 'SDN VNets',
   'part-nodeDisks': 'Physical disks',

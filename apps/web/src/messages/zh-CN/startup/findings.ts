@@ -166,6 +166,7 @@ export const findings = translationOf<typeof english>()({
   'part-brokenBackups': '备份校验',
   'part-nodeStatus': '节点状态',
   'part-nodeServices': '节点服务',
+  'part-backupResults': '备份结果',
   'part-newestBackups': '备份时间',
   'part-vnets': 'SDN VNet',
   'part-nodeDisks': '物理磁盘',

@@ -43,9 +43,11 @@ export function JobFields(props: Props) {
         {...bind(props, 'schedule')}
       />
       <SelectField label={t('backups:storage')} {...bind(props, 'storage')}>
-        {nameOptions([values.storage, ...storages])}
+        {values.storage === '' && <option value="">{t('backups:nodeDefault')}</option>}
+        {nameOptions([values.storage, ...storages].filter(Boolean))}
       </SelectField>
       <SelectField label={translateRunMessage(t, { key: 'backup.mode' })} {...bind(props, 'mode')}>
+        {values.mode === '' && <option value="">{t('backups:nodeDefault')}</option>}
         {modes.map((mode) => (
           <option key={mode} value={mode}>
             {translateRunMessage(t, { key: `backup.mode-${mode}` })}

@@ -26,7 +26,7 @@ export function toJobValues(job: BackupJobRow): JobValues {
     comment: job.comment,
     schedule: job.schedule,
     storage: job.storage ?? '',
-    mode: job.mode ?? 'snapshot',
+    mode: job.mode ?? '',
     selection: job.selection,
     included: job.selection === 'some' ? job.vmids : job.guests,
     excluded: job.selection === 'all' ? job.vmids : [],
@@ -61,11 +61,12 @@ const sorted = (vmids: readonly number[]) => vmids.toSorted((a, b) => a - b)
 /** Each part is sent as a whole, or not at all. */
 function partsOf(values: JobValues): Omit<Input, 'id'>[] {
   const { comment, schedule, storage, mode, selection, included, excluded, pool } = values
+  const knownMode = modes.find((known) => known === mode)
   return [
     { comment: comment.trim() },
     { schedule: schedule.trim() },
     { storage },
-    { mode: modes.find((one) => one === mode) ?? 'snapshot' },
+    knownMode ? { mode: knownMode } : {},
     selection === 'pool'
       ? { pool }
       : selection === 'all'

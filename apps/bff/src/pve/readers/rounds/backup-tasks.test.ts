@@ -1,12 +1,8 @@
-import type { NodeRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
-import { systemClock } from '../../runtime/clock.ts'
-import { createLog } from '../../runtime/log.ts'
-import { eventually } from '../../testing/steward.ts'
-import { createBackupWatch } from './backups.ts'
+import { readRenumberedGuests } from '../../../changes/runs/renumbered.ts'
+import { readBackupTasks } from './backup-tasks.ts'
 
 const joining = { name: 'birch', luggage: { passengers: [{ vmid: 152, guest: { vmid: 150 } }] } }
 const join: Partial<RunRecord> = {
@@ -24,16 +20,9 @@ const backupAt = (endtime: number) => ({
 
 async function backupsWith(tasks: object[]) {
   const api: Partial<PveApi> = { call: async (name: string) => ({ data: name === 'nodeTasks' ? tasks : [] }) as never }
-  const nodes = new Map([['birch', { name: 'birch', state: 'online' } as NodeRow]])
-  const watch = createBackupWatch({
-    clock: systemClock,
-    log: createLog('error'),
-    reader: () => api as PveApi,
-    seen: () => ({ nodes, guests: new Map(), storages: new Map(), readAt: 0 }),
-    renumbered: (cluster) => readRenumberedGuests({ ofRunbooks: async () => [join as RunRecord] }, cluster),
-  })
-  const { guests } = await eventually(() => watch('home'), 'the backups')
-  return Object.fromEntries([...guests].map(([vmid, { okAt }]) => [vmid, okAt]))
+  const renumbered = await readRenumberedGuests({ ofRunbooks: async () => [join as RunRecord] }, 'home')
+  const { finished } = await readBackupTasks(api as PveApi, 'birch', { known: () => null, renumbered })
+  return Object.fromEntries(finished.flatMap(({ results, at }) => [...results.keys()].map((vmid) => [vmid, at])))
 }
 
 test('a backup from before a join counts for the guest under its new VMID, a later one for the VMID itself', async () => {
