@@ -80,6 +80,8 @@ export type { PageState } from './guest-update/health.ts'
 export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
 export {
   brokenBy,
+  serviceErrorOf,
+  undecidedIn,
   holdsBack,
   isUpdateFailure,
   joinSome,

@@ -16,6 +16,8 @@ export const Outputs = z.object({
   digest: Line,
   mark: Line,
   evidence: Line,
+  /** Where the run's guest is now. The later steps are built again with it. */
+  node: Line,
 })
 export type Outputs = z.infer<typeof Outputs>
 export type OutputName = keyof Outputs

@@ -243,7 +243,10 @@ export type RuleInput = {
       reason: string
       broken: string
       packages: string
+      /** The broken service's own error, or else the end of the installation's log. */
       log: string
+      cause?: 'reboot' | 'migration' | 'undecided'
+      causeNode?: string
     }[]
     securityFixes: readonly { vmid: number; since: number; count: number; packages: string }[]
   }>

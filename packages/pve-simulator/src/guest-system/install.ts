@@ -63,11 +63,15 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
 
 function setUpPackage(world: World, guest: Guest, one: GuestPackageDescription): void {
   const { system, startedAt } = guest
-  const broken = one.breaks === undefined ? [] : [{ name: one.breaks, ...(one.healedByRestart && { boot: startedAt }) }]
+  const broken =
+    one.breaks === undefined
+      ? []
+      : [{ name: one.breaks, by: one.breaksBy ?? 'crash', ...(one.healedByRestart && { boot: startedAt }) }]
   guest.system = {
     ...system,
     packages: (system.packages ?? []).filter(({ name }) => name !== one.name),
     broken: [...system.broken, ...broken],
+    ...(one.isLoadedLibrary && { libraryReplacedIn: startedAt }),
     rebootWantedIn: one.needsReboot ? startedAt : system.rebootWantedIn,
   }
   if (!one.restartsAgent) return

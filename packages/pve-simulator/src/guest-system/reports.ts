@@ -31,7 +31,11 @@ const refreshFailures = {
   ],
 } as const
 
-const rebootFact = (guest: Guest) => fact('reboot', needsReboot(guest) ? 'yes' : 'no')
+const outdatedProcesses = ({ system, startedAt }: Guest): string[] =>
+  system.libraryReplacedIn === startedAt ? (system.services ?? usualServices).map(({ name }) => name) : []
+
+const rebootFact = (guest: Guest) =>
+  section('outdated', outdatedProcesses(guest)) + fact('reboot', needsReboot(guest) ? 'yes' : 'no')
 
 export function countReport(guest: Guest): string {
   const { id, name, version, manager } = distributionOf(guest)
@@ -53,10 +57,24 @@ export function countReport(guest: Guest): string {
 
 const usualServices = [{ name: 'ssh', port: 22 }, { name: 'cron' }]
 
+function networkSections(guest: Guest): string {
+  const line = `${guest.config.net0 ?? ''},${guest.config.ipconfig0 ?? ''}`
+  const fixed = /\bip=([\d./]+)/.exec(line)?.[1]
+  const gateway = /\bgw=([\d.]+)/.exec(line)?.[1] ?? '192.168.1.1'
+  const isChanged = brokenNames(guest, 'address').length > 0
+  // Each boot gets another lease.
+  const address = isChanged ? '198.51.100.9/24' : (fixed ?? `192.168.1.${100 + (Math.floor(guest.startedAt) % 100)}/24`)
+  return (
+    section('addresses', [`2: eth0 inet ${address} scope global ${fixed ? '' : 'dynamic '}eth0`]) +
+    section('routes', isChanged ? [] : [`default via ${gateway} dev eth0`])
+  )
+}
+
 export function healthReport(guest: Guest, isBooting: boolean): string {
   const { containers, recordsNothing } = guest.system
   if (recordsNothing) return ''
-  const broken = brokenNames(guest)
+  const broken = brokenNames(guest, 'crash')
+  const erring = brokenNames(guest, 'http-500')
   const described: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
   const services = isBooting
     ? []
@@ -81,12 +99,23 @@ export function healthReport(guest: Guest, isBooting: boolean): string {
     .map(
       ({ name, healthy }) => `/${name} running false ${healthy === undefined ? '' : healthy ? 'healthy' : 'unhealthy'}`,
     )
+  const web = services
+    .filter(({ port, failed }) => !failed && /^(?:80|443|3000|8\d{3})$/.test(String(port)))
+    .map(({ name, port }) => `${port} ${erring.includes(name) ? 500 : 200}`)
+  const suffix = distributionOf(guest).id === 'alpine' ? '' : '.service'
+  const errors = [
+    ...broken.map((name) => `${name}${suffix} ${name}: cannot open database`),
+    ...erring.map((name) => `web ${name}: Fatal error: call to undefined function`),
+  ]
   return [
     isBooting ? fact('booting', 'yes') : '',
     units,
     section('random-ports', ['32768\t60999']),
     section('ports', ports),
+    section('web', web),
+    networkSections(guest),
     containers ? section('docker', running) : '',
+    section('errors', errors),
   ].join('')
 }
 

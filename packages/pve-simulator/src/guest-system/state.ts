@@ -1,4 +1,6 @@
-import type { GuestSystemDescription } from '../world/description-system.ts'
+import type { GuestPackageDescription, GuestSystemDescription } from '../world/description-system.ts'
+
+type Breakage = NonNullable<GuestPackageDescription['breaksBy']>
 
 export interface Installation {
   /** The start time of the guest when it began. Its process does not survive another start. */
@@ -13,7 +15,9 @@ export interface Installation {
 /** What is on a guest's disk. It is replaced and never changed, so snapshots and backups only keep a reference. */
 export interface SystemState extends Omit<GuestSystemDescription, 'needsReboot'> {
   /** Services and containers that an update broke: for good, or only until the start after `boot`. */
-  readonly broken: readonly { readonly name: string; readonly boot?: number }[]
+  readonly broken: readonly { readonly name: string; readonly boot?: number; readonly by?: Breakage }[]
+  /** The start time of the guest when a library in use was replaced. */
+  readonly libraryReplacedIn?: number
   /** The start time of the guest when a reboot became necessary. */
   readonly rebootWantedIn?: number | undefined
   readonly installations: Readonly<Record<string, Installation>>
@@ -31,7 +35,10 @@ interface Booted {
   readonly startedAt: number
 }
 
-export const brokenNames = ({ system, startedAt }: Booted): string[] =>
-  system.broken.filter(({ boot }) => boot === undefined || boot === startedAt).map(({ name }) => name)
+export const brokenNames = ({ system, startedAt }: Booted, only?: Breakage): string[] =>
+  system.broken
+    .filter(({ by = 'crash' }) => by === (only ?? by))
+    .filter(({ boot }) => boot === undefined || boot === startedAt)
+    .map(({ name }) => name)
 
 export const needsReboot = ({ system, startedAt }: Booted): boolean => system.rebootWantedIn === startedAt

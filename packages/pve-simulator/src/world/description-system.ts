@@ -9,6 +9,10 @@ const Package = z.strictObject({
   security: z.boolean().exactOptional(),
   /** The service or Docker container that stops working when this version is installed. */
   breaks: z.string().exactOptional(),
+  /** How it fails. With `http-500`, the service runs and answers with errors. `address` replaces the guest's address. */
+  breaksBy: z.enum(['crash', 'http-500', 'address']).exactOptional(),
+  /** The services use the old version of this library until the guest's next start. */
+  isLoadedLibrary: z.boolean().exactOptional(),
   /** What it breaks works again after the guest's next start. */
   healedByRestart: z.boolean().exactOptional(),
   needsReboot: z.boolean().exactOptional(),

@@ -29,8 +29,12 @@ export const rollsBackToNewestOnly = async (
 /** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export async function checkRollback(effect: RollsBackSnapshot, context: SafetyContext): Promise<EffectResult> {
   const { guest, name, deletedFirst = [] } = effect
-  if (effect.isTakenByRun) return { checks: [] }
   const { pve } = context
+  if (effect.isTakenByRun) {
+    const limited = newestOnly(await storedDisks((await pve.safety.config(guest)) ?? {}, context, isInSnapshot))
+    const says = say('guest-update.newest-only', { storages: limited.join(', ') })
+    return { checks: limited.length > 0 ? [warn('newest', says)] : [] }
+  }
   const [saved, now] = await Promise.all([pve.guest.snapshotConfig(guest, name), pve.guest.config(guest)])
   const disks = await storedDisks(saved, context, isInSnapshot)
   const storages = newestOnly(disks)

@@ -23,7 +23,13 @@ import { outlastsRun, undoTemporarySteps, wasStopping } from './temporary.ts'
 import { transition } from './transition.ts'
 import { undoRun } from './undo.ts'
 
-type Running = { run: RunRecord; steps: readonly Step[]; rollback: AutomaticRollback | null; ports: EnginePorts }
+type Running = {
+  run: RunRecord
+  steps: readonly Step[]
+  build: () => Step[]
+  rollback: AutomaticRollback | null
+  ports: EnginePorts
+}
 
 /**
  * Continues a run as far as possible: to its end, to a pause, or to a decision by the user. Safe to call again: a run
@@ -32,12 +38,16 @@ type Running = { run: RunRecord; steps: readonly Step[]; rollback: AutomaticRoll
 export async function advanceRun(run: RunRecord, book: Runbook, ports: EnginePorts): Promise<void> {
   if (hasRunEnded(run) || run.state === 'needs-attention') return
   try {
-    const steps = withSafetyChecks(book.steps(run.input, run.facts, outputLookupFor(run)), run)
+    const build = () => withSafetyChecks(book.steps(run.input, run.facts, outputLookupFor(run)), run)
+    const steps = build()
     for (const { id, always } of steps) if (always) stepRecordOf(run, id).always = true
-    const running = { run, steps, rollback: book.automaticRollback?.(run.input, run.facts) ?? null, ports }
+    const running = { run, steps, build, rollback: book.automaticRollback?.(run.input, run.facts) ?? null, ports }
     if (!run.outcome) await stopOnError(running, () => (run.undoing ? undoRun(run, steps, ports) : runSteps(running)))
     const { outcome } = run
-    if (outcome) await stopOnError(running, () => runAlwaysSteps(run, steps, { outcome, ports }))
+    if (outcome)
+      await stopOnError(running, () =>
+        runAlwaysSteps(run, run.steps.some(({ outputs }) => outputs.node) ? build() : steps, { outcome, ports }),
+      )
     await recordAffectedGuests(run, steps, ports)
   } catch (error) {
     await handleError(run, error, ports)
@@ -75,6 +85,7 @@ async function runSteps(running: Running): Promise<void> {
     const doing = { run, step, record, ports }
     const isNeedless = step.reverts !== undefined && stepRecordOf(run, step.reverts).state === 'skipped'
     const result = failureIn(step, record) ?? (await (isNeedless ? completeStep(doing, 'skipped') : advanceStep(doing)))
+    if (result.kind === 'go-on' && step.outputs?.node) return runSteps({ ...running, steps: running.build() })
     if (result.kind === 'go-on') continue
     if (result.kind !== 'failed' || step.branch === undefined) return conclude(running, result)
     failure ??= result

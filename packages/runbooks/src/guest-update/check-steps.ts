@@ -1,10 +1,11 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { baselineOf, compareWithBaseline, hasGivenUp, isEmptyBaseline, type Sample, type Verdict } from './health.ts'
+import { baselineOf, hasGivenUp, hasOnlyWebErrors, isEmptyBaseline, type Sample, type Verdict } from './health.ts'
+import { followGuest, nodeOutput, waitingForNode } from './interruptions.ts'
 import { holdSec } from './order.ts'
 import { hasWork, joinSome, type CheckId, type UpdateReport } from './report.ts'
-import { takeSample } from './sample.ts'
+import { judgeSample, takeSample } from './sample.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
 /** How long to wait for a guest that is booting or does not answer, before recording what there is. */
@@ -33,14 +34,22 @@ export function recordStep(update: Update): Step {
     async remark(pve) {
       const { before } = await reportOf(update, pve)
       if (!before || isEmptyBaseline(before)) return say('guest-update.recorded-nothing')
-      return update.readings.webPage !== null && before.webPage === null ? say('guest-update.page-down-before') : null
+      if (update.readings.webPage !== null && before.webPage === null) return say('guest-update.page-down-before')
+      if (!before.network && !before.webPorts && update.guest.kind === 'lxc')
+        return say('guest-update.checks-need-dispatcher', { node: update.guest.node })
+      if (!before.network) return say('guest-update.network-not-checked')
+      return before.webPorts ? null : say('guest-update.web-not-checked')
     },
     undo: 'nothing-to-undo',
   }
 }
 
-/** How long services may take to come back. */
-const graceSec = { running: 180, booting: 300, givenUp: 30 }
+/** How long services may take to come back. Docker runs a container's first health check after a whole interval. */
+const graceSec = { running: 180, booting: 300, givenUp: 30, starting: 660 }
+/** How long a web server may answer with nothing but errors, while all services run. */
+const webErrorSec = 60
+/** A check that resumes after a restart of Steward does not decide by its first look. */
+const shortestWatchSec = 15
 
 type Watch = { since: number; worksSince: number | null }
 
@@ -54,25 +63,61 @@ export function judge(watch: Watch, seen: Verdict, { now, grace }: { now: number
 const wasStoppedByTask = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
   /^(?:qm|vz|ha)(?:stop|shutdown|suspend)$/.test((await pve.guest.lastTask(guest))?.type ?? '')
 
+function phaseOf({ before }: UpdateReport, sample: Sample | null, seen: Verdict): keyof typeof graceSec | null {
+  if (!sample || (before && hasGivenUp(before, sample))) return 'givenUp'
+  return seen.kind === 'unknown' && sample.health?.containers?.some(({ isStarting }) => isStarting) ? 'starting' : null
+}
+
 export function checkStep(update: Update, id: CheckId, isNeeded: (report: UpdateReport) => boolean): Step {
-  let watch: Watch | null = null
+  let watch: (Watch & { resumedAt: number; errorsSince: number | null }) | null = null
   /** A guest that has been up since its boot, and is off now, was probably shut down on purpose. */
   let hasAnswered = false
+
+  async function resumeWatch(report: UpdateReport, pve: PveReader) {
+    const since = report.watch?.check === id ? Math.min(report.watch.since, pve.now()) : pve.now()
+    await addToReport(update, pve, { watch: { check: id, since } })
+    return { since, worksSince: null, errorsSince: null, resumedAt: pve.now() }
+  }
+
+  async function verdictIfOff(guest: GuestNow, report: UpdateReport, pve: PveReader): Promise<Verdict> {
+    const isLeftOff =
+      report.hasTriedBoot && !hasAnswered && !report.interruption && !(await wasStoppedByTask(guest, pve))
+    return isLeftOff ? { kind: 'broken', lost: [guest.name] } : { kind: 'unknown' }
+  }
 
   async function look(report: UpdateReport, pve: PveReader): Promise<Verdict | null> {
     const { before } = report
     if (!before || isEmptyBaseline(before)) return { kind: 'nothing-recorded' }
-    const guest = await pve.guest.find(update.guest.vmid)
+    const guest = await followGuest(update, pve)
     if (!guest) return { kind: 'unknown' }
     // A backup may freeze or pause the guest, which says nothing about the update.
-    if (guest.lock !== null) return (watch = null)
+    if (guest === 'busy' || guest.lock !== null) {
+      if (report.watch) await addToReport(update, pve, { watch: null })
+      return (watch = null)
+    }
     const sample = guest.status === 'running' ? await takeSample(guest, before.webPage, pve) : null
     hasAnswered ||= sample?.health?.isBooting === false
-    const isLeftOff = !sample && report.hasTriedBoot && !hasAnswered && !(await wasStoppedByTask(guest, pve))
-    const off: Verdict = isLeftOff ? { kind: 'broken', lost: [guest.name] } : { kind: 'unknown' }
-    const phase = !sample || hasGivenUp(before, sample) ? 'givenUp' : report.hasTriedBoot ? 'booting' : 'running'
-    watch ??= { since: pve.now(), worksSince: null }
-    return judge(watch, sample ? compareWithBaseline(before, sample) : off, { now: pve.now(), grace: graceSec[phase] })
+    const hasBooted = report.hasTriedBoot || guest.uptime < pve.now() - (report.savedAt ?? pve.now())
+    const seen = await (sample
+      ? judgeSample(guest, { before, sample, hasBooted }, pve)
+      : verdictIfOff(guest, report, pve))
+    watch ??= await resumeWatch(report, pve)
+    const now = pve.now()
+    watch.errorsSince = sample && hasOnlyWebErrors(before, sample) ? (watch.errorsSince ?? now) : null
+    const phase = phaseOf(report, sample, seen) ?? (hasBooted ? 'booting' : 'running')
+    const grace = now - (watch.errorsSince ?? now) >= webErrorSec ? 0 : graceSec[phase]
+    const verdict = judge(watch, seen, { now, grace })
+    if (!verdict || now - watch.resumedAt < shortestWatchSec) return null
+    // The node may have begun to shut down while the sample was taken.
+    return verdict.kind !== 'works' && (await followGuest(update, pve)) === 'busy' ? (watch = null) : verdict
+  }
+
+  async function verify(pve: PveReader) {
+    const report = await reportOf(update, pve)
+    const verdict = await look(report, pve)
+    if (verdict === null) return say('guest-update.checking')
+    await addToReport(update, pve, { verdicts: { ...report.verdicts, [id]: verdict }, watch: null })
+    return null
   }
 
   return {
@@ -80,18 +125,15 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     title: say(`guest-update.step-${id}`),
     act: null,
     isNeeded: when(update, isNeeded),
-    verify: polled(async (pve) => {
-      const report = await reportOf(update, pve)
-      const verdict = await look(report, pve)
-      if (verdict === null) return say('guest-update.checking')
-      await addToReport(update, pve, { verdicts: { ...report.verdicts, [id]: verdict } })
-      return null
-    }),
+    verify: polled(waitingForNode(update, verify)),
     waitSec: 2 * 3600,
     optional: true,
+    outputs: nodeOutput(update),
     async remark(pve) {
       const verdict = (await reportOf(update, pve)).verdicts[id]
       if (verdict?.kind === 'broken') return say('guest-update.lost', { names: joinSome(verdict.lost) })
+      if (verdict?.kind === 'unknown' && verdict.undecided)
+        return say('guest-update.undecided', { names: joinSome(verdict.undecided) })
       return verdict?.kind === 'works' ? null : say('guest-update.not-checked')
     },
     undo: 'nothing-to-undo',

@@ -2,9 +2,9 @@ import type { TranslatableMessage } from '@steward/contracts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { accessObstacle } from './access.ts'
-import { compareWithBaseline, isEmptyBaseline } from './health.ts'
+import { isEmptyBaseline } from './health.ts'
 import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
-import { takeSample } from './sample.ts'
+import { judgeSample, takeSample } from './sample.ts'
 import type { UpdateCount } from './script/reports.ts'
 
 export type CountResult = { count: StoredCount } | { obstacle: TranslatableMessage }
@@ -49,6 +49,7 @@ export async function resolveIfRepaired(guest: GuestNow, waiting: number, pve: P
   // With nothing broken or nothing to compare, only a finished installation shows the repair.
   const needsInstall = resultOfUpdate(report).outcome === 'install-failed' || isEmptyBaseline(before)
   if (needsInstall && waiting > 0) return
-  const { kind } = compareWithBaseline(before, await takeSample(guest, before.webPage, pve))
+  const sample = await takeSample(guest, before.webPage, pve)
+  const { kind } = await judgeSample(guest, { before, sample, hasBooted: true }, pve)
   if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
 }

@@ -17,6 +17,7 @@ const sample = (changes: Partial<GuestHealth> = {}): Sample => ({
   health: { ...working, ...changes },
   page: { url: page, state: 'up' },
 })
+const undecided = (...names: string[]): Verdict => ({ kind: 'unknown', undecided: names })
 const before = baselineOf(sample({ ports: [80, 4711] }), sample())
 
 test('only what worked in both samples is recorded', () => {
@@ -50,8 +51,8 @@ test.each<[string, Sample, Verdict]>([
   ['Docker is down', sample({ containers: [] }), { kind: 'broken', lost: ['Docker db'] }],
   ['Docker cannot be read', sample({ containers: null }), { kind: 'unknown' }],
   ['the page shows an error', { ...sample(), page: { url: page, state: 'error' } }, { kind: 'broken', lost: [page] }],
-  ['only the page is out of reach', { ...sample(), page: { url: page, state: 'unreachable' } }, { kind: 'unknown' }],
-  ['neither guest nor page answers', { health: null, page: { url: page, state: 'unreachable' } }, { kind: 'unknown' }],
+  ['only the page is out of reach', { ...sample(), page: { url: page, state: 'unreachable' } }, undecided(page)],
+  ['neither guest nor page answers', { health: null, page: { url: page, state: 'unreachable' } }, undecided(page)],
   ['the ports cannot be read', sample({ ports: null }), { kind: 'unknown' }],
   ['only the page answers', { ...sample(), health: null }, { kind: 'unknown' }],
 ])('the verdict when %s', (_, after, verdict) => {

@@ -6,6 +6,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
 import { countUpdates, resolveIfRepaired } from './count.ts'
+import { followGuest, interruptionRemark, nodeOutput, waitingForNode } from './interruptions.ts'
 import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport } from './report.ts'
 import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
@@ -84,7 +85,9 @@ async function watchInstall(update: Update, pve: PveReader) {
 
 export function startStep(update: Update): Step {
   const { guest, input, readings } = update
-  const isStarted = async (pve: PveReader) => ((await watchInstall(update, pve))?.state ?? 'none') !== 'none'
+  // After an interruption, the next step finds out how far the installation has come.
+  const isStarted = async (pve: PveReader) =>
+    ((await watchInstall(update, pve))?.state ?? 'none') !== 'none' || (await followGuest(update, pve)) === 'busy'
   const seen = input.by === 'user' ? readings.count : null
   return {
     id: 'install',
@@ -100,7 +103,9 @@ export function startStep(update: Update): Step {
     },
     // Without this, the engine would ask before the write, and the answer would replace that assumption.
     provenByTask: true,
-    verify: polled(async (pve) => ((await isStarted(pve)) ? null : say('guest-update.not-started'))),
+    verify: polled(
+      waitingForNode(update, async (pve) => ((await isStarted(pve)) ? null : say('guest-update.not-started'))),
+    ),
     waitSec: 120,
     retry: retryWhileLocked,
     // The next step finds out what has happened in the guest.
@@ -114,25 +119,32 @@ const longestSilenceSec = 900
 
 export function waitStep(update: Update): Step {
   let answeredAt: number | null = null
+  async function look(pve: PveReader): Promise<TranslatableMessage | null> {
+    const guest = await followGuest(update, pve)
+    if (!guest) return null
+    const install = guest === 'busy' ? null : await watchInstall({ ...update, guest }, pve)
+    // During a backup, PVE would stop a container for its reboot and then refuse to start it.
+    if (guest === 'busy' || guest.lock || install?.state === 'running') {
+      answeredAt = pve.now()
+      return say('guest-update.still-installing')
+    }
+    answeredAt ??= pve.now()
+    const isOver = install || guest.status !== 'running' || pve.now() - answeredAt > longestSilenceSec
+    return isOver ? null : say('guest-update.still-installing')
+  }
   return {
     id: 'wait',
     title: say('guest-update.step-wait'),
     act: null,
     isNeeded: when(update, ({ install }) => install !== null),
-    verify: polled(async (pve) => {
-      const install = await watchInstall(update, pve)
-      const now = await pve.guest.find(update.guest.vmid)
-      // During a backup, PVE would stop a container for its reboot and then refuse to start it.
-      if (install && install.state !== 'running' && !now?.lock) return null
-      if (install || now?.lock || answeredAt === null) answeredAt = pve.now()
-      const isLost = !install && (now?.status !== 'running' || pve.now() - answeredAt > longestSilenceSec)
-      return isLost ? null : say('guest-update.still-installing')
-    }),
+    verify: polled(waitingForNode(update, look)),
+    outputs: nodeOutput(update),
     waitSec: 3 * 3600,
     optional: true,
     async remark(pve) {
-      const { state = 'none' } = (await reportOf(update, pve)).install ?? {}
-      return state === 'succeeded' ? null : say(`guest-update.install-${state}`)
+      const report = await reportOf(update, pve)
+      const { state = 'none' } = report.install ?? {}
+      return interruptionRemark(report) ?? (state === 'succeeded' ? null : say(`guest-update.install-${state}`))
     },
     undo: 'nothing-to-undo',
   }
@@ -146,7 +158,11 @@ export const recountStep = (update: Update): Step => ({
   isNeeded: when(update, hasInstallEnded),
   async verify(pve) {
     const now = await pve.guest.find(update.guest.vmid)
-    if (now) await countUpdates(now, pve)
+    const found = now && (await countUpdates(now, pve))
+    const { install, interruption } = await reportOf(update, pve)
+    // The interruption may have come after the last package.
+    if (interruption && install && found && 'count' in found && found.count.packages.length === 0)
+      await addToReport(update, pve, { install: { ...install, state: 'succeeded', remaining: 0 } })
     return null
   },
   undo: 'nothing-to-undo',

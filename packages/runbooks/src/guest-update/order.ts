@@ -19,6 +19,9 @@ export const looksCritical = (name: string): boolean => infrastructure.test(name
 
 const rebootPackage = /^(?:linux-(?:image|generic|virtual|lts)|linux$|kernel)/
 
+/** Running processes keep the old version of these until they restart. */
+const commonLibrary = /^(?:libc6|glibc|musl|libssl|libcrypto|openssl-libs|libsystemd|zlib)/
+
 /** A rough guess from the number of packages; a slow mirror or disk can take much longer. */
 export function estimateUpdate(
   kind: GuestKind,
@@ -26,10 +29,11 @@ export function estimateUpdate(
   { reboot }: Pick<GuestUpdateSettings, 'reboot'>,
 ): GuestUpdateEstimate {
   const hasKernel = kind === 'qemu' && packages.some(({ name }) => rebootPackage.test(name))
+  const hasLibrary = packages.some(({ name }) => commonLibrary.test(name))
   return {
     saveSec: 30,
     installSec: 20 + 5 * packages.length + (hasKernel ? 60 : 0),
-    rebootSec: reboot && (hasKernel || needsReboot) ? (kind === 'qemu' ? 60 : 15) : 0,
+    rebootSec: reboot && (hasKernel || hasLibrary || needsReboot) ? (kind === 'qemu' ? 60 : 15) : 0,
     checkSec: holdSec + 10,
   }
 }

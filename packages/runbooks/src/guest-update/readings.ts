@@ -51,7 +51,10 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     pve.guestUpdate.reports(vmid),
   ])
   const { guest } = readings
-  const count = stored?.count ?? null
+  const mayExecute = Object.values(execPrivilege).some((privilege) => pve.may(`/vms/${vmid}`, privilege))
+  const mayEnter = guest?.kind === 'lxc' ? pve.guestUpdate.mayEnterContainers : mayExecute
+  // Outdated packages show how a guest can be attacked.
+  const count = mayEnter ? (stored?.count ?? null) : null
   const known: UpdateReadings = {
     ...readings,
     today: labelAt(pve.now()),
@@ -63,13 +66,14 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     save: { kind: 'snapshot' },
     outsideSnapshot: [],
     pending: [],
-    webPage: pve.guestUpdate.webPage(vmid),
+    webPage: null,
   }
   if (!guest || !stored) return known
   const { values, pending } = await pve.guest.config(guest)
-  const mayAsk = guest.kind === 'lxc' || Object.values(execPrivilege).some((one) => pve.may(`/vms/${vmid}`, one))
+  const mayAsk = guest.kind === 'lxc' || mayExecute
   return {
     ...known,
+    webPage: pve.guestUpdate.webPage(vmid, values['description'] ?? ''),
     // The plan lists a missing permission by itself.
     obstacle: mayAsk ? await accessObstacle(guest, pve) : null,
     save: (await pve.guest.canSnapshot(guest))

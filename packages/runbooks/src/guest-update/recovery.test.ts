@@ -81,11 +81,20 @@ const before = { units: ['nginx'], ports: [], containers: [], webPage: null }
 const units = (active: string[], failed: string[] = [], isBooting = false): Situation => ({
   'guestUpdate.health': { isBooting, units: { active, failed }, ports: [], containers: [] },
 })
+const erring: Situation = {
+  ...reported({ before: { ...before, webPage: 'http://web/' } }),
+  'guestUpdate.pageState': 'error',
+}
+const resumed = reported({ before, watch: { check: 'check-restart', since: now - 120 } })
+const shuttingDown = [{ type: 'stopall', id: '', startedAt: now, isRunning: true }]
 const notRebooted = reported({ before })
 
 test.each<[string, string, first: Situation, later?: Situation]>([
   ['the service runs', 'works after 60 s', units(['nginx'])],
   ['the service is missing', 'broken after 180 s', { ...units([]), ...notRebooted }],
+  ['Steward has restarted after 120 s of that', 'broken after 60 s', { ...units([]), ...resumed }],
+  ['the page shows an error', 'broken after 60 s', { ...units(['nginx']), ...erring }],
+  ['the node shuts down', 'no verdict', { ...units([]), 'guestUpdate.tasksSince': shuttingDown }],
   ['it is missing after a boot', 'broken after 300 s', units([], ['other'])],
   ['it has failed for good', 'broken after 30 s', units([], ['nginx'])],
   ['it has failed while the guest boots', 'broken after 300 s', units([], ['nginx'], true)],
@@ -102,7 +111,7 @@ test.each<[string, string, first: Situation, later?: Situation]>([
   let result = 'no verdict'
   for (let elapsedSec = 0; elapsedSec <= 330; elapsedSec += 30) {
     const save = (__: number, { verdicts }: UpdateReport) => {
-      result = `${verdicts['check-restart']?.kind} after ${elapsedSec} s`
+      if (verdicts['check-restart']) result = `${verdicts['check-restart'].kind} after ${elapsedSec} s`
     }
     const situation = combine(reported({ before, hasTriedBoot: true }), elapsedSec === 0 ? first : later)
     if ((await step.verify(readerFor({ ...situation, elapsedSec, 'guestUpdate.saveReport': save }), null)) === null)

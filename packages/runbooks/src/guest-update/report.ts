@@ -1,9 +1,12 @@
 import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
 import { say, type RunMessageKey } from '../say.ts'
-import type { Baseline, Verdict } from './health.ts'
+import { describeBaseline, type Baseline, type Verdict } from './health.ts'
 import type { GuestPackage, InstallState } from './script/reports.ts'
 
 export type CheckId = 'check' | 'check-restart' | 'check-rollback'
+
+/** `node`: the one that has rebooted, or to which the guest has moved. */
+export type Interruption = { kind: 'reboot' | 'migration'; node: string; at: number }
 
 /** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */
 export type UpdateReport = {
@@ -28,6 +31,13 @@ export type UpdateReport = {
   verdicts: { [Id in CheckId]?: Verdict }
   /** A later check has seen everything work again. */
   isResolved: boolean
+  interruption?: Interruption
+  /** When the guest was last seen being stopped, started or moved by something else than this update. */
+  disturbedAt?: number
+  /** Since when the guest's node has not answered. */
+  awaySince?: number | null
+  /** The check in progress, so that a restart of Steward does not begin its wait again. */
+  watch?: { check: CheckId; since: number } | null
 }
 
 export const newReport = (found: Pick<UpdateReport, 'label' | 'packages' | 'digest' | 'isHeldBack'>): UpdateReport => ({
@@ -63,14 +73,31 @@ export function brokenBy({ verdicts }: UpdateReport): string[] {
   return verdict?.kind === 'broken' ? verdict.lost : []
 }
 
+/** What the broken service has logged, as read before any rollback. */
+export const serviceErrorOf = ({ verdicts }: UpdateReport): string | null =>
+  [verdicts['check-restart'], verdicts.check].flatMap((verdict) =>
+    verdict?.kind === 'broken' ? (verdict.error ?? []) : [],
+  )[0] ?? null
+
+/** What the last check found changed, without being able to blame the update. */
+export function undecidedIn({ verdicts }: UpdateReport): string[] {
+  const verdict = verdicts['check-restart'] ?? verdicts.check
+  return (verdict?.kind === 'unknown' && verdict.undecided) || []
+}
+
 export type UpdateResult = { outcome: GuestUpdateOutcome; says: TranslatableMessage }
 
 /** The result of an update that has stopped, at whichever step. */
 export function resultOfUpdate(report: UpdateReport): UpdateResult {
-  const { packages, install, verdicts, rollback } = report
-  const result = (outcome: GuestUpdateOutcome, key: RunMessageKey): UpdateResult => ({
+  const { packages, install, verdicts, rollback, interruption, before } = report
+  const interrupted = interruption && { context: interruption.kind, node: interruption.node }
+  const result = (
+    outcome: GuestUpdateOutcome,
+    key: RunMessageKey,
+    more: TranslatableMessage['params'] = interrupted,
+  ): UpdateResult => ({
     outcome,
-    says: say(key, { count: packages.length, names: joinSome(brokenBy(report)) }),
+    says: say(key, { count: packages.length, names: joinSome(brokenBy(report)), ...more }),
   })
   if (packages.length === 0) return result('up-to-date', 'guest-update.result-up-to-date')
   if (report.isHeldBack) return result('held-back', 'guest-update.result-held-back')
@@ -88,14 +115,20 @@ export function resultOfUpdate(report: UpdateReport): UpdateResult {
   const { kind = 'unknown' } = verdicts['check-restart'] ?? verdicts.check ?? {}
   if (kind === 'broken')
     return result('broken', rollback ? 'guest-update.result-rollback-failed' : 'guest-update.result-broken')
+  const undecided = joinSome(undecidedIn(report))
+  if (undecided) return result('check-failed', 'guest-update.result-undecided', { names: undecided })
   if (kind === 'unknown') return result('check-failed', 'guest-update.result-check-failed')
   if (install.state !== 'succeeded' || (install.remaining ?? 0) > 0)
     return result('install-failed', 'guest-update.result-install-failed')
   if (kind === 'nothing-recorded') return result('updated-unchecked', 'guest-update.result-unchecked')
   if (report.wasRestarted && verdicts.check?.kind === 'broken')
     return result('updated', 'guest-update.result-restarted')
-  const needsReboot = install.needsReboot && !report.wasRebooted
-  return result('updated', needsReboot ? 'guest-update.result-needs-reboot' : 'guest-update.result-updated')
+  const checked = before ? { context: 'checked', checked: describeBaseline(before) } : {}
+  if (!install.needsReboot || report.wasRebooted)
+    return result('updated', 'guest-update.result-updated', { ...checked, ...interrupted })
+  return install.outdated
+    ? result('updated-unchecked', 'guest-update.result-outdated', { names: joinSome(install.outdated) })
+    : result('updated', 'guest-update.result-needs-reboot', checked)
 }
 
 /** Whether the update may have left the guest damaged. Its snapshot or backup then stays until a user deletes it. */
@@ -127,6 +160,7 @@ export const breakageKeys: readonly RunMessageKey[] = [
   'guest-update.result-rollback-failed',
   'guest-update.result-broken',
   'guest-update.result-check-failed',
+  'guest-update.result-undecided',
 ]
 
 /** Whether a run's result is also reported as a problem of its guest. */

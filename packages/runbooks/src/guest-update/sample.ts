@@ -1,5 +1,5 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import type { Sample } from './health.ts'
+import { compareWithBaseline, type Baseline, type Sample, type Verdict } from './health.ts'
 
 export async function takeSample(guest: GuestNow, url: string | null, pve: PveReader): Promise<Sample> {
   const [health, page] = await Promise.all([
@@ -7,4 +7,17 @@ export async function takeSample(guest: GuestNow, url: string | null, pve: PveRe
     url === null ? null : pve.guestUpdate.pageState(guest.vmid, url).then((state) => ({ url, state })),
   ])
   return { health, page }
+}
+
+/** Compares a sample with the baseline. The configuration is only read if an address is gone. */
+export async function judgeSample(
+  guest: GuestNow,
+  { before, sample, hasBooted }: { before: Baseline; sample: Sample; hasBooted: boolean },
+  pve: PveReader,
+): Promise<Verdict> {
+  const isGone = before.network?.fixed.some((address) => sample.health?.network?.addresses.includes(address) === false)
+  const configured = Object.entries(isGone ? (await pve.guest.config(guest)).values : {})
+    .filter(([key]) => /^(?:net|ipconfig)\d+$/.test(key))
+    .flatMap(([, line]) => line.toLowerCase().match(/(?<=\bip6?=)[^,/]+/g) ?? [])
+  return compareWithBaseline(before, sample, { hasBooted, configured })
 }

@@ -5,7 +5,7 @@ import { guestSubject } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { output } from '../text.ts'
+import { output, type OutputLookup } from '../text.ts'
 import { execPermissions } from './access.ts'
 import { checkStep, recordStep } from './check-steps.ts'
 import { updateChecks } from './checks.ts'
@@ -27,22 +27,25 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   checks: updateChecks,
   // A reboot of the node would interrupt the installation, and make the guest look broken.
   locks: (_, readings) => [{ kind: 'node', id: requireGuest(readings).node, shared: true }],
-  steps(input, readings) {
+  steps(input, readings, known) {
     const { self, settings, save, today: label } = readings
     const update: Update = { input, readings, label, guest: requireGuest(readings) }
+    const installed = relocated(update, 'wait', known)
+    const checked = relocated(installed, 'check', known)
+    const restarted = relocated(checked, 'check-restart', known)
     return [
       countStep(update),
       recordStep(update),
       saveStep(update),
       startStep(update),
       waitStep(update),
-      ...(settings?.reboot && !self ? [rebootStep(update)] : []),
+      ...(settings?.reboot && !self ? [rebootStep(installed)] : []),
       checkStep(update, 'check', hasInstallEnded),
-      ...(self ? [] : restartSteps(update)),
-      ...(rollsBackByItself(readings) ? automaticRollbackSteps(update) : []),
+      ...(self ? [] : restartSteps(checked)),
+      ...(rollsBackByItself(readings) ? automaticRollbackSteps(restarted) : []),
       recountStep(update),
       resultStep(update),
-      ...(save.kind === 'snapshot' ? [discardSnapshotStep(update)] : []),
+      ...(save.kind === 'snapshot' ? [discardSnapshotStep(installed)] : []),
     ]
   },
   impact: (_, readings) => ({
@@ -62,14 +65,22 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     ],
   ],
   next: (_, readings, remarks) => [
-    ...(remarks.has('guest-update.result-needs-reboot') ? [rebootRun(readings)] : []),
+    ...(remarks.has('guest-update.result-needs-reboot') || remarks.has('guest-update.result-outdated')
+      ? [rebootRun(readings)]
+      : []),
     ...(remarks.has('guest-update.result-unchecked') ? [wayBack(readings)] : []),
   ],
   alternatives({ vmid }, readings, remarks) {
     const has = (...names: string[]) => names.some((name) => remarks.has(`guest-update.${name}`))
     if (has('review-removals', 'review-release', 'result-changed', 'result-locked', 'pacman-by-hand'))
       return [{ runbook: 'guest-update', input: { vmid }, title: say('guest-update.review') }]
-    return has('result-broken', 'result-check-failed', 'result-install-failed', 'result-rollback-failed')
+    return has(
+      'result-broken',
+      'result-check-failed',
+      'result-undecided',
+      'result-install-failed',
+      'result-rollback-failed',
+    )
       ? [wayBack(readings)]
       : []
   },
@@ -79,6 +90,12 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     at: readAt + keepDays * 86_400,
   }),
 })
+
+/** The update with its guest on the node where a step has last seen it. */
+function relocated(update: Update, step: string, known: OutputLookup): Update {
+  const guest = { ...update.guest, node: known(output(step, 'node', update.guest.node)) }
+  return { ...update, guest, readings: { ...update.readings, guest } }
+}
 
 function rebootRun(readings: UpdateReadings): NextRun {
   const guest = requireGuest(readings)

@@ -7,6 +7,8 @@ import type { GuestLocation } from './guest.ts'
 /** A successful check for updates. `securitySince`: the first of an unbroken series of checks that found such fixes. */
 export type StoredCount = Extract<UpdateCount, { kind: 'counted' }> & { at: number; securitySince: number | null }
 
+export type NodeTask = { type: string; id: string; startedAt: number; isRunning: boolean }
+
 /** What Steward has stored about a guest whose updates are turned on. */
 export type StoredGuestUpdates = {
   settings: GuestUpdateSettings
@@ -35,7 +37,9 @@ export type GuestUpdateReader = GuestUpdateRecords & {
   count(guest: GuestLocation): Promise<UpdateCount | null>
   health(guest: GuestLocation): Promise<GuestHealth | null>
   installState(guest: GuestLocation, id: string): Promise<InstallState | null>
-  /** The link to the guest's web page, if a user has confirmed it. */
-  webPage(vmid: number): string | null
+  /** The node's tasks since that time, also those of other users. */
+  tasksSince(node: string, since: number): Promise<readonly NodeTask[]>
+  /** The link in the guest's notes, if a user has confirmed it. */
+  webPage(vmid: number, notes: string): string | null
   pageState(vmid: number, url: string): Promise<PageState>
 }

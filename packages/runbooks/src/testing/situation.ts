@@ -91,6 +91,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'guest.stuck': { verdict: 'cannot-tell', params: {}, missing: [] },
     'guest.tasks': tasks,
     'guest.lastTask': null,
+    'guestUpdate.tasksSince': [],
     'guest.agent': null,
     'guest.pool': null,
     'guest.vcpus': 1,

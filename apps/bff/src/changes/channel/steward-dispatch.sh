@@ -701,7 +701,16 @@ is_container() {
     tr '\0' '\n' <"$top/proc/1/environ" | grep -q '^container='
 }
 
+# Processes that have loaded a library which an update has replaced since. This script may be one of them.
+report_outdated() {
+  section outdated 8000 "$(
+    for maps in $(grep -lE ' r-xp .* /(usr/)?lib[^ ]*\.so[^ /]* \(deleted\)$' "$top"/proc/[0-9]*/maps); do
+      grep -q steward-update "${maps%/*}/cmdline" || cat "${maps%/*}/comm"
+    done | sort -u | head -n 100
+  )"
+}
 report_reboot() {
+  report_outdated
   if [ -e "$top/run/reboot-required" ] || [ -e "$top/run/reboot-needed" ]; then fact reboot yes
   elif [ "$manager" = dnf ]; then
     if ask dnf -C needs-restarting -r; then fact reboot no; elif mentions 'Reboot is required'; then fact reboot yes; fi
@@ -774,7 +783,8 @@ zypper_install() { zypper_with zypper -n --no-refresh $zypper_upgrade; }
 
 # apk fetches lists that are a few hours old again, unless it is told otherwise.
 apk_upgrade='upgrade --no-progress --cache-max-age 525600'
-apk_refresh() { ask apk update && ! mentions '^(WARNING|ERROR): .*(https?|ftp)://'; }
+# Without the option, apk 2.14 keeps lists that are less than four hours old.
+apk_refresh() { ask apk update --force-refresh && ! mentions '^(WARNING|ERROR): .*(https?|ftp)://'; }
 apk_ready() { :; }
 apk_plan() {
   ask apk $apk_upgrade --simulate || return
@@ -830,11 +840,69 @@ count() {
   fi
 }
 
+report_network() {
+  ask ip -o addr show || return
+  section addresses 60000 "$(lines "$out" | tr -s ' ')"
+  ask ip route show && section routes 4000 "$(lines "$out" | grep '^default ')"
+  ask ip -6 route show && section routes-six 4000 "$(lines "$out" | grep '^default ')"
+  # These clients do not always mark an address as dynamic.
+  ! grep -qxE 'udhcpc|dhclient' "$top"/proc/[0-9]*/comm || fact dhcp yes
+}
+
+# Other ports get no request: a database may ban its sender, and a printer would print it.
+is_web_port() {
+  case $1 in
+    8009 | 8333 | 8883) false ;;
+    80 | 81 | 443 | 1880 | 2283 | 300[01] | 500[01] | 5055 | 5678 | 6767 | 7878 | 8??? | 909[01] | 9443 | 9696 | 32400) ;;
+    *) false ;;
+  esac
+}
+# http_status HOST PORT: follows no redirect, and prints nothing without a response.
+http_status() {
+  case $2 in *443 | 5001 | 800[67]) scheme=https ;; *) scheme=http ;; esac
+  case $1 in *:*) target="[$1]:$2" ;; *) target=$1:$2 ;; esac
+  printf 'GET / HTTP/1.0\r\nHost: localhost\r\nUser-Agent: Steward\r\n\r\n' |
+    if has curl; then curl -q -gksi -m 5 --noproxy '*' -A Steward -H 'Host: localhost' "$scheme://$target/"
+    elif [ "$scheme" = https ]; then timeout 5 openssl s_client -quiet -connect "$target"
+    elif has bash; then timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && exec cat <&3' "$1" "$2"
+    else { cat; sleep 2; } | timeout 5 nc "$1" "$2"
+    fi | head -c 16 | sed -n '1s/^HTTP[^ ]* \([0-9][0-9][0-9]\).*/\1/p'
+}
+# The address at which a socket of /proc/net/tcp is reached from inside the guest.
+host_of() {
+  case $1 in
+    00000000) echo 127.0.0.1 ;;
+    00000000000000000000000000000000) echo 127.0.0.1 ::1 ;;
+    00000000000000000000000001000000) echo ::1 ;;
+    ???????? | 0000000000000000FFFF0000*)
+      set -- "$((0x${1#0000000000000000FFFF0000}))"
+      echo "$(($1 & 255)).$(($1 >> 8 & 255)).$(($1 >> 16 & 255)).$(($1 >> 24 & 255))"
+      ;;
+  esac
+}
+report_web() {
+  has curl || { has timeout && { has bash || has nc; }; } || return
+  web=$(
+    probed=0
+    for socket in $(lines "$sockets" | sort -t : -k 2,2 -u); do
+      port=$((0x${socket#*:}))
+      is_web_port "$port" && [ $((probed += 1)) -le 30 ] || continue
+      for host in $(host_of "${socket%:*}"); do
+        code=$(http_status "$host" "$port")
+        [ -z "$code" ] || { echo "$port $code"; break; }
+      done &
+    done
+    wait
+  )
+  section web 1000 "$web"
+}
+
+unit_names() { lines "$out" | sed -n 's/^[ *]*\([^ ]*\.service\) .*/\1/p'; }
 report_systemd() {
   ask systemctl is-system-running
   case $out in initializing | starting) fact booting yes ;; esac
   ask systemctl list-units --type=service --state=running,reloading,failed --plain --no-legend --full || return
-  units=$(lines "$out" | sed -n 's/^[ *]*\([^ ]*\.service\) .*/\1/p')
+  units=$(unit_names)
   out=
   [ -z "$units" ] ||
     ask systemctl show -p Id,Type,ActiveState,Transient,TriggeredBy,BusName,UnitFileState -- $units || return
@@ -849,25 +917,57 @@ report_docker() {
     out=
     # A container may end between the two questions, which is an error of its own line only.
     [ -z "$ids" ] ||
-      ask docker inspect -f '{{.Name}} {{.State.Status}} {{.HostConfig.AutoRemove}} {{with index .State "Health"}}{{.Status}}{{end}}' $ids ||
+      ask docker inspect -f '{{.Name}} {{.State.Status}} {{.HostConfig.AutoRemove}} {{with index .State "Health"}}{{.Status}}{{end}} restart={{.HostConfig.RestartPolicy.Name}}' $ids ||
       mentions '[Nn]o such' || return
   fi
   section docker 60000 "$out"
 }
+# from SOURCE: the end of a log, with its source before each line.
+from() { tail -n 8 | cut -c 1-300 | while read -r line; do lines "$1 $line"; done; }
+# The last words of whatever has failed. A rollback erases these logs.
+recent_errors() {
+  if [ -d "$top/run/systemd/system" ]; then
+    ask systemctl list-units --type=service --state=failed,auto-restart --plain --no-legend --full
+    for unit in $(unit_names | head -n 8); do
+      ask journalctl -q -b -n 8 -o cat "_SYSTEMD_UNIT=$unit" && lines "$out" | from "$unit"
+    done
+  elif has rc-status; then
+    for unit in $(rc-status --crashed | head -n 8); do
+      tail -n 500 "$top/var/log/messages" | grep -F "$unit" | from "$unit"
+    done
+  fi
+  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm &&
+    ask docker ps -n 4 -f status=restarting -f status=exited --format '{{.Names}}'; then
+    for name in $out; do ask docker logs --tail 8 "$name" && lines "$out" | from "$name"; done
+  fi
+  lines "$web" | grep -q ' 5' || return 0
+  {
+    ask journalctl -q -n 200 --since -20s -o cat && lines "$out"
+    for server in nginx apache2 httpd lighttpd; do
+      find "$top/var/log/$server" -name '*error?log' -mmin -1 -exec tail -n 3 {} \;
+    done
+  } | grep -iE 'error|fatal|exception|cannot' | from web
+}
 health() {
+  web=
   deadline=$(($(now) + 40))
   if [ -d "$top/run/systemd/system" ]; then report_systemd
   elif has rc-status; then
     [ ! -e "$top/run/openrc/rc.starting" ] || fact booting yes
     # It also fails if a service has crashed.
     ask rc-status --nocolor --servicelist || mentions crashed && section openrc 60000 "$(lines "$out" | tr -s ' ')"
+    section openrc-manual 8000 "$(rc-status --nocolor --manual | tr -s ' ')"
   fi
   if [ -r "$top/proc/net/tcp" ]; then
     section random-ports 100 "$(cat "$top/proc/sys/net/ipv4/ip_local_port_range")"
-    section ports 60000 "$(cat "$top/proc/net/tcp" "$top/proc/net/tcp6" |
-      sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u)"
+    sockets=$(cat "$top/proc/net/tcp" "$top/proc/net/tcp6" |
+      sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u)
+    section ports 60000 "$sockets"
+    report_web
   fi
+  report_network
   ! has docker || report_docker
+  section errors 40000 "$(recent_errors)"
 }
 
 age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }

@@ -1,6 +1,15 @@
 import type { GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { brokenBy, joinSome, lastInstalling, needsUser, resultOfUpdate, wouldRepeat } from '@steward/runbooks'
+import {
+  brokenBy,
+  joinSome,
+  lastInstalling,
+  needsUser,
+  resultOfUpdate,
+  serviceErrorOf,
+  undecidedIn,
+  wouldRepeat,
+} from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
 import type { ClusterRef, UpdateRecords } from './records.ts'
 
@@ -19,11 +28,15 @@ export function endOfLog(log: string): string {
   return text.slice(start, start + logCharacters)
 }
 
+/** A rollback has lost data, so it is reported for this long even if newer packages are waiting. */
+const rollbackReportedSec = 3 * 86_400
+
 /** The rule input of one cluster. */
 export function updateProblemsOf(
   cluster: ClusterRef,
   guests: readonly Pick<GuestRow, 'vmid'>[],
   records: UpdateRecords,
+  now: number,
 ): UpdateProblems {
   const enabled = guests.flatMap(({ vmid }) => records.guest(cluster, vmid) ?? [])
   return {
@@ -35,15 +48,22 @@ export function updateProblemsOf(
       if (!report || !stored) return []
       const { outcome, says } = resultOfUpdate(report)
       const isHeldBack = outcome === 'rolled-back' && wouldRepeat(report, count?.packages ?? report.packages)
-      if (!isHeldBack && !needsUser(report)) return []
+      const isRecentRollback = outcome === 'rolled-back' && now - stored.at < rollbackReportedSec
+      if (!isHeldBack && !isRecentRollback && !needsUser(report)) return []
+      const error = serviceErrorOf(report)
+      const undecided = undecidedIn(report)
+      const { interruption } = report
+      const isUnexplained = outcome === 'check-failed' || outcome === 'install-failed'
       return {
         vmid,
         run: stored.run,
         outcome,
         reason: inEnglish(says),
-        broken: joinSome(brokenBy(report), 4),
+        broken: joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
+        ...(interruption && isUnexplained && { cause: interruption.kind, causeNode: interruption.node }),
+        ...(undecided.length > 0 && { cause: 'undecided' as const }),
         packages: joinSome(report.packages.map(({ name, to }) => `${name} ${to}`)),
-        log: endOfLog(report.install?.log ?? ''),
+        log: endOfLog(error ?? report.install?.log ?? ''),
       }
     }),
     securityFixes: enabled.flatMap(({ vmid, count }) => {

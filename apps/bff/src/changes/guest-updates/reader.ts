@@ -1,4 +1,4 @@
-import { PveError } from '@steward/pve-client'
+import { PveError, type PveApi } from '@steward/pve-client'
 import {
   guestScript,
   parseGuestHealth,
@@ -24,7 +24,7 @@ const isAgentFailure = (error: unknown): boolean =>
   error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
 
 export function guestUpdateReader(
-  { api, asked, clock }: ReaderContext,
+  { api, asked, clock, cluster }: ReaderContext,
   { shell, sources }: { shell: ShellReads; sources: GuestUpdateSources },
 ): GuestUpdateReader {
   /** The agent returns the final status only once, so a lost response counts as no answer. */
@@ -69,6 +69,18 @@ export function guestUpdateReader(
 
   return {
     ...sources,
+    tasksSince: (node, since) =>
+      asked(async () => {
+        const read = (from: PveApi) => from.call('nodeTasks', { node, since, source: 'all', limit: 500 })
+        // A schedule's token only sees its own tasks.
+        const { data } = await read(cluster.reader?.() ?? api()).catch(() => read(api()))
+        return data.map(({ type, id = '', starttime, endtime }) => ({
+          type,
+          id,
+          startedAt: starttime,
+          isRunning: endtime === undefined,
+        }))
+      }),
     async count(guest) {
       const name = await windowsName(guest)
       if (name !== null) return { kind: 'unsupported', reason: 'appliance', system: { id: 'windows', name } }

@@ -12,6 +12,7 @@ import {
   openLabFor,
   ranSteps,
   setSystem,
+  skipDays,
   untilRun,
   update,
   updateProblems,
@@ -32,10 +33,12 @@ test.each([
   expect(ranSteps(run)).toEqual(['take', 'install', 'restart', 'rollback', 'start'])
   expect(await setSystem(world, vmid)).toMatchObject({ broken: [], installationsRun: 1, packages: [{ name: 'nginx' }] })
   expect(await updateProblems(world)).toMatchObject([
-    { severity: 'warning', params: { broken: names, packages: 'nginx 1.1', log: expect.stringContaining('nginx') } },
+    { severity: 'warning', params: { broken: names, packages: 'nginx 1.1', log: 'nginx: cannot open database' } },
   ])
   await setSystem(world, vmid, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
   await check(world, vmid)
+  expect(await updateProblems(world)).toHaveLength(1)
+  await skipDays(world, 3)
   expect(await updateProblems(world)).toEqual([])
 })
 

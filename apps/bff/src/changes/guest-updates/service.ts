@@ -10,7 +10,7 @@ import { compareUpdateOrder, updatesAtOnce } from '@steward/runbooks'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../runs/actor.ts'
 import { selectedGuests } from '../schedules/guests.ts'
@@ -110,7 +110,8 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
     check() {
       for (const cluster of clusters()) {
         const guests = cluster.terminalView()?.poller.clusterState().guests
-        if (guests) inputs.set(cluster.record.id, updateProblemsOf(cluster, [...guests.values()], records))
+        if (guests)
+          inputs.set(cluster.record.id, updateProblemsOf(cluster, [...guests.values()], records, unixSeconds(clock)))
       }
     },
     ruleInput: inputs.of,

@@ -22,7 +22,11 @@ export const createSourcesOf =
     return {
       ...records.forRun(cluster, run.id),
       mayEnterContainers: mayUseSsh(ownerOf(run)),
-      webPage: (vmid) => rowOf(vmid)?.webPage ?? null,
+      // The guest's row lacks the link until its configuration has been polled, for example after a restart.
+      webPage(vmid, notes) {
+        const url = cluster.webPages.confirmed(String(vmid))
+        return url !== null && notes.includes(url) ? url : (rowOf(vmid)?.webPage ?? null)
+      },
       pageState: (vmid, url) =>
         checkWebPage(url, { proxy, addresses: rowOf(vmid)?.addresses.map(({ text }) => text) ?? [] }),
     }

@@ -64,6 +64,27 @@ test('the problem of a failed update is not resolved by starting another', async
   expect(await updateProblems(world)).toMatchObject([{ params: { run: first.id } }])
 })
 
+test('a replaced library leads to a reboot, and a page that answers 500 to a rollback', async () => {
+  world = await openLabFor(vm, { packages: [{ ...breaking, breaksBy: 'http-500', isLoadedLibrary: true }] })
+  const run = await update(world, vm)
+  expect(ranSteps(run)).toEqual(['take', 'install', 'reboot', 'restart', 'rollback', 'start'])
+  expect(run.problem?.params).toMatchObject({ names: 'HTTP :80 (200 → 500)' })
+})
+
+test('a guest that is migrated during its update is checked and rolled back on its new node', async () => {
+  world = await openLab({ ssh: false, nodes: ['pve', 'other'], storage: { type: 'rbd', shared: true } })
+  await setSystem(world, vm, { packages: [breaking], installSeconds: 60 })
+  await turnOn(world, [vm])
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('wait'))
+  const args = { target: 'other', online: 1 }
+  await callAsRoot(world.simulator, { method: 'POST', path: `/nodes/pve/qemu/${vm}/migrate`, args })
+  expect((await ended(world, id)).problem).toMatchObject({
+    key: 'guest-update.result-rolled-back',
+    params: { context: 'migration', node: 'other' },
+  })
+})
+
 test('a restart that helps makes the rollback unnecessary', async () => {
   world = await openLabFor(vm, { packages: [{ ...breaking, healedByRestart: true }] })
   const run = await update(world, vm)

@@ -79,7 +79,7 @@ export const guidesGuest = {
     'Back up the affected guests now. PVE sends missing data again.\nIn the shell of the backup server, check the disks and look for I/O errors:\n$ zpool status -v\n$ journalctl -k -p err\nIn Proxmox Backup Server, verify the datastore again and remove the backups that still fail.',
   'review-guest-update.title': 'Review the update',
   'review-guest-update.steps':
-    'Open R-{{run}}. It shows what stopped working, the packages and the log, and offers the way back if there is one.\nTo update everything but one package, hold it in the guest. With apt:\n$ apt-mark hold PACKAGE\nThen check the guest for updates again. The problem ends once everything works and the same versions are no longer waiting.',
+    'Open R-{{run}}. It shows what stopped working, the packages and the log, and offers the way back if there is one.\nTo update everything but one package, hold it in the guest. With apt:\n$ apt-mark hold PACKAGE\nThen check the guest for updates again. The problem ends once the guest works. A rollback is shown until the next update, or for three days if newer versions are waiting.',
   'update-guest.title': 'Update the guest',
   'update-guest.steps':
     'Update {{name}} on its Updates tab. Steward takes a snapshot or backup first, and checks the guest afterwards.\nTo keep it up to date, add it to an update schedule.',

@@ -77,7 +77,7 @@ export const guidesGuest = {
     '立即备份受影响的客户机，PVE 会重新发送缺失的数据。\n在备份服务器的 Shell 中检查磁盘和 I/O 错误：\n$ zpool status -v\n$ journalctl -k -p err\n在 Proxmox Backup Server 中重新验证数据存储，并删除仍然失败的备份。',
   'review-guest-update.title': '查看此次更新',
   'review-guest-update.steps':
-    '打开 R-{{run}}。其中显示了哪些内容停止工作、软件包和日志；如有回退方法，也会提供。\n如要更新除某个软件包之外的所有内容，请在客户机中锁定它。使用 apt 时：\n$ apt-mark hold PACKAGE\n然后再次检查此客户机的更新。一切正常且相同的版本不再待更新时，此问题即告结束。',
+    '打开 R-{{run}}。其中显示了哪些内容停止工作、软件包和日志；如有回退方法，也会提供。\n如要更新除某个软件包之外的所有内容，请在客户机中锁定它。使用 apt 时：\n$ apt-mark hold PACKAGE\n然后再次检查此客户机的更新。客户机恢复正常后，此问题即告结束。回滚会一直显示到下次更新；如已有更新的版本，则显示三天。',
   'update-guest.title': '更新客户机',
   'update-guest.steps':
     '在“更新”标签页中更新 {{name}}。Steward 会先创建快照或备份，之后检查客户机。\n如要使其保持最新，请将它加入更新计划任务。',

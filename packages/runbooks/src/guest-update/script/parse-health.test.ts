@@ -56,7 +56,7 @@ test('only lasting Docker containers count, and a daemon that is down has none',
   expect(health('docker', lines)?.containers).toEqual([
     { name: 'cache', isHealthy: null },
     { name: 'db', isHealthy: true },
-    { name: 'web', isHealthy: false },
+    { name: 'web', isHealthy: null, isStarting: true },
   ])
   expect(health('docker', [])?.containers).toEqual([])
 })

@@ -1,4 +1,5 @@
 import { readFrame, shortName, type Frame } from './frame.ts'
+import { parseNetwork, parseWebPorts } from './parse-network.ts'
 import type { GuestHealth } from './reports.ts'
 
 const maxEntries = 300
@@ -21,14 +22,18 @@ const isPassing = (unit: Unit) =>
 const isOnDemand = (unit: Unit) =>
   Boolean(unit.get('TriggeredBy')) || (Boolean(unit.get('BusName')) && unit.get('UnitFileState') !== 'enabled')
 
-function systemdUnits(lines: string[]): { active: string[]; failed: string[] } {
+function parseUnits(lines: string[]): Unit[] {
   const units: Unit[] = [new Map()]
   for (const line of lines) {
     const [, key, value = ''] = /^(\w+)=(.*)$/.exec(line) ?? []
     if (key) units.at(-1)?.set(key, value)
     else if (line === '') units.push(new Map())
   }
-  const lasting = units.filter((unit) => !isPassing(unit))
+  return units
+}
+
+function systemdUnits(lines: string[]): { active: string[]; failed: string[] } {
+  const lasting = parseUnits(lines).filter((unit) => !isPassing(unit))
   const named = (states: string[], among: Unit[]) =>
     among.filter((unit) => states.includes(unit.get('ActiveState') ?? '')).flatMap((unit) => unit.get('Id') || [])
   const permanent = lasting.filter((unit) => !isOnDemand(unit))
@@ -66,24 +71,59 @@ function portsOf(frame: Frame): number[] | null {
   return whole([...new Set(ports)].toSorted((a, b) => a - b))
 }
 
-function containersOf(frame: Frame): GuestHealth['containers'] {
-  const containers = frame.section('docker')?.flatMap((line) => {
+/** Each start of a Swarm task gives it a new name: that of its service, its slot or node, and an ID. */
+const swarmSuffix = /\.\w+\.[a-z0-9]{25}$/
+
+const parseContainers = (frame: Frame) =>
+  frame.section('docker')?.flatMap((line) => {
     // "false": a container that removes itself when it ends is a passing job.
-    const [, name, health] = /^\/(\S+) running false ?(\w*)$/.exec(line) ?? []
-    return name ? [{ name: shortName(name), isHealthy: health ? health === 'healthy' : null }] : []
+    const [, name, health, restart] = /^\/(\S+) running false ?(\w*)(?: restart=(\S*))?$/.exec(line) ?? []
+    if (!name) return []
+    const isByHand = ['', 'no', 'on-failure'].includes(restart ?? 'unread') && !swarmSuffix.test(name)
+    return [{ name: shortName(name.replace(swarmSuffix, '')), health, isByHand }]
   })
+
+function containersOf(frame: Frame): GuestHealth['containers'] {
+  const containers = parseContainers(frame)?.map(({ name, health }) =>
+    health === 'starting'
+      ? { name, isHealthy: null, isStarting: true as const }
+      : { name, isHealthy: health ? health === 'healthy' : null },
+  )
   return containers ? whole(containers.toSorted((a, b) => (a.name < b.name ? -1 : 1))) : null
 }
+
+const startedByHandOf = (frame: Frame): string[] =>
+  sortedNames([
+    ...parseUnits(frame.section('systemd') ?? [])
+      .filter((unit) => unit.get('UnitFileState') === 'disabled' && !isPassing(unit) && !isOnDemand(unit))
+      .flatMap((unit) => unit.get('Id') ?? []),
+    ...openRcUnits(frame.section('openrc-manual') ?? []).active,
+    ...(parseContainers(frame) ?? []).flatMap(({ name, isByHand }) => (isByHand ? `Docker ${name}` : [])),
+  ]) ?? []
+
+const errorsOf = (frame: Frame): GuestHealth['errors'] =>
+  frame
+    .section('errors')
+    ?.slice(-maxEntries)
+    .flatMap((line) => {
+      const [, source, text] = /^(\S+) (.+)$/.exec(line) ?? []
+      return source && text ? [{ source: shortName(source), text: text.slice(0, 300).toWellFormed() }] : []
+    })
 
 /** Reads the output of the verb `health`, without what comes and goes by itself; null if it is no whole report. */
 export function parseGuestHealth(output: string): GuestHealth | null {
   const frame = readFrame(output, 'health')
-  return (
-    frame && {
-      isBooting: frame.fact('booting') !== undefined,
-      units: unitsOf(frame),
-      ports: portsOf(frame),
-      containers: containersOf(frame),
-    }
-  )
+  if (!frame) return null
+  const [network, webPorts, errors] = [parseNetwork(frame), parseWebPorts(frame), errorsOf(frame)]
+  const startedByHand = startedByHandOf(frame)
+  return {
+    isBooting: frame.fact('booting') !== undefined,
+    units: unitsOf(frame),
+    ports: portsOf(frame),
+    containers: containersOf(frame),
+    ...(startedByHand.length > 0 && { startedByHand }),
+    ...(network && { network }),
+    ...(webPorts && { webPorts }),
+    ...(errors && { errors }),
+  }
 }

@@ -1,4 +1,4 @@
-import type { Frame } from './frame.ts'
+import { shortName, type Frame } from './frame.ts'
 
 /** The kind of a kernel, such as "cloud-amd64" or "generic": its name without the parts that hold its version. */
 const flavourOf = (kernel: string) =>
@@ -7,8 +7,13 @@ const flavourOf = (kernel: string) =>
     .filter((part) => !/^(?:\d|arch\d|zen\d)/.test(part))
     .join('-')
 
+export const parseOutdated = (frame: Frame): string[] =>
+  (frame.section('outdated') ?? []).filter(Boolean).slice(0, 100).map(shortName)
+
 /** A container's report has no kernels, because it runs that of its node. */
 export function parseNeedsReboot(frame: Frame): boolean | null {
+  // Until they restart, these processes lack the fix, and a check would only test the old code.
+  if (parseOutdated(frame).length > 0) return true
   const said = frame.fact('reboot')
   if (said !== undefined) return said === 'yes'
   const running = frame.fact('kernel')

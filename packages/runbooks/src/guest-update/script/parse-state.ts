@@ -1,6 +1,6 @@
 import { lastWords, oneOf, readFrame } from './frame.ts'
 import { parsePlan } from './parse-plan.ts'
-import { parseNeedsReboot } from './parse-reboot.ts'
+import { parseNeedsReboot, parseOutdated } from './parse-reboot.ts'
 import type { InstallState } from './reports.ts'
 
 const maxLogBytes = 16 * 1024
@@ -21,8 +21,10 @@ export function parseInstallState(output: string): InstallState | null {
   const frame = readFrame(output, 'state')
   const state = oneOf(['none', 'running', 'succeeded', 'failed', 'changed', 'locked', 'cut-off'], frame?.fact('state'))
   if (!frame || !state) return null
+  const outdated = parseOutdated(frame)
   return {
     state,
+    ...(outdated.length > 0 && { outdated }),
     remaining: parsePlan(frame)?.packages.length ?? null,
     needsReboot: parseNeedsReboot(frame),
     log: lastBytes(lastWords(frame.section('log') ?? [], maxLogBytes), maxLogBytes),

@@ -43,7 +43,22 @@ export type UpdateCount =
       words: string
     }
 
-/** What works in a guest. A list is null if it could not be read, or if the guest has no such thing. */
+export type GuestNetwork = {
+  addresses: string[]
+  /** The main address of each interface, unless it comes from DHCP or a router. */
+  fixed: string[]
+  /** The families that have an address from DHCP or a router. */
+  leased: ('IPv4' | 'IPv6')[]
+  /** The default route of each family. */
+  routes: { family: 'IPv4' | 'IPv6'; name: string; isLeased: boolean }[]
+}
+
+export type WebPort = { port: number; status: number }
+
+/**
+ * What works in a guest. A list is null if it could not be read, or if the guest has no such thing. The dispatcher of an
+ * earlier release does not report the optional fields.
+ */
 export type GuestHealth = {
   /** The system is still starting. */
   isBooting: boolean
@@ -51,8 +66,13 @@ export type GuestHealth = {
   units: { active: string[]; failed: string[] } | null
   /** Listening TCP ports, without those that the system picks at random. */
   ports: number[] | null
-  /** Running Docker containers. `isHealthy` is null without a health check. */
-  containers: { name: string; isHealthy: boolean | null }[] | null
+  /** Running Docker containers. `isHealthy` is null without a health check, and until its first result. */
+  containers: { name: string; isHealthy: boolean | null; isStarting?: true }[] | null
+  startedByHand?: string[]
+  network?: GuestNetwork
+  webPorts?: WebPort[]
+  /** The last log lines of failed services and containers. The source `web` is any web server. */
+  errors?: { source: string; text: string }[]
 }
 
 export type InstallState = {
@@ -66,6 +86,8 @@ export type InstallState = {
   remaining: number | null
   /** After the end; null if unknown. */
   needsReboot: boolean | null
+  /** After the end: the processes that still use a replaced library. */
+  outdated?: string[]
   /** The end of the log, as plain text. */
   log: string
 }

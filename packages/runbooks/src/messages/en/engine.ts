@@ -70,6 +70,7 @@ export const engine = {
   'output.name': 'name',
   'output.digest': 'checksum',
   'output.mark': 'mark',
+  'output.node': 'node',
   'output.evidence': 'observation',
   'output.from-step': '‹{{what}} from step {{step}}›',
   'output.secret': '‹{{name}}›',

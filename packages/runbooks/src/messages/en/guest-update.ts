@@ -61,9 +61,12 @@ export const guestUpdate = {
     'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned, and this one is deleted after {{days}} d.',
   'guest-update.no-way-back':
     'This guest cannot have a snapshot, and no backup storage is available for it. Choose one in its Updates tab.',
-  'guest-update.will-check': 'Services, ports and Docker containers that work now must work for a minute afterwards',
+  'guest-update.will-check':
+    'Services, ports, Docker containers, addresses, the default route and the HTTP status of common web ports are compared before and after',
   'guest-update.will-check-page':
-    'Services, ports, Docker containers and {{webPage}} must work for a minute afterwards, if they work now',
+    'Services, ports, Docker containers, addresses, the default route and the HTTP status of common web ports and of {{webPage}} are compared before and after',
+  'guest-update.newest-only':
+    'On {{storages}}, only the newest snapshot can be rolled back to. If another tool takes one during the update, the automatic rollback fails.',
   'guest-update.will-roll-back':
     'If the update breaks the guest, it is rebooted once and then rolled back, at most {{minutes}} min after the snapshot. Everything written since the snapshot is lost.',
   'guest-update.not-rolled-back':
@@ -79,7 +82,7 @@ export const guestUpdate = {
     'Rolled back automatically if the update breaks them, which loses everything written since the snapshot: {{names}}',
   'guest-update.many-back-up': 'Backed up instead of a snapshot, and never restored automatically: {{names}}',
   'guest-update.downtime': 'Expected reboots of up to {{minutes}} min: {{names}}',
-  'guest-update.no-downtime': 'No reboot is expected',
+  'guest-update.no-downtime': 'No reboot is expected, unless a library in use is replaced',
   'guest-update.stops-after': 'No further update starts once two guests have broken or could not be checked',
   'guest-update.step-count': 'Refresh the package lists',
   'guest-update.step-record': 'Record what works',
@@ -87,7 +90,14 @@ export const guestUpdate = {
   'guest-update.step-install': 'Start the installation',
   'guest-update.step-wait': 'Wait for the installation',
   'guest-update.step-reboot': 'If the update needs it: reboot',
-  'guest-update.step-check': 'Check that everything still works',
+  'guest-update.step-check': 'Compare with what worked before',
+  'guest-update.checks-need-dispatcher':
+    'Not checked: addresses, default route, HTTP status and replaced libraries. Install the SSH script on {{node}} again from Settings, SSH access.',
+  'guest-update.network-not-checked': 'Not checked: addresses and default route. The guest needs the command ip.',
+  'guest-update.web-not-checked': 'Not checked: the HTTP status of web ports. The guest needs curl, bash or nc.',
+  'guest-update.interrupted-by-migration': 'The guest was migrated to {{node}} during the update',
+  'guest-update.interrupted-by-reboot': 'Node {{node}} rebooted during the update',
+  'guest-update.undecided': 'Not as before, for an unknown reason: {{names}}',
   'guest-update.step-restart': 'If something is broken: reboot once',
   'guest-update.step-check-restart': 'Check again after that reboot',
   'guest-update.step-ha-stop': 'If it is still broken: stop it through HA',
@@ -120,6 +130,10 @@ export const guestUpdate = {
   'guest-update.result-locked': 'Nothing was installed, because another process did not release the package manager',
   'guest-update.result-changed': 'Nothing was installed, because the waiting packages changed after they were counted',
   'guest-update.result-rolled-back': 'The update broke {{names}}. The guest was rolled back and works again.',
+  'guest-update.result-rolled-back_reboot':
+    'Node {{node}} rebooted during the update, and {{names}} stopped working. The guest was rolled back and works again.',
+  'guest-update.result-rolled-back_migration':
+    'The guest was migrated to {{node}} during the update, and {{names}} stopped working. The guest was rolled back and works again.',
   'guest-update.result-still-broken':
     'The update broke {{names}}. The guest was rolled back, but still does not work as before.',
   'guest-update.result-rollback-unchecked':
@@ -129,12 +143,31 @@ export const guestUpdate = {
     'The update broke {{names}}. Repair the guest, or return to its state before the update.',
   'guest-update.result-check-failed':
     'The guest could not be checked after the update. Look at it, and decide whether to return to its earlier state.',
+  'guest-update.result-check-failed_reboot':
+    'Node {{node}} rebooted during the update. The guest has not answered since, so it is not checked.',
+  'guest-update.result-check-failed_migration':
+    'The guest was migrated to {{node}} during the update. The guest has not answered since, so it is not checked.',
   'guest-update.result-install-failed': 'Not all packages were installed. No broken service was found. See the log.',
+  'guest-update.result-install-failed_reboot':
+    'Node {{node}} rebooted during the update, and the installation did not finish. No broken service was found. Finish it in the guest, or roll back.',
+  'guest-update.result-install-failed_migration':
+    'The guest was migrated to {{node}} during the update, and the installation did not finish. No broken service was found. Finish it in the guest, or roll back.',
   'guest-update.result-unchecked': 'Updated, not checked: there was nothing to compare with',
   'guest-update.result-restarted': 'Updated. {{names}} only worked again after a reboot.',
-  'guest-update.result-needs-reboot': 'Updated, and everything still works. The guest needs a reboot.',
-  'guest-update.result-updated_one': '{{count}} package updated, and everything still works',
-  'guest-update.result-updated': '{{count}} packages updated, and everything still works',
+  'guest-update.result-needs-reboot': 'Updated. The guest needs a reboot.',
+  'guest-update.result-needs-reboot_checked': 'Updated. The guest needs a reboot. Checked: {{checked}}',
+  'guest-update.result-outdated':
+    'Updated, but these processes use the old libraries until a reboot, so the new ones are not checked: {{names}}',
+  'guest-update.result-undecided':
+    'Not as before the update: {{names}}. The cause may be another, such as a service that does not start at boot, so the guest was not rolled back.',
+  'guest-update.result-updated_one': '{{count}} package updated',
+  'guest-update.result-updated': '{{count}} packages updated',
+  'guest-update.result-updated_reboot':
+    'Updated. Node {{node}} rebooted during the update. Checked afterwards: {{checked}}',
+  'guest-update.result-updated_migration':
+    'Updated. The guest was migrated to {{node}} during the update. Checked afterwards: {{checked}}',
+  'guest-update.result-updated_checked_one': '{{count}} package updated. Checked: {{checked}}',
+  'guest-update.result-updated_checked': '{{count}} packages updated. Checked: {{checked}}',
   'guest-update.review': 'Review the update',
   'guest-update.offer-rollback': 'Roll back to before the update',
   'guest-update.offer-restore': 'Restore the backup from before the update',

@@ -64,6 +64,7 @@ export const engine = translationOf<typeof english>()({
   'output.name': '名称',
   'output.digest': '校验和',
   'output.mark': '标记',
+  'output.node': '节点',
   'output.evidence': '观察结果',
   'output.from-step': '‹第 {{step}} 步的{{what}}›',
   'output.secret': '‹{{name}}›',

@@ -67,6 +67,9 @@ test('an update that breaks a service takes its port away', async () => {
     isBooting: false,
     units: { active: ['cron.service', 'ssh.service', 'vaultwarden.service'], failed: ['caddy.service'] },
     ports: [22, 8000],
+    webPorts: [{ port: 8000, status: 200 }],
+    network: expect.objectContaining({ leased: ['IPv4'] }),
+    errors: [{ source: 'caddy.service', text: 'caddy: cannot open database' }],
     containers: [{ name: 'db', isHealthy: true }],
   })
 })

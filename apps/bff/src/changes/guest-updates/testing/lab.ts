@@ -26,12 +26,13 @@ const guest = (vmid: number, name: string, base: { config: object }, config: obj
   )
 
 /** One node with two VMs and two containers, one of them with a bind mount. Each has one harmless update waiting. */
-export async function openLab({ pve = '9.2', ssh = true } = {}): Promise<RunWorld> {
+export async function openLab({ pve = '9.2', ssh = true, nodes = ['pve'], storage = {} } = {}): Promise<RunWorld> {
   const world = await openWorldOf(
     {
-      nodes: [{ name: 'pve', guestUpdates: true }],
+      ...(nodes.length > 1 && { cluster: { name: 'lab' } }),
+      nodes: nodes.map((name) => ({ name, guestUpdates: true })),
       storages: [
-        { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 2 ** 40, used: 0 },
+        { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 2 ** 40, used: 0, ...storage },
         { id: 'local', type: 'dir', content: 'backup', total: 2 ** 40, used: 0 },
       ],
       guests: [

@@ -14,13 +14,13 @@ export const guestUpdateFailed = defineRule({
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'review-guest-update',
   check: ({ guests, guestUpdates }) =>
-    guestUpdates.value.failed.flatMap(({ vmid, outcome, reason, ...params }) => {
+    guestUpdates.value.failed.flatMap(({ vmid, outcome, cause, reason, ...params }) => {
       const guest = guests.value.find((one) => one.vmid === vmid)
       if (!guest) return []
       return [
         {
           subject: guestSubject(guest),
-          params: { ...guestParams(guest), ...params, context: outcome },
+          params: { ...guestParams(guest), ...params, context: cause ?? outcome },
           evidence: [evidenceFrom(guestUpdates, `R-${params.run}`, reason)],
           ...(outcome === 'broken' && { severity: 'critical' as const }),
         },

@@ -27,7 +27,16 @@ is_container() {
     tr '\0' '\n' <"$top/proc/1/environ" | grep -q '^container='
 }
 
+# Processes that have loaded a library which an update has replaced since. This script may be one of them.
+report_outdated() {
+  section outdated 8000 "$(
+    for maps in $(grep -lE ' r-xp .* /(usr/)?lib[^ ]*\.so[^ /]* \(deleted\)$' "$top"/proc/[0-9]*/maps); do
+      grep -q steward-update "${maps%/*}/cmdline" || cat "${maps%/*}/comm"
+    done | sort -u | head -n 100
+  )"
+}
 report_reboot() {
+  report_outdated
   if [ -e "$top/run/reboot-required" ] || [ -e "$top/run/reboot-needed" ]; then fact reboot yes
   elif [ "$manager" = dnf ]; then
     if ask dnf -C needs-restarting -r; then fact reboot no; elif mentions 'Reboot is required'; then fact reboot yes; fi

@@ -61,7 +61,8 @@ zypper_install() { zypper_with zypper -n --no-refresh $zypper_upgrade; }
 
 # apk fetches lists that are a few hours old again, unless it is told otherwise.
 apk_upgrade='upgrade --no-progress --cache-max-age 525600'
-apk_refresh() { ask apk update && ! mentions '^(WARNING|ERROR): .*(https?|ftp)://'; }
+# Without the option, apk 2.14 keeps lists that are less than four hours old.
+apk_refresh() { ask apk update --force-refresh && ! mentions '^(WARNING|ERROR): .*(https?|ftp)://'; }
 apk_ready() { :; }
 apk_plan() {
   ask apk $apk_upgrade --simulate || return
