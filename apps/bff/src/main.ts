@@ -2,7 +2,10 @@ import process from 'node:process'
 import type { Steward } from './app.ts'
 import { ConfigError } from './config.ts'
 import { describeKeyProblem } from './data/store/secret-cipher.ts'
+import { exitWithin } from './runtime/exit-deadline.ts'
 import { serve, type MissingKeyNotice, type RunningServer } from './serve.ts'
+
+const stopDeadlineMs = 12_000
 
 /** Runs the server until it is stopped. Known errors print a one-line message and exit with code 1. */
 async function main() {
@@ -38,6 +41,7 @@ function stopOnSignal(running: () => Steward | null) {
     const steward = running()
     if (stopping || !steward) process.exit(0)
     stopping = true
+    exitWithin(stopDeadlineMs)
     void steward.close().finally(() => process.exit(0))
   }
   process.on('SIGTERM', stop)
