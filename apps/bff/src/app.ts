@@ -105,6 +105,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: minute, work: () => runs.renewRootTickets() },
     { everyMs: minute, work: () => services.signIn.keepAlive() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.pages.checkDue() },
     { everyMs: minute, work: () => services.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
     { everyMs: 10 * minute, work: () => services.ownData.removeAbandonedFolders() },

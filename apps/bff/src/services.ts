@@ -18,6 +18,7 @@ import { draftStore } from './data/store/tables/drafts.ts'
 import { findingStore } from './data/store/tables/findings.ts'
 import { freezeStore } from './data/store/tables/freezes.ts'
 import { historyStore } from './data/store/tables/history.ts'
+import { pageCheckStore } from './data/store/tables/page-checks.ts'
 import { releaseStore } from './data/store/tables/releases.ts'
 import { runSignInStore } from './data/store/tables/run-sign-ins.ts'
 import { sessionStore } from './data/store/tables/sessions.ts'
@@ -33,6 +34,7 @@ import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/r
 import { createWebClient } from './outbound/internet/web-client.ts'
 import { createNotificationServices, type NotificationServices } from './outbound/notifications/services.ts'
 import { createBackupRecorder } from './pve/backup-history/recorder.ts'
+import type { Cluster } from './pve/clusters/cluster.ts'
 import { createClusterRegistry, type ClusterRegistry } from './pve/clusters/registry.ts'
 import { createConnectionService } from './pve/connections/connections.ts'
 import { connectFromEnvironment } from './pve/connections/environment-connection.ts'
@@ -45,6 +47,7 @@ import { createUploadService } from './pve/pass-through/uploads.ts'
 import { createVersionQueries } from './pve/versions/queries.ts'
 import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/recorder.ts'
 import { settingsChangedByRun } from './pve/versions/related.ts'
+import { createPageMonitor, type PageMonitor } from './pve/web-pages/monitor.ts'
 import { type Clock } from './runtime/clock.ts'
 import type { Log } from './runtime/log.ts'
 import { createPermissionRefresher } from './users/access/permission-refresher.ts'
@@ -133,7 +136,6 @@ export async function createServices(deps: AppDeps) {
   })
   const runs: Runs = await createRuns({
     ...deps,
-    proxy: config.playedOutside,
     audit,
     sessions,
     channel,
@@ -145,6 +147,15 @@ export async function createServices(deps: AppDeps) {
   const freezes = freezeStore(database)
   const identities = guestIdentityStore(database)
   const webPages = webPageStore(database)
+  /** The first clusters begin to read before the registry is complete. */
+  let clusters = (): readonly Cluster[] => []
+  const pages = await createPageMonitor({
+    clock,
+    proxy: config.playedOutside,
+    store: pageCheckStore(database),
+    clusters: () => clusters(),
+    readTiles: async () => (await storedBoards.list()).flatMap(({ tiles }) => tiles),
+  })
   const registry = await createClusterRegistry({
     clock,
     log,
@@ -155,13 +166,16 @@ export async function createServices(deps: AppDeps) {
     identities,
     backupHistory,
     webPages,
+    pages,
+    isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
     connections: connectionStore(database, seal),
-    own: ownInput({ ownData, notifications, releases, devices, runs }),
+    own: ownInput({ ownData, notifications, releases, devices, runs, pages }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
     damagedBackups: (cluster) => runs.restoreTests.damagedBackups(cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),
   })
+  clusters = () => registry.all()
   if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, store: storedBoards })
   const drafts = draftStore(database)
@@ -222,6 +236,7 @@ export async function createServices(deps: AppDeps) {
       runs,
       devices,
       tokens: boardTokens,
+      pages,
     }),
     access: createPermissionRefresher({ clock, log, registry, hub, sessions }),
     audit,
@@ -248,6 +263,7 @@ export async function createServices(deps: AppDeps) {
     notifications,
     outside,
     ownData,
+    pages,
     recorder: createHistoryRecorder({
       clock,
       log,
@@ -277,16 +293,18 @@ type OwnSources = {
   notifications: NotificationServices
   releases: ReleaseChecker
   devices: BoardDeviceService
+  pages: PageMonitor
   runs: Runs
 }
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
-  ({ ownData, notifications, releases, devices, runs }: OwnSources) =>
+  ({ ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
   (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
+    tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     plannedChanges: runs.scheduleProblems.of(cluster),
     schedules: runs.scheduleMonitor.ruleInput(cluster),

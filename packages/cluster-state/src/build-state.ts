@@ -1,4 +1,5 @@
 import type { GuestAddress } from '@steward/contracts'
+import { applyGuestConditions, type GuestObservations } from './guest-conditions.ts'
 import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
 import { applyNewStorageGrace } from './new-storages.ts'
 import { buildNodeRows } from './nodes.ts'
@@ -34,6 +35,7 @@ export type ClusterReadings = {
   guestConfigs: ReadonlyMap<string, GuestConfigSummary>
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
   extras?: GuestExtras
+  observations?: GuestObservations
   /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
   reserved?: ReadonlyMap<string, number>
   /**
@@ -144,6 +146,8 @@ export function buildClusterState(
       stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id) &&
       failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),
   })
+  const { now, observations } = readings
+  applyGuestConditions(guests.rows, { now, before: before.guests, tasks: listed.values(), observations })
   const { quorum, firstAt: loweredAt } = debounceLoweredVotes(
     deriveQuorumStatus({
       answers: readings.answers.map(dropStaleNodeView(presence)),

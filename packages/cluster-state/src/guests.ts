@@ -26,6 +26,7 @@ export type GuestConfigSummary = {
 export type GuestExtras = {
   /** The link that a user has confirmed for the guest that currently has this VMID. */
   confirmedPage(id: string): string | null
+  isOnBoard?: ((id: string) => boolean) | undefined
   lastBackup(id: string): LastBackup | null
 }
 
@@ -192,6 +193,10 @@ function toGuest(
     memoryMax: raw.maxmem ?? before?.memoryMax ?? null,
     diskMax: raw.maxdisk ?? before?.diskMax ?? null,
     lostWithNode: false,
+    pageCheck: null,
+    frozen: false,
+    beingChanged: false,
+    downSince: null,
   }
 }
 
@@ -250,7 +255,14 @@ function purposeOf(id: string, template: boolean, context: GuestContext): OffOnP
   if (context.stoppedByPerson.has(id)) return 'stopped-by-person'
   if (context.lostWithNode.has(id) || context.failedToStart.has(id)) return null
   const config = context.configs.get(id)
-  return config && !config.startsAtBoot ? 'not-started-at-boot' : null
+  return config && !config.startsAtBoot && !hasLeftUsers(id, context) ? 'not-started-at-boot' : null
+}
+
+/** A guest with a web page or a tile is relied on, so it is not off on purpose when it stops without a task. */
+function hasLeftUsers(id: string, { before, extras }: GuestContext): boolean {
+  const last = before.get(id)
+  if (!last || (last.state !== 'running' && last.downSince === null)) return false
+  return last.webPage !== null || extras?.isOnBoard?.(id) === true
 }
 
 const countersOf = (raw: PveResource) => ({

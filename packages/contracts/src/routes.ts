@@ -61,6 +61,7 @@ export const routes = {
   // diagnosis
   listRules: { method: 'GET', path: '/api/clusters/:cluster/rules' },
   changeRules: { method: 'PUT', path: '/api/clusters/:cluster/rules' },
+  approveWebPage: { method: 'POST', path: '/api/clusters/:cluster/guests/:vmid/web-page/approve' },
   snoozeFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/snooze' },
   markFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/on-purpose' },
   reopenFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/reopen' },

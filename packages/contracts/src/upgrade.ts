@@ -4,6 +4,10 @@ import type { GuestRow } from './replies/index.ts'
 export const upgradeGuestRow = (guest: GuestRow): GuestRow => ({
   ...guest,
   addresses: guest.addresses ?? (guest.address ? [guest.address] : []),
+  pageCheck: guest.pageCheck ?? null,
+  frozen: guest.frozen ?? false,
+  beingChanged: guest.beingChanged ?? false,
+  downSince: guest.downSince ?? null,
   webPage: guest.webPage ?? null,
   proposedWebPage: guest.proposedWebPage ?? null,
   lastBackup: guest.lastBackup ?? null,

@@ -40,3 +40,5 @@ export {
   type UncheckedObject,
 } from './engine/run-rules.ts'
 export { hasArmedWatchdog } from './helpers/ha.ts'
+export { classifyAbsence } from './engine/absence.ts'
+export type { Absence } from './engine/define-rule.ts'

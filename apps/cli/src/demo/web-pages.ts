@@ -17,7 +17,13 @@ const confirmed = {
 export async function confirmDemoWebPages(dataDir: string): Promise<void> {
   const database = await openDatabase(dataDir)
   try {
-    const rows = Object.entries(confirmed).map(([vmid, url]) => ({ cluster: 'home-lab', vmid, url, guest_since: 0 }))
+    const rows = Object.entries(confirmed).map(([vmid, url]) => ({
+      cluster: 'home-lab',
+      vmid,
+      url,
+      guest_since: 0,
+      trust: 'admin' as const,
+    }))
     await database.insertInto('web_pages').values(rows).execute()
   } finally {
     await database.destroy()

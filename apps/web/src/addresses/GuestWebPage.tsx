@@ -3,8 +3,9 @@ import { lazy, Suspense, useState } from 'react'
 import { useSession } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { useOfferedRunbooks } from '../runs/index.ts'
-import { IconButton } from '../ui/index.ts'
+import { cx, IconButton } from '../ui/index.ts'
 import { GuestWebLink, linkHostOf } from './GuestWebLink.tsx'
+import { PageCheckNote } from './PageCheckNote.tsx'
 
 const WebPageDialog = lazy(async () => ({ default: (await import('./WebPageDialog.tsx')).WebPageDialog }))
 
@@ -17,15 +18,15 @@ export function GuestWebPage({ guest }: { guest: GuestRow }) {
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
   const mayEdit = useOfferedRunbooks().has('guest-web-page') && isSignedIn && !guest.template
   const { webPage, proposedWebPage } = guest
-  if (!mayEdit)
-    return webPage === null ? <span className="text-ink-3">–</span> : <GuestWebLink guest={guest} variant="accent" />
+  if (!mayEdit && webPage === null) return <span className="text-ink-3">–</span>
   const open = () => setOpen(true)
   return (
-    <span className="inline-flex max-w-full items-center gap-x-1.5">
+    <span className={cx('inline-flex max-w-full items-center gap-x-1.5', webPage !== null && 'flex-wrap')}>
       {webPage !== null ? (
         <>
           <GuestWebLink guest={guest} variant="accent" />
-          <IconButton size="small" icon="pencil" label={t('webPage:edit')} onClick={open} />
+          {mayEdit && <IconButton size="small" icon="pencil" label={t('webPage:edit')} onClick={open} />}
+          <PageCheckNote guest={guest} />
         </>
       ) : (
         <>

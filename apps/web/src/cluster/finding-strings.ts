@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import { problemRankOf, type FindingRow } from '@steward/contracts'
 import { type Locale, localizeListSeparators } from '@steward/messages'
 import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
@@ -79,11 +79,9 @@ export function findingDisplayState(row: FindingRow, now: number): FindingDispla
   return row.state
 }
 
-const weight = { critical: 0, warning: 1, notice: 2 } as const
-
 /** Worst first, then the oldest. */
-export const compareFindingsBySeverity = (a: FindingRow, b: FindingRow) =>
-  weight[a.severity] - weight[b.severity] || a.firstSeenAt - b.firstSeenAt || (a.id < b.id ? -1 : 1)
+export const compareFindingsByRank = (a: FindingRow, b: FindingRow) =>
+  problemRankOf(a) - problemRankOf(b) || a.firstSeenAt - b.firstSeenAt || (a.id < b.id ? -1 : 1)
 export const badgeKindBySeverity = { critical: 'critical', warning: 'warn', notice: 'notice' } as const
 
 /** Translates a string of the "Why is it stuck?" diagnosis. */

@@ -2,7 +2,7 @@ import type { FindingRow, GuestRow, MeterKind, MeterLimits, NodeRow, StorageRow 
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useTimeDerivedValue } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
-import { findingDisplayState, compareFindingsBySeverity } from './finding-strings.ts'
+import { findingDisplayState, compareFindingsByRank } from './finding-strings.ts'
 import { type MeterAppearance, meterAppearanceOf } from './meters.ts'
 import { useFindings } from './use-rows.ts'
 
@@ -26,7 +26,7 @@ export function indexFindingsBySubject(
   limits: MeterLimits = noLimits,
 ): FindingsBySubject {
   // Consequences of another finding are still problems of their own subject.
-  const open = rows.filter((row) => findingDisplayState(row, now) === 'open').toSorted(compareFindingsBySeverity)
+  const open = rows.filter((row) => findingDisplayState(row, now) === 'open').toSorted(compareFindingsByRank)
   const bySubject = Map.groupBy(open, ({ subject }) => `${subject.kind}/${subject.id.split('/')[0]}`)
   const ofStorage = Map.groupBy(
     open.filter(({ subject }) => subject.kind === 'storage'),

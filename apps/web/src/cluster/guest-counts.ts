@@ -1,4 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
+import { guestVerdict } from '@steward/verdicts'
 import { isInError } from './guest-state.ts'
 
 export type GuestCounts = {
@@ -29,10 +30,9 @@ export const runningCountOf = ({ running, unknown }: GuestCounts): number | null
 
 export function guestCountBucketOf(guest: GuestRow): Exclude<keyof GuestCounts, 'all'> {
   if (guest.template) return 'templates'
-  if (guest.unknown !== null || guest.state === 'unknown' || guest.state === 'other') return 'unknown'
-  if (isInError(guest) || guest.state === 'shutdown') return 'trouble'
-  if (guest.state === 'running') return 'running'
-  if (guest.state === 'paused') return 'paused'
-  if (guest.state === 'prelaunch' || guest.state === 'migrating') return 'busy'
-  return guest.offOnPurpose === null && guest.state !== 'suspended' ? 'stopped' : 'off'
+  const { state, reason } = guestVerdict(guest)
+  if (guest.unknown !== null || state === 'unknown') return 'unknown'
+  if (isInError(guest) || guest.state === 'shutdown' || reason === 'web-page') return 'trouble'
+  if (state === 'off') return 'off'
+  return guest.state === 'running' || guest.state === 'paused' || guest.state === 'stopped' ? guest.state : 'busy'
 }

@@ -1,4 +1,5 @@
 import type { GuestRow, UnknownReason } from '@steward/contracts'
+import { guestVerdict, type GuestFacts } from '@steward/verdicts'
 import { formatPercent } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import type { StatusIconName, Tone } from '../ui/index.ts'
@@ -27,11 +28,11 @@ const drawn = {
   unknown: { mark: 'unknown', tone: 'unknown' },
 } as const satisfies Record<GuestRow['state'], { mark: StatusIconName; tone: Tone }>
 
-/** PVE itself reports an error, independent of the rules. Lists and the map show such guests separately. */
+/** The guest or its HA service has failed, independent of the rules. Lists and the map show such guests separately. */
 export const isInError = (guest: GuestRow): boolean =>
   guest.unknown === null &&
   !guest.template &&
-  (drawn[guest.state].tone === 'critical' || guest.ha === 'error' || guest.ha === 'fence')
+  (drawn[guest.state].tone === 'critical' || guest.frozen || guest.ha === 'error' || guest.ha === 'fence')
 
 /** Without data from inside the guest, PVE reports the memory of its process, which may be more than the guest has. */
 export function formatGuestMemory(share: number | null, t: T): string {
@@ -44,7 +45,7 @@ function lastOf({ rawState }: Pick<GuestRow, 'rawState'>): 'running' | 'stopped'
   return rawState === 'running' || rawState === 'stopped' || rawState === 'paused' ? rawState : null
 }
 
-type Judged = Pick<GuestRow, 'state' | 'rawState' | 'unknown' | 'template' | 'offOnPurpose' | 'lock'>
+type Judged = GuestFacts & Pick<GuestRow, 'rawState'>
 
 export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
   const { mark, tone } = drawn[guest.state]
@@ -61,5 +62,11 @@ export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
     const reason = locked ?? t(`facts:off-${guest.offOnPurpose}`)
     return { mark: 'off', tone: 'plain', word: t('facts:guestOffOnPurpose'), reason }
   }
+  const verdict = guestVerdict(guest)
+  if (verdict.reason === 'frozen') return { ...drawn['io-error'], word: t('facts:guestFrozen'), reason: locked }
+  if (verdict.reason === 'web-page')
+    return { mark: 'warn', tone: 'warn', word: t('facts:guestPageDown'), reason: locked }
+  if (verdict.state === 'changing' && guest.state === 'running')
+    return { mark: 'busy', tone, word, reason: locked ?? t('facts:guestPageStarting') }
   return { mark, tone, word, reason: locked }
 }

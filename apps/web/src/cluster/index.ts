@@ -15,7 +15,7 @@ export {
   translateRuleString,
   translateStuckString,
   withFormattedDuration,
-  compareFindingsBySeverity,
+  compareFindingsByRank,
   thresholdLabel,
   findingDisplayState,
   stuckGuide,

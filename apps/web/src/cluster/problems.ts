@@ -1,11 +1,11 @@
-import type { FindingRow } from '@steward/contracts'
+import { problemRankOf, type FindingRow } from '@steward/contracts'
 import { localeOf, type T } from '../messages/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
 import {
   translateRuleString,
   findingDisplayState,
   type FindingDisplayState,
-  compareFindingsBySeverity,
+  compareFindingsByRank,
 } from './finding-strings.ts'
 
 /** One row of a list of problems: a finding, or the same finding on several guests or nodes. */
@@ -28,7 +28,7 @@ const groupedFrom = { critical: 4, warning: 4, notice: 2 } as const
 
 /** Findings that are not a consequence of others, grouped by rule, severity and shown state. Worst first. */
 export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] {
-  const roots = rows.filter(({ under }) => under === null).toSorted(compareFindingsBySeverity)
+  const roots = rows.filter(({ under }) => under === null).toSorted(compareFindingsByRank)
   const groups = Map.groupBy(roots, (row) => `${row.rule} ${row.severity} ${findingDisplayState(row, now)}`)
   // The id stays the same when it is confirmed, so that a problem stays open on the page.
   const toProblem = (first: FindingRow, members: readonly FindingRow[]): Problem => ({
@@ -48,16 +48,14 @@ export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] 
 
 /** Rules whose problems cause many others, or that a user is waiting on. They must not be lost among old problems. */
 const urgent = ['quorum-lost', 'quorum-split', 'node-offline', 'node-hangs', 'shutdown-stuck', 'guest-frozen']
-const weight = { critical: 0, warning: 1, notice: 2 } as const
+const rankOf = (problem: Problem): number => problemRankOf(problem.rows[0] ?? problem)
 
-/** By severity, then urgent ones, then those that cause most others. */
+/** By impact and severity, then urgent ones, then those that cause most others. */
 export function worstCauseFirst(problems: readonly Problem[], all: readonly FindingRow[]): Problem[] {
   const effects = Map.groupBy(all, ({ under, resolvedAt }) => (resolvedAt === null ? under : null))
   const urgency = ({ rule }: Problem) => (urgent.includes(rule) ? urgent.indexOf(rule) : urgent.length)
   const caused = ({ id }: Problem) => effects.get(id)?.length ?? 0
-  return problems.toSorted(
-    (a, b) => weight[a.severity] - weight[b.severity] || urgency(a) - urgency(b) || caused(b) - caused(a),
-  )
+  return problems.toSorted((a, b) => rankOf(a) - rankOf(b) || urgency(a) - urgency(b) || caused(b) - caused(a))
 }
 
 /** The open problems. All pages count with this function, so that they show the same number. */

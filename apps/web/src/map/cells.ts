@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { isInError } from '../cluster/index.ts'
+import { guestCountBucketOf, isInError } from '../cluster/index.ts'
 
 /** How a guest's cell is drawn. Running guests have three shades, by load. */
 export type CellVariant =
@@ -21,25 +21,10 @@ const someLoad = 0.12
 const muchLoad = 0.6
 
 export function cellVariantOf(guest: GuestRow): CellVariant {
-  if (guest.unknown !== null || guest.state === 'unknown') return 'unknown'
-  if (isInError(guest)) return 'critical'
-  switch (guest.state) {
-    case 'shutdown':
-      return 'warn'
-    case 'running':
-      return (guest.cpu ?? 0) < someLoad ? 'low' : (guest.cpu ?? 0) < muchLoad ? 'mid' : 'high'
-    case 'paused':
-      return 'paused'
-    case 'prelaunch':
-    case 'migrating':
-      return 'busy'
-    case 'stopped':
-      return guest.offOnPurpose === null ? 'stopped' : 'off'
-    case 'suspended':
-      return 'off'
-    default:
-      return 'unknown'
-  }
+  const bucket = guestCountBucketOf(guest)
+  if (bucket === 'trouble') return isInError(guest) ? 'critical' : 'warn'
+  if (bucket === 'running') return (guest.cpu ?? 0) < someLoad ? 'low' : (guest.cpu ?? 0) < muchLoad ? 'mid' : 'high'
+  return bucket === 'templates' ? 'off' : bucket
 }
 
 const isTrouble = (variant: CellVariant) => variant === 'critical' || variant === 'warn'

@@ -56,7 +56,7 @@ export type RunbookInputs = {
   'guest-network-remove': { vmid: number; nic: string }
   'guest-notes': { vmid: number; notes: string; before: string }
   'guest-pool': { vmid: number; pool?: string | undefined }
-  'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume" }
+  'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume"; awaitPage?: boolean | undefined }
   'guest-put-back': { vmid: number; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'guest-rescue': { vmid: number; after: "off" | "start" }
   'guest-restore': { vmid: number; archive: string; from: string; over: boolean }

@@ -69,6 +69,20 @@ export const LastBackup = z
   )
 export type LastBackup = z.infer<typeof LastBackup>
 
+export const PageCheck = z
+  .object({
+    state: z
+      .enum(['up', 'down', 'starting', 'pending', 'never-reached', 'needs-approval'])
+      .describe(
+        '`down`: three checks in a row have failed. `starting`: it fails while its guest boots or is being changed. ' +
+          'The last three mean that it is not checked.',
+      ),
+    status: z.int().nullable().describe('The HTTP status; null without a response.'),
+    since: z.number().nullable(),
+  })
+  .describe('The result of requesting a web page every minute. It is not requested while its guest does not run.')
+export type PageCheck = z.infer<typeof PageCheck>
+
 export const GuestRow = z
   .object({
     id: z.string().describe('The VMID as a string; unique within a cluster.'),
@@ -94,6 +108,10 @@ export const GuestRow = z
         "The URL of the guest's web page (http or https), if a user has confirmed it and it is still in the " +
           "guest's notes.",
       ),
+    pageCheck: PageCheck.nullable().describe('null without a `webPage`.'),
+    frozen: z.boolean().describe('PVE reports the VM as running, but its QEMU process does not answer.'),
+    beingChanged: z.boolean().describe('A task or run that may interrupt the guest is working on it.'),
+    downSince: z.number().nullable().describe('When its outage began; null without one, or if the start was not seen.'),
     proposedWebPage: z
       .string()
       .nullable()

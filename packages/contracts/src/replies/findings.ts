@@ -23,6 +23,10 @@ export const FindingRow = z
     rule: z.string(),
     area: z.string(),
     severity: FindingSeverity,
+    impact: z
+      .enum(['outage', 'risk', 'advice'])
+      .exactOptional()
+      .describe('`outage`: something does not work now. Absent for problems last seen by a release before 0.8.'),
     subject: FindingSubject,
     params: z.record(z.string(), z.union([z.string(), z.number()])),
     evidence: z.array(FindingEvidence),
@@ -39,7 +43,10 @@ export const FindingRow = z
     unseenSince: z
       .number()
       .nullable()
-      .describe("Set while the rule's input cannot be read, so that this is only the last known state."),
+      .describe(
+        "Set while the rule's input cannot be read, so that this is only the last known state. " +
+          'For a resolved problem: it was closed without being seen to end.',
+      ),
     snooze: z.object({ until: z.number(), reason: z.string(), by: z.string() }).nullable(),
     onPurpose: z.object({ at: z.number(), reason: z.string(), by: z.string() }).nullable(),
     flaps: z.int().describe('How often the problem has recently come and gone.'),

@@ -47,6 +47,13 @@ export const diagnosis = {
     body: z.object({ id: z.string().max(300), reason: z.string().min(1).max(500) }),
     response: emptyResponse,
   },
+  approveWebPage: {
+    summary: "Allow Steward to request a guest's confirmed web page every minute, also at a private address",
+    access: 'admin',
+    params: guestParams,
+    body: z.object({ url: z.string().max(2000) }),
+    response: emptyResponse,
+  },
   reopenFinding: {
     summary: 'Stop snoozing or ignoring a problem',
     access: 'admin',

@@ -66,6 +66,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   schedules: 'passing',
   stoppingNodes: 'passing',
   strangers: 'passing',
+  tilePages: 'passing',
 }
 
 type Timing = Pick<AnyRule, 'needs' | 'lasting' | 'confirmSec' | 'atOnce' | 'secondReading'>

@@ -1,7 +1,14 @@
-import type { EffectKind, FindingArea } from '@steward/contracts'
+import type { EffectKind, FindingArea, GuestWithoutMetrics } from '@steward/contracts'
 import type { RuleInput, InputName, RuleInputs } from './rule-input.ts'
 
 export type Severity = 'critical' | 'warning' | 'notice'
+/** `outage`: something does not work now. `risk`: it may fail or lose data. `advice`: it could be set up better. */
+export type Impact = 'outage' | 'risk' | 'advice'
+/**
+ * Why a problem is no longer reported. Only one that is `gone` counts as resolved. An `unchecked` one stays open, and an
+ * `obsolete` one is closed without a notification.
+ */
+export type Absence = 'gone' | 'unchecked' | 'obsolete'
 export type Profile = 'home' | 'production'
 
 /** The subject of a problem. `id` is the row's id (a VMID, a node's name, `node/storage`), or a part of that object. */
@@ -23,6 +30,7 @@ export type RuleMatch = {
   evidence: readonly Evidence[]
   /** Overrides the severity of the rule for this problem. */
   severity?: Severity
+  impact?: Impact
   /** True while a deciding value has been requested but has not arrived. The problem is recorded, but not reported. */
   unsure?: boolean
   /** When the problem began (Unix seconds). Set it if the rule only reports it later, or if PVE gives the time. */
@@ -101,6 +109,10 @@ export type Rule<
    * one.
    */
   fix: string
+  /** By default a notice is advice, and anything else a risk. */
+  impact?: Impact
+  /** For a rule that cannot see its problem in every state of the subject. `absence.ts` has the defaults. */
+  whenAbsent?(about: { subject: ProblemSubject; inputs: RuleInputs; guest?: GuestWithoutMetrics }): Absence
   learnMore?: `https://${string}`
   check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: RuleContext<S>): readonly RuleMatch[]
 }

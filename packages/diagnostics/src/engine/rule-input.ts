@@ -2,6 +2,7 @@ import type {
   GuestRow,
   GuestUpdateOutcome,
   NodeRow,
+  PageCheck,
   PveMessage,
   QuorumStatus,
   GuestWithoutMetrics,
@@ -222,6 +223,8 @@ export type RuleInput = {
   failingTargets: InputReading<readonly FailingTarget[]>
   /** Releases of Steward that are newer than the running one; only read if the check is enabled. */
   newerVersions: InputReading<readonly string[]>
+  /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
+  tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
   /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
   lockedDevices: InputReading<readonly { id: string; name: string }[]>
   /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
@@ -274,6 +277,7 @@ export type InternalRuleInput = Pick<
   RuleInput,
   | 'failingTargets'
   | 'newerVersions'
+  | 'tilePages'
   | 'lockedDevices'
   | 'ownData'
   | 'overload'

@@ -1,6 +1,7 @@
 import {
   subjectKey,
   type AnyRule,
+  type Impact,
   type RuleMatch,
   type MessageParams,
   type Profile,
@@ -31,6 +32,7 @@ export type DetectedProblem = {
   rule: string
   subject: ProblemSubject
   severity: Severity
+  impact: Impact
   params: MessageParams
   evidence: readonly Evidence[]
   explains: readonly ProblemSubject[]
@@ -140,11 +142,17 @@ const namesIn = memoizeByObject(
     new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
 )
 
+function impactOf(rule: AnyRule, { severity = rule.severity, impact = rule.impact ?? 'risk' }: RuleMatch): Impact {
+  if (severity === 'notice') return 'advice'
+  return severity === 'critical' && impact === 'advice' ? 'risk' : impact
+}
+
 const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): DetectedProblem => ({
   id: `${rule.id}:${subjectKey(found.subject)}`,
   rule: rule.id,
   subject: found.subject,
   severity: found.severity ?? rule.severity,
+  impact: impactOf(rule, found),
   params: paramsOf(found, guests),
   evidence: found.evidence,
   explains: found.explains ?? [],

@@ -1,5 +1,15 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
+import { guestVerdict, type GuestDownReason } from '@steward/verdicts'
 import type { ProblemSubject } from '../engine/define-rule.ts'
+import { memoizeByObject } from '../engine/memoize.ts'
+import type { RuleInput } from '../engine/rule-input.ts'
+
+const byDownReason = memoizeByObject(({ value }: RuleInput['guests']) =>
+  Map.groupBy(value, (guest) => guestVerdict(guest).reason),
+)
+
+export const guestsDownFor = (reason: GuestDownReason, guests: RuleInput['guests']): readonly GuestWithoutMetrics[] =>
+  byDownReason(guests).get(reason) ?? []
 
 export const guestSubject = (guest: GuestWithoutMetrics, within?: string): ProblemSubject => ({
   kind: 'guest',

@@ -20,7 +20,8 @@ export function findIgnoredShutdown(guest: GuestWithoutMetrics, tasks: readonly 
  * started again afterwards.
  */
 function hasFailed(task: TaskRow, guest: GuestWithoutMetrics): boolean {
-  if (task.state === 'running') return true
+  // A container's reboot task also includes its start.
+  if (task.state === 'running') return (guest.startedAt ?? 0) <= task.startedAt + 2
   // If PVE could not get the lock file, it never sent the request to the guest.
   if (task.state !== 'failed' || wasTaskInterrupted(task.exit) || /can't lock file/.test(task.exit ?? '')) return false
   return guest.startedAt === null || guest.startedAt <= (task.endedAt ?? task.startedAt)

@@ -10,6 +10,7 @@ import { backupStorageMissing } from './backup/backup-storage-missing.ts'
 import { backupVerificationFailed } from './backup/backup-verification-failed.ts'
 import { ballooningOverMemory } from './guest/ballooning-over-memory.ts'
 import { boardDeviceLocked } from './steward/board-device-locked.ts'
+import { boardPageDown } from './steward/board-page-down.ts'
 import { bondMemberMissing } from './network/bond-member-missing.ts'
 import { bootOrderDeviceMissing } from './guest/disks/boot-order-device-missing.ts'
 import { bootOrderWithoutDisk } from './guest/disks/boot-order-without-disk.ts'
@@ -72,6 +73,8 @@ import { guestIoError } from './power/guest-io-error.ts'
 import { guestLostInRestore } from './backup/guest-lost-in-restore.ts'
 import { guestLostWithNode } from './power/guest-lost-with-node.ts'
 import { guestNotRestored } from './backup/guest-not-restored.ts'
+import { guestPageDown } from './power/guest-page-down.ts'
+import { guestPageUnchecked } from './guest/guest-page-unchecked.ts'
 import { guestPanicked } from './power/guest-panicked.ts'
 import { guestPaused } from './power/guest-paused.ts'
 import { guestPrelaunch } from './power/guest-prelaunch.ts'
@@ -204,6 +207,7 @@ export const rules: readonly AnyRule[] = [
   backupVerificationFailed,
   ballooningOverMemory,
   boardDeviceLocked,
+  boardPageDown,
   bondMemberMissing,
   bootOrderDeviceMissing,
   bootOrderWithoutDisk,
@@ -266,6 +270,8 @@ export const rules: readonly AnyRule[] = [
   guestLostInRestore,
   guestLostWithNode,
   guestNotRestored,
+  guestPageDown,
+  guestPageUnchecked,
   guestPanicked,
   guestPaused,
   guestPrelaunch,

@@ -124,6 +124,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'observed',
     'failingTargets',
     'newerVersions',
+    'tilePages',
     'lockedDevices',
     'ownData',
     'overload',

@@ -12,7 +12,7 @@ export type GuestUpdateSourcesOf = (
 ) => GuestUpdateSources
 
 export const createSourcesOf =
-  (records: UpdateRecords, proxy: string | null): GuestUpdateSourcesOf =>
+  (records: UpdateRecords): GuestUpdateSourcesOf =>
   (cluster, run) => {
     const rowOf = (vmid: number) =>
       cluster
@@ -24,10 +24,10 @@ export const createSourcesOf =
       mayEnterContainers: mayUseSsh(ownerOf(run)),
       // The guest's row lacks the link until its configuration has been polled, for example after a restart.
       webPage(vmid, notes) {
+        if (rowOf(vmid)?.pageCheck?.state === 'needs-approval') return null
         const url = cluster.webPages.confirmed(String(vmid))
         return url !== null && notes.includes(url) ? url : (rowOf(vmid)?.webPage ?? null)
       },
-      pageState: (vmid, url) =>
-        checkWebPage(url, { proxy, addresses: rowOf(vmid)?.addresses.map(({ text }) => text) ?? [] }),
+      pageState: (vmid, url) => checkWebPage(cluster, String(vmid), url),
     }
   }

@@ -1,8 +1,7 @@
 import type { PageState } from '@steward/runbooks'
-import { createWebClient } from '../../outbound/internet/web-client.ts'
-import { isAnswer } from '../../users/boards/url-checks.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { isAnswer } from '../../pve/web-pages/request.ts'
 
-const timeoutMs = 8000
 /** What a reverse proxy answers when it cannot reach the guest, which may be its own fault or the network's. */
 const gatewayErrors = [502, 503, 504]
 
@@ -13,14 +12,12 @@ export function pageStateOf(status: number | null, isDirect: boolean): PageState
   return gatewayErrors.includes(status) && !isDirect ? 'unreachable' : 'error'
 }
 
-/** Requests a guest's confirmed web page, which may have a private address. */
-export async function checkWebPage(
-  url: string,
-  { proxy, addresses }: { proxy: string | null; addresses: readonly string[] },
-): Promise<PageState> {
-  const host = URL.parse(url)?.hostname ?? ''
-  const status = await createWebClient({ hosts: [host], proxy, timeoutMs })
-    .status(url)
-    .catch(() => null)
-  return pageStateOf(status, addresses.includes(host.replace(/^\[(.*)\]$/, '$1')))
+/** Requests a guest's web page. One that is no longer confirmed, or lacks an approval, cannot be reached. */
+export async function checkWebPage(cluster: Cluster, vmid: string, url: string): Promise<PageState> {
+  const response = cluster.webPages.confirmed(vmid) === url ? await cluster.checkWebPage(vmid) : null
+  const host = URL.parse(url)?.hostname.replace(/^\[(.*)\]$/, '$1')
+  return pageStateOf(
+    response?.status ?? null,
+    cluster.guest(vmid)?.addresses.some(({ text }) => text === host) ?? false,
+  )
 }

@@ -53,8 +53,6 @@ type Deps = {
   sessions: Sessions
   channel: SshAccessService
   outside: ExternalClient
-  /** The HTTP proxy that simulates the network, in the demo and in tests. */
-  proxy: string | null
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
   /** The registry is passed as a function, because it is created after the runs. */
@@ -83,7 +81,7 @@ export async function createRuns(deps: Deps) {
     store: guestUpdateStore(database),
     liveRun: (id): RunRecord | null => executor.live(id),
   })
-  const guestUpdatesOf = createSourcesOf(updateRecords, deps.proxy)
+  const guestUpdatesOf = createSourcesOf(updateRecords)
   const makePlan = createPlanner({
     guestUpdatesOf,
     testActorFor: testToken.actorFor,

@@ -12,12 +12,18 @@ export async function confirmWebPage(run: RunRecord, cluster: Cluster): Promise<
   if (run.runbook !== 'guest-web-page' || run.state !== 'succeeded') return
   const { vmid, url } = Input.parse(run.input)
   const id = String(vmid)
+  const permissions = cluster.userAccess.get(run.user)?.permissions ?? {}
   // If the notes had the link already, nothing was sent, and PVE has not checked the permission.
-  if (!hasPrivilegeAt(cluster.userAccess.get(run.user)?.permissions ?? {}, `/vms/${id}`, 'VM.Config.Options')) return
+  if (!hasPrivilegeAt(permissions, `/vms/${id}`, 'VM.Config.Options')) return
   const poller = cluster.clusterView(run.user)?.poller
   // The configuration comes first: it may show that the guest has replaced another one with its VMID.
   await poller?.readNow([{ round: configRound.id, target: id, withinMs: 0 }])
   if (poller) cluster.identities.unconfirmed(poller)
-  await cluster.webPages.confirm(id, url === null ? null : normalizeWebPageUrl(url))
+  const link = url === null ? null : normalizeWebPageUrl(url)
+  const host = URL.parse(link ?? '')?.hostname.replace(/^\[(.*)\]$/, '$1')
+  // Approved for good, so that the page is reported as down if the guest ever loses this address.
+  const isOwnAddress = cluster.guest(id)?.addresses.some(({ text }) => text === host)
+  const isAdmin = hasPrivilegeAt(permissions, '/', 'Sys.Modify')
+  await cluster.webPages.confirm(id, link, !isAdmin ? 'user' : isOwnAddress ? 'approved' : 'admin')
   cluster.showChange()
 }

@@ -145,7 +145,8 @@ export type Tables = {
   /** `pin` is a salted hash. */
   boards: { id: string; created_at: number; board: string; pin: string | null }
   /** The confirmed links to the web pages of guests. */
-  web_pages: { cluster: string; vmid: string; url: string; guest_since: number }
+  web_pages: { cluster: string; vmid: string; url: string; guest_since: number; trust: 'user' | 'admin' | 'approved' }
+  page_checks: { id: string; status: number | null; down_since: number | null }
   /** The sealed tokens for boards' actions. */
   board_access: { board: string; cluster: string; identity: string; token: string }
   board_embeds: {

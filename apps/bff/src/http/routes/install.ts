@@ -46,6 +46,7 @@ import { draftHandlers } from './drafts.ts'
 import { findingHandlers } from './findings.ts'
 import { guestUpdateHandlers } from './guest-updates.ts'
 import { historyHandlers } from './history.ts'
+import { webPageHandlers } from './web-pages.ts'
 import { installMetricsRoute } from './metrics.ts'
 import { nodeLogHandlers } from './node-log.ts'
 import { notificationHandlers } from './notifications.ts'
@@ -115,6 +116,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...summaryHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...findingHandlers(parts),
+    ...webPageHandlers(parts),
     ...worldFileHandlers(parts),
     ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),
     ...runHandlers({ ...parts, ...runs, runs: runs.service }),

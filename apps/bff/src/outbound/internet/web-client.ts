@@ -4,6 +4,7 @@ import { request as requestHttp, type IncomingMessage, type RequestOptions } fro
 import { request as requestHttps } from 'node:https'
 import { BlockList, connect, isIP, type LookupFunction } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { normalizeAddress } from '@steward/pve-format'
 import { ExternalError, type FoundOutside, type ExternalClient } from '@steward/runbooks'
 import { isAllowedAddress } from '../../pve/connections/allowed-addresses.ts'
 
@@ -35,6 +36,8 @@ const maxRedirects = 5
 export type WebClientOptions = {
   /** Allowed hosts with private addresses, also over plain HTTP. */
   hosts?: readonly string[]
+  /** Limits `hosts` to these private addresses, in normal form. */
+  privateAddresses?: readonly string[]
   /** An HTTP proxy, for example one that simulates the internet. */
   proxy?: string | null
   timeoutMs?: number
@@ -74,10 +77,13 @@ export const isPrivateAddressRefusal = (error: unknown): boolean =>
  * Sends requests to servers other than PVE: over TLS, with limits on size and time, and never to private addresses that
  * were not allowed.
  */
-export function createWebClient({ hosts = [], proxy = null, timeoutMs = 10_000 }: WebClientOptions = {}): WebClient {
+export function createWebClient(settings: WebClientOptions = {}): WebClient {
+  const { hosts = [], privateAddresses, proxy = null, timeoutMs = 10_000 } = settings
   const isAllowed = (host: string) => hosts.includes(host)
   const isOpen = (host: string, address: string) =>
-    isAllowed(host) ? isAllowedAddress(address) : isPublicAddress(address)
+    isAllowed(host) && privateAddresses?.includes(normalizeAddress(address) ?? '') !== false
+      ? isAllowedAddress(address)
+      : isPublicAddress(address)
 
   function parse(text: string): URL {
     const url = URL.parse(text)

@@ -1,7 +1,8 @@
+import { guestVerdict } from '@steward/verdicts'
 import { exporterServiceMetrics } from './exporter-metrics.ts'
-import { quorateValue, type MetricsSource } from './metrics-source.ts'
+import { guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
 import { metricsOfResources } from './resources.ts'
-import { serializeMetrics, type Metric } from './text-format.ts'
+import { lazySamples, serializeMetrics, type Metric } from './text-format.ts'
 
 /**
  * Uses the names and labels of prometheus-pve-exporter, so that users' dashboards and alerts keep working. Metrics with
@@ -13,6 +14,8 @@ export const renderClusterMetrics = (measured: MetricsSource, now: number): Iter
     ...exporterServiceMetrics(measured),
     ...ownMetrics(measured, now),
   ])
+
+const worksValues = { works: 1, down: 0, off: null, changing: null, unknown: null } as const
 
 function ownMetrics(measured: MetricsSource, now: number): Metric[] {
   const { clusterStatus, findings, readAt } = measured
@@ -35,6 +38,14 @@ function ownMetrics(measured: MetricsSource, now: number): Metric[] {
       readAt === null ? null : Math.max(0, now - readAt),
     ),
     one('steward_requests_per_minute', 'Requests that Steward sends to PVE', requestsPerMinute),
+    {
+      name: 'steward_guest_works',
+      help: 'Whether a guest runs and its web page answers. Absent while it is off on purpose, being changed or unknown',
+      samples: lazySamples(connection.state === 'connected' ? measured.guests : [], (guest) => [
+        { id: guestIdLabel(guest) },
+        worksValues[guestVerdict(guest, quorum).state],
+      ]),
+    },
     {
       name: 'steward_problems',
       help: 'Open problems',

@@ -20,8 +20,9 @@ export type NotificationMessage = {
 export type MessageDetail = 'full' | 'headline' | 'count'
 export type ClusterLink = { id: string; name: string; origin: string | null }
 
-/** The line limit of a message: nobody reads more on a phone. */
+/** How many problems a message names, and how many of them with their cause: nobody reads more on a phone. */
 const most = 12
+const mostDetailed = 5
 
 const speech = new Map<Locale, Promise<RuleTranslator>>()
 
@@ -49,12 +50,13 @@ export async function composeNotification(
   const cluster = say('notification:cluster', { name: place.name })
   const page = place.origin === null ? null : `${place.origin}/c/${place.id}/findings`
   const [first] = problems
+  const worst = problems.find(({ severity }) => severity === 'critical') ?? first
   const [over] = resolved
   const counts = [
     problems.length > 0 && say('notification:problems', { count: problems.length }),
     resolved.length > 0 && say('notification:resolvedCount', { count: resolved.length }),
   ]
-  const all = { title: counts.filter(Boolean).join(', '), severity: first?.severity ?? 'resolved', link: page } as const
+  const all = { title: counts.filter(Boolean).join(', '), severity: worst?.severity ?? 'resolved', link: page } as const
   if (shape === 'count') return { ...all, lines: [] }
   if (first && problems.length + resolved.length === 1)
     return {
@@ -78,17 +80,18 @@ export async function composeNotification(
       link: page,
     }
   const lines = [
-    ...problems.map((row) =>
+    ...problems.map((row, index) => [
       say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
-    ),
-    ...resolved.map(resolvedTitleOf),
+      ...(index < mostDetailed ? [`– ${say(`rules:${row.rule}.detail`, row.params)}`] : []),
+    ]),
+    ...resolved.map((row) => [resolvedTitleOf(row)]),
   ]
   return {
     ...all,
     // A locked phone shows only the title, so it names the most severe problem.
     title: [...(first ? [titleOf(first)] : []), all.title].join(' · '),
     lines: [
-      ...lines.slice(0, most),
+      ...lines.slice(0, most).flat(),
       ...(lines.length > most ? [say('notification:more', { count: lines.length - most })] : []),
       cluster,
     ],

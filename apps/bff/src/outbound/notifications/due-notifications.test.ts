@@ -66,7 +66,23 @@ test('a resolved problem is reported when it stays resolved, only to targets tha
   expect(due([gone], { told: [toldOf(gone)] }).resolved).toEqual([])
   expect(due([gone], { told: [toldOf(gone)], now: noon + 60 }).resolved).toEqual(['a'])
   expect(due([gone], { now: noon + 60 }).resolved).toEqual([])
-  expect(due([], { told: [toldOf(gone)] }).resolved).toEqual(['a'])
+})
+
+test('a problem is only called resolved if it was seen to end', () => {
+  const closed = row('a', { state: 'resolved', resolvedAt: noon - 600, unseenSince: noon - 600 })
+  expect(due([closed], { told: [toldOf(closed)] }).resolved).toEqual([])
+  expect(due([], { told: [toldOf(closed), toldOf(row('b', { rule: 'blind-away' }))] }).resolved).toEqual(['b'])
+})
+
+test('outages come first and pass quiet hours, and advice comes last', () => {
+  const rows = [
+    row('a', { impact: 'advice' }),
+    row('b'),
+    row('c', { severity: 'critical' }),
+    row('d', { impact: 'outage' }),
+  ]
+  expect(due(rows).problems).toEqual(['d', 'c', 'b', 'a'])
+  expect(due(rows, { now: noon + 12 * 3600, choices: { quiet: quietNight } }).problems).toEqual(['d', 'c'])
 })
 
 test('during quiet hours only critical problems are sent, the rest comes in the morning', () => {

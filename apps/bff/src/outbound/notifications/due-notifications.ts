@@ -1,4 +1,11 @@
-import type { FindingRow, ProblemDeliveryState, QuietHours, TargetSettings } from '@steward/contracts'
+import {
+  isUrgentProblem,
+  problemRankOf,
+  type FindingRow,
+  type ProblemDeliveryState,
+  type QuietHours,
+  type TargetSettings,
+} from '@steward/contracts'
 import { flapWindowSec, isProvisional } from '../../pve/diagnosis/finding-lifecycle.ts'
 import type { ProblemFilter } from './problem-filter.ts'
 
@@ -39,13 +46,20 @@ export function findDueNotifications(question: DueQuery): DueNotifications {
     return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
   })
   const silenced = new Set(
-    over.filter(({ id, rule }) => happened.has(rule) || [rows.get(id)].some((row) => row && isSilenced(row, now))),
+    over.filter(({ id, rule }) => {
+      const row = rows.get(id)
+      // Only an unreadable cluster ends without leaving a row. Other rows go when their rule is turned off.
+      if (!row) return !rule.startsWith('blind-')
+      return happened.has(rule) || row.unseenSince !== null || isSilenced(row, now)
+    }),
   )
   return {
     problems: [...rows.values()]
       .filter((row) => row.state === 'open' && fateOf(row).fate === 'due')
-      .toSorted((a, b) => weight[a.severity] - weight[b.severity] || a.since - b.since || (a.id < b.id ? -1 : 1)),
-    resolved: over.filter((one) => !silenced.has(one) && (one.severity === 'critical' || !isQuiet)),
+      .toSorted((a, b) => problemRankOf(a) - problemRankOf(b) || a.since - b.since || (a.id < b.id ? -1 : 1)),
+    resolved: over.filter(
+      (one) => !silenced.has(one) && (isUrgentProblem({ ...rows.get(one.id), ...one }) || !isQuiet),
+    ),
     dropped: [...silenced],
   }
 }
@@ -87,7 +101,7 @@ export function deliveryStatusResolver({
     if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
     if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
-    if (isQuiet && severity !== 'critical') return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
+    if (isQuiet && !isUrgentProblem(row)) return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
     return { fate: 'due', at: null }
   }
 }

@@ -94,7 +94,7 @@ test('a new problem is not delayed by the message that another is resolved', asy
   tell(ash())
   const notifier = await start()
   await runRound(notifier)
-  tell()
+  tell({ ...ash(), state: 'resolved', resolvedAt: now() - 60 })
   await runRound(notifier, 5)
   tell(
     testProblem('storage-filling:storage/nas', {

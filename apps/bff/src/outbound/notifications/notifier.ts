@@ -1,3 +1,4 @@
+import { isUrgentProblem } from '@steward/contracts'
 import { isMachineReadTarget, type ProblemGroup } from '@steward/contracts'
 import type { FailingTarget, InternalRuleInput } from '@steward/diagnostics'
 import type { NotifiedProblems, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
@@ -66,7 +67,7 @@ type Deps = {
  * The minimum interval between messages, so that problems that appear together share one: a failed switch is one
  * message, not forty.
  */
-const apartMs = { critical: 10_000, other: 60_000 }
+const apartMs = { urgent: 10_000, other: 60_000 }
 /** Two messages within this time may be separate problems; a third one shows that they belong together. */
 const troubleMs = 10 * 60_000
 /**
@@ -193,7 +194,7 @@ export async function createNotifier({
   ): boolean {
     if (!gravest) return clock.monotonic() - sentMs >= apartMs.other
     // The message that a problem is resolved must not delay a new problem.
-    const apart = gravest.severity === 'critical' ? apartMs.critical : apartMs.other
+    const apart = isUrgentProblem(gravest) ? apartMs.urgent : apartMs.other
     return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
   }
 

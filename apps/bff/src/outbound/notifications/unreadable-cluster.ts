@@ -21,6 +21,7 @@ export function unreadableClusterFinding(
     rule,
     area: 'steward',
     severity: 'critical',
+    impact: 'outage',
     subject: { kind: 'cluster', id },
     params: { name },
     evidence: [],

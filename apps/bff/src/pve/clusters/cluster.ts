@@ -1,15 +1,24 @@
-import type { Connection, RecentConnectionChange, FindingRow, Freeze, Realm, ChangedTopic } from '@steward/contracts'
+import type {
+  Connection,
+  RecentConnectionChange,
+  FindingRow,
+  Freeze,
+  GuestRow,
+  Realm,
+  ChangedTopic,
+} from '@steward/contracts'
 import type { PveApi, PveAuth, PveTransport } from '@steward/pve-client'
 import type { RunRecord } from '@steward/runbooks'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { HangGuard } from '../readers/scheduler/hang-guard.ts'
+import type { ConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
+import type { PageResponse } from '../web-pages/request.ts'
 import type { GuestIdentities } from './guest-identities.ts'
 import type { NewObjectTracker } from './new-objects.ts'
 import type { UserAccess } from './user-access.ts'
 import type { ClusterView } from './views.ts'
-import type { ConfirmedWebPages } from './web-pages.ts'
 
 /** One connected cluster: its connection, its readers, and its views for users with different access. */
 export type Cluster = {
@@ -28,6 +37,10 @@ export type Cluster = {
   readonly newObjects: NewObjectTracker
   readonly identities: GuestIdentities
   readonly webPages: ConfirmedWebPages
+  /** Requests a guest's confirmed web page now; null if it has none. */
+  checkWebPage(vmid: string): Promise<PageResponse | null>
+  /** A guest's unfiltered row. */
+  guest(vmid: string): GuestRow | undefined
   /**
    * Reveals new objects up to this count. Called once the permissions of all users with an open page have been
    * refreshed.

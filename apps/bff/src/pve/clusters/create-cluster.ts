@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '@steward/contracts'
+import type { ClusterStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'
 import PQueue from 'p-queue'
@@ -21,6 +21,9 @@ import { createRunUpdatePublisher } from '../live/run-updates.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { createRequestBudget } from '../readers/scheduler/budget.ts'
 import { createHangGuard } from '../readers/scheduler/hang-guard.ts'
+import { createConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
+import type { PageMonitor } from '../web-pages/monitor.ts'
+import { guestPageId } from '../web-pages/targets.ts'
 import type { Cluster } from './cluster.ts'
 import { describeConnection, connectionState } from './connection-status.ts'
 import { pollingRequestPurpose, retryRecoveredNodes, divideTransport } from './divide-requests.ts'
@@ -29,7 +32,6 @@ import { createNewObjectTracker } from './new-objects.ts'
 import { createPollers } from './pollers.ts'
 import { toStoredUserAccess, type UserAccess } from './user-access.ts'
 import { createClusterViews } from './views.ts'
-import { createConfirmedWebPages } from './web-pages.ts'
 
 const stateSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
@@ -43,6 +45,8 @@ export type ClusterDeps = {
   freezes: FreezeStore
   identities: GuestIdentityStore
   webPages: WebPageStore
+  pages: PageMonitor
+  isInRun(cluster: string, guest: Pick<GuestRow, 'id' | 'node'>): boolean
   backupHistory: StoredBackups
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
@@ -107,6 +111,14 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     newObjects,
     userAccess,
     confirmedPage: webPages.confirmed,
+    isOnBoard: (vmid) => deps.pages.isOnBoard(id, vmid),
+    observations: {
+      isInRun: (guest) => deps.isInRun(id, guest),
+      pageCheck(vmid) {
+        const page = webPages.find(vmid)
+        return page && deps.pages.resultOf(guestPageId(id, page))
+      },
+    },
     guestSince,
     backupHistory: deps.backupHistory,
     damagedBackups: () => damagedBackups,
@@ -163,7 +175,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   let freeze = await deps.freezes.read(id)
   let news = await deps.clusterStore.news(id)
-  let savedAtMs = clock.monotonic()
+  // Saved within the first minute, so that an early power cut does not cost the names of a dead node's guests.
+  let savedAtMs = -Infinity
   let stalledChecks = 0
   /** Restarts of the pollers run one after the other. */
   const restarts = new PQueue({ concurrency: 1 })
@@ -178,6 +191,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     newObjects,
     identities,
     webPages,
+    checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
+    guest: (vmid) => pollers.all().flatMap((poller) => poller.clusterState().guests.get(vmid) ?? [])[0],
     api: (auth) => createApi(divided.of(auth), auth),
     reader: () => pollers.reader(),
     attend: (user) => pollers.attend(user),

@@ -1,3 +1,4 @@
+import type { GuestObservations } from '@steward/cluster-state'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
@@ -36,6 +37,8 @@ type Deps = {
   own(): InternalRuleInput
   renumbered(): Promise<readonly RenumberedGuest[]>
   confirmedPage: (vmid: string) => string | null
+  isOnBoard: (vmid: string) => boolean
+  observations: Omit<GuestObservations, 'frozenAt'>
   guestSince: (vmid: string) => number
   damagedBackups: () => DamagedBackups
   backupHistory: StoredBackups
@@ -81,6 +84,8 @@ export function createPollers(deps: Deps) {
       canOpenArchives: (storage) => prefix !== sharedPrefix || backupViewerOf(storage) !== null,
       agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, guestAgentPrivileges),
       confirmedPage: deps.confirmedPage,
+      isOnBoard: deps.isOnBoard,
+      observations: deps.observations,
       guestSince: deps.guestSince,
       damagedBackups: deps.damagedBackups,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,

@@ -1,3 +1,4 @@
+import { problemRankOf } from '@steward/contracts'
 import {
   groupByCause,
   rules,
@@ -21,9 +22,8 @@ const needsMemory = (rule: AnyRule | undefined) =>
   rule !== undefined && (rule.needs.includes('observed') || overTime.has(rule.id))
 
 const byId = new Map(rules.map((rule) => [rule.id, rule]))
-const weight = { critical: 0, warning: 1, notice: 2 } as const
 const worstFirst = (a: DetectedProblem, b: DetectedProblem) =>
-  weight[a.severity] - weight[b.severity] || (a.id < b.id ? -1 : 1)
+  problemRankOf(a) - problemRankOf(b) || (a.id < b.id ? -1 : 1)
 
 /**
  * Runs the rules on one reading, and reports every problem at once instead of tracking it over time.

@@ -1,9 +1,11 @@
 import type { FindingRow, DiagnosisStatus, RuleRow, RuleSettings, RulesReply } from '@steward/contracts'
 import {
+  classifyAbsence,
   groupByCause,
   isRuleEnabled,
   rules,
   runRule,
+  type Absence,
   type AnyRule,
   type DetectedProblem,
   type RuleOutcome,
@@ -130,6 +132,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let saved: FindingsState['rows'] = new Map(storedRows.map((row) => [row.id, row]))
   let saving = false
   let saveFailed = false
+  /** Findings that stay open until their subject can be checked again, which changes no rule's result. */
+  let deferred: FindingRow[] = []
   const loggedCrashes = new Set<string>()
   /** Runs a rule on the newest inputs, including ignored subjects; null if nothing is ignored. */
   let withoutIgnores: ((rule: AnyRule) => RuleOutcome) | null = null
@@ -181,7 +185,12 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     const hasChanged = run(inputs, runSettings, all)
     withoutIgnores = settings.ignores.length === 0 ? null : runOnce(inputs, { ...runSettings, ignores: () => false })
     checkedAt = now
-    if (hasChanged || all || now >= nextTurnAt) follow(now, before)
+    const absenceOf = (row: FindingRow): Absence => {
+      const rule = byId.get(row.rule)
+      return !rule || runSettings.ignores(rule.id, row.subject) ? 'obsolete' : classifyAbsence(rule, row, inputs)
+    }
+    if (hasChanged || all || now >= nextTurnAt || deferred.some((row) => absenceOf(row) !== 'unchecked'))
+      follow(now, before, absenceOf)
     if (store && !saving) void keep(poller)
   }
 
@@ -189,7 +198,11 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
    * Updates the findings from the rule outcomes. `before`: the previous outcomes, given while newly found problems may
    * be pre-existing ones.
    */
-  function follow(now: number, before: ReadonlyMap<string, RuleOutcome> | null) {
+  function follow(
+    now: number,
+    before: ReadonlyMap<string, RuleOutcome> | null,
+    absenceOf: (row: FindingRow) => Absence,
+  ) {
     judgement = {
       complete:
         judgement.complete || isCheckComplete(outcomes.values(), now - (wasCheckedBefore ?? 0) < findingsValidSec),
@@ -201,9 +214,13 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       now,
       outcomes: [...outcomes.values()],
       under: underOf(found),
+      absenceOf,
       ruleOf: (id) => byId.get(id),
       tellFrom: (finding) => scan && deferredNotifyTimeOf(scan, finding, before?.get(finding.rule)),
     })
+    deferred = [...life.rows.values()].filter(
+      (row) => row.state === 'open' && row.unseenSince !== null && absenceOf(row) === 'unchecked',
+    )
     initialScan = scan && advanceInitialScan(scan, outcomes, judgement.complete)
     // Saved at once, so that after a crash later problems do not count as existing ones.
     if (initialScan !== scan) lastSaveMs = 0

@@ -16,6 +16,7 @@ const judged = (id = 'alder', values: Partial<DetectedProblem> = {}): DetectedPr
   rule: 'test-rule',
   subject: { kind: 'node', id },
   severity: 'warning',
+  impact: 'risk',
   params: {},
   evidence: [{ what: 'x', value: '1', call: 'GET /x', readAt: 1 }],
   explains: [],
@@ -50,6 +51,23 @@ test('a finding that is gone is resolved after a while, and removed a day later'
   life = step(life, 1141, ok)
   expect(only(life)).toMatchObject({ state: 'resolved', resolvedAt: 1110 })
   expect(step(life, 1141 + 86_401, ok).rows.size).toBe(0)
+})
+
+test.each([
+  ['gone', { state: 'resolved', unseenSince: null }],
+  ['unchecked', { state: 'open', unseenSince: 1110 }],
+  ['obsolete', { state: 'resolved', unseenSince: 1110 }],
+] as const)('a finding that is %s becomes %j', (absence, expected) => {
+  let life = step(step(nothing, 1000, found(judged())), 1100, found(judged()))
+  for (const now of [1110, 1200])
+    life = advanceFindings(life, { now, outcomes: ok, under: new Map(), ruleOf: () => rule, absenceOf: () => absence })
+  expect(only(life)).toMatchObject(expected)
+})
+
+test('the cause of an outage is an outage', () => {
+  const [cause, effect] = [judged(), judged('birch', { impact: 'outage' })]
+  const update = { now: 1000, outcomes: found(cause, effect), under: new Map([[effect.id, cause.id]]) }
+  expect(only(advanceFindings(nothing, { ...update, ruleOf: () => rule }))?.impact).toBe('outage')
 })
 
 test('a finding ends when a confirmed cause has ended it', () => {

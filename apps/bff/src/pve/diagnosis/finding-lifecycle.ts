@@ -1,5 +1,6 @@
 import type { FindingEvidence, FindingRow } from '@steward/contracts'
 import {
+  type Absence,
   type AnyRule,
   confirmSecOf,
   isPersistentProblem,
@@ -42,6 +43,8 @@ export type FindingsUpdate = {
   /** Maps each folded finding's id to the id of its cause. */
   under: ReadonlyMap<string, string>
   ruleOf: (id: string) => AnyRule | undefined
+  /** Why an open finding is no longer reported; by default it is gone. */
+  absenceOf?: (row: FindingRow) => Absence
   /** When to notify a new finding; null: at once. */
   tellFrom?: (finding: DetectedProblem) => number | null
 }
@@ -55,7 +58,14 @@ export function advanceFindings(before: FindingsState, step: FindingsUpdate): Fi
   const found = new Map(withoutProblemsCausedByRuns(all, before.rows).map((finding) => [finding.id, finding] as const))
   const rows = new Map<string, FindingRow>()
   const absences = new Map<string, number>()
-  for (const finding of found.values()) rows.set(finding.id, seen(finding, before.rows.get(finding.id), step))
+  // A cause is shown and notified in place of its consequences, so it must rank as high.
+  const outageCauses = new Set(
+    [...found.values()].flatMap(({ id, impact }) => (impact === 'outage' ? (step.under.get(id) ?? []) : [])),
+  )
+  for (const finding of found.values()) {
+    const ranked = outageCauses.has(finding.id) ? { ...finding, impact: 'outage' as const } : finding
+    rows.set(finding.id, seen(ranked, before.rows.get(finding.id), step))
+  }
   // An unconfirmed cause may be gone in a moment, and the findings that it explains would be back.
   const causes = [...found.values()].filter(({ id }) => rows.get(id)?.state === 'open')
   const explained = new Set(causes.flatMap(({ explains }) => explains.map(subjectKey)))
@@ -97,9 +107,11 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
   const again = held?.state === 'resolved'
   const recently = again && now - (held.resolvedAt ?? 0) < flapWindowSec
   const fresh = !held || (again && !recently)
-  const firstSeenAt = fresh ? now : held.firstSeenAt
+  // An outage is dated from its beginning, as on boards. Other rules count their confirmation time from `since`.
+  const begunAt = rule?.atOnce && rule.impact === 'outage' ? Math.min(now, finding.began ?? now) : now
+  const firstSeenAt = fresh ? begunAt : held.firstSeenAt
   // A finding that returns is confirmed again; only its history is kept.
-  const since = fresh || again ? now : (held.since ?? held.firstSeenAt)
+  const since = fresh || again ? begunAt : (held.since ?? held.firstSeenAt)
   const confirmed = fresh || again ? null : held.confirmedAt
   const stands = rule?.secondReading
     ? held !== undefined && !again && newest(finding.evidence) > newest(held.evidence)
@@ -117,6 +129,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     rule: finding.rule,
     area: rule?.area ?? 'steward',
     severity: finding.severity,
+    impact: finding.impact,
     subject: finding.subject,
     params: sameJson(held?.params, finding.params) && held ? held.params : { ...finding.params },
     evidence: keepEvidence(again ? undefined : held?.evidence, finding.evidence),
@@ -141,7 +154,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
 function notSeen(
   row: FindingRow,
   { absentSince, isOver }: { absentSince: number | undefined; isOver: boolean },
-  { now, outcomes, ruleOf }: FindingsUpdate,
+  { now, outcomes, ruleOf, absenceOf }: FindingsUpdate,
 ): { row: FindingRow; absentSince: number | null } | null {
   if (row.state === 'resolved') {
     const isMarked = row.onPurpose !== null || (row.snooze !== null && row.snooze.until > now)
@@ -151,7 +164,8 @@ function notSeen(
   const outcome = outcomes.find((item) => item.rule === row.rule)
   // Without the rule there are no findings.
   if (!outcome || outcome.state === 'off') return null
-  if (wasSubjectUnchecked(outcome, row))
+  const absence = (row.state === 'open' ? absenceOf?.(row) : null) ?? 'gone'
+  if (wasSubjectUnchecked(outcome, row) || (absence === 'unchecked' && !isOver))
     return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }
   const since = absentSince ?? now
   const wasBrief = isProvisional(row, since) && row.onPurpose === null && row.snooze === null
@@ -160,7 +174,8 @@ function notSeen(
   // A finding that was never confirmed leaves no trace.
   if (row.state === 'pending' || wasBrief)
     return row.since !== row.firstSeenAt ? { row: over(row, since), absentSince: null } : null
-  return { row: over(row, since), absentSince: null }
+  const wasSeenToEnd = absence === 'gone' && (!isOver || ruleOf(row.rule)?.atOnce === true)
+  return { row: { ...over(row, since), unseenSince: wasSeenToEnd ? null : since }, absentSince: null }
 }
 
 /** A finding ended when it was first missing, not when that was confirmed. */

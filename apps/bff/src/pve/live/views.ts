@@ -14,7 +14,14 @@ export type CollectionSource = Pick<ClusterState, 'guests' | 'nodes' | 'storages
   /** VMIDs that may have passed to another guest: addresses and problems may be those of the former one. */
   unconfirmed?: Pick<ReadonlySet<string>, 'has'>
 }
-const nothingRemembered = { address: null, addresses: [], webPage: null, proposedWebPage: null, lastBackup: null }
+const nothingRemembered = {
+  address: null,
+  addresses: [],
+  webPage: null,
+  pageCheck: null,
+  proposedWebPage: null,
+  lastBackup: null,
+}
 
 type Lists = { [N in CollectionName]: ReadonlyMap<string, Collections[N]> }
 type AnyPatch = { collection: CollectionName; patch: Patch<Collections[CollectionName]> }

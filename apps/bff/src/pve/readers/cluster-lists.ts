@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { SectionName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import type { ClusterState, ClusterReadings } from '@steward/cluster-state'
+import type { ClusterState, ClusterReadings, GuestObservations } from '@steward/cluster-state'
 import { AppError, errorCodeOf, errorMessageOf } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -45,6 +45,8 @@ export type ListDeps = {
   refreshAt(): number
   /** The link to a guest's web page that a user has confirmed. */
   confirmedPage?: (vmid: string) => string | null
+  isOnBoard?: (vmid: string) => boolean
+  observations?: Omit<GuestObservations, 'frozenAt'>
   onClusterState: () => void
   restored: { clusterState: ClusterState; readAt: number } | null
 }
@@ -89,7 +91,14 @@ export function createClusterListReader(
   })
   let readings: ClusterReadings = {
     ...emptyReadings(gathered),
-    extras: { confirmedPage: deps.confirmedPage ?? (() => null), lastBackup },
+    observations: {
+      ...(deps.observations ?? { pageCheck: () => null, isInRun: () => false }),
+      frozenAt(vmid) {
+        const answer = gathered.inputs.qemuAnswers.read.get(vmid)
+        return answer?.value === false ? answer.readAt : null
+      },
+    },
+    extras: { confirmedPage: deps.confirmedPage ?? (() => null), isOnBoard: deps.isOnBoard, lastBackup },
   }
   /** The nodes that are online, and since when (Unix seconds). */
   let membership = { online: '', since: 0 }

@@ -18,7 +18,7 @@ test.each<[{ device?: object; pinHash?: null }, string]>([
     },
     devices: { find: async () => ({ board: 'hall', ...device }), tryPin: async () => ({ isRight: true }) },
     presses: { press: async () => ({ result: 'started', runs: [] }) },
-    urls: {},
+    pages: {},
     note() {},
   } as never)
   const pressed = service.press('key', { tile: 'films', action: 'start', pin: '', key: '' }, '')

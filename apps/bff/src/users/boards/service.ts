@@ -21,6 +21,7 @@ import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import type { Requester } from '../../pve/connections/service.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BackupWatch } from './backups.ts'
 import type { BoardClusterState } from './cluster-state.ts'
@@ -29,9 +30,8 @@ import type { BoardEmbedService } from './embeds.ts'
 import { hashPin, verifyPin } from './pin.ts'
 import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from './replaced-guests.ts'
 import type { TileActionService } from './tile-actions.ts'
-import { tileBackupTimeOf, tileStateOf } from './tiles.ts'
+import { tileBackupTimeOf, tileOutageStartOf, tileStateOf } from './tiles.ts'
 import type { BoardTokens } from './tokens.ts'
-import type { UrlChecks } from './url-checks.ts'
 
 export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
 type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
@@ -48,7 +48,7 @@ export type BoardService = {
   remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
   /** A preview of a board that is being edited, without actions. */
   view(board: BoardInput): Promise<BoardView>
-  tryUrl: UrlChecks['tryNow']
+  tryUrl: PageMonitor['tryUrl']
   access(id: string): Promise<BoardAccess[]>
   makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<CreateBoardTokenReply>
   pasteToken(id: string, at: { cluster: Cluster; token: string }, actor: Requester): Promise<void>
@@ -68,7 +68,7 @@ type Deps = {
   build: string
   seen: (cluster: string) => BoardClusterState | null
   guestSince: GuestSince
-  urls: UrlChecks
+  pages: PageMonitor
   backups: BackupWatch
   /** Whether a running change has rebooted or shut down the node. */
   isStopping: (cluster: string, node: string) => boolean
@@ -90,7 +90,7 @@ const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) 
   actions.includes(action) || (action === 'start' && actions.includes('restart'))
 
 export function createBoardService(deps: Deps): BoardService {
-  const { clock, note, store, devices, build, seen, urls, backups, downtimeOf, tokens, presses, embeds } = deps
+  const { clock, note, store, devices, build, seen, pages, backups, downtimeOf, tokens, presses, embeds } = deps
   /** Since when each tile has its state; null if it had it at the first reading. */
   const since = new Map<string, { state: TileState; at: number | null }>()
 
@@ -134,7 +134,7 @@ export function createBoardService(deps: Deps): BoardService {
     const workNow = (subject: TileSubject) => found.get(subject) ?? null
     const question = {
       seen,
-      answers: urls.answers,
+      pageCheckOf: pages.resultOf,
       backups,
       workOn: workNow,
       stopsNode: (subject: TileSubject) => stopped.has(subject),
@@ -155,7 +155,9 @@ export function createBoardService(deps: Deps): BoardService {
           const pressed = board && (await presses.shown(id))
           const actions = mayAct && pressed?.state !== 'running' ? presses.possible(board.id, tile) : []
           const backupAt = tileBackupTimeOf(tile, backups)
-          return { id, name: tile.name, picture, help, state, since: sinceOf(id, state), backupAt, actions, pressed }
+          const changedAt = sinceOf(id, state)
+          const begunAt = (state === 'broken' ? tileOutageStartOf(tile, question) : null) ?? changedAt
+          return { id, name: tile.name, picture, help, state, since: begunAt, backupAt, actions, pressed }
         }),
       ),
     }
@@ -191,7 +193,10 @@ export function createBoardService(deps: Deps): BoardService {
   })
 
   return {
-    view: (board) => view(markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince), null),
+    view(board) {
+      pages.preview(board.tiles)
+      return view(markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince), null)
+    },
     async open(key, address) {
       const opened = await devices.open(key, address)
       return { key: opened.key, reply: await replyTo(opened.device) }
@@ -231,16 +236,18 @@ export function createBoardService(deps: Deps): BoardService {
         (before !== undefined || board.version === 0) &&
         (await store.save({ ...bindTilesToCurrentGuests(board, guestSince), pinHash }))
       if (!isSaved) throw new AppError('board-changed', 'Somebody else has changed this board in the meantime.')
+      await pages.reloadTiles()
       await note('board-saved', actor, board.name)
       return shown(await find(board.id))
     },
     async remove(id, actor, adminOf) {
       const board = await find(id)
       await store.remove(id)
+      await pages.reloadTiles()
       await tokens.remove(id, adminOf)
       await note('board-removed', actor, board.name)
     },
-    tryUrl: urls.tryNow,
+    tryUrl: pages.tryUrl,
     access: async (id) => tokens.list(await find(id)),
     async makeAccess(id, { cluster, admin }, actor) {
       const board = await find(id)

@@ -1,8 +1,8 @@
 import type { Runs } from '../../changes/runs/area.ts'
-import type { Config } from '../../config.ts'
 import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { backupStatusOf } from './backups.ts'
@@ -12,12 +12,11 @@ import { createBoardEmbedService } from './embeds.ts'
 import { createBoardService } from './service.ts'
 import { createTileActionService } from './tile-actions.ts'
 import type { BoardTokens } from './tokens.ts'
-import { createUrlChecks } from './url-checks.ts'
 
 type Deps = {
   clock: Clock
   log: Log
-  config: Config
+  pages: PageMonitor
   /** Identifies this build to tablets that stay open during an upgrade. */
   build: string
   store: HouseholdBoardStore
@@ -30,7 +29,7 @@ type Deps = {
 
 /** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createBoardServices(deps: Deps) {
-  const { clock, log, config, build, store, note, registry, runs, devices, tokens } = deps
+  const { clock, log, build, store, note, registry, runs, devices, tokens } = deps
   const seen = (id: string): BoardClusterState | null => {
     const cluster = registry.find(id)
     const poller = cluster?.sharedPoller()
@@ -49,7 +48,7 @@ export function createBoardServices(deps: Deps) {
     embeds,
     tokens,
     guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
-    urls: createUrlChecks({ clock, proxy: config.playedOutside }),
+    pages: deps.pages,
     backups: (id) => backupStatusOf(registry.find(id)?.sharedPoller() ?? null, unixSeconds(clock)),
     presses: createTileActionService({
       clock,

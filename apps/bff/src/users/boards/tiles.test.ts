@@ -1,11 +1,11 @@
-import type { GuestRow, NodeRow, RunImpact, StorageRow, TileSubject } from '@steward/contracts'
+import type { GuestRow, NodeRow, PageCheck, RunImpact, StorageRow, TileSubject } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { tileStateOf } from './tiles.ts'
 
 const now = 1_800_000_000
-const guest = (id: string, more: Partial<GuestRow> = {}) =>
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a tile looks at, and nothing else
-  ({ id, state: 'running', unknown: null, lostWithNode: false, ...more }) as GuestRow
+const guest = (id: string, more: Partial<GuestRow> = {}) => guestRow(Number(id), more)
+const page = (result: PageCheck['state']) => ({ state: result, status: null, since: now - 100 })
 const of = (kind: 'guest' | 'node' | 'storage', id: string): TileSubject => ({ cluster: 'home', kind, id })
 const url = (id: string): TileSubject => ({ cluster: '', kind: 'url', id, isOpened: false })
 
@@ -15,7 +15,9 @@ function state(
 ) {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
   const guests = [
-    guest('1', { webPage: 'https://films.example' }),
+    guest('1', { webPage: 'https://films.example', pageCheck: page('up') }),
+    guest('7', { webPage: 'https://wiki.example', pageCheck: page('down') }),
+    guest('8', { state: 'stopped', beingChanged: true }),
     guest('6', { webPage: null, proposedWebPage: 'https://films.example' }),
     guest('2', { state: 'stopped' }),
     guest('3', { lostWithNode: true, unknown: 'node-offline' }),
@@ -29,12 +31,12 @@ function state(
     readAt,
   }
   return tileStateOf(
-    { watches, isCaredFor },
+    { id: 'tile', name: 'Tile', watches, isCaredFor },
     {
       seen: (cluster) => (cluster === 'home' ? seen : null),
       workOn: () => work,
       stopsNode: () => more.isRebooted ?? false,
-      answers: (address) => (address === 'https://slow.example' ? null : address === 'https://films.example'),
+      pageCheckOf: (id) => page(id.includes('slow') ? 'pending' : id.includes('films') ? 'up' : 'down'),
       backups: () => null,
       now,
     },
@@ -47,6 +49,12 @@ test('the web page of a guest is only requested while it is confirmed', () => {
   expect(pageOf('1', 'https://films.example')).toBe('works')
   expect(pageOf('6', 'https://films.example')).toBe('unknown')
   expect(pageOf('1', 'https://former.example')).toBe('unknown')
+})
+
+test('a tile follows the verdict of its guest', () => {
+  expect(state([of('guest', '7')])).toBe('broken')
+  expect(state([of('guest', '8')])).toBe('cared-for')
+  expect(state([of('guest', '4'), url('https://photos.example')])).toBe('off')
 })
 
 test('a tile shows the worst state of its objects', () => {

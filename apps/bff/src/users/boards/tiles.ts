@@ -1,4 +1,12 @@
-import type { BoardTile, GuestRow, RunImpact, TileState, TileSubject } from '@steward/contracts'
+import type { BoardTile, PageCheck, RunImpact, TileState, TileSubject } from '@steward/contracts'
+import { guestVerdict, type GuestVerdict } from '@steward/verdicts'
+import {
+  ownerOfTileUrl,
+  tilePageId,
+  tilePageTargets,
+  type GuestLookup,
+  type WatchedTile,
+} from '../../pve/web-pages/targets.ts'
 import { oldestLastBackupAt, type BackupWatch } from './backups.ts'
 import type { BoardClusterState } from './cluster-state.ts'
 import { isReplacedGuest } from './replaced-guests.ts'
@@ -9,8 +17,7 @@ type Question = {
   workOn: (subject: TileSubject) => RunImpact['downtime'] | null
   /** Whether a running change has rebooted or shut down the object's node. */
   stopsNode?: (subject: TileSubject) => boolean
-  /** Whether a web address answers; null if not known yet. */
-  answers: (url: string, isOpened: boolean) => boolean | null
+  pageCheckOf: (id: string) => PageCheck
   backups: BackupWatch
   now: number
 }
@@ -21,10 +28,25 @@ const freshSec = 90
 const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
 /** A tile has the worst state of its objects. A broken object that is being repaired counts as under maintenance. */
-export function tileStateOf({ watches, isCaredFor }: Pick<BoardTile, 'watches' | 'isCaredFor'>, question: Question) {
-  const states = watches.map((subject) => stateOfOne(subject, question))
+export function tileStateOf(tile: WatchedTile, question: Question): TileState {
+  const { watches, isCaredFor } = tile
+  const states = watches.map((subject) =>
+    subject.kind === 'url' ? stateOfUrl(subject, tile, question) : stateOfOne(subject, question),
+  )
   const state: TileState = worst.find((one) => states.includes(one)) ?? 'unknown'
   return isCaredFor && state !== 'works' ? 'cared-for' : state
+}
+
+/** When the earliest outage of a tile's guests and URLs began; null if that is not known. */
+export function tileOutageStartOf({ id, watches }: WatchedTile, { seen, pageCheckOf }: Question): number | null {
+  const times = watches.flatMap((subject) => {
+    if (subject.kind === 'guest') return seen(subject.cluster)?.guests.get(subject.id)?.downSince ?? []
+    if (subject.kind !== 'url') return []
+    if (subject.pageOf) return seen(subject.pageOf.cluster)?.guests.get(subject.pageOf.vmid)?.downSince ?? []
+    const { state, since } = pageCheckOf(tilePageId(id, subject))
+    return state === 'down' ? (since ?? []) : []
+  })
+  return times.length === 0 ? null : Math.min(...times)
 }
 
 /** The time of the oldest last backup of its objects; null if one of them has none, as far as is known. */
@@ -39,55 +61,61 @@ export function tileBackupTimeOf({ watches }: Pick<BoardTile, 'watches'>, backup
   )
 }
 
-function stateOfOne(subject: TileSubject, question: Question): TileState {
-  const { seen, workOn, stopsNode = () => false, answers, backups, now } = question
-  if (subject.kind === 'url') {
-    const { pageOf } = subject
-    if (pageOf && seen(pageOf.cluster)?.guests.get(pageOf.vmid)?.webPage !== subject.id) return 'unknown'
-    const works = answers(subject.id, subject.isOpened)
-    return works === null ? 'unknown' : works ? 'works' : 'broken'
+const byGuestVerdict: Record<GuestVerdict['state'], TileState> = {
+  works: 'works',
+  down: 'broken',
+  off: 'off',
+  changing: 'cared-for',
+  unknown: 'unknown',
+}
+const byPageState: Partial<Record<PageCheck['state'], TileState>> = {
+  up: 'works',
+  down: 'broken',
+  starting: 'cared-for',
+}
+
+function stateOfUrl(subject: Extract<TileSubject, { kind: 'url' }>, tile: WatchedTile, question: Question): TileState {
+  const guestOf: GuestLookup = (cluster, vmid) => question.seen(cluster)?.guests.get(vmid)
+  const owner = ownerOfTileUrl(subject, tile.watches, guestOf)
+  if (owner === null) {
+    const isPaused = tilePageTargets(tile, guestOf, question.now).some(({ mode }) => mode === 'paused')
+    // While a guest of the tile does not run, its state is the tile's.
+    return isPaused ? 'off' : (byPageState[question.pageCheckOf(tilePageId(tile.id, subject)).state] ?? 'unknown')
   }
+  const guest = guestOf(owner.cluster, owner.vmid)
+  if (guest?.webPage !== subject.id) return 'unknown'
+  const state = stateOfOne({ cluster: owner.cluster, kind: 'guest', id: owner.vmid }, question)
+  return state === 'works' && guest.pageCheck?.state !== 'up' ? 'unknown' : state
+}
+
+function stateOfOne(subject: TileSubject, question: Question): TileState {
+  const { seen, workOn, stopsNode = () => false, backups, now } = question
   if (subject.kind === 'backup') return backups(subject.cluster)?.jobs.get(subject.id)?.state ?? 'unknown'
   const cluster = seen(subject.cluster)
   if (!cluster || isReplacedGuest(subject) || cluster.readAt === null || now - cluster.readAt > freshSec)
     return 'unknown'
-  const works = worksOf(subject, cluster)
+  const state = stateInCluster(subject, cluster)
   const work = workOn(subject)
   // An object that failed with its node is down, not under maintenance, unless a run switched that node off.
-  if (works === false && isLost(subject, cluster) && !stopsNode(subject)) return 'broken'
+  if (state === 'broken' && isLost(subject, cluster) && !stopsNode(subject)) return 'broken'
   // PVE calls a guest running while it restarts.
   if (work === 'restart' || work === 'off') return 'cared-for'
-  if (works === null) return 'unknown'
-  if (works) return 'works'
-  if (work !== null) return 'cared-for'
-  return subject.kind === 'guest' && cluster.guests.get(subject.id)?.offOnPurpose === 'stopped-by-person'
-    ? 'off'
-    : 'broken'
+  return work !== null && (state === 'broken' || state === 'off') ? 'cared-for' : state
 }
 
 const isLost = ({ kind, id }: TileSubject, { guests, nodes }: BoardClusterState): boolean =>
   kind === 'guest' ? guests.get(id)?.unknown === 'node-offline' : kind === 'node' && nodes.get(id)?.state === 'offline'
 
-/** While a split begins or heals, the cluster misses a node that answers Steward, or has not been asked again yet. */
-const mayRun = ({ node, unknown }: GuestRow, { quorum }: BoardClusterState): boolean =>
-  unknown === 'starting' ||
-  (unknown === 'node-offline' &&
-    (quorum?.views ?? []).some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null)))
-
-/** Whether a tile's object is up; null if unknown. */
-function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: BoardClusterState): boolean | null {
-  const { guests, nodes, storages } = cluster
+function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: BoardClusterState): TileState {
+  const { guests, nodes, storages, quorum } = cluster
   if (kind === 'guest') {
     const guest = guests.get(id)
-    // The guest went off with its node, whatever PVE still reports.
-    if (guest?.lostWithNode) return mayRun(guest, cluster) ? null : false
-    if (cluster.isSuspect?.(id)) return null
-    return guest && guest.unknown === null && guest.state !== 'unknown' ? guest.state === 'running' : null
+    if (!guest || (guest.unknown === null && cluster.isSuspect?.(id))) return 'unknown'
+    return byGuestVerdict[guestVerdict(guest, quorum).state]
   }
   if (kind === 'node') {
     const state = nodes.get(id)?.state ?? 'unknown'
-    return state === 'unknown' ? null : state === 'online'
+    return state === 'unknown' ? 'unknown' : state === 'online' ? 'works' : 'broken'
   }
-  const storage = storages.get(id)
-  return storage?.state === 'available' ? true : null
+  return storages.get(id)?.state === 'available' ? 'works' : 'unknown'
 }

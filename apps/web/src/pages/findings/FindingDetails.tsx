@@ -75,7 +75,9 @@ function Notes({ row }: { row: FindingRow }) {
   const { snooze, onPurpose } = row
   return (
     <>
-      {row.unseenSince !== null && <Notice>{t('findings:unseen')}</Notice>}
+      {row.unseenSince !== null && (
+        <Notice>{t(row.resolvedAt === null ? 'findings:unseen' : 'findings:closedUnseen')}</Notice>
+      )}
       {row.flaps > 0 && <Recurred row={row} />}
       {snooze && (
         <Notice>

@@ -82,6 +82,7 @@ const page = (label: Place, link: LinkOptions): ProblemFix => ({ label: `finding
 const inHardware = new Set([
   'add-firmware-disks',
   'adjust-disk-options',
+  'free-container-disk',
   'give-container-more',
   'give-own-mac',
   'grow-cloud-disk',

@@ -10,7 +10,7 @@ import {
   useClusterId,
   useFindings,
   VotesDiagram,
-  compareFindingsBySeverity,
+  compareFindingsByRank,
 } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
@@ -99,7 +99,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const named = useWithGuestNames()
   const effects = useFindings()
     .rows.filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
-    .toSorted(compareFindingsBySeverity)
+    .toSorted(compareFindingsByRank)
   const node = unreachableNodeOf(row)
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',

@@ -111,3 +111,10 @@ test('among equally grave problems, the one that causes others is the headline',
   const cause = row('b')
   expect(headline(clusterStatus(), [row('a'), cause, row('c', { under: cause.id })], 10).problem?.rule).toBe('b')
 })
+
+test('the headline is an outage before a risk, and a risk before older advice', () => {
+  const rows = [row('tiny', { impact: 'advice', firstSeenAt: -1 }), row('backup', { impact: 'risk' })]
+  expect(headline(clusterStatus(), rows, 10).problem?.rule).toBe('backup')
+  const worse = [...rows, row('disk', { severity: 'critical' }), row('page', { impact: 'outage' })]
+  expect(headline(clusterStatus(), worse, 10).problem?.rule).toBe('page')
+})

@@ -22,9 +22,22 @@ export const guidesGuest = {
     'Start the container on {{node}} with a detailed log:\n$ pct start {{guest}} --debug\nCommon causes: a missing directory of a bind mount, a missing device or bridge, a wrong lxc.* line, a full storage.\nIf the container stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     'Check the log of the last start task.\nStart the guest on {{node}} and check the output:\n$ {{tool}} start {{guest}}\nCommon causes: full storage, missing ISO image or bridge, not enough memory, no quorum.\nIf the guest stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
-  'give-container-more.title': 'Increase memory or disk size',
+  'restart-service.title': 'Restart the service',
+  'restart-service.steps':
+    'Reboot the guest. Steward then waits until the web page answers.\nTo find the cause first, open the console of the guest:\n$ systemctl --failed\n$ journalctl -b -p err\nIf the page has moved, edit the link on the page of the guest.',
+  'allow-page-checks.title': 'Let Steward check the web page',
+  'allow-page-checks.steps':
+    'Check that the link is correct, that its name resolves on Steward’s machine, and that no firewall blocks Steward',
+  'allow-page-checks.steps_approval': 'As an administrator, open the guest and choose “Approve checks” beside its link',
+  'check-tile-page.title': 'Restart the service',
+  'check-tile-page.steps':
+    'Restart the service behind this address.\nIf the page has moved, change its address in the settings of the household board.',
+  'free-container-disk.title': 'Free up space or increase the disk size',
+  'free-container-disk.steps':
+    'Find the largest directories:\n$ pct exec {{guest}} -- du -xh -d 2 /\nDelete files that are not needed, or increase the disk size:\n$ pct resize {{guest}} rootfs +4G',
+  'give-container-more.title': 'Increase memory',
   'give-container-more.steps':
-    'Check the usage in the container:\n$ pct exec {{guest}} -- df -h\n$ pct exec {{guest}} -- ps aux --sort=-rss\nIncrease the memory (in MiB) or the disk size if needed:\n$ pct set {{guest}} --memory 4096\n$ pct resize {{guest}} rootfs +4G',
+    'Check the usage in the container:\n$ pct exec {{guest}} -- ps aux --sort=-rss\nIncrease the memory (in MiB) if needed:\n$ pct set {{guest}} --memory 4096',
   'free-guest-disk.title': 'Free up space or resize the disk',
   'free-guest-disk.steps':
     'In the guest, find what takes the space:\n$ df -h\n$ du -xh / | sort -h | tail -n 20\nIf nothing can be removed, resize the disk on the page of the guest. On {{node}}:\n$ qm resize {{guest}} scsi0 +10G\nThen extend the partition and the file system in the guest.',

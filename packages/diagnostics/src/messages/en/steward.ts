@@ -17,6 +17,11 @@ export const steward = {
   'board-device-locked.detail':
     'The key of {{device}} changes at each visit. An old one was used, so there is a copy, or the browser was restored from a backup.',
   'board-device-locked.cost': 'The device does not show its household board',
+  'board-page-down.title': 'Web page on a household board down',
+  'board-page-down.says': '{{target}}: web page answers {{status}}',
+  'board-page-down.says_silent': '{{target}}: web page does not answer',
+  'board-page-down.detail': '{{url}} failed three checks in a row',
+  'board-page-down.cost': 'The household board shows that the service does not work',
   'steward-disk-full.title': 'Steward’s disk full',
   'steward-disk-full.says': 'Steward’s own disk is full',
   'steward-disk-full.detail': 'The disk that holds {{path}} has no free space',

@@ -21,9 +21,20 @@ export const guidesGuest = {
     '在 {{node}} 上启动容器并输出详细日志：\n$ pct start {{guest}} --debug\n常见原因：绑定挂载的目录不存在、缺少设备或网桥、lxc.* 配置行有误、存储已满。\n如果容器是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     '检查最近一次启动任务的日志。\n在 {{node}} 上启动客户机并检查输出：\n$ {{tool}} start {{guest}}\n常见原因：存储已满、缺少 ISO 镜像或网桥、内存不足、无仲裁。\n如果客户机是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
-  'give-container-more.title': '增加内存或磁盘大小',
+  'restart-service.title': '重启服务',
+  'restart-service.steps':
+    '重启客户机。Steward 随后会等待网页响应。\n如需先查找原因，请打开客户机的控制台：\n$ systemctl --failed\n$ journalctl -b -p err\n如果网页地址已变更，请在客户机页面编辑链接。',
+  'allow-page-checks.title': '让 Steward 检查网页',
+  'allow-page-checks.steps': '请确认链接正确、域名能在 Steward 所在的主机上解析，且防火墙未阻止 Steward',
+  'allow-page-checks.steps_approval': '以管理员身份打开客户机，在链接旁选择“批准检查”',
+  'check-tile-page.title': '重启服务',
+  'check-tile-page.steps': '重启此地址对应的服务。\n如果网页地址已变更，请在家庭看板的设置中修改。',
+  'free-container-disk.title': '释放空间或增加磁盘大小',
+  'free-container-disk.steps':
+    '查找最大的目录：\n$ pct exec {{guest}} -- du -xh -d 2 /\n删除不需要的文件，或增加磁盘大小：\n$ pct resize {{guest}} rootfs +4G',
+  'give-container-more.title': '增加内存',
   'give-container-more.steps':
-    '检查容器内的占用：\n$ pct exec {{guest}} -- df -h\n$ pct exec {{guest}} -- ps aux --sort=-rss\n如有需要，增加内存（MiB）或磁盘大小：\n$ pct set {{guest}} --memory 4096\n$ pct resize {{guest}} rootfs +4G',
+    '检查容器内的占用：\n$ pct exec {{guest}} -- ps aux --sort=-rss\n如有需要，增加内存（MiB）：\n$ pct set {{guest}} --memory 4096',
   'free-guest-disk.title': '释放空间或调整磁盘大小',
   'free-guest-disk.steps':
     '在客户机内查找占用空间的文件：\n$ df -h\n$ du -xh / | sort -h | tail -n 20\n如果无法删除，请在客户机页面调整磁盘大小。在 {{node}} 上：\n$ qm resize {{guest}} scsi0 +10G\n然后在客户机内扩展分区和文件系统。',

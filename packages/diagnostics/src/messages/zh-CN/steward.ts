@@ -20,6 +20,11 @@ export const steward = translationOf<typeof english>()({
   'board-device-locked.detail':
     '{{device}} 的密钥在每次打开时都会更换。旧密钥被再次使用，说明存在副本，或浏览器是从备份还原的。',
   'board-device-locked.cost': '该设备不显示家庭看板',
+  'board-page-down.title': '家庭看板上的网页不可用',
+  'board-page-down.says': '{{target}}：网页返回 {{status}}',
+  'board-page-down.says_silent': '{{target}}：网页无响应',
+  'board-page-down.detail': '{{url}} 连续三次检查失败',
+  'board-page-down.cost': '家庭看板显示该服务不可用',
   'steward-disk-full.title': 'Steward 的磁盘已满',
   'steward-disk-full.says': 'Steward 自身的磁盘已满',
   'steward-disk-full.detail': '{{path}} 所在的磁盘没有可用空间',

@@ -14,6 +14,7 @@ export const guestLostInRestore = defineRule({
   settings: {},
   atOnce: true,
   onlyInTests: 'a simulated world has no changes of Steward',
+  impact: 'outage',
   fix: 'restore-other-backup',
   check: ({ removedGuests }) =>
     removedGuests.value

@@ -13,6 +13,7 @@ export const guestNotRestored = defineRule({
   settings: {},
   atOnce: true,
   onlyInTests: 'a simulated world has no changes of Steward',
+  impact: 'outage',
   fix: 'restore-removed-guest',
   check: ({ removedGuests }) =>
     removedGuests.value

@@ -17,6 +17,7 @@ export const cloudInitDiskTiny = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'grow-cloud-disk',
   check: (facts) =>
     cloudInitVmsOf(facts).flatMap((item) => {

@@ -10,6 +10,7 @@ export const cloudInitGatewayMissing = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'mend-cloud-init-network',
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {

@@ -14,6 +14,7 @@ export const cloudInitGatewayOutside = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'mend-cloud-init-network',
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {

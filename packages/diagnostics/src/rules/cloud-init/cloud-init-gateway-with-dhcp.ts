@@ -21,6 +21,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'mend-cloud-init-network',
   check: (facts) => {
     const driven = new Set(cloudInitVmsOf(facts).map(({ guest }) => guest.id))

@@ -9,6 +9,7 @@ export const cloudInitLoginMissing = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'set-cloud-init-login',
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
   check: (facts) =>

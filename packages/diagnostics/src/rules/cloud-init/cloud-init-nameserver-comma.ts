@@ -11,6 +11,7 @@ export const cloudInitNameserverComma = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'mend-cloud-init-network',
   check: (facts) => joined(facts).map(({ item }) => guestMatch(item, ['nameserver'])),
 })

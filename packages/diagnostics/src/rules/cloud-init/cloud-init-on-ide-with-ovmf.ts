@@ -9,6 +9,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'move-cloud-init-drive',
   check: (facts) =>
     cloudInitVmsOf(facts)

@@ -13,6 +13,7 @@ export const containerMemoryFull = defineRule({
   settings: { full: { unit: 'percent', home: 95, production: 92, min: 50, max: 100 } },
   confirmSec: 600,
   fix: 'give-container-more',
+  whenAbsent: ({ guest }) => (guest?.state === 'running' ? 'gone' : 'obsolete'),
   check: ({ guestUsage }, { settings }) =>
     guestUsage.value.flatMap((guest) => {
       const percent =

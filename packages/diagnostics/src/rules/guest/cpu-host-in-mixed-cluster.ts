@@ -14,6 +14,7 @@ export const cpuHostInMixedCluster = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes'],
+  impact: 'advice',
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => {

@@ -32,8 +32,10 @@ export const guestAgentSilent = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
+  impact: 'advice',
   fix: 'install-guest-agent',
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
+  whenAbsent: ({ guest }) => (guest?.state === 'running' ? 'gone' : 'obsolete'),
   check: (facts, { now }) => {
     const silent = silentOf(facts.agents)
     if (silent.size === 0) return []

@@ -16,6 +16,7 @@ export const guestVgaSerialWithoutSerial = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'add-serial-console',
   check: (facts) =>
     portMissing(facts).map(({ item, held: port }) => guestMatch(item, ['vga', port], { params: { port } })),

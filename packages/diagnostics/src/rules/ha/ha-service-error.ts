@@ -10,6 +10,7 @@ export const haServiceError = defineRule({
   effects: { warns: ['starts-guest', 'rolls-back-snapshot'] },
   needs: ['ha'],
   lasting: true,
+  impact: 'outage',
   fix: 'clear-ha-error',
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#ha_manager_error_recovery',
   check: ({ ha }) =>

@@ -15,6 +15,7 @@ export const nodeHangs = defineRule({
   atOnce: true,
   // A node that is off looks the same until a connection attempt has failed.
   confirmSec: 2,
+  impact: 'outage',
   fix: 'repair-service',
   onlyInTests: 'reading once beside a node that hangs waits for minutes',
   check: ({ quorum, nodes, guests, storages }) =>

@@ -32,6 +32,7 @@ export const nodeOffline = defineRule({
           subject: nodeSubject(name),
           unsure: mayLive(name, quorum),
           severity: wanted.length > 0 ? ('critical' as const) : ('warning' as const),
+          ...(wanted.length > 0 && { impact: 'outage' as const }),
           params: {
             node: name,
             wanted: wanted.length,

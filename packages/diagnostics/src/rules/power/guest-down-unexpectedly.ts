@@ -3,7 +3,7 @@ import { isPveTrue } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 import { isConsoleTask, taskMayLockGuest } from '../../helpers/task-kinds.ts'
 
 /**
@@ -13,8 +13,8 @@ import { isConsoleTask, taskMayLockGuest } from '../../helpers/task-kinds.ts'
 const slowSec = 600
 
 /**
- * Reports a guest that should start with its node and that no user has stopped. It either stopped by itself or was
- * never started.
+ * Reports a guest that no user has stopped, and that starts at boot or has a web page or a tile. It either stopped by
+ * itself or was never started.
  */
 export const guestDownUnexpectedly = defineRule({
   id: 'guest-down-unexpectedly',
@@ -24,15 +24,16 @@ export const guestDownUnexpectedly = defineRule({
   needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
   // During a restart, the guest is off for a few seconds after the task has ended.
   confirmSec: 120,
+  impact: 'outage',
   fix: 'look-at-start',
   check: ({ guests, guestConfigs, nodes, tasks, observed }, { passed }) => {
     const bootedAt = new Map(nodes.value.map(({ name, startedAt }) => [name, startedAt]))
-    return guests.value.flatMap((guest) => {
+    return guestsDownFor('stopped', guests).flatMap((guest) => {
       // HA decides for itself which guests run, and the HA rules cover those.
-      if (guest.state !== 'stopped' || guest.offOnPurpose !== null || guest.ha !== null) return []
+      if (guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
-      const wanted = config !== undefined && isPveTrue(config.value.values['onboot'])
-      if (!config || !wanted) return []
+      const startsAtBoot = isPveTrue(config?.value.values['onboot'])
+      if (!config || (!startsAtBoot && (guest.downSince === null || guest.lostWithNode))) return []
       const offSince = observed.value.stateSince.get(`${guest.id}:stopped`) ?? guests.readAt
       if (hasTask(guest, { tasks, observed, offSince })) return []
       const lastWork = lastWorkOn(guest, tasks, offSince)
@@ -49,6 +50,7 @@ export const guestDownUnexpectedly = defineRule({
           params: {
             ...guestParams(guest),
             ...(guest.kind === 'lxc' && { context: 'container' }),
+            ...(!startsAtBoot && { context: 'service' }),
             ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }),
           },
           evidence: [

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /** PVE reports a frozen VM as running, because its QEMU process still exists. */
 export const guestFrozen = defineRule({
@@ -10,13 +10,12 @@ export const guestFrozen = defineRule({
   effects: 'none',
   needs: ['guests', 'qemuAnswers'],
   secondReading: true,
+  impact: 'outage',
   fix: 'end-frozen-guest',
   check: ({ guests, qemuAnswers }) =>
-    guests.value.flatMap((guest) => {
+    guestsDownFor('frozen', guests).flatMap((guest) => {
       const answer = qemuAnswers.read.get(guest.id)
-      if (guest.state !== 'running' || guest.unknown !== null || answer?.value !== false) return []
-      // A check from before the guest started was about a different process.
-      if (guest.startedAt !== null && answer.readAt < guest.startedAt) return []
+      if (!answer) return []
       return [
         {
           subject: guestSubject(guest),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /** QEMU has met an error from which it cannot recover; only a restart of the guest helps. */
 export const guestInternalError = defineRule({
@@ -10,13 +10,12 @@ export const guestInternalError = defineRule({
   effects: 'none',
   needs: ['guests'],
   atOnce: true,
+  impact: 'outage',
   fix: 'restart-broken-guest',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'internal-error')
-      .map((guest) => ({
-        subject: guestSubject(guest),
-        params: guestParams(guest),
-        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
-      })),
+    guestsDownFor('internal-error', guests).map((guest) => ({
+      subject: guestSubject(guest),
+      params: guestParams(guest),
+      evidence: [evidenceFrom(guests, 'state', guest.rawState)],
+    })),
 })

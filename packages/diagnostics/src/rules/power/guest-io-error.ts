@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /**
  * QEMU pauses a guest whose disk cannot be written, usually because its storage is full. No data is lost as long as the
@@ -13,13 +13,12 @@ export const guestIoError = defineRule({
   effects: { warns: ['takes-snapshot'] },
   needs: ['guests'],
   atOnce: true,
+  impact: 'outage',
   fix: 'resume-after-io-error',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'io-error')
-      .map((guest) => ({
-        subject: guestSubject(guest),
-        params: guestParams(guest),
-        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
-      })),
+    guestsDownFor('io-error', guests).map((guest) => ({
+      subject: guestSubject(guest),
+      params: guestParams(guest),
+      evidence: [evidenceFrom(guests, 'state', guest.rawState)],
+    })),
 })

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isPveTrue } from '@steward/pve-format'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /**
  * Reports a guest that was running when its node failed, and that will not be restarted because it neither starts at
@@ -14,10 +14,11 @@ export const guestLostWithNode = defineRule({
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
   atOnce: true,
+  impact: 'outage',
   fix: 'look-at-start',
   check: ({ guests, guestConfigs }) =>
-    guests.value.flatMap((guest) => {
-      if (guest.state !== 'stopped' || !guest.lostWithNode || guest.ha !== null) return []
+    guestsDownFor('stopped', guests).flatMap((guest) => {
+      if (!guest.lostWithNode || guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
       if (!config || isPveTrue(config.value.values['onboot'])) return []
       return [

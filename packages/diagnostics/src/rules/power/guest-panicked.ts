@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /** The guest's pvpanic device has reported a crash of its kernel. */
 export const guestPanicked = defineRule({
@@ -10,13 +10,12 @@ export const guestPanicked = defineRule({
   effects: 'none',
   needs: ['guests'],
   atOnce: true,
+  impact: 'outage',
   fix: 'restart-broken-guest',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'guest-panicked')
-      .map((guest) => ({
-        subject: guestSubject(guest),
-        params: guestParams(guest),
-        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
-      })),
+    guestsDownFor('guest-panicked', guests).map((guest) => ({
+      subject: guestSubject(guest),
+      params: guestParams(guest),
+      evidence: [evidenceFrom(guests, 'state', guest.rawState)],
+    })),
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /**
  * A paused guest without a lock was paused on purpose, or by an incomplete migration. Backups briefly pause stopped
@@ -15,8 +15,8 @@ export const guestPaused = defineRule({
   confirmSec: 900,
   fix: 'resume-or-stop',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'paused' && guest.lock === null)
+    guestsDownFor('paused', guests)
+      .filter((guest) => guest.lock === null)
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /** Backups start a stopped VM in the "prelaunch" state. The state only persists if a start has failed. */
 export const guestPrelaunch = defineRule({
@@ -12,8 +12,8 @@ export const guestPrelaunch = defineRule({
   confirmSec: 600,
   fix: 'resume-or-stop',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'prelaunch' && guest.lock === null)
+    guestsDownFor('prelaunch', guests)
+      .filter((guest) => guest.lock === null)
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /** The system has shut down but the QEMU process remains: it still takes memory, and PVE calls the guest running. */
 export const guestShutInside = defineRule({
@@ -10,10 +10,11 @@ export const guestShutInside = defineRule({
   effects: 'none',
   needs: ['guests'],
   confirmSec: 300,
+  impact: 'outage',
   fix: 'end-shut-guest',
   check: ({ guests }) =>
-    guests.value
-      .filter((guest) => guest.state === 'shutdown' && guest.lock === null)
+    guestsDownFor('shutdown', guests)
+      .filter((guest) => guest.lock === null)
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),

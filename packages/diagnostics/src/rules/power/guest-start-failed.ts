@@ -15,6 +15,7 @@ export const guestStartFailed = defineRule({
   needs: ['tasks', 'guests'],
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
   lasting: true,
+  impact: 'outage',
   fix: 'look-at-start',
   check: ({ tasks, guests }, { now, settings }) =>
     guests.value.flatMap((guest) => {

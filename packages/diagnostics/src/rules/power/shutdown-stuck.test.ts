@@ -85,3 +85,11 @@ test('ignores tasks of offline nodes, other types of tasks, and guests that are 
 test('handles a task of an unknown guest', () => {
   expect(subjectsOf(shutdownStuck, facts(waiting(300, { subject: '999' })))).toEqual([])
 })
+
+test('a slow reboot does not hang, nor does one whose guest has started again', () => {
+  const reboot = (seconds: number) => facts(waiting(seconds, { type: 'vzreboot' }))
+  expect(subjectsOf(shutdownStuck, reboot(50))).toEqual([])
+  expect(subjectsOf(shutdownStuck, reboot(90))).toEqual(['guest/101'])
+  const guests = testReading([guest(101, { startedAt: now - 20 })])
+  expect(subjectsOf(shutdownStuck, { ...reboot(90), guests })).toEqual([])
+})

@@ -4,6 +4,9 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { findIgnoredShutdown } from '../../helpers/ignored-shutdown.ts'
 
+/** The task of a reboot goes on after the guest has shut down, and a poll may miss the moment in which it is off. */
+const rebootSec = 90
+
 /**
  * PVE gives up on a shutdown after 60 s, and only its task list shows that. The problem therefore remains until the
  * guest has been stopped, restarted or shut down.
@@ -26,7 +29,9 @@ export const shutdownStuck = defineRule({
       const last = findIgnoredShutdown(guest, tasks.value)
       if (!last) return []
       const waited = now - last.startedAt
-      if (!passed(last.startedAt, settings.patience) || waited > settings.told * 3600) return []
+      const isRebooting = last.state === 'running' && last.type.endsWith('reboot')
+      const patience = isRebooting ? Math.max(settings.patience, rebootSec) : settings.patience
+      if (!passed(last.startedAt, patience) || waited > settings.told * 3600) return []
       return [
         {
           subject: guestSubject(guest),

@@ -17,6 +17,7 @@ export const quorumLost = defineRule({
   needs: ['quorum'],
   wants: ['ha'],
   atOnce: true,
+  impact: 'outage',
   fix: 'restore-quorum',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_quorum',
   check: ({ quorum, ha }, { passed }) => {

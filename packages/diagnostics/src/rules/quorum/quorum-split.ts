@@ -16,6 +16,7 @@ export const quorumSplit = defineRule({
   atOnce: true,
   // A node that has just failed may have responded a moment before. Each node is polled again within three seconds.
   confirmSec: 3,
+  impact: 'outage',
   fix: 'heal-split',
   check: ({ quorum }) => {
     const { state } = quorum.value

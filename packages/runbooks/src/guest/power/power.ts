@@ -26,11 +26,17 @@ import {
 import { isLockHeldByCleanUp } from '../shared/lock-file.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { readVmStateStorage, type VmStateStorage } from '../snapshot/vmstate.ts'
+import { awaitPageStep } from './await-page.ts'
 
 export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
 export type PowerAction = (typeof powerActions)[number]
 
-const Input = z.object({ vmid: Vmid, action: z.enum(powerActions) })
+const Input = z.object({
+  vmid: Vmid,
+  action: z.enum(powerActions),
+  /** A start or reboot only succeeds once the guest's confirmed web page answers. */
+  awaitPage: z.boolean().optional(),
+})
 type Readings = GuestReadings & {
   agent: 'answers' | 'silent' | 'not-asked' | null
   /** A running task that holds the guest's lock file: any other request would fail after ten seconds. */
@@ -39,6 +45,8 @@ type Readings = GuestReadings & {
   atWorkSec: number | null
   /** Only for hibernating. */
   state?: VmStateStorage
+  /** Only with `awaitPage`. */
+  webPage?: string | null
 }
 
 type Way = {
@@ -145,7 +153,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-power',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  async read({ vmid, action }, pve) {
+  async read({ vmid, action, awaitPage }, pve) {
     const readings = await readGuest(vmid, pve)
     const asks = action === 'shutdown' || action === 'reboot'
     const { guest } = readings
@@ -155,6 +163,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
       ...readings,
       agent: asks ? await pve.guest.agent(guest) : null,
       atWork,
+      ...(awaitPage && { webPage: action === 'start' || action === 'reboot' ? pve.guestUpdate.webPage(vmid, '') : null }),
       // The node's clock may be ahead.
       atWorkSec: atWork && Math.max(0, pve.now() - atWork.startedAt),
       ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readVmStateStorage(guest, pve) }),
@@ -169,6 +178,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   steps({ action }, readings) {
     const guest = requireGuest(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
+    if (readings.webPage) return [step, awaitPageStep(guest.vmid, readings.webPage)]
     // Steward cannot see itself paused.
     return [readings.self && action === 'pause' ? { ...step, provenByTask: true, verify: async () => null } : step]
   },
@@ -222,6 +232,7 @@ function checksFor(action: PowerAction, readings: Readings, guest: GuestNow): Ru
   return [
     ...(starts || action === 'hibernate' ? [quorateCheck(readings)] : []),
     ...notTemplateChecks(readings),
+    ...(readings.webPage === null ? [warn('web-page', say('power.no-page'))] : []),
     ...configLockChecks(readings, lockedAllowed(action, guest)),
     ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(readings)),
     // PVE would shut the container down first and then find that it cannot start it.

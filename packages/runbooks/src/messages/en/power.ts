@@ -77,6 +77,10 @@ export const power = {
   'card.long-name':
     '{{card}}: PVE cannot use VLAN tag {{tag}}, because the interface name {{port}}.{{tag}} is too long. Make bridge {{bridge}} on {{node}} VLAN aware.',
   'power.passthrough': 'Cannot be hibernated: the state of passed-through devices cannot be saved ({{devices}})',
+  'power.await-page': 'Wait until {{url}} answers',
+  'power.page-answers': 'The web page answers again: {{url}}',
+  'power.page-still-down': 'The guest runs, but {{url}} still fails. Open its console to find the cause.',
+  'power.no-page': 'No web page is checked afterwards. That needs a start or reboot, and a link that Steward checks.',
   'power.is-off': 'Guest is stopped',
   'power.on-already': 'Guest is already running, nothing will be changed',
   'power.off-already': 'Guest is already stopped, nothing will be changed',

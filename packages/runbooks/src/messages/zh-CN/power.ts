@@ -73,6 +73,10 @@ export const power = translationOf<typeof english>()({
   'card.long-name':
     '{{card}}：接口名称 {{port}}.{{tag}} 过长，PVE 无法使用 VLAN 标签 {{tag}}。请为 {{node}} 上的网桥 {{bridge}} 启用 VLAN 感知。',
   'power.passthrough': '无法休眠：直通设备的状态无法保存（{{devices}}）',
+  'power.await-page': '等待 {{url}} 响应',
+  'power.page-answers': '网页已恢复响应：{{url}}',
+  'power.page-still-down': '客户机正在运行，但 {{url}} 仍不可用。请打开控制台查找原因。',
+  'power.no-page': '之后不会检查网页。只有启动或重启，且 Steward 已在检查该链接时才会检查。',
   'power.is-off': '客户机已停止',
   'power.on-already': '客户机已在运行，不做更改',
   'power.off-already': '客户机已停止，不会进行任何更改',

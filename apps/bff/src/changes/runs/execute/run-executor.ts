@@ -78,6 +78,8 @@ export type RunExecutor = {
   all(): RunRecord[]
   /** The nodes of a cluster that runs are rebooting or shutting down. */
   stoppingNodes: ReturnType<typeof createStoppingNodes>
+  /** Whether a run that may interrupt this guest is working on it or on its node. */
+  interrupts(cluster: string, guest: { id: string; node: string }): boolean
   /** Checks every waiting run again: a user has signed in, a pause has ended, or PVE may be back. */
   wake(): void
   /** Called before a run's first step. */
@@ -294,6 +296,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     live: (id) => held.get(id)?.record ?? null,
     all,
     stoppingNodes: createStoppingNodes(all),
+    interrupts(cluster, guest) {
+      for (const { record, plan } of held.values()) {
+        if (record.state !== 'running' || plan.impact.downtime === 'none' || record.cluster !== cluster) continue
+        const { kind, id } = plan.subject
+        if (kind === 'guest' ? id === guest.id : kind === 'node' && id === guest.node) return true
+      }
+      return false
+    },
     wake() {
       for (const { record, plan } of held.values())
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Migration } from 'kysely/migration'
 import { createGuestIdentities } from './create-guest-identities.ts'
 import { createGuestUpdates } from './create-guest-updates.ts'
+import { createPageChecks } from './create-page-checks.ts'
 import { createRestoreTests } from './create-restore-tests.ts'
 import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
@@ -240,4 +241,5 @@ export const migrations: Record<string, Migration> = {
   '0026-restore-tests': { up: createRestoreTests },
   '0027-recurring-schedules': { up: addRecurringSchedules },
   '0028-guest-updates': { up: createGuestUpdates },
+  '0029-page-checks': { up: createPageChecks },
 }

@@ -89,7 +89,7 @@ export const notifications = {
   limited: 'limited to clusters, areas or tags',
   every_one: 'every minute',
   every_other: 'every {{count}} minutes',
-  quiet: 'Quiet hours: only critical problems',
+  quiet: 'Quiet hours: only outages and critical problems',
   quietFrom: 'From',
   quietTo: 'Until',
   repeat: 'Repeat critical problems',

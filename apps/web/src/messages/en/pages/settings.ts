@@ -142,6 +142,7 @@ export const settings = {
   'action-board-pressed': 'pressed on a household board',
   'action-board-pin-locked': 'too many wrong PINs on a household board',
   'action-board-token-made': 'API token for a household board created',
+  'action-web-page-approved': 'Checks of a web page approved',
   'action-board-token-pasted': 'API token for a household board entered',
   'action-board-embed-created': 'address of a household board created',
   'action-board-embed-removed': 'address of a household board removed',

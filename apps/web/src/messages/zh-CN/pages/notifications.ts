@@ -89,7 +89,7 @@ export const notifications = translationOf<typeof en>()({
   tagsHint: '可选，多个标签用空格分隔',
   limited: '仅限部分集群、类别或标签',
   every_other: '每 {{count}} 分钟',
-  quiet: '免打扰时段：仅报告严重问题',
+  quiet: '免打扰时段：仅报告服务中断和严重问题',
   quietFrom: '从',
   quietTo: '至',
   repeat: '重复报告严重问题',

@@ -140,6 +140,7 @@ export const settings = translationOf<typeof english>()({
   'action-board-pressed': '在家庭看板上操作',
   'action-board-pin-locked': '家庭看板上 PIN 错误次数过多',
   'action-board-token-made': '已为家庭看板创建 API 令牌',
+  'action-web-page-approved': '已批准检查网页',
   'action-board-token-pasted': '已为家庭看板填写 API 令牌',
   'action-board-embed-created': '已创建家庭看板的地址',
   'action-board-embed-removed': '已移除家庭看板的地址',

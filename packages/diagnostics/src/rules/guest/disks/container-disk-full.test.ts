@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, testReading, subjectsOf } from '../../../testing/inputs.ts'
+import { config, keyedTestReadings, findingsOf, guest, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { containerDiskFull } from './container-disk-full.ts'
 
 const facts = (used: number | null, max: number | null, more = {}) => ({
@@ -30,4 +30,13 @@ test('handles unknown, zero and negative values', () => {
     [-5, 100],
   ] as const)
     expect(subjectsOf(containerDiskFull, facts(used, max))).toEqual([])
+})
+
+test.each([
+  ['local:100/vm-100-disk-0.raw', { severity: 'critical', impact: 'outage', params: { percent: 100 } }],
+  ['tank:subvol-100-disk-0', { severity: 'warning', impact: 'risk', params: { percent: 93 } }],
+])('93 percent of %s is %j, because only ext4 has a reserve', (rootfs, expected) => {
+  const given = facts(0.932e9, 1e9)
+  const guestConfigs = keyedTestReadings({ [String(given.guestUsage.value[0]?.id)]: config({ rootfs }) })
+  expect(findingsOf(containerDiskFull, { ...given, guestConfigs })).toMatchObject([expected])
 })

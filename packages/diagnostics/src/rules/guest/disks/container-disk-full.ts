@@ -1,5 +1,7 @@
+import type { GuestRow } from '@steward/contracts'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
+import { isMissingInput, type RuleInputs } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { percentOf } from '../../../helpers/numbers.ts'
 
@@ -10,21 +12,26 @@ export const containerDiskFull = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guestUsage'],
+  wants: ['guestConfigs'],
   settings: {
     filling: { unit: 'percent', home: 90, production: 85, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
   },
   confirmSec: 300,
-  fix: 'give-container-more',
-  check: ({ guestUsage }, { settings }) =>
+  fix: 'free-container-disk',
+  whenAbsent: ({ guest, inputs: { guestUsage } }) =>
+    !isMissingInput(guestUsage) && guestUsage.value.some(({ id, diskUsed }) => id === guest?.id && diskUsed !== null)
+      ? 'gone'
+      : 'unchecked',
+  check: ({ guestUsage, guestConfigs }, { settings }) =>
     guestUsage.value.flatMap((guest) => {
-      const percent =
-        guest.kind === 'lxc' && guest.state === 'running' ? percentOf(guest.diskUsed, guest.diskMax) : null
+      const percent = guest.kind === 'lxc' && guest.state === 'running' ? usedPercentOf(guest, guestConfigs) : null
       if (percent === null || percent < settings.filling) return []
       return [
         {
           subject: guestSubject(guest, 'disk'),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          ...(percent >= 100 && { impact: 'outage' as const }),
           params: { ...guestParams(guest), percent: Math.floor(percent) },
           evidence: [
             evidenceFrom(guestUsage, 'disk', guest.diskUsed),
@@ -34,3 +41,14 @@ export const containerDiskFull = defineRule({
       ]
     }),
 })
+
+/**
+ * The usage as `df` in the container shows it. Unless the disk is a subvolume, it has ext4, which reserves 5 % for the
+ * node's root and 2 %, up to 16 MiB, for itself. PVE counts both as free.
+ */
+function usedPercentOf({ id, diskUsed, diskMax }: GuestRow, configs: RuleInputs['guestConfigs']): number | null {
+  const rootfs = isMissingInput(configs) ? undefined : configs.read.get(id)?.value.values['rootfs']
+  if (diskMax === null || !/\b(vm|base)-\d+-disk/.test(rootfs ?? '')) return percentOf(diskUsed, diskMax)
+  const percent = percentOf(diskUsed, diskMax * 0.945 - Math.min(diskMax * 0.025, 16 * 1024 ** 2))
+  return percent && Math.min(100, percent)
+}

@@ -14,6 +14,7 @@ export const efiDiskMissing = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
+  impact: 'advice',
   fix: 'add-firmware-disks',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_bios_and_uefi',
   check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['bios', 'efidisk0'])),

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { memoizeByObject } from '../../../engine/memoize.ts'
-import type { GuestAgentStatus, RuleInput, InputReading } from '../../../engine/rule-input.ts'
+import { isMissingInput, type GuestAgentStatus, type RuleInput, type InputReading } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { gib, percentOf } from '../../../helpers/numbers.ts'
 
@@ -29,6 +29,10 @@ export const guestFilesystemFull = defineRule({
     nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
   },
   fix: 'free-guest-disk',
+  whenAbsent({ guest, inputs: { agents } }) {
+    const agent = guest?.state === 'running' && !isMissingInput(agents) ? agents.read.get(guest.id) : undefined
+    return agent?.value.fileSystems && agent.readAt >= (guest?.startedAt ?? 0) ? 'gone' : 'unchecked'
+  },
   check: ({ guests, agents }, { settings }) => {
     const filling = fillingOf(agents).filter(({ percent }) => percent >= settings.filling)
     if (filling.length === 0) return []
@@ -41,6 +45,7 @@ export const guestFilesystemFull = defineRule({
         {
           subject: guestSubject(guest, mount),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          ...(percent >= 100 && { impact: 'outage' as const }),
           params: { ...guestParams(guest), mount, percent: Math.floor(percent), free: gib(max - used) },
           evidence: [
             evidenceFrom(agent, `used-bytes of ${mount}`, used),

@@ -1,8 +1,10 @@
 import { createServer, type Server } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
-import { eventually, testClock } from '../../testing/steward.ts'
-import { createUrlChecks } from './url-checks.ts'
+import { requestPage, toUrlTestReply } from './request.ts'
+
+const tryNow = async (page: string, isOpened: boolean) =>
+  toUrlTestReply(await requestPage(page, isOpened ? 'any' : 'none', null))
 
 let service: Server
 let status = 200
@@ -17,7 +19,6 @@ beforeAll(async () => {
 afterAll(() => void service.close())
 
 test('a private address is requested only after it was allowed', async () => {
-  const { tryNow } = createUrlChecks({ clock: testClock(), proxy: null })
   expect((await tryNow(url, false)).result).toBe('closed')
   expect((await tryNow(url.replace('http:', 'https:'), false)).result).toBe('closed')
   expect(await tryNow(url, true)).toEqual({ result: 'answers', told: '200' })
@@ -27,7 +28,6 @@ test('a private address is requested only after it was allowed', async () => {
 })
 
 test('a service that asks for a sign-in or redirects counts as working, and redirects are not followed', async () => {
-  const { tryNow } = createUrlChecks({ clock: testClock(), proxy: null })
   for (const [answer, result] of [
     [401, 'answers'],
     [302, 'answers'],
@@ -39,20 +39,9 @@ test('a service that asks for a sign-in or redirects counts as working, and redi
   }
 })
 
-test('an address is broken after two failures, and unknown without a recent check', async () => {
-  const clock = testClock()
-  const { answers } = createUrlChecks({ clock, proxy: null })
-  const becomes = (expected: boolean | null) => eventually(() => answers(url, true) === expected, `${expected}`)
-  status = 200
-  expect(answers(url, true)).toBe(null)
-  await becomes(true)
-  status = 500
-  clock.jump(21)
-  expect(answers(url, true)).toBe(true)
-  await eventually(() => {
-    clock.jump(1)
-    return answers(url, true) === false
-  }, 'the outage')
-  clock.jump(300)
-  expect(answers(url, true)).toBe(null)
+test('a page that may only be at its guest’s addresses is not requested elsewhere, also by name', async () => {
+  for (const page of [url, url.replace('127.0.0.1', 'localhost')]) {
+    expect(await requestPage(page, ['127.0.0.2'], null)).toMatchObject({ isRefused: true, status: null })
+    expect(await requestPage(page, ['127.0.0.1'], null)).toMatchObject({ isRefused: false, status })
+  }
 })

@@ -1,0 +1,92 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { PageCheck, UrlTestReply } from '@steward/contracts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import type { PageCheckStore } from '../../data/store/tables/page-checks.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import { createPageChecker } from './checker.ts'
+import { requestPage, toUrlTestReply, type PageResponse } from './request.ts'
+import { guestPageTarget, tilePageTargets, type GuestLookup, type WatchedTile } from './targets.ts'
+
+/** The tiles of an unsaved board are checked for this long after its last preview. */
+const previewMs = 60_000
+
+/** Checks the confirmed web pages of guests and the URLs on boards, whether or not anybody is looking. */
+export type PageMonitor = {
+  checkDue(): Promise<void>
+  /** null if the guest has no confirmed page. */
+  checkGuestNow(cluster: string, vmid: string): Promise<PageResponse | null>
+  resultOf: (id: string) => PageCheck
+  tryUrl: (url: string, isOpened: boolean) => Promise<UrlTestReply>
+  isOnBoard(cluster: string, vmid: string): boolean
+  /** Must be called after a board was saved or removed. */
+  reloadTiles(): Promise<void>
+  preview(tiles: readonly WatchedTile[]): void
+  ruleInput(): InternalRuleInput['tilePages']
+}
+
+type Deps = {
+  clock: Clock
+  proxy: string | null
+  store: PageCheckStore
+  clusters: () => readonly Cluster[]
+  readTiles: () => Promise<readonly WatchedTile[]>
+}
+
+export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
+  const { clock, proxy, clusters } = deps
+  const showChange = () => clusters().forEach((cluster) => cluster.showChange())
+  const checker = await createPageChecker({ ...deps, onChange: showChange })
+  // Photos are large, and not needed here.
+  const readTiles = async () =>
+    (await deps.readTiles()).map(({ id, name, watches, isCaredFor }) => ({ id, name, watches, isCaredFor }))
+  let tiles: readonly WatchedTile[] = await readTiles()
+  let previewed: { tiles: readonly WatchedTile[]; atMs: number } = { tiles: [], atMs: 0 }
+  let input: InternalRuleInput['tilePages'] = { value: [], readAt: 0, call: 'asked by Steward' }
+
+  const clusterOf = (id: string) => clusters().find(({ record }) => record.id === id)
+  const guestOf: GuestLookup = (cluster, vmid) => clusterOf(cluster)?.guest(vmid)
+  const targetsOf = (tile: WatchedTile) => tilePageTargets(tile, guestOf, unixSeconds(clock))
+  const guestTargetsOf = (cluster: Cluster, pages = cluster.webPages.all()) =>
+    pages.map((page) =>
+      guestPageTarget({ cluster: cluster.record.id, page, guest: cluster.guest(page.vmid) }, tiles, unixSeconds(clock)),
+    )
+
+  return {
+    async checkDue() {
+      const unsaved = clock.monotonic() - previewed.atMs < previewMs ? previewed.tiles : []
+      const ofTiles = new Map([...unsaved, ...tiles].flatMap(targetsOf).map((target) => [target.id, target]))
+      await checker.checkDue([...clusters().flatMap((cluster) => guestTargetsOf(cluster)), ...ofTiles.values()])
+    },
+    async checkGuestNow(id, vmid) {
+      const cluster = clusterOf(id)
+      const page = cluster?.webPages.find(vmid)
+      const [target] = cluster && page ? guestTargetsOf(cluster, [page]) : []
+      return target ? checker.checkNow(target) : null
+    },
+    resultOf: (id) => checker.resultOf(id),
+    tryUrl: async (url, isOpened) => toUrlTestReply(await requestPage(url, isOpened ? 'any' : 'none', proxy)),
+    isOnBoard: (id, vmid) =>
+      tiles.some(({ watches }) => watches.some((at) => at.kind === 'guest' && at.cluster === id && at.id === vmid)),
+    async reloadTiles() {
+      tiles = await readTiles()
+      showChange()
+    },
+    preview(unsaved) {
+      previewed = { tiles: unsaved, atMs: clock.monotonic() }
+    },
+    ruleInput() {
+      const value = tiles.flatMap((tile) =>
+        targetsOf(tile).map(({ id, url, mode }) => ({
+          tile: tile.id,
+          name: tile.name,
+          url,
+          check: checker.resultOf(id),
+          isOff: mode === 'paused',
+        })),
+      )
+      if (!isDeepStrictEqual(value, input.value)) input = { ...input, value, readAt: unixSeconds(clock) }
+      return input
+    },
+  }
+}

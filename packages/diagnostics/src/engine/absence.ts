@@ -1,0 +1,31 @@
+import type { FindingRow, GuestWithoutMetrics } from '@steward/contracts'
+import { guestVerdict } from '@steward/verdicts'
+import type { Absence, AnyRule } from './define-rule.ts'
+import { memoizeByObject } from './memoize.ts'
+import { isMissingInput, type RuleInput, type RuleInputs } from './rule-input.ts'
+
+const byId = memoizeByObject(({ value }: RuleInput['guests']) => new Map(value.map((guest) => [guest.id, guest])))
+
+/** Decides what it means that a rule has stopped reporting a problem. */
+export function classifyAbsence(rule: AnyRule, { subject }: Pick<FindingRow, 'subject'>, inputs: RuleInputs): Absence {
+  const { guests, storages } = inputs
+  const [first = '', second = ''] = subject.id.split('/')
+  if (subject.kind === 'storage' && !isMissingInput(storages)) {
+    const rows = storages.value.filter(
+      ({ id, storage, shared }) => id === `${first}/${second}` || (shared && storage === first),
+    )
+    if (rows.length > 0 && rows.every(({ state }) => state !== 'available')) return 'unchecked'
+  }
+  if (subject.kind !== 'guest' || isMissingInput(guests)) return rule.whenAbsent?.({ subject, inputs }) ?? 'gone'
+  const guest = byId(guests).get(first)
+  if (!guest) return rule.impact === 'outage' ? 'obsolete' : 'gone'
+  if (guest.unknown !== null) return 'unchecked'
+  return rule.whenAbsent?.({ subject, inputs, guest }) ?? (rule.impact === 'outage' ? endOfOutage(guest) : 'gone')
+}
+
+/** An outage is over when the guest works, not when it fails in another way or is turned off. */
+export function endOfOutage(guest: GuestWithoutMetrics): Absence {
+  const { state } = guestVerdict(guest)
+  if (state === 'works') return 'gone'
+  return state === 'off' || state === 'down' ? 'obsolete' : 'unchecked'
+}

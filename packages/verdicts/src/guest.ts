@@ -1,0 +1,80 @@
+import type { GuestRow, QuorumStatus } from '@steward/contracts'
+import type { Verdict } from './verdict.ts'
+
+export type GuestDownReason =
+  | 'node-offline'
+  | 'stopped'
+  | 'paused'
+  | 'prelaunch'
+  | 'shutdown'
+  | 'io-error'
+  | 'internal-error'
+  | 'guest-panicked'
+  | 'frozen'
+  | 'web-page'
+
+/** `off`: on purpose. `changing`: it does not work because a task or run is working on it, or it is still booting. */
+export type GuestVerdict = Verdict<'works' | 'down' | 'off' | 'changing' | 'unknown', GuestDownReason>
+
+export type GuestFacts = Pick<
+  GuestRow,
+  | 'node'
+  | 'state'
+  | 'unknown'
+  | 'template'
+  | 'offOnPurpose'
+  | 'lostWithNode'
+  | 'lock'
+  | 'ha'
+  | 'frozen'
+  | 'beingChanged'
+  | 'pageCheck'
+  | 'downSince'
+>
+type NodeViews = Pick<QuorumStatus, 'views'>
+
+const plain = (state: GuestVerdict['state']): GuestVerdict => ({ state, reason: null, since: null })
+const [works, off, changing, unknown] = [plain('works'), plain('off'), plain('changing'), plain('unknown')]
+
+/** Whether a guest serves its users. `quorum` tells a node that is off from one that may only be cut off. */
+export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdict {
+  const down = (reason: GuestDownReason): GuestVerdict => ({ state: 'down', reason, since: guest.downSince })
+  if (guest.template) return off
+  if (guest.unknown !== null) {
+    if (!isNodeOff(guest, quorum)) return unknown
+    return guest.offOnPurpose === null ? down('node-offline') : off
+  }
+  switch (guest.state) {
+    case 'running':
+      if (guest.frozen) return down('frozen')
+      if (guest.pageCheck?.state === 'down') return guest.beingChanged ? changing : down('web-page')
+      return guest.pageCheck?.state === 'starting' ? changing : works
+    case 'stopped':
+      if (isOffOnPurpose(guest)) return off
+      return guest.beingChanged ? changing : down('stopped')
+    case 'paused':
+    case 'prelaunch':
+    case 'shutdown':
+      return guest.beingChanged ? changing : down(guest.state)
+    case 'io-error':
+    case 'internal-error':
+    case 'guest-panicked':
+      return down(guest.state)
+    case 'suspended':
+      return off
+    case 'migrating':
+      return changing
+    case 'other':
+    case 'unknown':
+      return unknown
+  }
+}
+
+const isOffOnPurpose = ({ offOnPurpose, ha, lock }: GuestFacts): boolean =>
+  offOnPurpose !== null || lock === 'suspended' || ha === 'stopped' || ha === 'disabled'
+
+/** While a split begins or heals, the cluster misses a node that answers Steward, or has not been asked again yet. */
+function isNodeOff({ node, unknown: reason, lostWithNode }: GuestFacts, quorum: NodeViews | undefined): boolean {
+  if (reason !== 'node-offline') return lostWithNode && reason !== 'starting'
+  return !quorum?.views.some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null))
+}
