@@ -92,7 +92,7 @@ export {
   type UpdateReport,
 } from './guest-update/report.ts'
 export { snapshotNameOf } from './guest-update/save-steps.ts'
-export { emptyMapping, isTestCopy, isTestVmid, testPool } from './restore-test/copy.ts'
+export { emptyBridgePath, emptyMapping, isTestCopy, isTestVmid, testPool } from './restore-test/copy.ts'
 export { blamesBackup, outcomeOfTest } from './restore-test/outcome.ts'
 export { savePointOf, type SavePoint } from './save-point/naming.ts'
 export { readSavePoint } from './save-point/take.ts'

@@ -14,9 +14,9 @@ const schedules: readonly { action: ScheduleAction; cron: string }[] = [
 
 const ran = (names: string) => say('restore-test.result-services', { names })
 const tests = [
-  { vmid: 107, nightsAgo: 6, durationSec: 71, says: ran('cron, sshd, vaultwarden') },
+  { vmid: 107, nightsAgo: 6, durationSec: 71, says: ran('vaultwarden') },
   { vmid: 101, nightsAgo: 4, durationSec: 204, says: say('restore-test.result-agent') },
-  { vmid: 102, nightsAgo: 1, durationSec: 83, says: ran('cron, pihole-FTL, sshd') },
+  { vmid: 102, nightsAgo: 1, durationSec: 83, says: ran('pihole-FTL') },
 ]
 /** Each was tested in the evening after its backup. */
 const testedAfterSec = 17 * 3600

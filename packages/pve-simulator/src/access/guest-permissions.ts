@@ -49,7 +49,10 @@ export function requireVolumeAccess(call: ApiCall, volid: string): void {
  */
 export function requireBridgeAccess(call: ApiCall, card: string): void {
   const bridge = /(?:^|,)bridge=([^,]+)/.exec(card)?.[1]
-  if (bridge === undefined || call.authid === 'root@pam') return
+  if (call.authid === 'root@pam') return
+  // Accepted since qemu-server 9.0.25 and pve-container 6.0.14.
+  if (bridge === undefined && call.world.pve === '8.4') throw serverError('no sdn vnet ID specified')
+  if (bridge === undefined) return
   const zone = call.world.vnets.find(({ vnet }) => vnet === bridge)?.zone ?? 'localnetwork'
   const path = `/sdn/zones/${zone}/${bridge}`
   const tags = [

@@ -40,6 +40,7 @@ const containerProcesses = new Map([
   [112, 'cron'],
   [131, 'sshd'],
   [140, 'agetty'],
+  [162, 'nginx'],
 ])
 
 export function nodeShellHost(world: World, node: Node): ShellHost {

@@ -6,8 +6,10 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
+import { findStrayDisks } from '../restore-test/stray-disks.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { removeFileStep } from '../storage/delete-file.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { unlockGuestStep, creationLocks, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
 import { guestExistsCheck, lockFileChecks, unlockedChecks } from './shared/checks.ts'
@@ -26,6 +28,7 @@ type Readings = LockReadings & {
   doomed: GuestFingerprint | null
   /** Linked clones that depend on this template's disks. */
   neededBy: readonly string[]
+  strayDisks: readonly string[]
 }
 
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
@@ -36,7 +39,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   async read({ vmid }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings
-    if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [] }
+    if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [], strayDisks: [] }
     const config = await pve.guest.config(guest)
     const { values } = config
     const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
@@ -46,10 +49,11 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
       doomed: guestFingerprint(config),
       protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
+      strayDisks: await findStrayDisks(guest, values, pve),
       neededBy: guest.template ? await findLinkedClones(guest, storages, pve) : [],
     }
   },
-  stored: upgradeWithDefaults(2, { ...lockReadingDefaults, doomed: null }),
+  stored: upgradeWithDefaults(3, { ...lockReadingDefaults, doomed: null, strayDisks: [] }),
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
   checks: (input, readings) => [
     guestExistsCheck(readings),
@@ -60,7 +64,14 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   ],
   steps: (_, readings) => {
     const guest = requireGuest(readings)
-    return [...(guest.lock ? [unlockGuestStep(readings, guest)] : []), destroyStep(guest, readings.doomed)]
+    return [
+      ...(guest.lock ? [unlockGuestStep(readings, guest)] : []),
+      destroyStep(guest, readings.doomed),
+      ...readings.strayDisks.map((volid, index) => ({
+        ...removeFileStep({ node: guest.node, volid }),
+        id: `remove-${index}`,
+      })),
+    ]
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
@@ -68,12 +79,15 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
 })
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
-  const { protectedNow, tasks, neededBy } = readings
+  const { protectedNow, tasks, neededBy, strayDisks } = readings
   return [
     guest.status === 'stopped' ? ok('off', say('delete.off')) : block('off', say('delete.runs')),
     ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
     ...tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
     ...lockChecks(readings, guest),
+    ...(strayDisks.length > 0
+      ? [warn('stray-disks', say('restore-test.stray-disks', { names: strayDisks.join(', ') }))]
+      : []),
     ...(guest.ha.managed ? [warn('ha', say('delete.ha'))] : []),
     ...(neededBy.length > 0
       ? [block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))]

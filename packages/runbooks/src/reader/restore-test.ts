@@ -9,6 +9,7 @@ export type BackupActivity = { isRunning: boolean; nextAt: number | null }
 /** Readings for restore tests. Those that open a console refuse every guest but a test's copy. */
 export type RestoreTestReader = {
   backupActivity(): Promise<BackupActivity>
+  mayUseEmptyBridge(): Promise<boolean>
   /** The newest tasks of a node, also those that have ended. */
   recentTasks(node: string): Promise<readonly LiveTask[]>
   /** The processes in a container, listed through its console; null if the console cannot be used. */

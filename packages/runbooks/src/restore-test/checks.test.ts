@@ -15,6 +15,7 @@ const request: Situation = {
   outputs: { vmid, mark: '101-abc' },
   ...backupIn(86_400),
 }
+const oldTokenOn = (version: string): Situation => ({ alder: { version }, 'restoreTest.mayUseEmptyBridge': false })
 const memoryRows: Row[] = [
   ['the copy leaves the node 256 MiB', { alder: { memoryFree: 1.25 * gib } }, null],
   ['the copy leaves the node less', { alder: { memoryFree: 1.25 * gib - 1 } }, 'restore-test.no-memory'],
@@ -25,6 +26,9 @@ testChecks('restore-test', request, [
   ...memoryRows,
   ['free memory is unknown', { alder: { memoryFree: null } }, 'restore-test.memory-unknown'],
   ['the guest does not exist', { guest: null }, 'schedule.guest-unknown'],
+  ['an old token is used on PVE 8', oldTokenOn('8.4.1'), 'restore-test.old-token'],
+  ['an old token is used on PVE 9.0', oldTokenOn('9.0.10'), 'restore-test.old-token'],
+  ['an old token is used on PVE 9.1', oldTokenOn('9.1.1'), null],
   ['it has no backup', { files: [] }, 'restore-test.no-backup'],
   [
     'the chosen backup is another guest’s',

@@ -21,6 +21,13 @@ export const isTestCopy = ({ vmid, name }: { vmid: number; name?: string | undef
  */
 export const emptyMapping = 'steward-restore-test'
 
+/**
+ * A bridge that does not exist. Before 9.1, PVE may refuse a card without a bridge to everybody but root@pam, so cards
+ * are pointed here until they are deleted.
+ */
+export const emptyBridge = 'stewardtest'
+export const emptyBridgePath = `/sdn/zones/localnetwork/${emptyBridge}`
+
 const gibibyte = 1024 ** 3
 
 /** The volumes that a restore creates. */
@@ -33,10 +40,16 @@ export const restoredDisks = (kind: GuestKind, config: ConfigValues): Disk[] =>
  * Settings that replace those in the backup, so that the copy is never connected to anything, not even between the
  * restore and the next step (docs/dev/pve-behaviour.md §17.1).
  */
-export function replacedSettings(kind: GuestKind, config: ConfigValues, storage: string): Record<string, string> {
+export function replacedSettings(
+  kind: GuestKind,
+  config: ConfigValues,
+  storage: string,
+  bridge?: string,
+): Record<string, string> {
   const replaced = Object.entries(config).flatMap(([key, value]) => {
     const harmless = harmlessValue(kind, key, value)
-    return harmless === null ? [] : [[key, harmless] as const]
+    if (harmless === null) return []
+    return [[key, bridge && key.startsWith('net') ? `${harmless},bridge=${bridge}` : harmless] as const]
   })
   const common = { onboot: '0', protection: '0', ...Object.fromEntries(replaced) }
   // A container keeps its tags: PVE checks the permission for them before the copy is in the pool.

@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest'
+import { damagedRestoreLogs } from '../testing/restore-logs.ts'
 import { explainRestoreLog } from './failure.ts'
+import { blamesBackup } from './outcome.ts'
 
-const explain = (log: readonly string[], isAltered = false) => explainRestoreLog(log, { isAltered })?.key
+const explain = (log: readonly string[], isAltered = false) => explainRestoreLog(log, { isAltered }).key
 
 test.each([
   '/var/lib/vz/dump/vzdump-qemu-201.vma.zst : Read error (39) : premature end ',
   String.raw`/*stdin*\ : Decoding error (36) : Data corruption detected `,
   String.raw`zstd: /*stdin*\: unsupported format `,
+  'restore failed: reading file "/store/.chunks/1a2b/1a2b3c" failed: No such file or directory (os error 2)',
+  'restore failed: reading file "/store/.chunks/1a2b/1a2b3c" failed: Permission denied (os error 13)',
+  'restore failed: blob too small (0 bytes).',
+  'restore failed: detected chunk with wrong length (10 != 20)',
   'unable to restore CT 999000001 - ERROR: archive contains no configuration file',
 ])('“%s” blames the backup', (line) => {
   expect(explain(['restoring', line])).toBe('restore-test.damaged')
@@ -23,6 +29,15 @@ test('a container that needs privileges is not called damaged', () => {
   expect(explain(log, true)).toBe('restore-test.needs-privileges')
 })
 
-test('an unknown error blames nothing', () => {
-  expect(explain(['command failed: exit code 2'])).toBeUndefined()
+test.each(Object.entries(damagedRestoreLogs))('the recorded log %s blames the backup', (_, log) => {
+  expect(explain(log)).toBe('restore-test.damaged')
+})
+
+test.each([
+  ['restore failed: missing key - manifest was created with key 1a:2b', 'restore-test.no-key'],
+  ['restore failed: wrong key - unable to verify signature', 'restore-test.no-key'],
+  ['command failed: exit code 2', 'restore-test.unexplained'],
+])('“%s” fails the test', (line, key) => {
+  expect(explain([line])).toBe(key)
+  expect(blamesBackup({ key })).toBe(true)
 })

@@ -28,6 +28,8 @@ const results: Readonly<Record<string, RestoreTestResult>> = {
   'restore-test.not-isolated': 'restored',
   'restore-test.no-memory': 'restored',
   'restore-test.damaged': 'failed',
+  'restore-test.no-key': 'failed',
+  'restore-test.unexplained': 'failed',
   'restore-test.does-not-boot': 'failed',
 } satisfies Partial<Record<RunMessageKey, RestoreTestResult>>
 

@@ -3,7 +3,7 @@ import { isRawLxcKey, isSettingEnabled, parseVolume, type ConfigValues } from '@
 import { diskContentType } from '../guest/backup/backup-contents.ts'
 import { isAgentEnabled } from '../guest/config/agent.ts'
 import type { BackupActivity, FileNow, GuestNow, PveReader, StorageWithUsage } from '../pve-reader.ts'
-import { irremovableSettings, replacedSettings, restoredDisks, settingsToDelete } from './copy.ts'
+import { emptyBridge, irremovableSettings, replacedSettings, restoredDisks, settingsToDelete } from './copy.ts'
 
 export type TestInput = { vmid: number; volume?: string | undefined; storage?: string | undefined }
 
@@ -26,6 +26,8 @@ export type CopyPlan = {
   isTemplate: boolean
   /** The container runs with fewer privileges than its original, or without its raw LXC settings. */
   isAltered: boolean
+  /** The token was created before it got the permission that this version of PVE asks for. */
+  isTokenOutdated?: true
 }
 
 export type TestReadings = {
@@ -81,12 +83,15 @@ async function planCopy(
   const storages = (await pve.storage.on(node)).filter(({ storage }) => wanted === undefined || storage === wanted)
   const storage = chooseStorage(storages, { kind, diskBytes, usual: disks[0]?.storage ?? null }, pve)
   const memoryMib = Number(/\d+/.exec(config['memory'] ?? '')?.[0] ?? 512)
+  const hasCards = Object.keys(config).some((key) => /^net\d+$/.test(key))
+  const needsBridge = hasCards && /^(?:[78]\.|9\.0|$)/.test((await pve.node.version(node)) ?? '')
   return {
+    ...(needsBridge && !(await pve.restoreTest.mayUseEmptyBridge()) && { isTokenOutdated: true }),
     isFromBackup,
     diskBytes,
     memoryBytes: memoryMib * 1024 ** 2,
     storage,
-    replaced: replacedSettings(kind, config, storage ?? ''),
+    replaced: replacedSettings(kind, config, storage ?? '', needsBridge ? emptyBridge : undefined),
     deleted: settingsToDelete(config),
     irremovable: irremovableSettings(config),
     unlimited: kind === 'lxc' ? disks.flatMap(({ key, size }) => (size ? [] : [key])) : [],

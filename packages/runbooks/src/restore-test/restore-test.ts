@@ -41,6 +41,8 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
       return [block('backup', say(volume === undefined ? 'restore-test.no-backup' : 'restore.gone'))]
     return [
       quorateCheck(readings),
+      // The web app offers to create the token where a plan has a check with this ID.
+      ...(copy.isTokenOutdated ? [block('restore-test-token', say('restore-test.old-token'))] : []),
       backupCheck(backup, readings.readAt),
       ...(copy.isFromBackup ? [] : [warn('config', say('restore-test.config-unreadable'))]),
       ok('isolated', say('restore-test.isolated', { pool: testPool })),

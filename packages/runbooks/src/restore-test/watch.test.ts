@@ -8,7 +8,12 @@ test('a system that is still booting has no services', () => {
   expect(steadyServices(booting, booting)).toEqual([])
 })
 
+test('the services of a stock template prove nothing', () => {
+  const stock = processes('systemd', 'cron', 'sshd', 'master', 'qmgr', 'pickup', 'rsyslogd')
+  expect(steadyServices(stock, stock)).toEqual([])
+})
+
 test('a service that keeps restarting does not count', () => {
-  const before = processes('init', 'sshd', 'nginx')
-  expect(steadyServices(before, [...before.slice(0, 2), { pid: 90, name: 'nginx' }])).toEqual(['sshd'])
+  const before = processes('init', 'postgres', 'nginx')
+  expect(steadyServices(before, [...before.slice(0, 2), { pid: 90, name: 'nginx' }])).toEqual(['postgres'])
 })

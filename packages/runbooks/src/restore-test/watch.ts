@@ -62,10 +62,16 @@ function watchVm(test: Test): Watch {
 const systemProcess =
   /^(?:init|systemd.*|\(.*\)|dbus.*|a?getty|login|sulogin|(?:a|ba|da|z)?sh|busybox|sleep|ifup.*|.*wait-online.*|dhclient|dhcpcd|udhcpc6?|networking|open-?rc.*|rc|cloud-init|mount.*|lxc-attach|runsv.*|s6-.*)$/
 
+/** Stock templates run these even if the application does not start. `master` to `tlsmgr` are Postfix. */
+const stockService =
+  /^(?:crond?|anacron|atd|sshd.*|dropbear|master|qmgr|pickup|tlsmgr|postfix.*|exim4?|r?syslog.*|klogd|chronyd|ntpd|rpcbind|polkitd|unattended-upgr|networkd-dispat|NetworkManager|accounts-daemon)$/
+
 /** The names of the services among the processes that were seen both times. */
 export function steadyServices(before: readonly ProcessNow[], now: readonly ProcessNow[]): string[] {
   const steady = now.filter(({ pid, name }) => pid !== 1 && before.some((one) => one.pid === pid && one.name === name))
-  return [...new Set(steady.map(({ name }) => name).filter((name) => !systemProcess.test(name)))].toSorted()
+  return [
+    ...new Set(steady.map(({ name }) => name).filter((name) => !systemProcess.test(name) && !stockService.test(name))),
+  ].toSorted()
 }
 
 function watchContainer(test: Test): Watch {

@@ -5,6 +5,7 @@ import { node } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { FileNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { fileLocationOf, removeVolumeAct } from './files.ts'
 import { parseGuestVolume, listGuestVolumes } from './guest-volumes.ts'
@@ -78,35 +79,35 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
     ...usersCheck(readings),
     quorateCheck(readings),
   ],
-  steps: (input) => {
-    const place = ofInput(input)
-    return [
-      {
-        id: 'remove',
-        title: say('storage.remove', { file: place.file }),
-        act: removeVolumeAct(place),
-        effects: parseGuestVolume(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
-        isAlreadyDone: async (pve) => (await find(pve, input)) === null,
-        guard: async (pve) => {
-          const owner = await ownerOf(pve, input.volid)
-          // The image may have been inserted in a drive since the plan was made.
-          return owner === null
-            ? volumeInUseMessage(await pve.storage.usersOf(input.volid))
-            : say('storage.owned', { vmid: owner })
-        },
-        targetState: {
-          says: say('storage.other-file', { file: place.file }),
-          async now(pve) {
-            const found = await find(pve, input)
-            return found ? { is: `${found.bytes} ${found.takenAt}`, by: null } : null
-          },
-        },
-        verify: async (pve) => ((await find(pve, input)) ? say('storage.file-still', { file: place.file }) : null),
-        isUnchanged: async (pve) => (await find(pve, input)) !== null,
-        undo: { notPossible: say('storage.gone') },
-      },
-    ]
-  },
+  steps: (input) => [removeFileStep(input)],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('storage.gone') }),
   permissions: [{ privilege: 'Datastore.Allocate', on: (input) => `/storage/${ofInput(input).storage}` }],
 })
+
+export function removeFileStep(input: z.infer<typeof Input>): Step {
+  const place = ofInput(input)
+  return {
+    id: 'remove',
+    title: say('storage.remove', { file: place.file }),
+    act: removeVolumeAct(place),
+    effects: parseGuestVolume(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
+    isAlreadyDone: async (pve) => (await find(pve, input)) === null,
+    guard: async (pve) => {
+      const owner = await ownerOf(pve, input.volid)
+      // The image may have been inserted in a drive since the plan was made.
+      return owner === null
+        ? volumeInUseMessage(await pve.storage.usersOf(input.volid))
+        : say('storage.owned', { vmid: owner })
+    },
+    targetState: {
+      says: say('storage.other-file', { file: place.file }),
+      async now(pve) {
+        const found = await find(pve, input)
+        return found ? { is: `${found.bytes} ${found.takenAt}`, by: null } : null
+      },
+    },
+    verify: async (pve) => ((await find(pve, input)) ? say('storage.file-still', { file: place.file }) : null),
+    isUnchanged: async (pve) => (await find(pve, input)) !== null,
+    undo: { notPossible: say('storage.gone') },
+  }
+}

@@ -1,19 +1,22 @@
 import type { RunCheck } from '@steward/contracts'
 import {
   makePlan,
+  permissionsForPlan,
   planMissingPermission,
   say,
   type BuiltPlan,
   type ExternalClient,
   type Json,
+  type Permission,
   type Runbook,
 } from '@steward/runbooks'
 import type { Clock } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
-import { hasPrivilege, type Actor } from '../runs/actor.ts'
+import { hasPrivilege, ownerOf, type Actor } from '../runs/actor.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
 import { userConnection } from '../runs/execute/target-connections.ts'
 import { createPveReader } from '../runs/reader/pve-reader.ts'
+import { requesterHas } from './requester.ts'
 import type { RestoreTestToken } from './token.ts'
 
 type Request = { actor: Actor; book: Runbook; input: Json; overrides: readonly string[] }
@@ -47,11 +50,31 @@ export async function planRestoreTest(
   }
   if (!hasPrivilege(actor, need)) return blocked()
   if (!cluster.sharedPoller()) return blocked(noReadingTokenCheck)
+  if (!(await requesterHas(actor, need))) return blocked(deniedCheck(actor, need))
   const runner = await testActorFor(actor).catch((error: unknown) => Promise.reject(toEngineError(error)))
   if (!runner) return blocked(missingTokenCheck)
   const connection = userConnection(cluster, runner.user, () => cluster.api(runner.auth))
   const reader = createPveReader({ ...connection, clusterView: () => runner.clusterView, clock, outside })
   const permissions = actor.ownerPermissions ?? cluster.userAccess.get(actor.user)?.permissions ?? {}
-  const may = (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege)
-  return { made: await makePlan(book, input, { ...reader, may }, { overrides }), runner }
+  const denied = new Set<string>()
+  const may = (path: string, privilege: string) => !denied.has(path) && hasPrivilegeAt(permissions, path, privilege)
+  // A storage that turns out to be denied is avoided in the next plan, if there is another.
+  for (;;) {
+    const made = await makePlan(book, input, { ...reader, may }, { overrides })
+    const needs = made.readings === null ? [] : permissionsForPlan(book, input, made.readings)
+    const assumed = needs.filter(
+      ({ path, privilege }) => path !== need.path && hasPrivilegeAt(permissions, path, privilege),
+    )
+    const held = await Promise.all(assumed.map((permission) => requesterHas(actor, permission)))
+    const lacking = assumed[held.indexOf(false)]
+    if (!lacking) return { made, runner }
+    if (denied.has(lacking.path)) return blocked(deniedCheck(actor, lacking))
+    denied.add(lacking.path)
+  }
 }
+
+const deniedCheck = (actor: Actor, { path, privilege }: Permission): RunCheck => ({
+  id: 'permission',
+  level: 'block',
+  says: say('schedule.permission-lost', { user: ownerOf({ user: actor.user, actor }), path, privilege }),
+})

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { PveError } from '@steward/pve-client'
-import { isTestVmid, type GuestLocation, type RestoreTestReader } from '@steward/runbooks'
+import { emptyBridgePath, isTestVmid, type GuestLocation, type RestoreTestReader } from '@steward/runbooks'
 import type { ReaderContext } from '../runs/reader/reader-context.ts'
 import { readRecentTasks } from '../runs/reader/tasks.ts'
 import { ConsoleFailed } from './console-stream.ts'
@@ -33,6 +33,11 @@ export function restoreTestReader(
           isRunning: tasks.data.some(({ type, endtime }) => type === 'vzdump' && endtime === undefined),
           nextAt: starts.length > 0 ? Math.min(...starts) : null,
         }
+      }),
+    mayUseEmptyBridge: () =>
+      asked(async () => {
+        const { data } = await api().call('accessPermissions', { path: emptyBridgePath })
+        return 'SDN.Use' in (data[emptyBridgePath] ?? {})
       }),
     recentTasks: (node) => asked(() => readRecentTasks(api(), node)),
     processes: (copy) => throughConsole(copy, () => listProcesses(api(), copy)),

@@ -2,7 +2,7 @@ import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@st
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
 import {
-  isConclusive,
+  decidingTest,
   damagedBackupsIn,
   type NewRestoreTest,
   type RestoreTestStore,
@@ -134,12 +134,14 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
     },
     async check() {
       for (const cluster of clusters()) {
-        const verdicts = Map.groupBy((await results.ofCluster(cluster)).filter(isConclusive), ({ vmid }) => vmid)
-        const failed = [...verdicts.values()].flatMap(([last]) =>
-          last?.result === 'failed'
-            ? [{ vmid: last.vmid, run: last.run ?? 0, volume: last.volume ?? '', reason: inEnglish(last.says) }]
-            : [],
-        )
+        const verdicts = Map.groupBy(await results.ofCluster(cluster), ({ vmid }) => vmid)
+        const failed = [...verdicts.values()]
+          .map(decidingTest)
+          .flatMap((last) =>
+            last?.result === 'failed'
+              ? [{ vmid: last.vmid, run: last.run ?? 0, volume: last.volume ?? '', reason: inEnglish(last.says) }]
+              : [],
+          )
         inputs.set(cluster.record.id, { failed, leftovers: leftoversIn(cluster) })
       }
     },

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { TokenPlan, TokenSetUpReply } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
-import { emptyMapping, say, testPool } from '@steward/runbooks'
+import { emptyBridgePath, emptyMapping, say, testPool } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import { jsonSetting } from '../../data/store/tables/settings.ts'
 import { AppError } from '../../http/app-error.ts'
@@ -66,6 +66,7 @@ function specOf(token: string, existing: RolePrivileges): TokenSpec {
     grants: [
       { path: '/', role: 'StewardTestSource', propagate: true },
       { path: `/pool/${testPool}`, role: copyRole, propagate: true },
+      { path: emptyBridgePath, role: 'PVESDNUser', propagate: false },
       { path: `/mapping/pci/${emptyMapping}`, role: 'PVEMappingUser', propagate: false },
       { path: `/mapping/dir/${emptyMapping}`, role: 'PVEMappingUser', propagate: false },
     ],

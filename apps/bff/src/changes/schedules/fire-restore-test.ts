@@ -1,5 +1,6 @@
 import type { GuestSelector } from '@steward/contracts'
 import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
+import { requesterHas } from '../restore-tests/requester.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
 import { canStart } from '../runs/batch/batch.ts'
 import { ownerHas } from './access.ts'
@@ -24,7 +25,11 @@ export async function fireRestoreTest(
     )
     .toSorted((a, b) => (lastTest.get(a.vmid) ?? 0) - (lastTest.get(b.vmid) ?? 0))
   let says = say('schedule.no-guests')
-  for (const { vmid } of queue.slice(0, mostTried)) {
+  let tried = 0
+  for (const { vmid } of queue) {
+    if (tried === mostTried) break
+    if (!(await requesterHas(actor, { path: `/vms/${vmid}`, privilege: 'VM.Backup' }))) continue
+    tried += 1
     const made = await makePlan(actor, { runbook: 'restore-test', input: { vmid } })
     // Backups may run for hours. The wait ends when the time counts as missed.
     if (isHeldUp(made)) return { kind: 'wait' }

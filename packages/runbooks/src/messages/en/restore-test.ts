@@ -41,6 +41,11 @@ export const restoreTest = {
   'restore-test.left-by-pve':
     'Guest {{vmid}} was not removed, because it is not in the test’s pool or lacks its mark. PVE leaves such a guest after a failed or interrupted restore.',
   'restore-test.damaged': 'The backup is damaged: {{words}}',
+  'restore-test.no-key': 'The storage lacks the key with which the backup was encrypted: {{words}}',
+  'restore-test.unexplained': 'The restore failed for an unknown reason: {{words}}',
+  'restore-test.old-token':
+    'Before PVE 9.1, the token of restore tests needs one more permission. Create the token again.',
+  'restore-test.stray-disks': 'Also deletes the disks that the interrupted restore has left: {{names}}',
   'restore-test.not-restored': 'The restore failed for a reason outside the backup: {{words}}',
   'restore-test.storage-full': 'Storage {{storage}} has filled up during the test',
   'restore-test.needs-privileges':
@@ -58,7 +63,7 @@ export const restoreTest = {
   'restore-test.result-agent-silent': 'Started, but not inspected: the guest agent did not respond within 5 minutes',
   'restore-test.result-no-console':
     'Started, but not inspected: the container’s console could not be used. PVE allows that for API tokens since version 9.1.',
-  'restore-test.result-no-services': 'Started, but no service was seen running within 5 minutes',
+  'restore-test.result-no-services': 'Started, but only the system’s own services were seen within 5 minutes',
   'restore-test.result-template': 'Restored, but not started: a template cannot be started',
   'restore-test.result-not-started': 'Restored, but not started: only root@pam can remove {{names}} from the copy',
 } as const

@@ -42,6 +42,10 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.left-by-pve':
     '客户机 {{vmid}} 不在测试资源池中或没有测试标记，因此未删除。还原失败或中断后，PVE 会留下这样的客户机。',
   'restore-test.damaged': '备份已损坏：{{words}}',
+  'restore-test.no-key': '存储缺少加密该备份所用的密钥：{{words}}',
+  'restore-test.unexplained': '还原失败，原因不明：{{words}}',
+  'restore-test.old-token': '在 PVE 9.1 之前，还原测试的令牌还需要一项权限。请重新创建令牌。',
+  'restore-test.stray-disks': '同时删除中断的还原所遗留的磁盘：{{names}}',
   'restore-test.not-restored': '还原因备份以外的原因失败：{{words}}',
   'restore-test.storage-full': '存储 {{storage}} 在测试期间已写满',
   'restore-test.needs-privileges': '该容器无法以无特权方式还原，而测试从不创建特权容器：{{words}}',
@@ -57,7 +61,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.result-no-agent': '已启动但未检查：该虚拟机没有 Guest Agent',
   'restore-test.result-agent-silent': '已启动但未检查：Guest Agent 在 5 分钟内无响应',
   'restore-test.result-no-console': '已启动但未检查：无法使用容器的控制台。PVE 自 9.1 版起才允许 API 令牌使用控制台。',
-  'restore-test.result-no-services': '已启动，但 5 分钟内未看到正在运行的服务',
+  'restore-test.result-no-services': '已启动，但 5 分钟内只看到系统自带的服务',
   'restore-test.result-template': '已还原但未启动：模板无法启动',
   'restore-test.result-not-started': '已还原但未启动：只有 root@pam 能从副本中删除 {{names}}',
 })

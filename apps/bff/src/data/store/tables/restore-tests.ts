@@ -17,19 +17,31 @@ export type RestoreTestStore = {
 const keptPerGuest = 5
 
 /** Whether the test has reached a verdict on the backup. */
-export const isConclusive = ({ result }: Pick<RestoreTestRow, 'result'>): boolean =>
+const isConclusive = ({ result }: Pick<RestoreTestRow, 'result'>): boolean =>
   result !== 'skipped' && result !== 'unchecked'
 
-/** The tests that have found an archive damaged, by its volume ID. */
+/** The tests that could not restore an archive, by its volume ID. */
 export type DamagedBackups = ReadonlyMap<string, Pick<RestoreTestRow, 'id' | 'vmid' | 'backupAt'>>
 
 /** `tests` are newest first. Only a later verdict on the same archive clears its damage. */
 export const damagedBackupsIn = (tests: readonly RestoreTestRow[]): DamagedBackups =>
   new Map(
     [...Map.groupBy(tests.filter(isConclusive), ({ volume }) => volume)].flatMap(([volume, [last]]) =>
-      volume !== null && last?.says.key === 'restore-test.damaged' ? [[volume, last] as const] : [],
+      volume !== null && last?.result === 'failed' && last.says.key !== 'restore-test.does-not-boot'
+        ? [[volume, last] as const]
+        : [],
     ),
   )
+
+/**
+ * The last verdict on the newest tested archive among one guest's `tests`, which are newest first. A failure of an
+ * older archive only counts while it is the last verdict of all.
+ */
+export function decidingTest(tests: readonly RestoreTestRow[]): RestoreTestRow | undefined {
+  const verdicts = tests.filter(isConclusive)
+  const [ofNewest] = verdicts.toSorted((a, b) => (b.backupAt ?? 0) - (a.backupAt ?? 0))
+  return ofNewest?.result === 'failed' ? ofNewest : verdicts[0]
+}
 
 export function restoreTestStore(database: Database): RestoreTestStore {
   const tests = (cluster: string) => database.selectFrom('restore_tests').where('restore_tests.cluster', '=', cluster)
@@ -41,9 +53,12 @@ export function restoreTestStore(database: Database): RestoreTestStore {
   /** A series of skipped tests must not push out the last verdict, nor any test the record of a damaged archive. */
   async function dropOldest(cluster: string, vmid: number) {
     const rows = await tests(cluster).selectAll().where('vmid', '=', vmid).orderBy('id', 'desc').execute()
-    const verdict = rows.find(isConclusive)
-    const damage = new Set([...damagedBackupsIn(await store.list(cluster)).values()].map(({ id }) => id))
-    for (const { id, mark } of rows.slice(keptPerGuest).filter((row) => row !== verdict && !damage.has(row.id))) {
+    const all = await store.list(cluster)
+    const verdict = decidingTest(all.filter((test) => test.vmid === vmid))
+    const damage = new Set([...damagedBackupsIn(all).values()].map(({ id }) => id))
+    for (const { id, mark } of rows
+      .slice(keptPerGuest)
+      .filter((row) => row.id !== verdict?.id && !damage.has(row.id))) {
       await database.deleteFrom('restore_tests').where('id', '=', id).execute()
       await database
         .deleteFrom('restore_test_screenshots')
