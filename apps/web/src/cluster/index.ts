@@ -68,3 +68,4 @@ export {
 } from './use-rows.ts'
 export { useSummary } from './use-summary.ts'
 export { VotesDiagram } from './VotesDiagram.tsx'
+export { canReplicate } from './replication.ts'

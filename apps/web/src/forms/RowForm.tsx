@@ -56,7 +56,7 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
   // Freeze the initial configuration. Only fields that differ from it are sent, and comparing with a newer one would
   // revert other users' changes.
   const [config] = useState(start.config)
-  const known = useFormClusterData(t, { config, inside: null })
+  const known = useFormClusterData(t, { config, inside: null }, form)
   const [written] = useState(() => new Set(Object.keys({ ...given, ...start.first })))
   const suggested = useRef<ReadonlyMap<string, Suggestion>>(new Map())
   const suggest = useCallback(

@@ -1,8 +1,9 @@
 import { type FormContext, fieldsOf, parseForm, type RunForm, type FieldValue } from '@steward/runbooks/forms'
+import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { Resolver } from 'react-hook-form'
-import { useSession } from '../api/index.ts'
-import { useNodes, useGuests, useStorages } from '../cluster/index.ts'
+import { pveQuery, useSession } from '../api/index.ts'
+import { useClusterId, useNodes, useGuests, useStorages } from '../cluster/index.ts'
 import type { T } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 
@@ -10,18 +11,27 @@ export type FormValues = Record<string, FieldValue>
 /** The cluster data that fields are validated against, and the page's language. */
 export type FormClusterData = Pick<
   FormContext,
-  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts'
+  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts' | 'replicas'
 > & { t: T }
 
 /** The cluster data for a form. Returns the same object until something in it changes. */
-export function useFormClusterData(t: T, { config, inside }: Pick<FormContext, 'config' | 'inside'>): FormClusterData {
+export function useFormClusterData(
+  t: T,
+  { config, inside }: Pick<FormContext, 'config' | 'inside'>,
+  { runbook }: Pick<RunForm, 'runbook'>,
+): FormClusterData {
   const guests = useGuests().rows
   const nodes = useNodes().rows
   const storages = useStorages().rows
   const privateHosts = useSession()?.session?.privateHosts
+  const jobs = useQuery({
+    ...pveQuery(useClusterId(), 'replicationJobs', {}),
+    enabled: runbook === 'replication-create',
+  })
+  const replicas = jobs.data?.data
   return useMemo(
-    () => ({ t, config, inside, guests, nodes, storages, privateHosts: privateHosts ?? [] }),
-    [t, config, inside, guests, nodes, storages, privateHosts],
+    () => ({ t, config, inside, guests, nodes, storages, replicas, privateHosts: privateHosts ?? [] }),
+    [t, config, inside, guests, nodes, storages, replicas, privateHosts],
   )
 }
 
@@ -34,10 +44,10 @@ export const guestsFieldName = (form: RunForm): string | null =>
   fieldsOf(form).find(({ kind }) => kind === 'guests')?.name ?? null
 
 export function buildFormContext(form: RunForm, typed: FormValues, known: FormClusterData): FormContext {
-  const { guests, nodes, storages, config, inside, privateHosts = [] } = known
+  const { guests, nodes, storages, config, inside, replicas, privateHosts = [] } = known
   const name = guestFieldName(form)
   const guest = name === null ? null : (guests.find(({ id }) => id === typed[name]) ?? null)
-  return { guests, nodes, storages, config, inside, privateHosts, typed, guest }
+  return { guests, nodes, storages, config, inside, replicas, privateHosts, typed, guest }
 }
 
 /** Validates input with the server's own schema, so that both report the same errors. */

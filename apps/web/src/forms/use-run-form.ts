@@ -41,7 +41,7 @@ export type FormStart = {
 export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, onDraftMade: (id: string) => void) {
   const t = useT()
   const [image, setImage] = useState<NamedImage | null>(null)
-  const known = useFormClusterData(t, { config, inside: useImageContents(image) })
+  const known = useFormClusterData(t, { config, inside: useImageContents(image) }, form)
   const [fromAddress] = useState(useUrlFieldValues())
   const guestName = guestFieldName(form)
   const guestsName = guestsFieldName(form)

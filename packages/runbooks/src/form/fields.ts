@@ -29,6 +29,8 @@ export type FormContext = {
   inside: DiskImageDetails | null
   /** Private addresses to which Steward may connect. */
   privateHosts?: readonly string[]
+  /** The replication jobs, for the form that adds one. */
+  replicas?: readonly { guest: number; target: string }[] | undefined
 }
 
 /** Details of a disk image before it is imported; null if they are not known. */

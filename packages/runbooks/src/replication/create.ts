@@ -17,15 +17,23 @@ import {
   scheduleField,
   type ClusterReadings,
 } from './job.ts'
+import { replicationTargets } from './targets.ts'
 import { classifyVolumes, type ReplicationVolumes } from './volumes.ts'
 
+/** A user who sees no storages may still replicate, so then only the plan decides. */
+const isTarget = (node: string, ...[guest, about]: Parameters<typeof replicationTargets>): boolean =>
+  about.storages.length === 0 ? node !== guest.node : replicationTargets(guest, about).includes(node)
+
 const Input = z.object({
-  vmid: guestField(),
+  vmid: guestField({
+    fits: (guest, about) => about.storages.length === 0 || replicationTargets(guest, about).length > 0,
+  }),
   target: nodeField({
     label: 'replication.target',
-    fits: ({ name }, { guest }) => name !== guest?.node,
-    suggest: ({ guest, nodes }) =>
-      guest && (nodes.find(({ name, state }) => name !== guest.node && state === 'online')?.name ?? null),
+    fits: ({ name }, about) => !about.guest || isTarget(name, about.guest, about),
+    suggest: ({ guest, ...about }) =>
+      guest &&
+      (about.nodes.find(({ name, state }) => state === 'online' && isTarget(name, guest, about))?.name ?? null),
   }),
   schedule: scheduleField({}).default(defaultSchedule),
   rate: rateField({ rare: true }).optional(),

@@ -1,12 +1,14 @@
 import { storableSettingsOf } from '@steward/pve-format'
 import { useNow } from '../../api/index.ts'
 import {
+  canReplicate,
   clusterAuditPermission,
   findingDisplayState,
   GuestLinks,
   PveQueryBoundary,
   useFindings,
   useNodes,
+  useStorages,
 } from '../../cluster/index.ts'
 import { InlineRun, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -25,6 +27,7 @@ export function ReplicationList() {
   const { jobs, guestOf, statusOf } = useReplicationJobs()
   const mayChange = useOfferedRunbooks().has('replication-edit')
   const isCluster = useNodes().rows.length > 1
+  const hasZfs = canReplicate(useStorages().rows)
   const { open, setOpen, close } = useOpenEditor()
   const now = useNow()
   const problems = useFindings().rows.filter(
@@ -84,7 +87,7 @@ export function ReplicationList() {
             <ObjectProblems rows={problems} />
             {rows.length === 0 ? (
               <EmptyState title={t('cluster:replicationNone')}>
-                {t(isCluster ? 'cluster:replicationNoneWhy' : 'replication:oneNode')}
+                {t(!isCluster ? 'replication:oneNode' : hasZfs ? 'cluster:replicationNoneWhy' : 'replication:noZfs')}
               </EmptyState>
             ) : (
               <ul aria-label={t('shell:tab-replication')} className="text-sm">
@@ -100,7 +103,8 @@ export function ReplicationList() {
               />
             ) : (
               mayChange &&
-              isCluster && (
+              isCluster &&
+              hasZfs && (
                 <p>
                   <Button icon="plus" data-edit="new" onClick={() => setOpen('new')}>
                     {t('actions:replication-create')}

@@ -1,5 +1,6 @@
 export const replication = {
   oneNode: 'Replication copies disks to another node, so a standalone node has none',
+  noZfs: 'Replication needs a ZFS storage with the same name on two nodes',
   add: 'Add job',
   run: 'Run now',
   pause: 'Pause',

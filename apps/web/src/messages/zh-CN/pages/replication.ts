@@ -3,6 +3,7 @@ import type { replication as english } from '../../en/pages/replication.ts'
 
 export const replication = translationOf<typeof english>()({
   oneNode: '复制是把磁盘拷贝到另一个节点，独立节点无法使用',
+  noZfs: '复制需要两个节点上有同名的 ZFS 存储',
   add: '添加作业',
   run: '立即运行',
   pause: '暂停',
