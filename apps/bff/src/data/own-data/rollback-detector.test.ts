@@ -49,7 +49,7 @@ async function start(dataDir: string, at: number) {
     cpSync(dataDir, copy, { recursive: true })
     return copy
   }
-  return { time, devices, rollbacks, pair, visit, snapshot, nextRunId: () => runStore(database).reserveId() }
+  return { database, time, devices, rollbacks, pair, visit, snapshot, nextRunId: () => runStore(database).reserveId() }
 }
 
 const tasksOf = (...tasks: [subject: string, startedAt: number, state?: 'failed'][]): ClusterTasks => ({
@@ -140,8 +140,23 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
   const before = await start(source.dataDir, 1000)
   await before.rollbacks.checkTasks(tasksOf())
   const file = join(createTestDirectory(), 'backup')
+  const texts = {
+    cluster: '',
+    input: '',
+    recurring: '{}',
+    user: '',
+    actor: '',
+    address: '',
+    key: '',
+    confirmed: '',
+    status: '',
+  }
+  const numbers = { window_from: 0, must_match: 0, created_at: 0, run: await before.nextRunId() }
+  await before.database
+    .insertInto('schedules')
+    .values({ runbook: 'restore-test', ...texts, ...numbers })
+    .execute()
   await writeBackup(source, { file, password: 'correct horse' })
-  await before.nextRunId()
   const snapshot = before.snapshot()
   const lostId = await before.nextRunId()
 
@@ -151,5 +166,8 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
 
   const place = { dataDir: createTestDirectory(), keyFile: null }
   await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
-  expect(await (await start(place.dataDir, 2000)).nextRunId()).toBeGreaterThan(lostId)
+  const restored = await start(place.dataDir, 2000)
+  const { run: reserved } = await restored.database.selectFrom('schedules').select('run').executeTakeFirstOrThrow()
+  expect(reserved).toBeGreaterThan(lostId)
+  expect(await restored.nextRunId()).toBeGreaterThan(reserved)
 })

@@ -24,6 +24,15 @@ export function skipRunIds(sqlite: SQLite.Database): void {
   if (changes === 0) sqlite.exec("insert into sqlite_sequence (name, seq) values ('runs', 1000)")
 }
 
+/** The lost data may have used the id that a recurring schedule has reserved for its next run. */
+function reserveNewRunIds(sqlite: SQLite.Database): void {
+  if (!sqlite.prepare("select 1 from pragma_table_info('schedules') where name = 'recurring'").get()) return
+  const reserve = sqlite.prepare("update sqlite_sequence set seq = seq + 1 where name = 'runs' returning seq").pluck()
+  for (const former of sqlite.prepare('select run from schedules where recurring is not null').pluck().all()) {
+    sqlite.prepare('update schedules set run = ? where run = ?').run(reserve.get(), former)
+  }
+}
+
 /**
  * Marks data that is about to be restored, and unpairs its devices, whose keys have changed since. They are removed
  * here because the release that starts next may be an older one, which would report their keys as copied.
@@ -36,6 +45,7 @@ export function markRestored(sqlite: SQLite.Database, cause: 'restore' | 'downgr
     sqlite.exec('delete from board_devices')
   }
   skipRunIds(sqlite)
+  reserveNewRunIds(sqlite)
   const rollback: DataRollback = { cause, at, to: lastStoredAt(sqlite), devices }
   sqlite.prepare('delete from settings where key like ?').run(seenTasksSettingKey('%'))
   sqlite
