@@ -1,4 +1,4 @@
-import { backupsPageBenchmark } from './figures/backups.ts'
+import { backupsMemoryBenchmark, backupsPageBenchmark } from './figures/backups.ts'
 import { boardTileBenchmark } from './figures/board.ts'
 import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluster-state.ts'
 import { consoleLatencyBenchmark } from './figures/console.ts'
@@ -42,6 +42,7 @@ const all = [
   formOpenBenchmark,
   navigationBenchmark,
   backupsPageBenchmark,
+  backupsMemoryBenchmark,
   layoutShiftBenchmark,
   guestPageCallsBenchmark,
   boardTileBenchmark,

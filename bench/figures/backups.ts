@@ -1,4 +1,6 @@
+import type { BackupHistory } from '@steward/contracts'
 import type { SimulatorInfo } from '@steward/testing/start-simulator'
+import { peakMib } from '../process-load.ts'
 import { median, resultWithMaximum, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
@@ -6,10 +8,10 @@ import { withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'
 
 const nodes = ['alder', 'birch', 'cedar']
-const nights = Array.from({ length: 14 }, (_, night) => night * 86_400 + 3600)
 
-/** Three nodes whose guests each have 14 backups, and the tasks that made them. */
-function worldOf(count: number) {
+/** Three nodes whose guests have a backup of each night, and the tasks that made them. */
+function worldOf(count: number, nightCount = 14) {
+  const nights = Array.from({ length: nightCount }, (_, night) => night * 86_400 + 3600)
   const guests = Array.from({ length: count }, (_, index) => ({
     vmid: 1000 + index,
     name: `guest-${index}`,
@@ -27,7 +29,7 @@ function worldOf(count: number) {
   return {
     cluster: { name: 'backups' },
     nodes: nodes.map((name) => ({ name })),
-    storages: [{ id: 'nas', type: 'nfs', content: 'backup', shared: true, total: 1e14, volumes }],
+    storages: [{ id: 'nas', type: 'nfs', content: 'backup', shared: true, total: 2e15, volumes }],
     guests,
     jobs: [{ id: 'nightly', schedule: '02:30', storage: 'nas', all: true }],
     tasks: nights
@@ -72,4 +74,33 @@ export const backupsPageBenchmark: Benchmark = {
   run: async () => [
     resultWithMaximum('backups.page-ratio', (await timeUntilUsable(500)) / (await timeUntilUsable(15)), 2),
   ],
+}
+
+/** The peak memory of a server that has listed all backups for the Backups page. */
+const peakWith = (guests: number, nights: number) =>
+  withSimulator('single-node', async (simulator) => {
+    const ready = await simulator.ask<SimulatorInfo>('/world', { world: worldOf(guests, nights) })
+    const steward = await startSteward({ ...simulator, ...ready })
+    try {
+      await waitForInitialScan(steward)
+      const headers = { cookie: await steward.cookie() }
+      const response = await fetch(`${steward.url}/api/clusters/cluster/backups?fresh=1`, { headers })
+      const history: BackupHistory = JSON.parse(await response.text())
+      const listed = history.guests.reduce((sum, { backups }) => sum + backups.length, 0)
+      if (listed !== guests * nights) throw new Error(`${listed} of ${guests * nights} backups were listed`)
+      const peak = peakMib(steward.pid)
+      console.error(`${listed} backups: ${Math.round(peak)} MiB`)
+      return peak
+    } finally {
+      await steward.stop()
+    }
+  })
+
+export const backupsMemoryBenchmark: Benchmark = {
+  figures: ['backups.memory-growth'],
+  async run() {
+    const empty = await peakWith(0, 0)
+    const perNight = async (nights: number) => ((await peakWith(5000, nights)) - empty) / nights
+    return [resultWithMaximum('backups.memory-growth', (await perNight(40)) / (await perNight(4)), 1.2)]
+  },
 }

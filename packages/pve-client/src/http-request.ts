@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream'
+import { getHeapStatistics } from 'node:v8'
 import { gunzipSync } from 'node:zlib'
 import { type Dispatcher, errors } from 'undici'
 import { ConnectFailure } from './connector.ts'
@@ -31,6 +32,8 @@ export const defaultTimeouts: Timeouts = {
 
 /** The default size limit of a reply. Parsed, a reply takes several times as much memory. */
 export const maxReplyBytes = 2 * 1024 * 1024
+/** A storage's list takes several times its size in memory, so its limit follows the heap's. */
+export const maxListBytes = Math.floor(getHeapStatistics().heap_size_limit / 20)
 
 /** Replies above this size are read, parsed and processed one at a time, because many at once would fill the memory. */
 const largeBytes = 256 * 1024

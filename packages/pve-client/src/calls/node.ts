@@ -1,3 +1,4 @@
+import { maxListBytes } from '../http-request.ts'
 import { tolerantList, ignoredReply, text } from '../reply-schemas.ts'
 import { Version } from '../schemas/access.ts'
 import { TaskRow } from '../schemas/cluster.ts'
@@ -222,8 +223,8 @@ export const nodeCalls = {
     params: { content: 'string?', vmid: 'integer?' },
     reply: tolerantList(node.StorageVolume),
     slow: true,
-    // 250 bytes for each volume; a large backup storage has tens of thousands.
-    maxBytes: 8 * 1024 * 1024,
+    // Up to 450 bytes for each volume; a large backup storage has hundreds of thousands.
+    maxBytes: maxListBytes,
   }),
   /** Says which backups a prune would keep, without deleting any. */
   prunePreview: defineCall({
@@ -232,7 +233,7 @@ export const nodeCalls = {
     params: { 'prune-backups': 'string?', vmid: 'integer?' },
     reply: tolerantList(node.PruneMark),
     slow: true,
-    maxBytes: 8 * 1024 * 1024,
+    maxBytes: maxListBytes,
   }),
   /** Returns the options in a node's vzdump.conf, with the retention rules that it would apply to a storage. */
   backupDefaults: defineCall({

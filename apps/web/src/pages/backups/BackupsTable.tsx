@@ -21,8 +21,8 @@ export function BackupsTable() {
   return (
     <div className="pt-2.5">
       <ClusterFrame source={{ ...source, isLoading: groups === null }}>
-        {history && groups && <Table history={history} groups={groups} />}
         {history && <UnlistedStorages unlisted={history.unlisted} isFresh={source.isFresh} />}
+        {history && groups && <Table history={history} groups={groups} />}
       </ClusterFrame>
     </div>
   )

@@ -16,7 +16,7 @@ export function UnlistedStorages({ unlisted, isFresh }: Props) {
     )
     const oldest = Math.min(...storages.map(({ listedAt }) => listedAt ?? Infinity))
     return (
-      <p key={reason} className="pt-2.5 text-sm">
+      <p key={reason} className="pb-2.5 text-sm">
         <StatusLabel mark="unknown" tone="unknown" wrap>
           {t(`backups:unlisted-${reason}`, { storages: sanitizeInlineName([...names].join(t('comma')), 200) })}
           {oldest < Infinity && ` ${t('backups:listedAt', { time: formatDateTime(oldest, locale) })}`}
