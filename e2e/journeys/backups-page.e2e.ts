@@ -51,7 +51,7 @@ test('last night is read, a backup is protected, a job is edited and a removed g
   await expect(preview).toContainText(/Next runs: [^,]*:47,/)
   await page.getByLabel('Daily backups to keep').fill('2')
   await preview.getByText('Backups after the next run').click()
-  await expect(preview).toContainText(/pihole keeps \d and loses [4-7] backups/)
+  await expect(preview).toContainText(/The new backup of pihole will replace [4-7] older ones/)
   await page.getByRole('link', { name: 'Cancel' }).click()
 
   await page.getByRole('link', { name: /^Removed guests/ }).click()

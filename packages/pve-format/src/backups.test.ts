@@ -41,7 +41,8 @@ test('the newest backups are kept, including the one that is about to be made', 
 
 test('protected and renamed backups are neither deleted nor counted', () => {
   const renamed = { ...madeOn(1), volid: 'nas:backup/vzdump-qemu-101-golden.vma.zst' }
-  const backups = [madeOn(22), { ...madeOn(21), protected: true }, renamed, madeOn(20)]
+  const suffixed = { ...madeOn(2), volid: madeOn(2).volid.replace('.vma', '-keep.vma') }
+  const backups = [madeOn(22), { ...madeOn(21), protected: true }, renamed, suffixed, madeOn(20)]
   expect(daysOf(backupsToPrune(parseRetentionRules('keep-last=2'), backups, noon))).toEqual([20])
 })
 

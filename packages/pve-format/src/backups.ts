@@ -3,6 +3,7 @@ export type BackupName = { vmid: number; kind: 'qemu' | 'lxc'; madeAt: number }
 
 /** The names of vzdump's files, and of snapshots in Proxmox Backup Server. */
 const file = /vzdump-(qemu|lxc|openvz)-(\d{3,9})-(?:(\d{4})_(\d\d)_(\d\d)-(\d\d)_(\d\d)_(\d\d))?/
+const standardFile = /(?:^|[:/])vzdump-[a-z]+-\d+-[\d_]{10}-[\d_]{8}\.(?:tgz|(?:tar|vma)(?:\.\w+)?)$/
 const snapshot = /(?:^|[:/])backup\/(vm|ct)\/(\d{3,9})\/(\S*)/
 
 /**
@@ -106,7 +107,7 @@ export function backupsToPrune(
   const dated = backups.flatMap(({ volid, takenAt, protected: isProtected }) => {
     const madeAt = parseBackupName(volid)?.madeAt ?? 0
     // PVE does not delete renamed or protected backups.
-    return madeAt === 0 || isProtected
+    return madeAt === 0 || isProtected || (file.test(volid) && !standardFile.test(volid))
       ? []
       : [{ volid, madeAt, localAt: localBackupTime(volid, timeZone), ahead: takenAt === null ? 0 : madeAt - takenAt }]
   })

@@ -3,7 +3,7 @@ export type RunbookInputs = {
   'access-put-back': { path: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'backup-delete': { node: string; volid: string }
   'backup-job-add-guest': { id: string; vmid: number }
-  'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
+  'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
   'backup-job-edit': { id: string; comment?: string | undefined; schedule?: string | undefined; storage?: string | undefined; mode?: "snapshot" | "suspend" | "stop" | undefined; guests?: ReadonlyArray<number> | undefined; allExcept?: ReadonlyArray<number> | undefined; pool?: string | undefined; keep?: { "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined } | null | undefined }
   'backup-job-pause': { id: string; paused?: boolean | undefined }
   'backup-job-remove': { id: string }

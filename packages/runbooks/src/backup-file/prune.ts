@@ -146,6 +146,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
         kept: guest.kept.length,
         deleted: guest.deleted.map(({ volid }) => volid),
       })),
+      'prune',
     ),
   ]
 }

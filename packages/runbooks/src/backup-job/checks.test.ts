@@ -1,6 +1,7 @@
+import { expect, test } from 'vitest'
 import { noQuorum } from '../testing/rows.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const job = (options: object = {}): Situation => ({
   'backup.job': { options: { storage: 'nas', schedule: '02:30', vmid: '101', ...options }, lists: [] },
@@ -17,6 +18,14 @@ const settingRows: Row[] = [
 ]
 
 testChecks('backup-job-create', { input: { storage: 'nas', time: '02:30' } }, [noQuorum, ...settingRows])
+
+test.each([
+  [undefined, true],
+  ['storage', false],
+])('a new job with the retention %s has its own rules: %s', async (retention, hasRules) => {
+  const calls = await plannedCalls('backup-job-create', { input: { storage: 'nas', time: '02:30', retention } })
+  expect(JSON.stringify(calls).includes('prune-backups')).toBe(hasRules)
+})
 
 testChecks('backup-job-edit', request({ storage: 'nas', schedule: '03:00' }), [
   ...jobRows,

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { choice, guests, number, storage, text } from '../form/fields.ts'
+import { choice, guests, number, storage, text, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { compareNames, fieldValueOf } from '../form/suggest.ts'
 import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
@@ -12,6 +12,8 @@ import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { selectedGuests } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
+
+const hasOwnRules = (about: FormContext): boolean => fieldValueOf(about, 'retention') !== 'storage'
 
 const Input = z
   .object({
@@ -52,9 +54,22 @@ const Input = z
       rule: say('job.time-rule'),
       first: () => '02:30',
     }),
-    recent: number({ label: 'job.recent', help: 'job.recent-why', min: 1, max: 365 }).default(7),
-    weekly: number({ label: 'job.keep-weekly', min: 0, max: 104 }).default(4),
-    monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, rare: true }).default(0),
+    retention: choice(
+      [
+        { value: 'own', label: 'job.keep-own' },
+        { value: 'storage', label: 'job.keep-storage', help: 'job.keep-storage-why' },
+      ],
+      {
+        label: 'job.keep',
+        suggest: (about) =>
+          about.storages.some((row) => row.storage === fieldValueOf(about, 'storage') && row.kind === 'pbs')
+            ? 'storage'
+            : 'own',
+      },
+    ).optional(),
+    recent: number({ label: 'job.recent', help: 'job.recent-why', min: 1, max: 365, shown: hasOwnRules }).default(7),
+    weekly: number({ label: 'job.keep-weekly', min: 0, max: 104, shown: hasOwnRules }).default(4),
+    monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, rare: true, shown: hasOwnRules }).default(0),
   })
   .refine(
     ({ which, guests: some }) => which === 'all' || some !== undefined,
@@ -69,6 +84,7 @@ type Readings = {
   /** Nodes without access to the storage. */
   without: readonly string[]
   same: string | null
+  isBackupServer: boolean
   /** Guests whose backups will lack disks. */
   partial: readonly (ExcludedDisks & { vmid: number })[]
   preview: { nextRuns: readonly number[] | null; retention: readonly GuestRetention[] | null } | null
@@ -95,11 +111,12 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       content,
       without: on === null ? [] : nodes.map(({ name }) => name).filter((name) => !on.includes(name)),
       same: jobs.find((job) => isSame(job, input))?.id ?? null,
+      isBackupServer: nodes.some(({ name }) => pve.storage.kind(name, input.storage) === 'pbs'),
       partial: partialOf(input, pve),
       preview: content?.includes('backup') ? await previewOf(input, pve) : null,
     }
   },
-  stored: upgradeWithDefaults(3, { partial: [], preview: null }),
+  stored: upgradeWithDefaults(4, { isBackupServer: false, partial: [], preview: null }),
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: checksOf,
   steps(input, { id }) {
@@ -166,7 +183,7 @@ function settingsOf(input: Input): Record<string, string> {
     schedule: scheduleOf(input),
     mode: 'snapshot',
     compress: 'zstd',
-    'prune-backups': keep.join(','),
+    ...(input.retention !== 'storage' && { 'prune-backups': keep.join(',') }),
     'notes-template': '{{guestname}}',
     enabled: '1',
   }
@@ -209,6 +226,9 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),
     ...(without.length > 0
       ? [warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') }))]
+      : []),
+    ...(readings.isBackupServer && input.retention !== 'storage'
+      ? [warn('server-retention', say('job.server-retention'))]
       : []),
     ...(same === null ? [] : [warn('same', say('job.same', { id: same }))]),
     ...(preview

@@ -130,20 +130,26 @@ export function formerBackupChecks({
   ]
 }
 
-/** One line for each guest that loses backups of its own. */
-export function deletionChecks(guests: readonly Omit<GuestRetention, 'lastBytes'>[]): RunCheck[] {
+/** One line for each guest that loses backups of its own. A job only deletes them after it has made a new one. */
+export function deletionChecks(
+  guests: readonly Omit<GuestRetention, 'lastBytes'>[],
+  by: 'job' | 'prune' = 'job',
+): RunCheck[] {
   const losing = guests
     .map((guest) => ({ ...guest, deleted: guest.deleted.filter((volid) => !guest.former?.includes(volid)) }))
     .filter(({ deleted }) => deleted.length > 0)
   return [
-    ...losing
-      .slice(0, mostNamed)
-      .map(({ vmid, name, kept, deleted, timeZone }) =>
-        warn(
-          `deletes-${vmid}`,
-          say('job.deletes', { name, kept, count: deleted.length, days: daysOf(deleted, timeZone) }),
-        ),
+    ...losing.slice(0, mostNamed).map(({ vmid, name, kept, deleted, timeZone }) =>
+      warn(
+        `deletes-${vmid}`,
+        say(by === 'job' ? 'job.replaces' : 'job.deletes', {
+          name,
+          kept,
+          count: deleted.length,
+          days: daysOf(deleted, timeZone),
+        }),
       ),
+    ),
     ...(losing.length > mostNamed
       ? [warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed }))]
       : []),

@@ -23,3 +23,11 @@ test.each([
     shorter,
   )
 })
+
+test('a restored job without a storage has the retention of the nodes’ default storage', async () => {
+  const pve = readerFor({
+    'backup.defaults': { storage: 'nas' },
+    'cluster.kept': (_, id) => (id === 'nas' ? { 'prune-backups': 'keep-last=1' } : {}),
+  })
+  expect(await shorterRetention('job', { now: null, former: { all: '1' } }, pve)).toBe('keep-last=1')
+})

@@ -10,17 +10,29 @@ export async function shorterRetention(
   pve: PveReader,
 ): Promise<string | undefined> {
   if (former === null) return undefined
-  /** A job without rules has those of its storage (pve-manager: PVE/VZDump.pm). */
-  const rulesOf = async (settings: StoredSettings) =>
-    settings['prune-backups'] ??
-    (kind === 'job' ? (await pve.cluster.kept('storage', storageOf(settings)))?.['prune-backups'] : undefined)
-  // Nothing is deleted by a job that is gone, or on a storage that it does not use.
-  const present = now !== null && storageOf(now) === storageOf(former) ? await rulesOf(now) : undefined
-  const then = await rulesOf(former)
-  return keepsLess(then, present) ? then : undefined
+  for (const storage of await defaultStorages(kind === 'job' ? [now, former] : [], pve)) {
+    const storageOf = (job: StoredSettings) => job['storage'] ?? storage
+    /** A job without rules has those of its storage (pve-manager: PVE/VZDump.pm). */
+    const rulesOf = async (settings: StoredSettings) =>
+      settings['prune-backups'] ??
+      (kind === 'job' ? (await pve.cluster.kept('storage', storageOf(settings)))?.['prune-backups'] : undefined)
+    // Nothing is deleted by a job that is gone, or on a storage that it does not use.
+    const present = now !== null && storageOf(now) === storageOf(former) ? await rulesOf(now) : undefined
+    const then = await rulesOf(former)
+    if (keepsLess(then, present)) return then
+  }
+  return undefined
 }
 
-const storageOf = (job: StoredSettings) => job['storage'] ?? 'local'
+/** Where the nodes write a job without a storage. They are only asked if one of the jobs has none. */
+async function defaultStorages(jobs: readonly (StoredSettings | null)[], pve: PveReader): Promise<Set<string>> {
+  const nodes = jobs.some((job) => job && !job['storage']) ? await pve.cluster.nodes() : []
+  const defaults = await Promise.all(
+    nodes.filter(({ online }) => online).map(({ name }) => pve.backup.defaults({ node: name })),
+  )
+  const storages = defaults.flatMap((options) => options?.['storage'] ?? [])
+  return new Set(storages.length > 0 ? storages : ['local'])
+}
 
 /** Without rules, all backups are kept. */
 function keepsLess(rules: string | undefined, than: string | undefined): boolean {
