@@ -1,12 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
+import type { CollectionReply, FindingRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { resultWithMaximum, type Benchmark } from '../result.ts'
+import { openScheduleClient } from '../schedules.ts'
 import { scrapeMetrics } from '../scrape.ts'
 import { sendPower } from '../send-power.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
+import { serveTenWebPages } from '../web-pages.ts'
 import { signInAsRoot, withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'
 
@@ -145,4 +148,30 @@ const hangingShutdown: Benchmark = {
     ),
 }
 
-export const detectionDelayBenchmarks: readonly Benchmark[] = [nodeOnPage, nodeInMetrics, guestState, hangingShutdown]
+/** A page fails right after a check, which is the worst moment. No page or board is open. */
+const serviceOutage: Benchmark = {
+  figures: ['notice.service-seconds'],
+  run: () =>
+    withLab(async ({ steward }) => {
+      const pages = await serveTenWebPages(steward)
+      try {
+        const vmid = await pages.failAfterNextCheck()
+        const from = Date.now() / 1000
+        // Asking earlier would speed up Steward's polling.
+        await wait(240_000)
+        const { rows } = await (await openScheduleClient(steward)).ask<CollectionReply<FindingRow>>('/findings')
+        const openedAt = rows.find(({ id }) => id === `guest-page-down:guest/${vmid}`)?.confirmedAt ?? Infinity
+        return [resultWithMaximum('notice.service-seconds', openedAt - from, 200, 's')]
+      } finally {
+        pages.close()
+      }
+    }),
+}
+
+export const detectionDelayBenchmarks: readonly Benchmark[] = [
+  nodeOnPage,
+  nodeInMetrics,
+  guestState,
+  hangingShutdown,
+  serviceOutage,
+]

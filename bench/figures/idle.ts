@@ -3,6 +3,7 @@ import { resultWithMaximum, type Benchmark } from '../result.ts'
 import { saveTenSchedules } from '../schedules.ts'
 import { startSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
+import { serveTenWebPages } from '../web-pages.ts'
 import { withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'
 
@@ -20,11 +21,13 @@ const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
       const steward = await startSteward(simulator)
       await waitForInitialScan(steward)
       if (scenario === 'home-lab') await saveTenSchedules(steward)
+      const pages = scenario === 'home-lab' ? await serveTenWebPages(steward) : null
       await wait(2 * minute)
       const before = cpuSecondsUsed(steward.pid)
       await wait(measuredMin * minute)
       const perMinute = (cpuSecondsUsed(steward.pid) - before) / measuredMin
       await steward.stop()
+      pages?.close()
       return [resultWithMaximum(figure, perMinute, bound, 's/min')]
     }),
 })
