@@ -158,6 +158,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     const visit = await enter(member, request, limits)
     const at = now()
     const started = performance.now()
+    const startedOnClock = monotonic()
     const { endpoint, breaker } = member
     const record = (status: number | null, error: PveErrorKind | null): number => {
       const ms = performance.now() - started
@@ -181,7 +182,8 @@ export function createTransport(options: TransportOptions): PveTransport {
       if (request.via === undefined && request.node === null) preferred = member.key
       member.lastAnswerAt = now()
       member.roundTripMs = ms
-      return { ...reply, via: endpoint.name, ms, at: now() }
+      // Callers infer from the duration that PVE has waited, which a simulated PVE does on the given clock.
+      return { ...reply, via: endpoint.name, ms: Math.max(ms, monotonic() - startedOnClock), at: now() }
     } catch (failure) {
       if (!(failure instanceof HttpRequestFailure)) throw failure
       const ms = record(null, failure.kind)

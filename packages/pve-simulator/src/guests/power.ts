@@ -13,6 +13,7 @@ export function handleGuestExit(world: World, guest: Guest): void {
   guest.pid = 0
   guest.failedWrites = 0
   guest.frozen = false
+  if (guest.behaviour === 'frozen-qemu') guest.behaviour = 'obedient'
   guest.busy = false
   guest.execs.clear()
   Object.assign(guest.counters, { netin: 0, netout: 0, diskread: 0, diskwrite: 0, at: world.now() })
