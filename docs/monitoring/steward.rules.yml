@@ -27,6 +27,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.id }} is {{ $value | humanizePercentage }} full'
+      - alert: StewardGuestDown
+        expr: steward_guest_works == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.id }} or its web page is down'
       # Those two have alerts of their own above.
       - alert: StewardProblem
         expr: steward_problem{severity="critical", rule!~"node-offline|quorum-lost"} == 1

@@ -1,7 +1,7 @@
 import { fitsViewportWidth } from '../page-checks.ts'
 import { waitForOfflineCache } from '../offline-cache.ts'
 import { inGuestList, inMainMenu } from '../locators.ts'
-import { noProblemsHeadline, expect, phone, test } from '../world.ts'
+import { noProblemsHeadline, expect, phone, signInByApi, test } from '../world.ts'
 
 test.use({ ...phone, serviceWorkers: 'allow' })
 
@@ -50,4 +50,34 @@ test('without a connection the app opens with what it saw last, and says how old
   await inMainMenu(page, 'Guests').tap()
   await expect(inGuestList(page, 'jellyfin')).toBeVisible()
   await expect(page.getByText(/^Steward unreachable for/)).toBeVisible({ timeout: 60_000 })
+})
+
+test.describe('a service that is down', () => {
+  test.use({ scenario: 'healthy' })
+
+  test('from the headline to a web page that answers in two taps', async ({ page, simulator }) => {
+    // Three checks take two minutes.
+    test.slow()
+    const post = async (path: string, data: object) =>
+      (await page.request.post(`/api${path}`, { headers: { 'x-steward': '1' }, data })).json()
+    const watches = [{ cluster: 'healthy', kind: 'guest', id: '105' }]
+    const tile = { id: 'tile000000000000', name: 'Photos', picture: 'film', photo: null, help: '', watches }
+    const board = { name: 'Home', locale: 'en', notices: [], tiles: [{ ...tile, isCaredFor: false, actions: [] }] }
+    const tileState = async () => (await post('/boards/preview', board)).tiles[0].state
+    await signInByApi(page, simulator)
+    await simulator.event('guest-service-crash', { vmid: 105 })
+    const link = { runbook: 'guest-web-page', input: { vmid: 105, url: 'http://photos.home.arpa/' } }
+    const { hash } = await post('/clusters/healthy/runs/plan', link)
+    await post('/clusters/healthy/runs', { ...link, hash, key: 'confirm-photos' })
+    await expect.poll(tileState, { timeout: 200_000, intervals: [5000] }).toBe('broken')
+
+    await page.goto('/c/healthy')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('photos runs, but its web page answers 502')
+    await expect(page.getByRole('link', { name: 'Console' })).toBeInViewport()
+    await page.getByRole('button', { name: 'Reboot photos' }).tap()
+    await page.getByRole('dialog').getByRole('button', { name: 'Reboot photos' }).tap()
+    await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Reboot photos Done')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await expect.poll(tileState).toBe('works')
+  })
 })

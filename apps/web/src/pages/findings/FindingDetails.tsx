@@ -26,6 +26,7 @@ import { BackupLinks } from './BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
+import { ServiceLinks } from './ServiceLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
 import { useWithGuestNames } from './use-guest-names.ts'
 import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
@@ -45,6 +46,7 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
         </p>
         <SubjectLink row={named(row)} />
         <LogLinks row={row} />
+        <ServiceLinks row={row} />
       </div>
       <Notes row={row} />
       {effects.length > 0 && (

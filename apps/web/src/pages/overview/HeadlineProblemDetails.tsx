@@ -24,7 +24,13 @@ import {
   useFreshVersionsQuery,
   useVersionedObjectLabels,
 } from '../../versions/index.ts'
-import { settingsSubjectOf, unreachableNodeOf, NetworkApplied, useWithGuestNames } from '../findings/index.ts'
+import {
+  settingsSubjectOf,
+  unreachableNodeOf,
+  NetworkApplied,
+  ServiceLinks,
+  useWithGuestNames,
+} from '../findings/index.ts'
 import { CauseChart } from './CauseChart.tsx'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 
@@ -111,6 +117,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
     return (
       <OverviewColumn label={t('overview:particulars')}>
         <p className="border-line wrap-anywhere text-ink-2 md:border-t md:pt-1.75">{detail}</p>
+        <ServiceLinks row={row} />
       </OverviewColumn>
     )
   const more = effects.length - shown.length

@@ -11,6 +11,7 @@ export const nodeIowaitHigh = defineRule({
   settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
   // Backups and scrubs keep disks busy, so only a sustained value is a problem.
   confirmSec: 600,
+  impact: 'advice',
   fix: 'relieve-disks',
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, ioWait }) => {
