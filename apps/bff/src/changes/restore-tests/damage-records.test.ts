@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { RestoreTestResult } from '@steward/contracts'
 import { openDatabase } from '../../data/store/database.ts'
-import { damagedBackupsIn, decidingTest, restoreTestStore } from '../../data/store/tables/restore-tests.ts'
+import { damagedBackupsIn, restoreTestStore } from '../../data/store/tables/restore-tests.ts'
 
 test('damage outlasts tests of other archives, and ends when the same archive is restored', async () => {
   const database = await openDatabase(mkdtempSync(join(tmpdir(), 'steward-damage-')))
@@ -23,16 +23,4 @@ test('damage outlasts tests of other archives, and ends when the same archive is
 
   await add('broken', 'proven', 'result-agent')
   expect(await damaged()).toEqual([])
-})
-
-test.each([
-  ['an older archive', 100, 'failed'],
-  ['the same archive', 200, 'proven'],
-  ['a newer archive', 300, 'proven'],
-])('after a failure, a passed test of %s (%i) leaves the guest %s', (_, backupAt, result) => {
-  const tests = [
-    { backupAt, result: 'proven' },
-    { backupAt: 200, result: 'failed' },
-  ]
-  expect(decidingTest(tests as never)?.result).toBe(result)
 })

@@ -1,8 +1,8 @@
 import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
+import { decidingTest } from '@steward/verdicts'
 import {
-  decidingTest,
   damagedBackupsIn,
   type NewRestoreTest,
   type RestoreTestStore,

@@ -116,6 +116,11 @@ test('a night has the state of its backups, and is only empty if its tasks are k
   expect(states).toEqual(['kept', 'failed', 'pruned', 'none', 'unknown'])
 })
 
+test('a job that ended before it reached the guest has a failed night', () => {
+  const [row] = groupsOf([job('nas', [101])], [{ failures: [failure('failed')] }])[0]?.rows ?? []
+  expect(row && nightState(row, nightOf(now))).toBe('failed')
+})
+
 test('the coming night is shown once it has a backup', () => {
   expect(lastNightShown(at(20, 22), at(20, 2))).toBe(at(20, 12))
   expect(lastNightShown(at(20, 22), at(20, 21))).toBe(at(21, 12))

@@ -74,13 +74,22 @@ function toRow(
 ): BackupRow {
   // A job's success must not hide that another one fails.
   const elsewhere = new Set(jobs.flatMap(({ storage }) => (storage === job?.storage ? [] : (storage ?? []))))
+  // A task that ended before it reached the guest is not among the guest's attempts.
+  const aborted = history.failures
+    .filter((failure) => failure.job === job?.id && failure.cause === 'failed')
+    .filter(({ at, upid }) => !history.attempts.some((attempt) => attempt.at === at && attempt.upid === upid))
+    .map(({ at, upid, line }): BackupAttempt => ({ at, upid, line, state: 'failed', storage: job?.storage ?? null }))
   const events = [
     ...history.backups.map((backup): BackupEvent => ({
       at: backup.takenAt,
       state: isDamagedBackup(backup) ? 'damaged' : 'kept',
       backup,
     })),
-    ...history.attempts.map((attempt): BackupEvent => ({ at: attempt.at, state: attempt.state, attempt })),
+    ...[...history.attempts, ...aborted].map((attempt): BackupEvent => ({
+      at: attempt.at,
+      state: attempt.state,
+      attempt,
+    })),
   ]
     .filter((event) => !elsewhere.has(storageOf(event) ?? ''))
     // A task can fail after it has written its backup.

@@ -72,7 +72,7 @@ export function problemFixOf(row: FindingRow, cluster: string): ProblemFix | nul
   if (offer) return { label: labelOf(offer, rule), plan: offer }
   if (rule === 'restore-test-failed') return page('restoreTests', paths.backups(cluster, 'tests'))
   if (rule === 'guest-update-failed') return page('change', paths.run(cluster, Number(params['run'])))
-  if (subject.kind === 'guest') return guestVerb(row, cluster)
+  if (subject.kind === 'guest' && guide !== 'look-at-backup') return guestVerb(row, cluster)
   if (subject.kind === 'steward') return stewardVerb(row, cluster)
   return (subject.kind === 'node' ? nodeVerb(row, cluster) : null) ?? clusterVerb(row, cluster)
 }

@@ -3,6 +3,7 @@ import { apiQuery, pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
 import { useAfterRuns } from '../../inline-run/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
+import { useBackupHistory } from '../backups/index.ts'
 
 /** How far the set-up has come. It is read from PVE, so the page can be left and reopened at any point. */
 export function useProgress() {
@@ -25,12 +26,17 @@ export function useProgress() {
 
   const job = jobs.data?.data.find((one) => storage !== undefined && one.storage === storage && one.enabled !== 0)
 
+  const { history } = useBackupHistory()
+  const backedUp = new Set(
+    history?.guests.flatMap(({ vmid, backups }) => (backups.some((file) => file.storage === storage) ? vmid : [])),
+  )
+
   // The smallest guest gives the quickest answer.
   const guests = useGuests()
     .rows.filter(({ template, node }) => !template && nodes.includes(node))
     .toSorted((a, b) => (a.diskMax ?? Infinity) - (b.diskMax ?? Infinity) || a.vmid - b.vmid)
   const guest =
-    guests.find(({ id }) => id === search.vmid) ?? guests.find(({ lastBackup }) => lastBackup?.at) ?? guests[0]
+    guests.find(({ id }) => id === search.vmid) ?? guests.find(({ vmid }) => backedUp.has(vmid)) ?? guests[0]
   const backups = useQuery({
     ...apiQuery('listBackups', { params: { cluster, vmid: guest?.id ?? '' } }),
     enabled: guest !== undefined && job !== undefined,

@@ -1,4 +1,5 @@
 import type { RestoreTestResult, RestoreTestRow } from '@steward/contracts'
+import { decidingTest } from '@steward/verdicts'
 import { formatDay } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { type StatusIconName, StatusLabel, type Tone } from '../../ui/index.ts'
@@ -31,7 +32,7 @@ export function TestedCell({ vmid }: { vmid: number }) {
   if (!data) return null
   if (data.running?.vmid === vmid) return <StatusLabel mark="busy">{t('restoreTests:running')}</StatusLabel>
   const tests = testsOf(vmid)
-  const test = tests.find(({ result }) => result !== 'skipped' && result !== 'unchecked') ?? tests[0]
+  const test = decidingTest(tests) ?? tests[0]
   if (!test) return <span className="text-ink-3">{t('restoreTests:never')}</span>
   if (test.result !== 'proven') return <TestResultLabel test={test} />
   return <StatusLabel mark="ok">{formatDay(test.at, locale)}</StatusLabel>

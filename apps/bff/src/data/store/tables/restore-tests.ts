@@ -1,4 +1,5 @@
 import type { RestoreTestRow } from '@steward/contracts'
+import { decidingTest, isConclusive } from '@steward/verdicts'
 import type { Database } from '../database.ts'
 
 export type NewRestoreTest = Omit<RestoreTestRow, 'id' | 'hasScreenshot'> & { mark: string | null }
@@ -16,10 +17,6 @@ export type RestoreTestStore = {
 
 const keptPerGuest = 5
 
-/** Whether the test has reached a verdict on the backup. */
-const isConclusive = ({ result }: Pick<RestoreTestRow, 'result'>): boolean =>
-  result !== 'skipped' && result !== 'unchecked'
-
 /** The tests that could not restore an archive, by its volume ID. */
 export type DamagedBackups = ReadonlyMap<string, Pick<RestoreTestRow, 'id' | 'vmid' | 'backupAt'>>
 
@@ -32,16 +29,6 @@ export const damagedBackupsIn = (tests: readonly RestoreTestRow[]): DamagedBacku
         : [],
     ),
   )
-
-/**
- * The last verdict on the newest tested archive among one guest's `tests`, which are newest first. A failure of an
- * older archive only counts while it is the last verdict of all.
- */
-export function decidingTest(tests: readonly RestoreTestRow[]): RestoreTestRow | undefined {
-  const verdicts = tests.filter(isConclusive)
-  const [ofNewest] = verdicts.toSorted((a, b) => (b.backupAt ?? 0) - (a.backupAt ?? 0))
-  return ofNewest?.result === 'failed' ? ofNewest : verdicts[0]
-}
 
 export function restoreTestStore(database: Database): RestoreTestStore {
   const tests = (cluster: string) => database.selectFrom('restore_tests').where('restore_tests.cluster', '=', cluster)

@@ -18,8 +18,8 @@ export const restoreTests = {
   schedule: 'Test regularly',
   screenshot: 'Screenshot',
   screenshotOf: 'Screen of the copy of {{name}}',
-  earlier_one: '{{count}} earlier test',
-  earlier_other: '{{count}} earlier tests',
+  earlier_one: '{{count}} other test',
+  earlier_other: '{{count}} other tests',
   leftover:
     'A test has left guest {{vmid}} behind. After a failed restore, PVE keeps an empty VM that the test’s token may not remove.',
   leftoverStop: 'Stop {{vmid}}',

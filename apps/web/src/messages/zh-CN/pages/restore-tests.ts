@@ -21,7 +21,7 @@ export const restoreTests = translationOf<typeof english>()({
   schedule: '定期测试',
   screenshot: '屏幕截图',
   screenshotOf: '{{name}} 副本的屏幕',
-  earlier_other: '{{count}} 次较早的测试',
+  earlier_other: '其他 {{count}} 次测试',
   leftover: '测试遗留了客户机 {{vmid}}。还原失败后，PVE 会保留一台空虚拟机，而测试令牌无权将其删除。',
   leftoverStop: '停止 {{vmid}}',
   leftoverRemove: '删除 {{vmid}}',
