@@ -184,6 +184,7 @@ export async function createServices(deps: AppDeps) {
     audit,
     clock,
     useCode: (code) => terminal.use(code),
+    tokenRemovalSteps: (id) => runs.schedules.tokenRemovalSteps(id),
     async onMoved(id) {
       await sessions.forgetCluster(id, 'ending')
       await runs.forgetCredentials(id)

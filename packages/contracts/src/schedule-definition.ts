@@ -2,7 +2,7 @@ import { z } from 'zod'
 
 export const GuestSelector = z
   .union([
-    z.strictObject({ vmids: z.array(z.int().min(100).max(999_999_999)).min(1).max(200) }),
+    z.strictObject({ vmids: z.array(z.int().min(100).max(999_999_999)).min(1).max(1000) }),
     z.strictObject({ tag: z.string().regex(/^\w[\w+.-]{0,127}$/) }),
     z.strictObject({ pool: z.string().regex(/^[\w.-]{1,128}(?:\/[\w.-]{1,128}){0,2}$/) }),
     z.strictObject({ all: z.literal(true) }),

@@ -74,6 +74,8 @@ type Definition<Input, Id> = {
   usesTestToken?: true
   /** The run is meant for the state at its start, such as the newest backup, so a scheduled one may have other steps. */
   adaptsToState?: true
+  /** The run must finish while its user is away, so their sign-in is kept across a restart of Steward. */
+  keepsSignIn?: true
   subject(input: Input): RunSubject
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
   replaces?: readonly RunbookId[]
@@ -119,6 +121,8 @@ type Execution<Input, Readings> = {
 type FollowUps<Input, Readings> = {
   /** Runs to suggest after success. `remarks` are the message keys of the steps' remarks. */
   next?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
+  /** What a cancel has left open. `alternatives` gets its key. */
+  afterCancel?(steps: readonly { id: string; state: string; tries: number }[]): TranslatableMessage | null
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
@@ -174,6 +178,8 @@ export type Batch = {
   atOnce: number
   /** All child runs are planned first and then start together. One that cannot start in time is skipped. */
   together?: { withinSec: number }
+  /** A child run whose guest is busy waits for it instead of being skipped, as in every batch of a schedule. */
+  waitsForGuests?: true
   /** No further child run starts once `count` have stopped with one of these problems. */
   stopsAfter?: { count: number; problems: readonly string[] }
 }

@@ -112,6 +112,18 @@ export async function removeGrants(api: PveApi, token: string, grants: readonly 
   }
 }
 
+export function removeTokenStep(token: string, grants: readonly Grant[]): AccountStep {
+  const { userid, tokenid } = splitTokenId(token)
+  const command = `pveum user token remove ${shellWord(userid)} ${tokenid}`
+  return {
+    planned: describeAccountCall('remove-token', 'DELETE', `/access/users/${userid}/token/${tokenid}`, {}, command),
+    async run(api) {
+      await removeGrants(api, token, grants)
+      return withoutResultMessage(api.call('tokenDelete', { userid, tokenid }).catch(unlessTokenIsGone))
+    },
+  }
+}
+
 /** A token that was removed in PVE, with or without its user, needs no removal. */
 export function unlessTokenIsGone(error: unknown): void {
   if (!(error instanceof PveError && /no such (?:token|user)/.test(error.reason))) throw error

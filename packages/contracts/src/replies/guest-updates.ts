@@ -27,7 +27,7 @@ export const GuestUpdateOutcome = z
     'rolled-back',
   ])
   .describe(
-    '`updated-unchecked`: nothing could be recorded to compare with. `held-back`: the update before it ' +
+    '`updated-unchecked`: nothing could be recorded to compare with, or replaced libraries are still in use. `held-back`: the update before it ' +
       'went wrong. `install-failed`: but nothing is known to be broken. `check-failed`: it is not known whether the guest works.',
   )
 export type GuestUpdateOutcome = z.infer<typeof GuestUpdateOutcome>
@@ -50,6 +50,10 @@ export const GuestUpdateRow = z.object({
   vmid: z.int(),
   settings: GuestUpdateSettings.nullable().describe('null while updates are off for this guest.'),
   mayConfigure: z.boolean(),
+  hidesPackages: z
+    .literal(true)
+    .exactOptional()
+    .describe('Names of packages need VM.Console or a privilege of the guest agent.'),
   isSupported: z.boolean().describe('false for Windows, appliances and OCI containers; `obstacle` says why.'),
   looksCritical: z.boolean().describe('By its name, the guest is a router or a DNS server.'),
   obstacle: TranslatableMessage.nullable().describe('Why the last check failed, or why none is possible.'),
@@ -86,6 +90,10 @@ export const GuestUpdateDetails = GuestUpdateRow.extend({
     .array(
       GuestUpdateResult.extend({
         packages: z.array(GuestPackageRow),
+        error: z
+          .string()
+          .nullable()
+          .describe('What the broken service has logged; untrusted input. null without VM.Console.'),
         log: z.string().nullable().describe('The end of the log; untrusted input. null without VM.Console.'),
       }),
     )

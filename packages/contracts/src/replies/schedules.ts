@@ -13,6 +13,10 @@ export const ScheduleResult = z
     says: TranslatableMessage.nullable(),
     lateSec: z.number().describe('How long after `dueAt` the schedule acted.'),
     missedBefore: z.int().describe('Earlier times that passed without a run of their own, up to 100.'),
+    undelivered: z
+      .array(z.object({ vmid: z.int(), since: z.number() }))
+      .exactOptional()
+      .describe('The guests that did not get what was due, each with the first such time in a row.'),
   })
   .describe('What a schedule did at one of its times.')
 export type ScheduleResult = z.infer<typeof ScheduleResult>

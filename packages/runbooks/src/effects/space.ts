@@ -153,9 +153,15 @@ const amounts: Readonly<Record<SpaceUse, AmountCheck>> = {
   file: ({ storage, free }, bytes) => ((bytes ?? 0) > free ? [block('room', say('template.full', { storage }))] : []),
   // The size is that of the last backup, if there is one.
   backup: ({ storage, free }, last) => {
-    const params = { storage, free: inGib(free) }
+    const params = {
+      storage,
+      free: inGib(free),
+      ...(free < gibibyte && { context: 'little', size: formatDisplaySize(free) }),
+    }
     if (last === null) return free < gibibyte * 4 ? [warn('room', say('backup.full', params))] : []
-    return last > free ? [warn('room', say('backup.tight', { ...params, last: inGib(last) }))] : []
+    return last > free
+      ? [warn('room', say('backup.tight', { ...params, last: inGib(last), lastSize: formatDisplaySize(last) }))]
+      : []
   },
   memory: ({ storage, free }, bytes) =>
     (bytes ?? 0) > free ? [warn('room', say('power.state-tight', { storage }))] : [],

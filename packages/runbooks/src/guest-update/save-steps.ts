@@ -67,6 +67,11 @@ function backupStep(update: Update, storage: string): Step {
     effects: [takesSpace({ node, storage }, 'backup', null)],
     ...newBackupVerification({ vmid, node, storage }),
     isAlreadyDone: async (pve) => (await find(pve)) !== null,
+    // The task's own error is only the command line of tar.
+    explainLog: (log) =>
+      log.some((line) => /No space left on device|Disk quota exceeded/.test(line))
+        ? say('storage.ran-full', { storage })
+        : null,
     stopTask: (upid) => stopTaskAct(node, upid),
     outputs: {
       async volume(pve) {

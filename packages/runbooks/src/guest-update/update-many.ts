@@ -18,13 +18,19 @@ type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
 
 const mostBroken = 2
 
+const hashOf = (vmids: readonly number[]): number => vmids.reduce((hash, vmid) => (hash * 1009 + vmid) % 2 ** 31, 0)
+
 const isAlone = ({ isCritical, isOwn }: QueuedGuest): boolean => isCritical || isOwn
 
 /** Updates several guests, a few at a time. Those that cannot be updated now are named and left out. */
 export const guestsUpdate = defineRunbook<Input, Readings>({
   id: 'guests-update',
   input: Input,
-  subject: () => ({ kind: 'bulk', id: 'guests-update' }),
+  // Schedules for different guests run side by side.
+  subject: ({ vmids, by }) => ({
+    kind: 'bulk',
+    id: by === 'schedule' ? `guests-update-${hashOf(vmids)}` : 'guests-update',
+  }),
   async read({ vmids, by }, pve) {
     const judged = await checkEachGuest(vmids, pve, (vmid) => readGuest({ vmid, by }, pve))
     return {
@@ -45,6 +51,7 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
   steps: () => [],
   batch: ({ by }, { guests }) => ({
     atOnce: updatesAtOnce,
+    waitsForGuests: true,
     stopsAfter: { count: mostBroken, problems: breakageKeys },
     runs: guests.map((guest) => ({
       runbook: 'guest-update',
@@ -75,7 +82,14 @@ async function readGuest(input: { vmid: number; by: Input['by'] }, pve: PveReade
     rollsBack: planSays('guest-update.will-roll-back'),
     isBackedUp: planSays('guest-update.will-back-up'),
   }
-  return { found: { vmid, name: guest.name, isOwn, isCritical, totalSec, downSec, ...wayBack }, checks }
+  // A schedule waits for a busy guest, and checks it when its turn has come.
+  const isBusy = input.by === 'schedule' && pve.guestUpdate.isUpdating(vmid)
+  const lasting =
+    input.by === 'schedule' && guest.lock !== 'suspended' ? checks.filter(({ id }) => id !== 'lock') : checks
+  return {
+    found: { vmid, name: guest.name, isOwn, isCritical, totalSec, downSec, ...wayBack },
+    checks: isBusy ? [] : lasting,
+  }
 }
 
 function orderChecks(guests: readonly Queued[]): RunCheck[] {

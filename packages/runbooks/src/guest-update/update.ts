@@ -22,11 +22,24 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'guest-update',
   input: UpdateInput,
   subject: guestSubject,
+  keepsSignIn: true,
   read: readForUpdate,
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
   checks: updateChecks,
-  // A reboot of the node would interrupt the installation, and make the guest look broken.
-  locks: (_, readings) => [{ kind: 'node', id: requireGuest(readings).node, shared: true }],
+  locks: ({ by }, readings) => [
+    // A reboot of the node would interrupt the installation, and make the guest look broken.
+    { kind: 'node', id: requireGuest(readings).node, shared: true },
+    // A guest that others depend on is updated alone, also if several batches run.
+    ...(by === 'user'
+      ? []
+      : [
+          {
+            kind: 'bulk' as const,
+            id: 'guest-updates',
+            ...(!readings.settings?.isCritical && !readings.self && { shared: true as const }),
+          },
+        ]),
+  ],
   steps(input, readings, known) {
     const { self, settings, save, today: label } = readings
     const update: Update = { input, readings, label, guest: requireGuest(readings) }
@@ -70,10 +83,18 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       : []),
     ...(remarks.has('guest-update.result-unchecked') ? [wayBack(readings)] : []),
   ],
+  afterCancel(steps) {
+    const hasBegun = steps.some(({ id, tries }) => id === 'install' && tries > 0)
+    return hasBegun ? say('guest-update.cancelled-unchecked') : null
+  },
   alternatives({ vmid }, readings, remarks) {
     const has = (...names: string[]) => names.some((name) => remarks.has(`guest-update.${name}`))
     if (has('review-removals', 'review-release', 'result-changed', 'result-locked', 'pacman-by-hand'))
       return [{ runbook: 'guest-update', input: { vmid }, title: say('guest-update.review') }]
+    if (has('cancelled-unchecked')) {
+      const title = say('guest-update.title-check', { count: 1, name: requireGuest(readings).name })
+      return [{ runbook: 'guest-update-check', input: { vmids: [vmid] }, title }, wayBack(readings)]
+    }
     return has(
       'result-broken',
       'result-check-failed',

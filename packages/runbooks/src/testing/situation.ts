@@ -52,7 +52,13 @@ export const combine = (...situations: Situation[]): Situation =>
     return { ...before, ...change, ...Object.fromEntries(merged) }
   })
 
-const synchronous = new Set(['backup.timeZone', 'storage.kind', 'safety.knownConfigs', 'guestUpdate.webPage'])
+const synchronous = new Set([
+  'backup.timeZone',
+  'storage.kind',
+  'safety.knownConfigs',
+  'guestUpdate.webPage',
+  'guestUpdate.isUpdating',
+])
 
 export function readerFor(situation: Situation): PveReader {
   const answers = { ...guestAnswers(situation), ...nodeAnswers(situation), ...storageAnswers(situation), ...situation }
@@ -91,6 +97,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'guest.stuck': { verdict: 'cannot-tell', params: {}, missing: [] },
     'guest.tasks': tasks,
     'guest.lastTask': null,
+    'guestUpdate.isUpdating': () => false,
     'guestUpdate.tasksSince': [],
     'guest.agent': null,
     'guest.pool': null,

@@ -31,6 +31,15 @@ export function endOfLog(log: string): string {
 /** A rollback has lost data, so it is reported for this long even if newer packages are waiting. */
 const rollbackReportedSec = 3 * 86_400
 
+/** Whether the guest's last update has ended and left it broken. */
+export function isBrokenByUpdate(cluster: ClusterRef, vmid: number, records: UpdateRecords): boolean {
+  const ended = records.guest(cluster, vmid)
+    ? records.reports(cluster, vmid).filter((stored) => !records.isRunning(stored))
+    : []
+  const last = lastInstalling(ended.map(({ report }) => report))
+  return last !== null && needsUser(last) && resultOfUpdate(last).outcome === 'broken'
+}
+
 /** The rule input of one cluster. */
 export function updateProblemsOf(
   cluster: ClusterRef,

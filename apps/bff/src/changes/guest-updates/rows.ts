@@ -9,15 +9,20 @@ import {
   missingAgentReason,
   needsReview,
   resultOfUpdate,
+  serviceErrorOf,
   unsupportedReason,
 } from '@steward/runbooks'
 import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
+import { packagePrivileges } from '../../users/access/visibility.ts'
 import { hasPrivilege, mayUseSsh, type Viewer } from '../runs/actor.ts'
 import { keptReports, type UpdateRecords } from './records.ts'
 
 /** Only those who could run the update script in a guest may let Steward do so. */
 export const mayConfigure = (viewer: Viewer, { kind, vmid }: GuestRow): boolean =>
   kind === 'lxc' ? mayUseSsh(viewer.user) : hasPrivilege(viewer, { path: `/vms/${vmid}`, ...execPrivilege })
+
+const maySeePackages = (viewer: Viewer, vmid: number): boolean =>
+  packagePrivileges.some((privilege) => hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege }))
 
 function toResult(stored: StoredReport, records: UpdateRecords): GuestUpdateResult {
   const { run, at, report } = stored
@@ -41,6 +46,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
     vmid,
     settings,
     mayConfigure: mayConfigure(viewer, guest),
+    ...(!maySeePackages(viewer, vmid) && { hidesPackages: true as const }),
     isSupported: !(obstacle && isUnsupported(obstacle)),
     looksCritical: looksCritical(name ?? ''),
     obstacle,
@@ -50,7 +56,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
       manager: count.manager,
       packages: count.packages.length,
       security:
-        isMarked && count.packages.every(({ isSecurity }) => isSecurity !== null)
+        isMarked && maySeePackages(viewer, vmid) && count.packages.every(({ isSecurity }) => isSecurity !== null)
           ? count.packages.flatMap((one) => (one.isSecurity ? one.name : []))
           : null,
       needsReboot: count.needsReboot,
@@ -64,12 +70,13 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
 
 export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: UpdateRecords): GuestUpdateDetails {
   const { vmid } = guest
+  const isVisible = maySeePackages(viewer, vmid)
   const {
     packages = [],
     removals = [],
     held = [],
     newRelease = null,
-  } = records.guest(viewer.cluster, vmid)?.count ?? {}
+  } = (isVisible ? records.guest(viewer.cluster, vmid)?.count : null) ?? {}
   // The log shows what a console in the guest would.
   const mayReadLog =
     mayConfigure(viewer, guest) || hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege: 'VM.Console' })
@@ -84,7 +91,8 @@ export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: Update
       .slice(0, keptReports)
       .map((stored) => ({
         ...toResult(stored, records),
-        packages: stored.report.packages,
+        packages: isVisible ? stored.report.packages : [],
+        error: mayReadLog ? serviceErrorOf(stored.report) : null,
         log: mayReadLog ? (stored.report.install?.log ?? '') : null,
       })),
   }

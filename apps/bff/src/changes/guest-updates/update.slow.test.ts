@@ -85,6 +85,17 @@ test('a guest that is migrated during its update is checked and rolled back on i
   })
 })
 
+test('after a restart of Steward an update goes on without a sign-in, and a cancel says that it is unchecked', async () => {
+  world = await openLabFor(vm, { packages: [{ ...harmless, needsReboot: true }] })
+  const { id } = await world.start('guest-update', { vmid: vm })
+  await untilRun(world, id, isAt('wait'))
+  await world.restart()
+  expect(ranSteps(await untilRun(world, id, isAt('check')))).toContain('reboot')
+  await world.root.signIn(cluster)
+  await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
+  expect((await ended(world, id)).problem?.key).toBe('guest-update.cancelled-unchecked')
+})
+
 test('a restart that helps makes the rollback unnecessary', async () => {
   world = await openLabFor(vm, { packages: [{ ...breaking, healedByRestart: true }] })
   const run = await update(world, vm)

@@ -20,6 +20,7 @@ import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { createRecheck } from '../guest-updates/recheck.ts'
 import { createUpdateRecords } from '../guest-updates/records.ts'
 import { createGuestUpdateService } from '../guest-updates/service.ts'
 import { createSourcesOf } from '../guest-updates/sources.ts'
@@ -154,7 +155,7 @@ export async function createRuns(deps: Deps) {
     },
   })
   const scheduled = createScheduledChanges({ clock, scheduler, sessions, tokens, roots })
-  const service = createRunService({ clock, executor, roots, tokens, scheduler, scheduled, makePlan, store })
+  const service = createRunService({ clock, executor, roots, sessions, tokens, scheduler, scheduled, makePlan, store })
   const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
   const scheduleProblems = createScheduleProblems(clock, store, scheduler)
   const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
@@ -169,6 +170,8 @@ export async function createRuns(deps: Deps) {
     channel,
     note,
     updateRecords,
+    makePlan,
+    runs: service,
   })
   const guestUpdates = createGuestUpdateService({ clock, note, clusters, records: updateRecords })
 
@@ -206,6 +209,15 @@ export async function createRuns(deps: Deps) {
     scheduleMonitor: monitor,
     restoreTests,
     guestUpdates,
+    recheckGuests: createRecheck({
+      clock,
+      log,
+      checkAccess,
+      clusters,
+      records: updateRecords,
+      runs: service,
+      schedules: () => scheduler.all().filter(isRecurring),
+    }),
     testToken,
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {

@@ -16,9 +16,11 @@ import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
 import { canSeeRun, ownerOf, toRunActor, type Actor, type Viewer } from './actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'
 import type { StartedChild } from './batch/batch-deps.ts'
+import { isHeldUp } from './batch/busy-guests.ts'
 import { decisionsFor, eventForDecision, mayDecide, permissionsToContinue, type Decision } from './decisions.ts'
 import { inEnglish } from './english-messages.ts'
 import { throwUnavailable } from './execute/errors.ts'
@@ -65,6 +67,8 @@ export type RunService = {
   decide(actor: Actor, id: number, what: Decision): Promise<void>
   /** The run, or the preview of a scheduled one. Throws unless the viewer may see it. */
   find(viewer: Viewer, id: number): Promise<StoredRun>
+  /** Continues the unfinished runs of a token with its successor. */
+  handOver(from: Pick<RunRecord, 'cluster' | 'user'>, to: Pick<RunRecord, 'user' | 'actor'>): Promise<void>
   /** Continues the runs that were active when the process ended. */
   resume(): Promise<void>
 }
@@ -74,14 +78,19 @@ type Deps = {
   store: RunStore
   executor: RunExecutor
   roots: Pick<RootTickets, 'put'>
+  sessions: Pick<Sessions, 'keepFor'>
   tokens: Pick<ActorTokens, 'keep'>
   scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'runByKey' | 'wake'>
   scheduled: ScheduledChanges
   makePlan: Planner
 }
 
+const keptSignInMs = 12 * 3600_000
+const keepsSignIn = (made: PreparedPlan): boolean =>
+  (made.children ?? [made]).some(({ plan }) => findRunbook(plan.runbook)?.keepsSignIn)
+
 export function createRunService(deps: Deps): RunService {
-  const { clock, store, executor, roots, tokens, scheduler, scheduled, makePlan } = deps
+  const { clock, store, executor, roots, sessions, tokens, scheduler, scheduled, makePlan } = deps
 
   /** Reads again if another run has changed the objects during the reading. */
   async function planNow(actor: Actor, { unknownFields, ...wanted }: ClientRequest): Promise<PreparedPlan> {
@@ -113,6 +122,8 @@ export function createRunService(deps: Deps): RunService {
       const run = { ...record, id: created.id }
       try {
         await endReplaced(actor, created.id, made)
+        if (actor.kind === 'user' && from.parent === null && keepsSignIn(made))
+          await sessions.keepFor(created.id, [{ cluster: run.cluster, user: run.user }], clock.now() + keptSignInMs)
       } finally {
         // A cancel of the parent during the save did not find this child run yet.
         if (from.parent !== null && executor.live(from.parent)?.cancelling)
@@ -240,7 +251,7 @@ export function createRunService(deps: Deps): RunService {
     async startChild(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
       const made = await makePlan(actor, wanted, { ...shared, guest: null })
-      if (made.plan.blocked) throw new AppError('run-blocked', whyBlocked(made.plan))
+      if (made.plan.blocked) throw new AppError(isHeldUp(made) ? 'run-busy' : 'run-blocked', whyBlocked(made.plan))
       if (forecast !== undefined) refuseOtherForm(made, forecast)
       await onPlanned?.()
       // If the run was cancelled while this plan was made, this child run has not been cancelled yet.
@@ -272,6 +283,16 @@ export function createRunService(deps: Deps): RunService {
       for (let schedule = scheduler.ofRun(id); schedule; schedule = scheduler.ofRun(id))
         if (await decideOnSchedule(actor, schedule, what)) return
       await decideOnRun(actor, await find(actor, id), what)
+    },
+    async handOver(from, { user, actor }) {
+      for (const stored of await store.unfinished()) {
+        if (stored.record.cluster !== from.cluster || stored.record.user !== from.user) continue
+        const { record } = executor.own(stored)
+        transition(record, { kind: 'take-over', user, actor })
+        await store.save(record)
+        await store.note(record.id, unixSeconds(clock), user, { step: null, kind: 'person', text: 'take-over' })
+      }
+      executor.wake()
     },
     async resume() {
       for (const { record, plan } of await store.unfinished())

@@ -93,8 +93,10 @@ function nodeByHand({ steps }: RunRecord): string | null {
 }
 
 /** The reason for the run's state. An undo that asks first comes before an earlier problem of the run. */
-const problemOf = ({ since, problem }: RunRecord): RunReply['problem'] =>
-  since ? say('engine.changed-since') : problem
+const problemOf = ({ since, problem, state, runbook, steps }: RunRecord): RunReply['problem'] => {
+  if (since) return say('engine.changed-since')
+  return problem ?? (state === 'cancelled' ? (findRunbook(runbook)?.afterCancel?.(steps) ?? null) : null)
+}
 
 /** A run as shown on its own page: the planned steps, each with its state. */
 export async function toRunReply(stored: StoredRun, viewer: Viewer, store: RunStore): Promise<RunReply> {
@@ -188,6 +190,8 @@ function nextOf(record: RunRecord) {
   const book = findRunbook(record.runbook)
   const told = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
   if (record.state === 'needs-attention') return leftIn(record)
+  const leftOpen = record.state === 'cancelled' && book?.afterCancel?.(record.steps)
+  if (leftOpen) return book?.alternatives?.(record.input, record.facts, new Set([leftOpen.key]))
   if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, told)
   const hasFailed =
     record.state === 'failed' || record.state === 'partly' || (record.state === 'undone' && record.problem !== null)

@@ -1,11 +1,12 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import { batchRunbookId, say } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { canStart } from '../runs/batch/batch.ts'
+import { canStart } from '../runs/batch/plan-batch.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import type { PlanRequest } from '../runs/plan/plans.ts'
 import { localLabel } from '../runs/schedule/recurrence.ts'
-import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { isHeldUp } from '../runs/batch/busy-guests.ts'
+import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
 import type { GuestUpdateAction } from './guest-updates.ts'
 import { joinNames, selectedGuests, stopsSteward } from './guests.ts'
 import { isOvertaken } from './missed-times.ts'
@@ -17,6 +18,7 @@ export async function fireForGuests(
   firing: Firing,
   action: GuestAction,
   others: readonly RecurringSchedule[],
+  isBrokenByUpdate: (guest: GuestRow) => boolean = () => false,
 ): Promise<FiringOutcome> {
   const { schedule, actor, dueAt, now, mayWait, makePlan } = firing
   const selected = selectedGuests(actor, action.guests, schedule.recurring.savedAt)
@@ -27,30 +29,41 @@ export async function fireForGuests(
     return needed.length === 0 ? nothingToDo : { kind: 'missed', says: say('schedule.overtaken') }
   // A plan for a guest on a node that is off would make all the others wait for that node.
   const unknown = current.filter(({ state }) => state === 'unknown')
+  // A newer snapshot would push out good ones, and on ZFS block the rollback of the update.
+  const broken = action.kind === 'snapshot' ? current.filter(isBrokenByUpdate) : []
+  const skipped = [...new Set([...unknown, ...broken])]
   const guests = inStartOrder(
-    current.filter(({ state }) => state !== 'unknown'),
+    current.filter((guest) => !skipped.includes(guest)),
     action,
     firing,
   )
-  const unknownSays = say('schedule.state-unknown', { names: joinNames(unknown) })
-  if (guests.length === 0) return mayWait ? { kind: 'wait' } : { kind: 'failed', says: unknownSays }
-  if (mayWait && guests.some(({ lock }) => lock !== null && lock !== 'suspended')) return { kind: 'wait' }
+  const skippedSays =
+    unknown.length > 0
+      ? say('schedule.state-unknown', { names: joinNames(unknown) })
+      : say('schedule.broken-by-update', { names: joinNames(broken) })
+  if (guests.length === 0)
+    return mayWait && unknown.length > 0 ? { kind: 'wait' } : { kind: 'failed', says: skippedSays }
+  // No guest may overtake a busy one in the start order. Otherwise the run waits for each guest by itself.
+  const isOrdered = action.kind !== 'snapshot' && guests.some((guest) => startOrderOf(guest, firing) !== null)
+  const holdsUpAll = (busy: readonly unknown[]) => mayWait && busy.length >= (isOrdered ? 1 : guests.length)
+  if (holdsUpAll(guests.filter(({ lock }) => lock !== null && lock !== 'suspended'))) return { kind: 'wait' }
 
   const runs = guests.map(({ vmid }) => requestFor(vmid, action, firing))
   const [only] = runs
-  const perNode = action.kind === 'snapshot' || guests.some((guest) => startOrderOf(guest, firing) !== null) ? 1 : 4
+  const perNode = action.kind === 'snapshot' || isOrdered ? 1 : 4
   const made = await makePlan(
     actor,
-    only && runs.length === 1 ? only : { runbook: batchRunbookId, input: { runs, perNode } },
+    only && runs.length === 1 ? only : { runbook: batchRunbookId, input: { runs, perNode }, keepsBusy: mayWait },
   )
-  const unable = (made.children ?? [made]).filter((child) => !canStart(child))
-  if (mayWait && unable.some(isHeldUp)) return { kind: 'wait' }
+  const plans = made.children ?? [made]
+  if (holdsUpAll(plans.filter(isHeldUp))) return { kind: 'wait' }
+  const unable = plans.filter((child) => !canStart(child) && !(mayWait && isHeldUp(child)))
   const [first] = unable
-  if (!first) return { kind: 'start', made, omitted: unknown.length > 0 ? unknownSays : null }
+  if (!first) return { kind: 'start', made, omitted: skipped.length > 0 ? skippedSays : null, leftOut: skipped }
   if (!made.children) return { kind: 'failed', says: whyNotStarted(first) }
-  const names = joinNames([...guests.filter(({ id }) => unable.some(({ plan }) => plan.subject.id === id)), ...unknown])
-  const omitted = say('schedule.omitted', { names, words: inEnglish(whyNotStarted(first)) })
-  return made.plan.blocked ? { kind: 'failed', says: omitted } : { kind: 'start', made, omitted }
+  const leftOut = [...guests.filter(({ id }) => unable.some(({ plan }) => plan.subject.id === id)), ...skipped]
+  const omitted = say('schedule.omitted', { names: joinNames(leftOut), words: inEnglish(whyNotStarted(first)) })
+  return made.plan.blocked ? { kind: 'failed', says: omitted } : { kind: 'start', made, omitted, leftOut }
 }
 
 function needsAction({ id, state }: GuestRow, { kind }: GuestAction, { schedule, actor }: Firing): boolean {

@@ -1,8 +1,9 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
 import type { Viewer } from '../runs/actor.ts'
-import { canStart } from '../runs/batch/batch.ts'
-import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { canStart } from '../runs/batch/plan-batch.ts'
+import { isHeldUp } from '../runs/batch/busy-guests.ts'
+import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
 import { joinNames } from './guests.ts'
 
 type NodeUpdates = Extract<ScheduleAction, { kind: 'node-updates' }>

@@ -2,9 +2,10 @@ import type { GuestSelector } from '@steward/contracts'
 import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
 import { requesterHas } from '../restore-tests/requester.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
-import { canStart } from '../runs/batch/batch.ts'
+import { canStart } from '../runs/batch/plan-batch.ts'
 import { ownerHas } from './access.ts'
-import { isHeldUp, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { isHeldUp } from '../runs/batch/busy-guests.ts'
+import { whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
 import { selectedGuests } from './guests.ts'
 
 /** Each plan takes several requests. Guests that were skipped go to the end of the queue, so the next time gets further. */

@@ -1,4 +1,4 @@
-import type { RunCheck, ScheduleResult, TranslatableMessage } from '@steward/contracts'
+import type { GuestRow, RunCheck, ScheduleResult, TranslatableMessage } from '@steward/contracts'
 import { say } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Actor } from '../runs/actor.ts'
@@ -17,7 +17,7 @@ export type Firing = {
 
 /** What to do at that time. `omitted` explains guests that the run leaves out although it should not. */
 export type FiringOutcome =
-  | { kind: 'start'; made: PreparedPlan; omitted: TranslatableMessage | null }
+  | { kind: 'start'; made: PreparedPlan; omitted: TranslatableMessage | null; leftOut?: readonly GuestRow[] }
   | { kind: 'wait' }
   | { kind: 'pause'; reason: TranslatableMessage }
   | { kind: Extract<ScheduleResult['state'], 'failed' | 'missed' | 'nothing-to-do'>; says: TranslatableMessage }
@@ -26,16 +26,14 @@ export const nothingToDo: FiringOutcome = { kind: 'nothing-to-do', says: say('sc
 
 const blocksOf = ({ plan }: PreparedChild): RunCheck[] => plan.checks.filter(({ level }) => level === 'block')
 
-/** Whether a plan cannot start now, but probably can soon. */
-export function isHeldUp(made: PreparedChild): boolean {
-  const blocks = blocksOf(made)
-  if (made.plan.missing.length > 0 || !blocks.every(({ passes }) => passes)) return false
-  return blocks.length > 0 || made.plan.busyWith !== null
-}
-
 export function whyNotStarted(made: PreparedChild): TranslatableMessage {
   const [missing] = made.plan.missing
   if (missing) return say('planned.missing', { privilege: missing.privilege, path: missing.path })
   const blocks = blocksOf(made)
-  return (blocks.find(({ passes }) => !passes) ?? blocks[0])?.says ?? say('schedule.busy')
+  const block = blocks.find(({ passes }) => !passes) ?? blocks[0]
+  return block ? reasonOf(block) : say('schedule.busy')
 }
+
+/** A schedule's token sees fewer problems than its owner. The rule names no object, and lets the owner find it. */
+export const reasonOf = ({ id, says }: RunCheck): TranslatableMessage =>
+  says.key === 'safety.problem-hidden' ? say('safety.problem', { rule: id.replace(/^.*?problem-/, '') }) : says

@@ -16,6 +16,8 @@ import {
   turnOn,
   untilRun,
   updateProblems,
+  openLabFor,
+  update,
   vm,
 } from '../guest-updates/testing/lab.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
@@ -105,7 +107,10 @@ test('a container that is tagged later waits for root@pam, and pacman for a user
   expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'schedule.containers-unconfirmed' } })
   await world.simulator.event('guest-set', { vmid: container, config: { tags: 'other' } })
   await world.simulator.event('guest-set', { vmid: vm, config: { tags: 'auto' } })
-  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'guest-update.pacman-by-hand' } })
+  expect(await fire(id)).toMatchObject({
+    state: 'failed',
+    says: { params: { names: 'web', words: expect.stringContaining('pacman') } },
+  })
   for (const vmid of [vm, container]) expect(await setSystem(world, vmid)).toMatchObject({ installationsRun: 0 })
 })
 
@@ -148,9 +153,9 @@ test('another administrator can schedule VMs, but no container', async () => {
   expect([await installed(vm), await installed(container)]).toEqual([1, 0])
 })
 
-test('a run that has lost its token stays a problem until it ends, even if the schedule gets a new one', async () => {
+test('a run that has lost its token continues when the schedule gets a new one', async () => {
   world = await openLab({ ssh: false })
-  await setSystem(world, vm, { installSeconds: 600 })
+  await setSystem(world, vm, { installSeconds: 60 })
   await turnOn(world, [vm])
   const action = { kind: 'guest-updates' as const, guests: { vmids: [vm] } }
   const { id, token, next } = await saveHourly(world, action)
@@ -162,12 +167,33 @@ test('a run that has lost its token stays a problem until it ends, even if the s
   await callAsRoot(world.simulator, { method: 'DELETE', path, args: {} })
   await untilRun(world, run, ({ pausedFor }) => pausedFor === 'sign-in')
 
-  await saveHourly(world, action, { id })
   expect((await readSchedule(world, id)).problem).toMatchObject({ key: 'schedule.run-waits' })
 
-  for (const one of [run, child?.id])
-    for (const what of ['cancel', 'take-over'] as const)
-      await world.root.call('decideRun', { params: { cluster, run: String(one) }, body: { what } })
+  await saveHourly(world, action, { id })
   await ended(world, run)
-  expect(await readSchedule(world, id)).toMatchObject({ problem: null, results: [{ run, state: 'skipped' }] })
+  expect(await readSchedule(world, id)).toMatchObject({ problem: null, results: [{ run, state: 'succeeded' }] })
+})
+
+test('two update schedules run side by side, and take turns at the guest that they share', async () => {
+  world = await openLab({ ssh: false })
+  await turnOn(world, [vm, dns])
+  const first = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm] } }, { inMinutes: 2 })
+  const second = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm, dns] } }, { inMinutes: 3 })
+  await setSystem(world, vm, { installSeconds: 60 })
+  await passToNextTime(world, first.id)
+  const run = await ended(world, second.next?.run ?? 0)
+  expect([run.state, ...run.runs.map(({ subject }) => Number(subject.id))]).toEqual(['succeeded', dns, vm])
+})
+
+test('a rollback by hand ends the problem of an update, without waiting for the daily check', async () => {
+  world = await openLabFor(vm, { packages: [breaking] }, { rollBack: false })
+  await saveHourly(world, { kind: 'guest-update-check', guests: { vmids: [vm] } }, { inMinutes: 55 })
+  const [offer] = (await update(world, vm)).next
+  await passTime(world, 60)
+  await world.run(offer?.runbook ?? '', offer?.input, { confirm: 'web' })
+  await eventually(async () => {
+    await passTime(world, 20)
+    return (await detailsOf(world, vm)).last?.isResolved
+  }, 'the check')
+  expect((await world.root.call('listSchedules', { params }))[0]?.results).toEqual([])
 })

@@ -1,11 +1,14 @@
 import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
+import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { UpdateRecords } from '../guest-updates/records.ts'
 import { mayUseSsh, type Actor } from '../runs/actor.ts'
-import { canStart } from '../runs/batch/batch.ts'
+import { canStart } from '../runs/batch/plan-batch.ts'
 import { inEnglish } from '../runs/english-messages.ts'
-import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import { joinNames, selectedGuests } from './guests.ts'
+import { isHeldUp } from '../runs/batch/busy-guests.ts'
+import { nothingToDo, reasonOf, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { isSelected, joinNames, selectedGuests } from './guests.ts'
 
 export type GuestUpdateAction = Extract<ScheduleAction, { kind: 'guest-updates' | 'guest-update-check' }>
 
@@ -17,6 +20,19 @@ const isContainer = ({ kind }: GuestRow): boolean => kind === 'lxc'
 /** The containers in which a schedule may use SSH access: those that root@pam sees selected when saving it. */
 export const containersToConfirm = (actor: Actor, { guests }: GuestUpdateAction): GuestRow[] =>
   mayUseSsh(actor.user) ? selectedGuests(actor, guests, Infinity).filter(isContainer) : []
+
+const isConfirmed = ({ recurring }: RecurringSchedule, { identities }: Cluster, { id, vmid }: GuestRow): boolean =>
+  recurring.confirmedGuests.includes(vmid) && identities.originOf(id).since <= recurring.savedAt
+
+/** Whether a schedule is active, and was saved to run the update script in this guest. */
+export function mayEnterGuest(schedule: RecurringSchedule, cluster: Cluster, guest: GuestRow): boolean {
+  const {
+    paused,
+    definition: { action },
+  } = schedule.recurring
+  if (schedule.cluster !== cluster.record.id || paused || !isGuestUpdateAction(action)) return false
+  return isSelected(guest, action.guests) && (!isContainer(guest) || isConfirmed(schedule, cluster, guest))
+}
 
 export function guestUpdateChecks(
   actor: Actor,
@@ -52,38 +68,36 @@ export async function fireGuestUpdates(
   { kind, guests: selector }: GuestUpdateAction,
   records: UpdateRecords,
 ): Promise<FiringOutcome> {
-  const { confirmedGuests, savedAt, owner } = schedule.recurring
+  const { savedAt, owner } = schedule.recurring
   const enabled = selectedGuests(actor, selector, savedAt).filter(
     (guest) =>
       guest.state !== 'stopped' &&
       records.guest(actor.cluster, guest.vmid) &&
       (mayUseSsh(owner) || !isContainer(guest)),
   )
-  const isConfirmed = ({ id, vmid }: GuestRow) =>
-    confirmedGuests.includes(vmid) && actor.cluster.identities.originOf(id).since <= savedAt
-  const unconfirmed = enabled.filter((guest) => isContainer(guest) && !isConfirmed(guest))
+  const unconfirmed = enabled.filter((guest) => isContainer(guest) && !isConfirmed(schedule, actor.cluster, guest))
   const guests = enabled.filter((guest) => !unconfirmed.includes(guest))
   const notConfirmed =
     unconfirmed.length > 0 ? say('schedule.containers-unconfirmed', { names: joinNames(unconfirmed) }) : null
   if (guests.length === 0) return notConfirmed ? { kind: 'failed', says: notConfirmed } : nothingToDo
   // A backup keeps a guest from having a snapshot, and may freeze a VM's agent.
   const isBusy = (guest: GuestRow) => guest.lock !== null && (kind === 'guest-updates' || !isContainer(guest))
-  if (mayWait && guests.some(isBusy)) return { kind: 'wait' }
+  if (mayWait && (kind === 'guest-updates' ? guests.every(isBusy) : guests.some(isBusy))) return { kind: 'wait' }
 
   const vmids = guests.map(({ vmid }) => vmid)
   const made = await makePlan(
     actor,
     kind === 'guest-updates'
-      ? { runbook: 'guests-update', input: { vmids, by: 'schedule' } }
+      ? { runbook: 'guests-update', input: { vmids, by: 'schedule' }, keepsBusy: true }
       : { runbook: 'guest-update-check', input: { vmids } },
   )
-  if (mayWait && [made, ...(made.children ?? [])].some(isHeldUp)) return { kind: 'wait' }
+  if (mayWait && isHeldUp(made)) return { kind: 'wait' }
   const included = new Set(made.children?.map(({ plan }) => plan.subject.id) ?? made.plan.steps.map(({ id }) => id))
   const leftOut = guests.filter(({ id }) => !included.has(id))
-  const reason = made.plan.checks.find(({ id }) => id.startsWith(`${leftOut[0]?.id}/`))?.says
+  const reason = made.plan.checks.find(({ id }) => id.startsWith(`${leftOut[0]?.id}/`))
   const omitted = reason
-    ? say('schedule.omitted', { names: joinNames(leftOut), words: inEnglish(reason) })
+    ? say('schedule.omitted', { names: joinNames(leftOut), words: inEnglish(reasonOf(reason)) })
     : notConfirmed
-  if (canStart(made)) return { kind: 'start', made, omitted }
+  if (canStart(made)) return { kind: 'start', made, omitted, leftOut: [...leftOut, ...unconfirmed] }
   return { kind: 'failed', says: reason && omitted ? omitted : whyNotStarted(made) }
 }

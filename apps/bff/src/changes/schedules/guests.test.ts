@@ -82,6 +82,23 @@ test('snapshots go through their retention and a restart, and others are left al
   expect(await snapshotsOf(102)).toEqual([])
 })
 
+test('two schedules of the same minute both reach every guest, and a locked one holds up no other', async () => {
+  await world.simulator.event('guest-set', { vmid: 101, lock: 'backup' })
+  const first = await saveHourly(world, snapshots({ all: true }), { inMinutes: 2 })
+  const second = await saveHourly(world, snapshots({ all: true }), { inMinutes: 2 })
+  await passToNextTime(world, second.id)
+  await expectEventually(() => passTime(world, 2).then(() => snapshotsOf(102))).toHaveLength(2)
+  await world.simulator.event('guest-set', { vmid: 101, lock: null })
+  for (const { id } of [first, second]) expect(await resultFrom(world, id, 0)).toMatchObject({ state: 'succeeded' })
+  expect(await snapshotsOf(101)).toHaveLength(2)
+})
+
+test('removing a cluster removes the tokens of its schedules', async () => {
+  await saveHourly(world, snapshots(one))
+  await world.root.call('removeConnection', { params, body: { removeReader: false } })
+  expect(await tokensOf('root@pam')).toEqual([])
+})
+
 test('a guest that is tagged later joins the schedule', async () => {
   const { id } = await saveHourly(world, snapshots({ tag: 'nightly' }))
   expect(await fire(world, id)).toMatchObject({ state: 'failed', says: { key: 'schedule.no-guests' } })

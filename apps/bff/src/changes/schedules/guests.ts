@@ -1,5 +1,6 @@
 import type { GuestRow, GuestSelector, ScheduleAction, TranslatableMessage } from '@steward/contracts'
 import { say, testPool } from '@steward/runbooks'
+import type { Recurring } from '../../data/store/tables/schedules.ts'
 import { canSeeGuest, type Viewer } from '../runs/actor.ts'
 
 export function isSelected({ vmid, tags, pool, template }: GuestRow, selector: GuestSelector): boolean {
@@ -18,6 +19,16 @@ export function selectedGuests(viewer: Viewer, selector: GuestSelector, savedAt:
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
+/** The action without the listed VMIDs that other guests have taken since, so that it is not named after those. */
+export function currentAction(
+  { definition: { action }, savedAt }: Recurring,
+  { identities }: Viewer['cluster'],
+): ScheduleAction {
+  if (!('guests' in action) || !('vmids' in action.guests)) return action
+  const vmids = action.guests.vmids.filter((vmid) => identities.originOf(String(vmid)).since <= savedAt)
+  return { ...action, guests: { vmids } }
+}
+
 /** Steward could not start its own guest again, nor see the result of a reboot. */
 export const stopsSteward = ({ kind }: ScheduleAction, { runsSteward }: GuestRow): boolean =>
   runsSteward === true && (kind === 'shutdown' || kind === 'reboot')
@@ -32,9 +43,11 @@ export function targetOf(action: ScheduleAction, nameOf: (vmid: string) => strin
   if (action.kind === 'node-updates') return action.nodes.join(', ')
   const { guests } = action
   if ('vmids' in guests)
-    return joinNames(
-      guests.vmids.map(String).map((id) => ({ id, name: nameOf(id) })),
-      3,
+    return (
+      joinNames(
+        guests.vmids.map(String).map((id) => ({ id, name: nameOf(id) })),
+        3,
+      ) || '–'
     )
   return 'tag' in guests ? guests.tag : 'pool' in guests ? guests.pool : ''
 }

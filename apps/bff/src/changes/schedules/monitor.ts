@@ -1,6 +1,6 @@
 import type { ScheduleResult } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { isUpdateFailure, outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
+import { say } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { isRecurring, type RecurringSchedule } from '../../data/store/tables/schedules.ts'
@@ -12,9 +12,10 @@ import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { ScheduleEdit } from '../runs/schedule/start-check.ts'
 import { createStableInputs } from '../stable-inputs.ts'
 import type { AccessCheck } from './access.ts'
-import { joinNames, targetOf } from './guests.ts'
-import { isWaitingForUser, problemOf } from './rows.ts'
+import { currentAction, joinNames, targetOf } from './guests.ts'
+import { resultOfRun } from './run-result.ts'
 import { pausedBySteward } from './start-check.ts'
+import { isWaitingForUser, problemOf } from './verdict.ts'
 
 /** Looks after recurring schedules between their times. */
 export type ScheduleMonitor = {
@@ -29,7 +30,7 @@ export type ScheduleMonitor = {
 type Deps = {
   clock: Clock
   scheduler: Pick<Scheduler, 'all' | 'edit' | 'wake'>
-  runs: Pick<RunStore, 'find' | 'childrenOf'>
+  runs: Pick<RunStore, 'find' | 'childrenOf' | 'log'>
   checkAccess: AccessCheck
   findCluster: (id: string) => Cluster | null
 }
@@ -51,7 +52,7 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
     if (await scheduler.edit(schedule, changes, () => Promise.resolve())) scheduler.wake()
   }
 
-  async function withEnd(result: ScheduleResult, cluster: string): Promise<ScheduleResult> {
+  async function withEnd(result: ScheduleResult, { cluster, recurring }: RecurringSchedule): Promise<ScheduleResult> {
     if (!isOpen(result) || result.run === null) return result
     const hasWaited = isWaitingForUser(result)
     const run = (await runs.find(cluster, result.run))?.record
@@ -60,26 +61,31 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
     // A schedule has nobody who could sign in again or type a command.
     if (run.pausedFor === 'sign-in' || children.some(({ pausedFor }) => pausedFor === 'person'))
       return hasWaited ? result : { ...result, state: 'failed', says: say('schedule.run-waits', { id: run.id }) }
-    if (run.state === 'running' || run.state === 'paused') return result
-    return { ...result, ...endOf(run, children, hasWaited ? null : result.says) }
+    const started: ScheduleResult = hasWaited ? { ...result, state: 'running', says: null } : result
+    if (run.state === 'running' || run.state === 'paused') return started
+    const guests = findCluster(cluster)?.sharedPoller()?.clusterState().guests
+    const nameOf = (vmid: string) => guests?.get(vmid)?.name ?? null
+    return resultOfRun(started, { run, children, nameOf, log: await runs.log(run.id) }, recurring.results)
   }
 
   async function update(schedule: RecurringSchedule) {
-    const { recurring, cluster } = schedule
+    const { recurring } = schedule
     const now = unixSeconds(clock)
     if (recurring.calculatedAt > now + clockSetBackSec) return edit(schedule, waitingAfter(recurring, now, now))
     if (!recurring.results.some(isOpen)) return
-    const results = await Promise.all(recurring.results.map((result) => withEnd(result, cluster)))
+    const results = await Promise.all(recurring.results.map((result) => withEnd(result, schedule)))
     if (results.some((result, at) => result !== recurring.results[at]))
       await edit(schedule, { recurring: { ...recurring, results } })
   }
 
   function problemsIn(cluster: string, schedules: readonly RecurringSchedule[]) {
-    const guests = findCluster(cluster)?.sharedPoller()?.clusterState().guests
+    const found = findCluster(cluster)
+    const guests = found?.sharedPoller()?.clusterState().guests
     return schedules.flatMap((schedule) => {
       const problem = problemOf(schedule, unixSeconds(clock))
       if (!problem) return []
-      const { action } = schedule.recurring.definition
+      const all = found ? currentAction(schedule.recurring, found) : schedule.recurring.definition.action
+      const action = 'guests' in all && problem.vmids.length > 0 ? { ...all, guests: { vmids: problem.vmids } } : all
       const target =
         targetOf(action, (vmid) => guests?.get(vmid)?.name ?? null) || joinNames([...(guests?.values() ?? [])], 2)
       return [{ id: schedule.id, action: action.kind, target, state: problem.kind, reason: inEnglish(problem.says) }]
@@ -113,21 +119,4 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
       return checks.onIdle()
     },
   }
-}
-
-function endOf(
-  run: RunRecord,
-  children: readonly RunRecord[],
-  omitted: ScheduleResult['says'],
-): Pick<ScheduleResult, 'state' | 'says'> {
-  const test = run.runbook === 'restore-test' ? outcomeOfTest(run) : null
-  if (run.state === 'cancelled') return { state: 'skipped', says: run.problem }
-  if (run.state === 'succeeded') return { state: omitted ? 'failed' : 'succeeded', says: omitted ?? test?.says ?? null }
-  // The copy was restored, and rightly not started.
-  if (test?.result === 'restored' && run.state === 'failed') return { state: 'succeeded', says: test.says }
-  const failed = children.filter(({ state }) => state !== 'succeeded')
-  const hasOneCause = failed.length === 1 || failed.every(({ problem }) => problem && isUpdateFailure(problem))
-  const cause = run.state === 'failed' ? test?.says : hasOneCause ? failed[0]?.problem : null
-  // A failed update is reported for its guest, but the guests that were left out are not.
-  return { state: 'failed', says: (cause && isUpdateFailure(cause) ? omitted : null) ?? cause ?? run.problem }
 }

@@ -16,6 +16,7 @@ function testSchedule(usual: ScheduleAction, rows: Row[]) {
         clock: { now: () => Date.UTC(2026, 11, 20) },
         channel: { provenNodes: async () => new Set(['alder']) },
         testToken: { actorFor: async () => (hasTestToken ? actor : null) },
+        makePlan: async () => ({ plan: { checks: [] } }),
         updateRecords: { guest: () => null },
       } as unknown as PlanDeps
       const request = {

@@ -9,16 +9,17 @@ import {
 } from '../../data/store/tables/schedules.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../http/app-error.ts'
-import { runAccountSteps } from '../../pve/connections/reader-account.ts'
+import { runAccountSteps, type AccountStep } from '../../pve/connections/reader-account.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
-import { removeGrants, splitTokenId, unlessTokenIsGone } from '../limited-token.ts'
+import { removeGrants, removeTokenStep, splitTokenId, unlessTokenIsGone } from '../limited-token.ts'
 import { toRunActor, type Actor, type Viewer } from '../runs/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import { waitingAfter } from '../runs/schedule/next-run.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { ScheduleEdit } from '../runs/schedule/start-check.ts'
+import type { RunService } from '../runs/service.ts'
 import { titleOf } from './guests.ts'
 import type { ScheduleMonitor } from './monitor.ts'
 import { permissionChecks, planSchedule, type PlanDeps, type PreparedSchedule } from './plan.ts'
@@ -36,9 +37,17 @@ export type ScheduleService = {
   setPaused(actor: Actor, id: number, isPaused: boolean): Promise<ScheduleRow>
   /** Returns the id of the schedule's token if PVE did not remove it. */
   remove(actor: Actor, id: number): Promise<string | null>
+  /** The calls that remove the tokens of all schedules of a cluster from PVE. */
+  tokenRemovalSteps(cluster: string): AccountStep[]
 }
 
-type Deps = PlanDeps & { scheduler: Scheduler; monitor: ScheduleMonitor; tokens: ActorTokens; note: SettingsAuditor }
+type Deps = PlanDeps & {
+  scheduler: Scheduler
+  monitor: ScheduleMonitor
+  tokens: ActorTokens
+  note: SettingsAuditor
+  runs: Pick<RunService, 'handOver'>
+}
 
 type ScheduleToken = Pick<RecurringSchedule, 'user' | 'actor'> & { recurring: Pick<Recurring, 'grants'> }
 
@@ -206,6 +215,12 @@ export function createScheduleService(deps: Deps): ScheduleService {
     await audit('schedule-saved', actor, { id, definition: settings.definition }, results)
     if (replaces && replaces.user !== identity.user) {
       await handOverCleanUps(replaces, identity)
+      // Restore tests share their token, and another action's token lacks the permissions.
+      if (replaces.recurring.definition.action.kind === action.kind) {
+        // A run needs the token's permissions to have been read.
+        await checkAccess(find(actor, id), actor.cluster)
+        await deps.runs.handOver(replaces, identity)
+      }
       await removeToken(actor, replaces)
     }
     if (!replaces?.recurring.paused?.by) await resumeIfAllowed(actor, id)
@@ -217,6 +232,14 @@ export function createScheduleService(deps: Deps): ScheduleService {
       await monitor.check()
       return visibleTo(viewer).map((schedule) => toScheduleRow(schedule, viewer, unixSeconds(clock)))
     },
+    tokenRemovalSteps: (cluster) =>
+      scheduler
+        .all()
+        .filter(isRecurring)
+        .filter(
+          (schedule) => schedule.cluster === cluster && schedule.recurring.definition.action.kind !== 'restore-test',
+        )
+        .map(({ user, recurring }) => removeTokenStep(user, recurring.grants)),
     plan: async (actor, request) => (await planSchedule(actor, requestOf(actor, request), deps)).plan,
     save: (actor, request) => saves.add(() => save(actor, request)),
     async setPaused(actor, id, isPaused) {

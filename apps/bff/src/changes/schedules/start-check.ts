@@ -4,6 +4,7 @@ import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { isBrokenByUpdate } from '../guest-updates/problems.ts'
 import type { UpdateRecords } from '../guest-updates/records.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
@@ -18,6 +19,7 @@ import { fireRestoreTest } from './fire-restore-test.ts'
 import type { Firing, FiringOutcome } from './firing.ts'
 import { fireGuestUpdates, isGuestUpdateAction } from './guest-updates.ts'
 import { catchUpSec } from './missed-times.ts'
+import { withUndelivered } from './run-result.ts'
 
 type Deps = {
   clock: Clock
@@ -64,6 +66,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       firing,
       action,
       deps.schedules().filter(({ cluster }) => cluster === schedule.cluster),
+      ({ vmid }) => isBrokenByUpdate(actor.cluster, vmid, deps.updateRecords),
     )
   }
 
@@ -126,7 +129,15 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       case 'missed':
         return { kind: 'fail', result: resultOf(outcome.kind, outcome.says) }
       case 'start':
-        return { kind: 'start', made: outcome.made, result: resultOf('running', outcome.omitted) }
+        return {
+          kind: 'start',
+          made: outcome.made,
+          result: withUndelivered(
+            resultOf('running', outcome.omitted),
+            outcome.leftOut?.map(({ vmid }) => vmid) ?? [],
+            recurring.results,
+          ),
+        }
     }
   }
 }

@@ -12,8 +12,12 @@ test.each<[{ isWanted?: boolean; madeReader?: boolean; tokens?: object[]; acl?: 
   async ({ isWanted = true, madeReader = true, tokens = [], acl = [] }, expected) => {
     const writes: string[] = []
     const call = async (name: string) => ({ data: { tokens, acl }[name] ?? writes.push(name) })
-    const cluster = { record: { madeReader, token: 'steward@pve!reading=secret' }, api: () => ({ call }) }
-    const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {} }
+    const cluster = {
+      record: { madeReader, token: 'steward@pve!reading=secret' },
+      api: () => ({ call }),
+      sharedPoller: () => null,
+    }
+    const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, tokenRemovalSteps: () => [] }
     const ignore = async () => {}
     await createReadingAccountService(deps as never, ignore, ignore).remove('lab', isWanted, { auth: {} } as never)
     expect(writes).toEqual(expected)

@@ -118,6 +118,7 @@ export function createReadingAccountService(
     async remove(id, removeReader, { actor, auth }) {
       const cluster = registry.get(id)
       const { record } = cluster
+      const isConnected = cluster.sharedPoller()?.status().connection.state === 'connected'
       let results: CallResult[] = []
       if (removeReader && record.madeReader && record.token) {
         if (!auth)
@@ -130,6 +131,10 @@ export function createReadingAccountService(
         ).results
       }
       const ok = results.every((result) => result.outcome !== 'failed' && result.outcome !== 'not-tried')
+      // A cluster that no longer answers must stay removable, so a token that is left only shows in the results.
+      if (ok && auth && isConnected)
+        for (const step of deps.tokenRemovalSteps(id))
+          results.push(...(await runAccountSteps([step], cluster.api(auth))).results)
       await note(
         {
           cluster: id,

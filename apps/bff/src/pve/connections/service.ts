@@ -2,6 +2,7 @@ import type { CallResult, Connection, PermissionCheck, PlannedCall, ProbeReply, 
 import type { PveAuth, TicketAuth } from '@steward/pve-client'
 import type { AuditEntry, AuditLog } from '../../data/store/tables/audit.ts'
 import type { Clock } from '../../runtime/clock.ts'
+import type { AccountStep } from './reader-account.ts'
 import type { ClusterSignIn } from '../../users/sessions/sessions.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterRegistry } from '../clusters/registry.ts'
@@ -71,6 +72,8 @@ export type ConnectionDeps = {
   clock: Clock
   /** Accepts the code from Steward's log; throws if it is wrong. */
   useCode: (code: string) => void
+  /** The calls that remove the tokens of a cluster's schedules. */
+  tokenRemovalSteps(id: string): AccountStep[]
   /** Called when a cluster was removed. */
   onRemoved(id: string): Promise<void>
   /** Called when a user has changed the connection to an address that the cluster itself did not confirm. */

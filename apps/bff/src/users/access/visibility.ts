@@ -63,7 +63,15 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
   if (everything && [...denied].every(isOutdatedGuestDenyKey)) {
     // Before PVE 9, the role PVEAuditor does not include the agent.
     if (guestAgentPrivileges.some((privilege) => coversAllBelow(permissions, '/vms', privilege))) return fullAccess
-    return { ...fullAccess, key, row: { ...fullAccess.row, guests: (row) => withoutAgent(permissions, row) } }
+    return {
+      ...fullAccess,
+      key,
+      row: {
+        ...fullAccess.row,
+        guests: (row) => withoutAgent(permissions, row),
+        findings: (row) => withoutPackages(permissions, row),
+      },
+    }
   }
   return {
     key,
@@ -73,7 +81,7 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
       nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
       storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
-      findings: (row) => (seesSubject(permissions, denied, row) ? row : null),
+      findings: (row) => (seesSubject(permissions, denied, row) ? withoutPackages(permissions, row) : null),
     },
     cluster: (whole) => {
       const clusterStatus = withoutErrorMessages(whole)
@@ -180,6 +188,20 @@ function withoutAgent(permissions: PermissionMap, row: GuestRow): GuestRow {
   // A suggested web page link may be derived from the address, and would reveal it.
   const isRevealing = row.addresses.some(({ text, toldAt }) => toldAt !== null && row.proposedWebPage?.includes(text))
   return { ...row, addresses, address: addresses[0] ?? null, proposedWebPage: isRevealing ? null : row.proposedWebPage }
+}
+
+/** Outdated packages show how a guest can be attacked, so they need one of these besides VM.Audit. */
+export const packagePrivileges: readonly string[] = [
+  ...guestAgentPrivileges,
+  'VM.GuestAgent.Unrestricted',
+  'VM.Console',
+]
+
+function withoutPackages(permissions: PermissionMap, row: FindingRow): FindingRow {
+  if (row.subject.kind !== 'guest' || !('packages' in row.params)) return row
+  if (packagePrivileges.some((privilege) => hasPrivilegeAt(permissions, `/vms/${row.subject.id}`, privilege)))
+    return row
+  return { ...row, params: { ...row.params, packages: '…', log: '…' }, evidence: [] }
 }
 
 function seesStorage(permissions: PermissionMap, denied: ReadonlySet<string>, row: StorageRow): boolean {

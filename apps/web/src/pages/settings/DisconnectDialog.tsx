@@ -33,6 +33,7 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
       lead={<p>{t('settings:disconnectLead')}</p>}
     >
       <p className="text-sm text-ink-2">{t('settings:disconnectSnapshots')}</p>
+      <p className="text-sm text-ink-2">{t('settings:disconnectTokens')}</p>
       <SshAccessLeft cluster={id} />
       {connection.madeReader && (
         <CheckField

@@ -98,7 +98,7 @@ export const guidesSettings = {
     'Open About Steward. It links to the release and what has changed.\nDownload a backup of Steward there.\nInstall the new version the way Steward was installed. The data is kept.',
   'fix-schedule.title': 'Check the schedule',
   'fix-schedule.steps':
-    'Open Schedules, and read the schedule’s last result.\nFix the cause. If the token or a permission is missing, edit and save the schedule.\nResume the schedule if it is paused, or run it now to check.',
+    'Open Schedules. The last result names the cause, and the guests that were left out.\nFix that cause.\nResume the schedule if it is paused, or run it now to catch up.',
   'remove-test-copy.title': 'Remove the copy',
   'remove-test-copy.steps':
     'Open Restore tests on the Backups page. If the token is missing, create it again: a waiting test then finishes and cleans up.\nOtherwise remove the copy there. The original is not affected.',

@@ -100,7 +100,7 @@ export const guidesSettings = translationOf<typeof english>()({
     '打开“关于 Steward”，其中有该版本及其更改的链接。\n在那里下载 Steward 的备份。\n按原来的安装方式安装新版本，数据会保留。',
   'fix-schedule.title': '检查计划任务',
   'fix-schedule.steps':
-    '打开“计划任务”，查看该计划任务的最近结果。\n解决原因。如果缺少令牌或权限，请编辑并保存计划任务。\n如已暂停请恢复计划任务，或立即运行以检查。',
+    '打开“计划任务”。最近结果中列出了原因和被跳过的客户机。\n解决该原因。\n如已暂停请恢复计划任务，或立即运行以补做。',
   'remove-test-copy.title': '删除副本',
   'remove-test-copy.steps':
     '在“备份”页面打开“还原测试”。如果缺少令牌，请重新创建：等待中的测试随后会完成并自行清理。\n否则请在其中删除副本。原客户机不受影响。',

@@ -10,7 +10,9 @@ export const backup = {
   'backup.no-content': 'Storage {{storage}} is not enabled for backups',
   'backup.inactive': 'Storage {{storage}} is not active on this node',
   'backup.tight': 'Storage {{storage}} has only {{free}} GiB free. The last backup took {{last}} GiB',
+  'backup.tight_little': 'Storage {{storage}} has only {{size}} free. The last backup took {{lastSize}}',
   'backup.full': 'Storage {{storage}} has only {{free}} GiB free',
+  'backup.full_little': 'Storage {{storage}} has only {{size}} free',
   'backup.storage': 'Storage {{storage}} is active and enabled for backups',
   'backup.refused':
     'PVE cannot back up this container: {{storages}} does not allow containers. Enable “Container” for this storage first.',

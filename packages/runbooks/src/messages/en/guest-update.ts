@@ -174,4 +174,6 @@ export const guestUpdate = {
   'guest-update.kept': 'The snapshot or backup is kept, because the update may have left the guest broken',
   'guest-update.nothing-to-clean': 'The snapshot or backup is gone, or a user has edited it to keep it',
   'guest-update.own-backup': 'Steward made {{volid}} for the update',
+  'guest-update.cancelled-unchecked':
+    'Cancelled before the check had ended, so the guest may be broken. An installation that has begun continues.',
 } as const

@@ -145,4 +145,5 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.kept': '予以保留，因为更新可能损坏了客户机',
   'guest-update.nothing-to-clean': '快照或备份已不存在，或用户已编辑它以便保留',
   'guest-update.own-backup': '{{volid}} 是 Steward 为此次更新创建的',
+  'guest-update.cancelled-unchecked': '在检查结束前已取消，因此客户机可能已损坏。已开始的安装会继续进行。',
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { batchRunbookId } from '@steward/runbooks'
-import { planBatch } from './batch.ts'
+import { planBatch } from './plan-batch.ts'
 
 const impact = { downtime: 'none', data: 'none', says: null }
 const lists = { checks: [], steps: [], missing: [] }

@@ -3,7 +3,7 @@ import type { RunPlan } from '@steward/contracts'
 import { findRunbook, batchRunbookId, say } from '@steward/runbooks'
 import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { expect, test } from 'vitest'
-import { planBatch } from './batch.ts'
+import { planBatch } from './plan-batch.ts'
 
 const planOf = (vmid: number, against: Partial<RunPlan>): RunPlan => ({
   runbook: 'guest-power',

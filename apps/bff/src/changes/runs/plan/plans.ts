@@ -33,7 +33,7 @@ import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
 import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../actor.ts'
-import { smallBatchSize, planBatch } from '../batch/batch.ts'
+import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { inEnglish } from '../english-messages.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
@@ -45,8 +45,16 @@ import { storedSavePoints } from '../stored-save-points.ts'
 import { findMissingPermissions, permissionInRefusal } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
 
-/** `override`: keys of the blocks that the user overrides. */
-export type PlanRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
+/**
+ * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
+ * being changed, and waits for each.
+ */
+export type PlanRequest = {
+  runbook: string
+  input: unknown
+  override?: readonly string[] | undefined
+  keepsBusy?: boolean
+}
 export type PreparedChild = Pick<PreparedPlan, 'plan' | 'input' | 'readings'>
 /** A plan with the data that is stored when it is started. */
 export type PreparedPlan = {
@@ -249,7 +257,10 @@ export function createPlanner({
         child,
         ...(await planChild(actor, child, { siblings: names, shared: together, override: wanted.override })),
       })
-    const { plan, kept } = planBatch({ book, own: own.plan, input, readings, atOnce }, children)
+    const { plan, kept } = planBatch(
+      { book, own: own.plan, input, readings, atOnce, keepsBusy: wanted.keepsBusy ?? false },
+      children,
+    )
     return {
       plan: withOverrideKeys(
         plan,
