@@ -17,9 +17,10 @@ test('updates are turned on for a VM, which is checked at once, and turned off a
   await expect(page.getByRole('row', { name: /^openssl security/ })).toBeVisible(soon)
 
   await navigate(page, '/c/home-lab/updates')
-  await expect(page.getByRole('row', { name: /nextcloud/ }).first()).toContainText('12 packages')
+  await expect(page.getByRole('row', { name: /^Select nextcloud/ })).toContainText('12 packages')
   await expect(page.getByRole('row', { name: /windows-taxes/ })).toContainText('Windows has its own updater')
-  await page.getByRole('link', { name: 'Update 1 guest' }).click()
+  await page.getByRole('link', { name: 'Update all now' }).click()
+  await expect(page.getByText(/^Order: alder/)).toBeVisible()
   await expect(page.getByText(/^Order: nextcloud/)).toBeVisible()
 
   await navigate(page, '/c/home-lab/schedules')

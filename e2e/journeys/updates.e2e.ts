@@ -5,9 +5,9 @@ test('security fixes come first, and all nodes are updated one after another', a
   await signIn(page)
   await page.getByRole('navigation', { name: 'Main menu' }).getByRole('link', { name: 'Updates' }).click()
   await expect(page.getByText('3 packages, 2 security fixes')).toBeVisible()
-  await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 2 min off/)
+  await expect(page.getByRole('row', { name: /^Select alder/ })).toContainText(/pihole.*: 2 min off/)
   await page.getByRole('radio', { name: 'Shut down for a reboot' }).click()
-  await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 5 min off/)
+  await expect(page.getByRole('row', { name: /^Select alder/ })).toContainText(/pihole.*: 5 min off/)
   await page.getByRole('link', { name: /^Packages/ }).click()
   await expect(page.getByRole('region', { name: 'Available updates' }).getByRole('listitem').first()).toContainText(
     'Fixes CVE-2026-31007',
@@ -15,7 +15,7 @@ test('security fixes come first, and all nodes are updated one after another', a
   expect(await accessibilityViolations(page)).toEqual([])
   expect(await fitsViewportWidth(page)).toBe(true)
 
-  await page.getByRole('link', { name: 'Update all nodes' }).click()
+  await page.getByRole('link', { name: 'Update all now' }).click()
   await expect(page.getByText('Order: alder, birch, cedar. It stops at the first error.')).toBeVisible()
   await page.getByRole('textbox').fill('3')
   await page.getByRole('button', { name: 'Update 3 nodes, one after another' }).click()

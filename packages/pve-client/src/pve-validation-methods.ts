@@ -81,6 +81,10 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'PUT /nodes/{node}/config': 'pve-manager: PVE/API2/NodeConfig.pm, set_options',
   'PUT /nodes/{node}/lxc/{vmid}/config': 'pve-container: src/PVE/API2/LXC/Config.pm, update_vm',
   'PUT /nodes/{node}/lxc/{vmid}/resize': 'pve-container: src/PVE/API2/LXC.pm, resize_vm',
+  'PUT /nodes/{node}/lxc/{vmid}/snapshot/{snapname}/config':
+    'pve-container: src/PVE/API2/LXC/Snapshot.pm, update_snapshot_config',
+  'PUT /nodes/{node}/qemu/{vmid}/snapshot/{snapname}/config':
+    'qemu-server: src/PVE/API2/Qemu.pm, update_snapshot_config',
   'PUT /nodes/{node}/network': 'pve-manager: PVE/API2/Network.pm, reload_network_config',
   'PUT /nodes/{node}/network/{iface}': 'pve-manager: PVE/API2/Network.pm, update_network',
   'PUT /nodes/{node}/qemu/{vmid}/cloudinit': 'qemu-server: src/PVE/API2/Qemu.pm, cloudinit_update',

@@ -45,6 +45,7 @@ const actionTitles = {
   reboot: (count: number) => say('many.title-reboot', { count }),
   'guest-snapshot': (count: number) => say('many.title-snapshot', { count }),
   'guest-snapshot-rotate': (count: number) => say('many.title-snapshot', { count }),
+  'guest-snapshot-keep': (count: number) => say('many.title-keep', { count }),
   'guest-backup': (count: number) => say('many.title-backup', { count }),
   'guest-migrate': (count: number) => say('many.title-migrate', { count }),
   'guest-rescue': (count: number) => say('many.title-rescue', { count }),

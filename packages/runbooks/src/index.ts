@@ -80,6 +80,7 @@ export type { PageState } from './guest-update/health.ts'
 export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
 export {
   brokenBy,
+  mayHaveDamaged,
   serviceErrorOf,
   undecidedIn,
   holdsBack,

@@ -46,6 +46,7 @@ import { guestForceStop } from './guest/power/force-stop.ts'
 import { haClearError } from './guest/power/ha-error.ts'
 import { guestDiscardHibernation } from './guest/power/hibernation.ts'
 import { guestPower } from './guest/power/power.ts'
+import { guestSnapshotKeep } from './guest/snapshot/keep.ts'
 import { guestRollback } from './guest/snapshot/rollback.ts'
 import { guestSnapshotRotate } from './guest/snapshot/rotate.ts'
 import { guestSnapshot, guestSnapshotDelete } from './guest/snapshot/snapshot.ts'
@@ -109,6 +110,7 @@ import { templateTest } from './template/test-clone.ts'
 import type { Json } from './text.ts'
 import { clusterUpdate } from './updates/cluster.ts'
 import { nodeUpdate } from './updates/node.ts'
+import { nodesAndGuestsUpdate } from './updates/nodes-and-guests.ts'
 import { packagesRefresh } from './updates/refresh.ts'
 
 /** All runbooks except the one for ad-hoc batches. */
@@ -118,6 +120,7 @@ export const runbooks: readonly Runbook[] = [
   guestClearLock,
   guestSnapshot,
   guestRollback,
+  guestSnapshotKeep,
   guestSnapshotDelete,
   guestSnapshotRotate,
   savePoint,
@@ -204,6 +207,7 @@ export const runbooks: readonly Runbook[] = [
   guestUpdateCheck,
   guestUpdate,
   guestsUpdate,
+  nodesAndGuestsUpdate,
   guestUpdateCleanUp,
   guestRestoreElsewhere,
   clusterExpected,

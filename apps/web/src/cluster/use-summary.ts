@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { apiQuery } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
-const changesSummary = /^(node-update|cluster-update|packages-refresh|backup-job-)/
+const changesSummary = /^(node-update|cluster-update|nodes-and-guests-update|packages-refresh|backup-job-)/
 const lastChangeOf = (runs: readonly RunRow[]): number =>
   Math.max(0, ...runs.map(({ runbook, endedAt }) => (changesSummary.test(runbook) ? (endedAt ?? 0) : 0)))
 

@@ -24,7 +24,7 @@ const bySegment = new Map<string, NavItemKey>([
 /** The first match wins. All other runbooks are about guests. */
 const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(template-|guest-clones$)/, 'templates'],
-  [/^(node-update|cluster-update|guests?-update|packages-)/, 'updates'],
+  [/^(node-update|cluster-update|nodes-and-guests-update|guests?-update|packages-)/, 'updates'],
   [/^(backup-|replication-|restore-test)/, 'backups'],
   [/^(node-|network-)/, 'nodes'],
   [/^storage-/, 'storage'],

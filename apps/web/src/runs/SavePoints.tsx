@@ -6,9 +6,10 @@ import { ErrorNotice, useClusterId } from '../cluster/index.ts'
 import { formatDateTime } from '../format/index.ts'
 import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { ButtonLink, Entries, Entry, UntrustedText, WithRunStrings, Section, StatusLabel } from '../ui/index.ts'
+import { Button, ButtonLink, Entries, Entry, UntrustedText, WithRunStrings, Section, StatusLabel } from '../ui/index.ts'
 import { toPlanSearch } from './run-request.ts'
 import { isRunFinished } from './run-states.ts'
+import { startOrConfirm } from './start-or-confirm.ts'
 import { useOfferedRunbooks, useRuns } from './use-runs.ts'
 
 /** The cluster's save points, refetched when one is created, used or removed. */
@@ -16,7 +17,9 @@ function useSavePoints() {
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const changes = useRuns().rows.flatMap((run) =>
-    run.runbook.startsWith('save-point') && isRunFinished(run) ? [`${run.id} ${run.state}`] : [],
+    /^(?:save-point|guest-snapshot-keep|many)/.test(run.runbook) && isRunFinished(run)
+      ? [`${run.id} ${run.state}`]
+      : [],
   )
   return useQuery({
     queryKey: ['listSavePoints', cluster, changes.join()],
@@ -80,7 +83,7 @@ function SavePoint({ row }: { row: SavePointRow }) {
   const removal = useRuns().rows.find(
     (run) => run.follows !== undefined && run.subject.id === row.name && !isRunFinished(run),
   )
-  const isExpired = until <= now
+  const isExpired = !row.isKept && until <= now
   return (
     <Entry aside={guests.length > 0 && <Acts row={row} />}>
       <p className="font-medium wrap-anywhere">
@@ -89,7 +92,9 @@ function SavePoint({ row }: { row: SavePointRow }) {
       <p className="text-sm text-ink-2">
         {t('run:savePointOf', { count: guests.length, time: formatDateTime(at, locale) })}
         {!isExpired && ' · '}
+        {row.isKept && t('run:savePointKept')}
         {!isExpired &&
+          !row.isKept &&
           (removal ? (
             <Link {...paths.run(cluster, removal.id)} className="link">
               {t('run:savePointRemoved', { time: formatDateTime(until, locale) })}
@@ -123,12 +128,16 @@ const Named = ({ prefix, guests }: { prefix: string; guests: readonly SavedGuest
   </>
 )
 
-/** A save point's restore and remove buttons. Both open their plan first. */
-function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
+/** A save point's buttons. Restore and remove open their plan first. */
+function Acts({ row: { name, label, guests, isKept } }: { row: SavePointRow }) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
   const input = { name, vmids: guests.map(({ vmid }) => vmid) }
+  const keep = () => {
+    const runs = guests.map(({ vmid }) => ({ runbook: 'guest-snapshot-keep', input: { vmid, name } }))
+    void startOrConfirm(cluster, { runbook: 'many', input: { runs } }, t('actions:keep'))
+  }
   const acts = (
     [
       { runbook: 'save-point-return', word: t('run:savePointReturn') },
@@ -137,12 +146,22 @@ function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
   ).filter(({ runbook }) => offered.has(runbook))
   return (
     <span className="flex flex-wrap gap-2">
+      {!isKept && offered.has('guest-snapshot-keep') && (
+        <Button size="small" aria-label={`${t('actions:keep')}: ${label}`} onClick={keep}>
+          {t('actions:keep')}
+        </Button>
+      )}
       {acts.map(({ runbook, word }) => (
         <ButtonLink
           key={runbook}
           size="small"
           aria-label={`${word}: ${label}`}
-          {...paths.planRun(cluster, toPlanSearch({ runbook, input }))}
+          {...paths.planRun(
+            cluster,
+            toPlanSearch(
+              runbook === 'save-point-remove' ? { runbook, input: { ...input, evenIfKept: true } } : { runbook, input },
+            ),
+          )}
         >
           {word}
         </ButtonLink>

@@ -64,6 +64,7 @@ export type RunbookInputs = {
   'guest-rollback': { vmid: number; name: string; start?: boolean | undefined }
   'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
   'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined }
+  'guest-snapshot-keep': { vmid: number; name: string }
   'guest-snapshot-rotate': { vmid: number; series: string; label: string; keepCount?: number | null | undefined; keepDays?: number | null | undefined }
   'guest-start-elsewhere': { vmid: number; target: string; start?: boolean | undefined }
   'guest-system-drive': { vmid: number; drive: "efi" | "tpm" | "cloudinit"; storage: string; secureBoot?: boolean | undefined; reboot?: boolean | undefined }
@@ -98,6 +99,7 @@ export type RunbookInputs = {
   'node-start-service': { node: string; service: "pvestatd" | "pvedaemon" | "pveproxy" | "pvescheduler" | "pve-ha-lrm" | "pve-ha-crm" | "corosync" | "corosync-qdevice" | "pve-cluster" | "pve-firewall" | "qmeventd" | "chrony" }
   'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
   'node-wake': { node: string }
+  'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number> }
   'packages-refresh': {  }
   'pve-notifications': { url: string; key?: string | { secret: string; id: string } | undefined }
   'qdevice-remove': {  }
@@ -108,7 +110,7 @@ export type RunbookInputs = {
   'replication-run': { id: string }
   'restore-test': { vmid: number; volume?: string | undefined; storage?: string | undefined }
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
-  'save-point-remove': { name: string; vmids: ReadonlyArray<number> }
+  'save-point-remove': { name: string; vmids: ReadonlyArray<number>; evenIfKept?: boolean | undefined }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }
   'settings-put-back': { kind: "storage" | "ha" | "job"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'storage-add': { type: "nfs" | "cifs" | "pbs" | "dir"; server?: string | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | undefined; export?: string | undefined; share?: string | undefined; datastore?: string | undefined; nfs4?: boolean | undefined; path?: string | undefined; separateDisk?: boolean | undefined; mountPoint?: string | undefined; encrypt?: boolean | undefined; key?: string | { secret: string; id: string } | undefined; storage: string; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; domain?: string | undefined; namespace?: string | undefined; port?: number | undefined }

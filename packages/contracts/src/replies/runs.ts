@@ -480,6 +480,7 @@ export const SavePointRow = z
     label: z.string(),
     at: z.number().describe('Unix seconds.'),
     until: z.number(),
+    isKept: z.literal(true).exactOptional().describe('The save point does not expire, whatever `until` says.'),
     guests: z.array(SavedGuest).describe('The guests that can be rolled back to it.'),
     missing: z.array(SavedGuest).describe('Guests that were selected but have no complete snapshot.'),
     unread: z.array(SavedGuest).describe('Guests whose snapshots could not be read.'),

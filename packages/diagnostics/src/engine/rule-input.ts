@@ -251,6 +251,7 @@ export type RuleInput = {
       cause?: 'reboot' | 'migration' | 'undecided'
       causeNode?: string
     }[]
+    leftBackups?: readonly { vmid: number; volid: string }[]
     securityFixes: readonly { vmid: number; since: number; count: number; packages: string }[]
   }>
   /** Guests whose last conclusive restore test has failed, and the VMIDs of copies that no test is using. */

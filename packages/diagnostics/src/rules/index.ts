@@ -82,6 +82,7 @@ import { guestRestartsOften } from './power/guest-restarts-often.ts'
 import { guestSecurityFixesWaiting } from './guest/updates/guest-security-fixes-waiting.ts'
 import { guestShutInside } from './power/guest-shut-inside.ts'
 import { guestStartFailed } from './power/guest-start-failed.ts'
+import { guestUpdateBackupLeft } from './guest/updates/guest-update-backup-left.ts'
 import { guestUpdateFailed } from './guest/updates/guest-update-failed.ts'
 import { guestVgaSerialWithoutSerial } from './guest/guest-vga-serial-without-serial.ts'
 import { guestWithoutNetwork } from './guest/guest-without-network.ts'
@@ -279,6 +280,7 @@ export const rules: readonly AnyRule[] = [
   guestSecurityFixesWaiting,
   guestShutInside,
   guestStartFailed,
+  guestUpdateBackupLeft,
   guestUpdateFailed,
   guestVgaSerialWithoutSerial,
   guestWithoutNetwork,

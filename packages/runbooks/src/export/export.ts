@@ -9,6 +9,8 @@ import { toPython } from './python.ts'
 import { toShell } from './shell.ts'
 import { toTerraform } from './terraform.ts'
 
+export { toStewardScript } from './through-steward.ts'
+
 const forms: Readonly<Record<ExportForm, (plan: ExportInput) => ExportResult>> = {
   shell: toShell,
   curl: toCurl,

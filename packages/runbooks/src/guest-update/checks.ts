@@ -12,8 +12,15 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
   const { guest, settings, obstacle, webPage, pending, self } = readings
   if (!guest) return [guestExistsCheck(readings)]
   if (!settings) return [block('settings', say('guest-update.off'))]
+  // The agent starts some time after its VM, for example after the reboot of a node.
+  const isBooting = obstacle?.key === 'guest-update.agent-silent' && guest.uptime < 300
   if (obstacle)
-    return [...notTemplateChecks(readings), ...(guest.lock ? unlockedChecks(readings) : [block('access', obstacle)])]
+    return [
+      ...notTemplateChecks(readings),
+      ...(guest.lock
+        ? unlockedChecks(readings)
+        : [{ ...block('access', obstacle), ...(isBooting && { passes: true as const }) }]),
+    ]
   return [
     quorateCheck(readings),
     ...unlockedChecks(readings),

@@ -27,6 +27,9 @@ const existingRows: Row[] = [
   ],
 ]
 
+const kept = { ...own, description: 'before (Steward save point, kept)' }
+testChecks('save-point-remove', existing, [['it is kept', { 'guest.snapshots': [kept] }, 'savepoint.is-kept']])
+
 testChecks(
   'save-point',
   {

@@ -1,7 +1,7 @@
 import { timeParameter } from '../say.ts'
 
 /** A save point, as read from the name and description of each of its snapshots. `at` and `until` are Unix seconds. */
-export type SavePoint = { name: string; label: string; at: number; until: number }
+export type SavePoint = { name: string; label: string; at: number; until: number; isKept?: true }
 
 export const daySec = 86_400
 const secondsOf = (moment: string): number => Date.parse(`${moment.replace(' ', 'T')}Z`) / 1000
@@ -34,6 +34,8 @@ export function savePointOf({
   description?: string | undefined
 }): SavePoint | null {
   const at = timeInSavePointName(name)
+  const kept = /^(.+) \(Steward save point, kept\)$/.exec(description.trim())?.[1]
+  if (at !== null && kept !== undefined) return { name, label: kept, at, until: at, isKept: true }
   const [, label, until] =
     /^(.+) \(Steward save point until (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC\)$/.exec(description.trim()) ?? []
   return at === null || label === undefined || until === undefined ? null : { name, label, at, until: secondsOf(until) }

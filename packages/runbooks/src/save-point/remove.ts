@@ -13,7 +13,11 @@ export const SavePointInput = z.object({
   name: z.string().refine((name) => timeInSavePointName(name) !== null),
   vmids: z.array(Vmid).min(1).max(maxSavePointGuests),
 })
-type Input = z.infer<typeof SavePointInput>
+const Input = SavePointInput.extend({
+  /** The removal at a save point's expiry leaves this out. */
+  evenIfKept: z.boolean().optional(),
+})
+type Input = z.infer<typeof Input>
 
 type Readings = {
   label: string | null
@@ -26,14 +30,16 @@ type Readings = {
 /** Removes the snapshots of one save point, and no others. */
 export const savePointRemove = defineRunbook<Input, Readings>({
   id: 'save-point-remove',
-  input: SavePointInput,
+  input: Input,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
-  async read({ name, vmids }, pve) {
+  async read({ name, vmids, evenIfKept }, pve) {
     const judged = await checkEachGuest(vmids, pve, async (vmid) => {
       const readings = await readSnapshots(vmid, pve)
       const own = readings.snapshots.find((one) => one.name === name)
       const point = own ? savePointOf(own) : null
+      if (point?.isKept && !evenIfKept)
+        return { found: { point: null }, checks: [block('kept', say('savepoint.is-kept', { snapshot: name }))] }
       return {
         found: { point },
         checks:

@@ -123,7 +123,7 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyCon
   const point = own ? savePointOf(own) : null
   const later = readings.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots that users took are never removed: such a guest is left out, with the reason.
-  const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null)
+  const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null && !savePointOf(one)?.isKept)
   const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
   const without = { ...readings, snapshots: readings.snapshots.filter((one) => !mustGo.includes(one)) }
   const against: RunCheck[] = [

@@ -1,3 +1,4 @@
+import { enabled } from '../guest-update/testing/situations.ts'
 import { managed, printed, stopped, nodeNames } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
 import {
@@ -98,6 +99,10 @@ testVerify('node-update', 'ceph', { ...update, ...ceph() }, [
 ])
 
 const child = (node: string) => `node-update node=${node} guests=migrate`
+
+testChildRuns('nodes-and-guests-update', { ...outdated, ...enabled, input: { nodes: ['beech'], vmids: [101] } }, [
+  ['a node and a guest are outdated', {}, [child('beech'), 'guest-update vmid=101 by=batch after beech']],
+])
 
 testChildRuns('cluster-update', outdated, [
   ['all nodes are outdated', {}, [child('alder'), `${child('beech')} after alder`, `${child('cedar')} after beech`]],

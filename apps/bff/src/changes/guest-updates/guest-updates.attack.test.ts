@@ -55,6 +55,12 @@ test('a user who may only look gets neither the log, nor the settings, nor an up
   expect(await world.plan('guest-update', { vmid: vm }, auditor)).toMatchObject({ blocked: true })
 })
 
+test('VM.Audit alone does not show which packages a guest has', async () => {
+  const viewer = await userWith('eli@pve', 'PVETemplateUser', [vm])
+  expect(JSON.stringify(await auditor.call('readGuestUpdates', reading(vm)))).toContain('openssl')
+  expect(JSON.stringify(await viewer.call('readGuestUpdates', reading(vm)))).not.toContain('openssl')
+})
+
 test('the owner of a container cannot use SSH access through an update', async () => {
   expect(await owner.refusal('saveGuestUpdateSettings', saving(container))).toMatchObject({ status: 403 })
   expect(await world.plan('guest-update', { vmid: container }, owner)).toMatchObject({ blocked: true })

@@ -1,9 +1,10 @@
-import type { GuestRow } from '@steward/contracts'
+import { keptNotes, type GuestBackup, type GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import {
   brokenBy,
   joinSome,
   lastInstalling,
+  mayHaveDamaged,
   needsUser,
   resultOfUpdate,
   serviceErrorOf,
@@ -45,7 +46,7 @@ export function updateProblemsOf(
   cluster: ClusterRef,
   guests: readonly Pick<GuestRow, 'vmid'>[],
   records: UpdateRecords,
-  now: number,
+  { now, backupsOn }: { now: number; backupsOn: (storage: string) => readonly GuestBackup[] },
 ): UpdateProblems {
   const enabled = guests.flatMap(({ vmid }) => records.guest(cluster, vmid) ?? [])
   return {
@@ -74,6 +75,20 @@ export function updateProblemsOf(
         packages: joinSome(report.packages.map(({ name, to }) => `${name} ${to}`)),
         log: endOfLog(error ?? report.install?.log ?? ''),
       }
+    }),
+    leftBackups: enabled.flatMap(({ vmid }) => {
+      const reports = records.reports(cluster, vmid).map(({ report }) => report)
+      const last = lastInstalling(reports)
+      if (!last || needsUser(last)) return []
+      const isLeft = (volid: string) =>
+        backupsOn(volid.split(':')[0] ?? '').some(
+          (backup) => backup.volid === volid && backup.isProtected && keptNotes(backup.notes) !== null,
+        )
+      const volid = reports
+        .filter(mayHaveDamaged)
+        .flatMap(({ backup }) => backup?.volid ?? [])
+        .find(isLeft)
+      return volid === undefined ? [] : { vmid, volid }
     }),
     securityFixes: enabled.flatMap(({ vmid, count }) => {
       if (!count || count.securitySince === null) return []

@@ -109,9 +109,15 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
     },
     check() {
       for (const cluster of clusters()) {
-        const guests = cluster.terminalView()?.poller.clusterState().guests
-        if (guests)
-          inputs.set(cluster.record.id, updateProblemsOf(cluster, [...guests.values()], records, unixSeconds(clock)))
+        const poller = cluster.terminalView()?.poller
+        if (!poller) continue
+        const backupsOn = (storage: string) =>
+          [...poller.gathered().backups.listings().values()].filter(([first]) => first?.storage === storage).flat()
+        const guests = [...poller.clusterState().guests.values()]
+        inputs.set(
+          cluster.record.id,
+          updateProblemsOf(cluster, guests, records, { now: unixSeconds(clock), backupsOn }),
+        )
       }
     },
     ruleInput: inputs.of,

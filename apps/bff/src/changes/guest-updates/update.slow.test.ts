@@ -1,10 +1,12 @@
 import { afterEach, expect, test } from 'vitest'
+import { expectEventually } from '../../testing/expect-eventually.ts'
 import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import {
   backupsIn,
   bound,
   breaking,
+  check,
   container,
   detailsOf,
   dns,
@@ -90,7 +92,8 @@ test('after a restart of Steward an update goes on without a sign-in, and a canc
   const { id } = await world.start('guest-update', { vmid: vm })
   await untilRun(world, id, isAt('wait'))
   await world.restart()
-  expect(ranSteps(await untilRun(world, id, isAt('check')))).toContain('reboot')
+  const reboots = { method: 'GET', path: '/nodes/pve/tasks', args: { typefilter: 'qmreboot' } } as const
+  await expectEventually(() => passTime(world, 5).then(() => callAsRoot(world.simulator, reboots))).toHaveLength(1)
   await world.root.signIn(cluster)
   await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
   expect((await ended(world, id)).problem?.key).toBe('guest-update.cancelled-unchecked')
@@ -133,6 +136,10 @@ test('a container with a bind mount gets a backup that prunes nothing, and is on
   const restore = await world.start('guest-restore', run.next[0]?.input, { confirm: 'media' })
   expect(await ended(world, restore.id)).toMatchObject({ state: 'succeeded' })
   expect(await setSystem(world, bound)).toMatchObject({ broken: [], packages: [{ name: 'nginx' }] })
+  await world.simulator.event('guest-set', { vmid: bound, state: 'running' })
+  await passTime(world, 120)
+  await check(world, bound)
+  expect(await updateProblems(world)).toMatchObject([{ rule: 'guest-update-backup-left' }])
 })
 
 test('the backup of a good update is deleted later', async () => {
@@ -168,7 +175,7 @@ test('a reboot that fails is still reported as needed', async () => {
   expect(await ended(world, id)).toMatchObject({ told: { key: 'guest-update.result-needs-reboot' } })
 })
 
-test('an update cannot be exported, because a script would always roll back', async () => {
+test('an update is only exported as a script that starts it in Steward', async () => {
   world = await openLabFor(vm)
   for (const request of [
     { runbook: 'guest-update', input: { vmid: vm } },
@@ -177,6 +184,8 @@ test('an update cannot be exported, because a script would always roll back', as
     expect(await world.root.refusal('exportRun', { params, body: { ...request, form: 'shell' } })).toMatchObject({
       reason: { key: 'export-conditional' },
     })
+  const body = { runbook: 'guest-update', input: { vmid: vm }, form: 'curl' } as const
+  expect((await world.root.call('exportRun', { params, body })).text).toContain('"runbook":"guest-update"')
 })
 
 test('with neither a snapshot nor a backup storage, the plan is blocked', async () => {

@@ -127,15 +127,15 @@ export function runHandlers({
       const plan = await runs.plan(actor, { ...wanted, unknownFields: unknownFields(RunRequest, sentBody) })
       refuseIgnoredLimit(plan)
       const { title, runbook, steps, input } = plan
-      // A script would roll back every time.
-      if (steps.some(({ conditional }) => conditional))
-        throw new AppError(
-          'bad-input',
-          'This change decides as it goes, so it cannot be exported. Start it through the API.',
-          {
-            reason: { key: 'export-conditional' },
-          },
-        )
+      // Loaded on demand, because few users export plans and the libraries would stay in memory.
+      const { exportPlan, toStewardScript } = await import('@steward/runbooks/export')
+      // A list of PVE calls would roll back every time.
+      const hasBranches = steps.some(({ conditional }) => conditional)
+      if (hasBranches && form === 'curl') return { form, ...toStewardScript(params.cluster, plan) }
+      if (hasBranches)
+        throw new AppError('bad-input', 'This change decides as it goes, so it can only be exported for curl.', {
+          reason: { key: 'export-conditional' },
+        })
       const api = actor.cluster.api(actor.auth)
       const concerned = [
         ...vmsClonedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })),
@@ -148,8 +148,6 @@ export function runHandlers({
         }),
       )
       const configs = Object.fromEntries(read)
-      // Loaded on demand, because few users export plans and the libraries would stay in memory.
-      const { exportPlan } = await import('@steward/runbooks/export')
       return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
     },
     startRun: async ({ params, body: { root, ...body } }, { request, sentBody }) => {

@@ -77,5 +77,10 @@ function toRow({ point, vmids }: Chosen, read: readonly Read[]): Omit<SavePointR
   const named = (which: 'saved' | 'missing' | 'unread') =>
     (own.get(which) ?? []).map(({ row }) => ({ vmid: row.vmid, name: row.name ?? row.id }))
   const [guests, unread] = [named('saved'), named('unread')]
-  return guests.length + unread.length === 0 ? null : { ...point, guests, missing: named('missing'), unread }
+  const snapshots = (own.get('saved') ?? []).flatMap(
+    ({ points }) => points?.find(({ name }) => name === point.name) ?? [],
+  )
+  // A save point expires as long as one of its snapshots does.
+  const current = snapshots.find(({ isKept }) => !isKept) ?? snapshots[0] ?? point
+  return guests.length + unread.length === 0 ? null : { ...current, guests, missing: named('missing'), unread }
 }

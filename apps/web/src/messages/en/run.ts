@@ -376,4 +376,5 @@ export const run = {
   thawTitle: 'Resume changes to {{name}}',
   thawLead: 'Waiting changes continue automatically',
   stepAlways: 'Also runs if the change fails or is cancelled',
+  savePointKept: 'kept until you remove it',
 } as const

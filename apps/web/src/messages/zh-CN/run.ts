@@ -353,4 +353,5 @@ export const run = translationOf<typeof english>()({
   thawTitle: '恢复 {{name}} 的操作',
   thawLead: '等待中的操作会自动继续',
   stepAlways: '即使操作失败或被取消，也会执行此步骤',
+  savePointKept: '保留至手动删除',
 })

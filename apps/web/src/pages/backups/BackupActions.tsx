@@ -4,6 +4,7 @@ import { ButtonLink } from '../../ui/index.ts'
 import { SingleFilesLink } from '../backup-files/index.ts'
 import { TestButton } from '../restore-tests/index.ts'
 import { BackupMenu } from './BackupMenu.tsx'
+import { KeepButton } from './KeepButton.tsx'
 import { useRestoreLinks } from './use-restore-links.ts'
 
 /** What can be done with one backup. `guest` is null if it has been removed. */
@@ -24,6 +25,7 @@ export function BackupActions({ backup, guest }: { backup: GuestBackup; guest: G
         </ButtonLink>
       )}
       {guest && backup.formerVmid === undefined && <TestButton guest={guest} volume={backup.volid} />}
+      <KeepButton backup={backup} variant="small" />
       <span className="empty:hidden max-sm:absolute max-sm:end-0 max-sm:top-1">
         <BackupMenu backup={backup} />
       </span>

@@ -18,6 +18,7 @@ type Place =
   | 'wayOut'
   | 'freeSpace'
   | 'snapshots'
+  | 'backups'
   | 'log'
   | 'settings'
   | 'jobs'
@@ -71,6 +72,7 @@ export function problemFixOf(row: FindingRow, cluster: string): ProblemFix | nul
   const [offer] = investigateFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
   if (offer) return { label: labelOf(offer, rule), plan: offer }
   if (rule === 'restore-test-failed') return page('restoreTests', paths.backups(cluster, 'tests'))
+  if (rule === 'guest-update-backup-left') return page('backups', paths.guest(cluster, subject.id, 'backups'))
   if (rule === 'guest-update-failed') return page('change', paths.run(cluster, Number(params['run'])))
   if (subject.kind === 'guest' && guide !== 'look-at-backup') return guestVerb(row, cluster)
   if (subject.kind === 'steward') return stewardVerb(row, cluster)

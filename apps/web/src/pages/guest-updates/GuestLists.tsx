@@ -4,7 +4,7 @@ import { formatDateTime } from '../../format/index.ts'
 import { localeOf, type T, useT } from '../../messages/index.ts'
 import { type Column, DataTable, Loading, Section, WithRunStrings } from '../../ui/index.ts'
 import type { GuestLine } from './groups.ts'
-import { GuestName } from './guest-columns.tsx'
+import { GuestName } from './GuestName.tsx'
 import { ResultLabel } from './ResultLabel.tsx'
 import type { GuestUpdateList } from './use-guest-updates.ts'
 

@@ -111,7 +111,12 @@ function Waiting({ guest, details }: Props) {
           <Notice tone="warn">{t('guestUpdates:newRelease', { release: list([newRelease]) })}</Notice>
         )}
         {count?.needsReboot && <Notice>{t('guestUpdates:needsReboot')}</Notice>}
-        {isKnown && packages.length === 0 && <p className="text-ink-2">{t('updates:none')}</p>}
+        {details.hidesPackages && count && count.packages > 0 && (
+          <p className="text-ink-2">
+            {t('updates:count', { count: count.packages })} · {t('guestUpdates:packagesHidden')}
+          </p>
+        )}
+        {isKnown && count.packages === 0 && <p className="text-ink-2">{t('updates:none')}</p>}
         {packages.length > 0 && <PackageTable packages={packages} />}
         {packages.length > 0 && count?.security === null && (
           <p className="text-ink-2">{t('guestUpdates:securityUnknown')}</p>

@@ -13,7 +13,7 @@ import { RollbackLabel } from './SettingFields.tsx'
 import { useDailyCheck } from './use-daily-check.ts'
 
 /** A schedule lists at most this many guests. */
-const mostGuests = 200
+const mostGuests = 1000
 
 const nameOf = ({ guest }: GuestLine) => sanitizeInlineName(guest.name ?? guest.id, 40)
 

@@ -68,10 +68,15 @@ function InstallLog({ log }: { log: string }) {
 }
 
 /** The log and the packages of one update. */
-export function UpdateDetails({ update: { packages, log } }: { update: GuestUpdateDetails['history'][number] }) {
+export function UpdateDetails({ update: { packages, log, error } }: { update: GuestUpdateDetails['history'][number] }) {
   const t = useT()
   return (
     <div className="grid grid-cols-1 gap-3">
+      {error && (
+        <p className="text-sm wrap-anywhere">
+          {t('guestUpdates:serviceError')} <UntrustedText text={error} max={300} mono />
+        </p>
+      )}
       {log === null && <p className="text-sm text-ink-2">{t('guestUpdates:logForbidden')}</p>}
       {log && <InstallLog log={log} />}
       <Disclosure summary={t('updates:count', { count: packages.length })}>

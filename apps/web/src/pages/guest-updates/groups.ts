@@ -33,7 +33,7 @@ export function groupGuests(lines: readonly GuestLine[]): GuestGroups {
 export const mayJoinBatch = (line: GuestLine): boolean =>
   line.mayConfigure && !isUpdating(line) && !line.count?.needsReview && !line.count?.brokeBefore
 
-export const totalSecOf = (estimate: GuestUpdateEstimate | null): number =>
+const totalSecOf = (estimate: GuestUpdateEstimate | null): number =>
   estimate ? estimate.saveSec + estimate.installSec + estimate.rebootSec + estimate.checkSec : 0
 
 export const timelineOf = (lines: readonly GuestLine[], atOnce: number) =>

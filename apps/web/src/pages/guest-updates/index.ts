@@ -1,5 +1,7 @@
 export { GuestPackageLinks, LastGuestUpdates } from './GuestLists.tsx'
-export { GuestUpdatesSection } from './GuestUpdatesSection.tsx'
+export { type GuestLine, timelineOf } from './groups.ts'
+export { GuestName } from './GuestName.tsx'
+export { noteOf, OtherGuests, ScheduleLink } from './OtherGuests.tsx'
 export { GuestUpdatesTab } from './GuestUpdatesTab.tsx'
 export { UpdateOfRun } from './UpdateDetails.tsx'
 export { type GuestUpdateList, useGuestUpdateList } from './use-guest-updates.ts'

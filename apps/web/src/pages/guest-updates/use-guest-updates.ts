@@ -22,6 +22,7 @@ export function useGuestUpdateList() {
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
     checkable: lines.filter((line) => line.settings && line.mayConfigure && line.guest.state === 'running'),
+    selectable: groups.waiting.filter(mayJoinBatch).map(({ vmid }) => vmid),
     selected: groups.waiting.filter((line) => mayJoinBatch(line) && !deselected.has(line.vmid)),
     select(vmids: readonly number[], isSelected: boolean) {
       setDeselected(

@@ -150,9 +150,9 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
         </div>
       </Section>
       {!showsValues && steps}
-      {plan.steps.length > 0 && !plan.steps.some(({ conditional }) => conditional) && (
+      {plan.steps.length > 0 && (
         <Section label={t('run:exportTitle')}>
-          <ExportSection runRequest={runRequest} />
+          <ExportSection runRequest={runRequest} hasBranches={plan.steps.some(({ conditional }) => conditional)} />
         </Section>
       )}
     </>
@@ -168,6 +168,7 @@ const big = new Set([
   'node-remove',
   'node-retire',
   'cluster-update',
+  'nodes-and-guests-update',
   'cluster-create',
   'cluster-join',
   'cluster-expected',

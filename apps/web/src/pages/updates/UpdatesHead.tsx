@@ -1,3 +1,4 @@
+import type { RunRequest } from '@steward/contracts'
 import { useState } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
@@ -5,10 +6,10 @@ import { paths } from '../../routes/index.ts'
 import { joinSentences, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 import { Button, ButtonLink, Crumbs, PageHead } from '../../ui/index.ts'
 import type { GuestUpdateList } from '../guest-updates/index.ts'
-import type { GuestChoice } from './use-node-lines.ts'
+import type { NodeSelection } from './use-node-selection.ts'
 import { describeEmptyUpdateList, type Updates } from './use-updates.ts'
 
-type Props = { found: Updates; guests: GuestUpdateList; isLoading: boolean; choice: GuestChoice }
+type Props = { found: Updates; guests: GuestUpdateList; isLoading: boolean; selection: NodeSelection }
 
 const nodeCountOf = ({ updates }: Updates): number => new Set(updates.flatMap(({ nodes }) => nodes)).size
 
@@ -32,21 +33,35 @@ function leadOf({ found: { updates, news }, guests: { waiting, unchecked } }: Pr
   // As on the overview, a fix counts once, however many machines wait for it.
   const secure = new Set([...onNodes, ...waiting.flatMap((line) => line.count?.security ?? [])]).size
   const packages = `${t('updates:count', { count })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
+  const failed = unchecked.filter(({ obstacle, guest }) => obstacle || guest.state !== 'running').length
   return joinSentences([
     ...(count > 0 ? [packages] : []),
-    ...(unchecked.length > 0 ? [t('guestUpdates:uncheckedCount', { count: unchecked.length })] : []),
+    ...(failed > 0 ? [t('guestUpdates:uncheckedCount', { count: failed })] : []),
+    ...(unchecked.length > failed ? [t('guestUpdates:pendingCount', { count: unchecked.length - failed })] : []),
   ])
 }
 
+/** The one change that updates everything that is selected. */
+function updateOf({ selection, guests }: Props, t: T): { request: RunRequest; label: string } | null {
+  const vmids = guests.selected.map(({ vmid }) => vmid)
+  const input = { nodes: selection.selected, guests: selection.choice }
+  const count = input.nodes.length + vmids.length
+  if (count === 0) return null
+  const isAll = count === selection.selectable.length + guests.selectable.length
+  const label = isAll ? t('updates:allNow') : t('updates:selected', { number: count })
+  if (vmids.length === 0) return { label, request: { runbook: 'cluster-update', input } }
+  if (input.nodes.length === 0) return { label, request: { runbook: 'guests-update', input: { vmids } } }
+  return { label, request: { runbook: 'nodes-and-guests-update', input: { ...input, vmids } } }
+}
+
 export function UpdatesHead(props: Props) {
-  const { found, guests, isLoading, choice } = props
+  const { guests, isLoading } = props
   const t = useT()
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
   const [isRefreshing, setRefreshing] = useState(false)
   const toCheck = guests.checkable.map(({ vmid }) => vmid)
-  const vmids = guests.selected.map(({ vmid }) => vmid)
-  const hasNodeUpdates = nodeCountOf(found) > 0
+  const update = updateOf(props, t)
 
   async function refresh() {
     const title = t('updates:refresh')
@@ -71,20 +86,9 @@ export function UpdatesHead(props: Props) {
                 {t('updates:refresh')}
               </Button>
             )}
-            {offered.has('cluster-update') && (
-              <ButtonLink
-                variant={hasNodeUpdates && vmids.length === 0 ? 'primary' : 'plain'}
-                {...paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
-              >
-                {t('updates:all')}
-              </ButtonLink>
-            )}
-            {vmids.length > 0 && (
-              <ButtonLink
-                variant="primary"
-                {...paths.planRun(cluster, toPlanSearch({ runbook: 'guests-update', input: { vmids } }))}
-              >
-                {t('guestUpdates:updateSelected', { count: vmids.length })}
+            {update && (
+              <ButtonLink variant="primary" {...paths.planRun(cluster, toPlanSearch(update.request))}>
+                {update.label}
               </ButtonLink>
             )}
           </span>

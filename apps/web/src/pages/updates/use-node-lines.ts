@@ -1,11 +1,10 @@
 import type { NodeRow, RunPlan } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
 import { apiQuery, retriesIfPaused } from '../../api/index.ts'
-import { useClusterId, useGuests, useFindingsBySubject } from '../../cluster/index.ts'
-import { type UpdateEstimate, estimateUpdate, totalMinutesOf } from './estimate.ts'
+import { useClusterId, useGuests } from '../../cluster/index.ts'
+import { type UpdateEstimate, estimateUpdate } from './estimate.ts'
+import type { NodeSelection } from './use-node-selection.ts'
 import type { Updates } from './use-updates.ts'
-
-export type GuestChoice = 'migrate' | 'shutdown'
 
 export type NodeLine = {
   node: NodeRow
@@ -25,8 +24,6 @@ export type NodeLine = {
   /** null while its plan is being made, or if it cannot be made. */
   estimate: UpdateEstimate | null
   hasNoPlan: boolean
-  /** Minutes from the start of the whole update. */
-  startsAt: number
 }
 
 function targetsOf({ input }: RunPlan): object {
@@ -35,20 +32,16 @@ function targetsOf({ input }: RunPlan): object {
 }
 
 /** The nodes in the order of the update, each with what its own plan would do to its guests. */
-export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: GuestChoice): NodeLine[] {
+export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selection: NodeSelection): NodeLine[] {
   const cluster = useClusterId()
   const guests = useGuests().rows
-  const findings = useFindingsBySubject()
+  const { choice, updatesOf, reboots, hasWork } = selection
   // As in the run, the node of Steward's own guest is last.
   const own = guests.find(({ runsSteward }) => runsSteward)?.node
   const ordered = nodes.toSorted(
     (a, b) => Number(a.name === own) - Number(b.name === own) || (a.name < b.name ? -1 : 1),
   )
-  const updatesOf = (node: NodeRow) => found.updates.filter((update) => update.nodes.includes(node.name))
-  const reboots = (node: NodeRow) =>
-    updatesOf(node).some(({ kernel }) => kernel) ||
-    findings.node(node).some(({ rule }) => rule === 'node-kernel-not-running')
-  const working = ordered.filter((node) => updatesOf(node).length > 0 || reboots(node))
+  const working = ordered.filter(hasWork)
   const options = working.map(({ name: node }) => ({
     ...apiQuery('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
     staleTime: 60_000,
@@ -93,7 +86,6 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
       hasWork: working.includes(node),
       estimate: estimates[index] ?? null,
       hasNoPlan: plans[working.indexOf(node)]?.isError === true,
-      startsAt: estimates.slice(0, index).reduce((sum, one) => sum + (one ? totalMinutesOf(one) : 0), 0),
     }
   })
 }

@@ -2,7 +2,7 @@ import type { NodeRow } from '@steward/contracts'
 import { type ChangelogExcerpt, changelogSince, parseAptUpdateLog } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
-import { useClusterId } from '../../cluster/index.ts'
+import { useClusterId, useFindingsBySubject } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { mergeUpdates, type MergedUpdate } from './merge-updates.ts'
 
@@ -24,7 +24,11 @@ export function useUpdates(nodes: readonly NodeRow[]) {
   const updates = mergeUpdates(told)
   const news = useNews(updates)
   const fetched = useMissed(online)
+  const findings = useFindingsBySubject()
   return {
+    repositoryProblems: nodes
+      .flatMap((node) => findings.node(node))
+      .filter(({ rule, severity }) => rule.startsWith('repository-') && severity !== 'notice'),
     told,
     missed: fetched.missed,
     unrefreshed: fetched.unrefreshed,
@@ -39,8 +43,12 @@ export function useUpdates(nodes: readonly NodeRow[]) {
 export type Updates = ReturnType<typeof useUpdates>
 
 /** An empty list only means "up to date" if every node was read after a good refresh. */
-export function describeEmptyUpdateList({ failed, missed, unrefreshed, isComplete }: Updates, t: T): string {
+export function describeEmptyUpdateList(
+  { failed, missed, unrefreshed, isComplete, repositoryProblems }: Updates,
+  t: T,
+): string {
   if (failed.length > 0 || !isComplete) return t('updates:unread')
+  if (repositoryProblems.length > 0) return t('updates:repositoryProblem')
   if (missed.length > 0) return t('updates:old')
   return t(unrefreshed.length > 0 ? 'updates:unrefreshed' : 'updates:none')
 }

@@ -14,7 +14,13 @@ function guestActionOf({ runbook, input }: Request): string | null {
 
 /** The initial values of a schedule that repeats a plan; null if such a change cannot be repeated. */
 export function scheduleSearchOf({ runbook, input }: Pick<RunPlan, 'runbook' | 'input'>): search.ScheduleSearch | null {
-  if (runbook === 'cluster-update') return { action: 'node-updates', guests: String(fieldOf(input, 'guests')) }
+  const nodes = fieldOf(input, 'nodes')
+  if (runbook === 'cluster-update')
+    return {
+      action: 'node-updates',
+      ...(Array.isArray(nodes) && { nodes: nodes.join() }),
+      guests: String(fieldOf(input, 'guests')),
+    }
   if (runbook === 'node-update')
     return { action: 'node-updates', nodes: String(fieldOf(input, 'node')), guests: String(fieldOf(input, 'guests')) }
   if (runbook === 'guests-update' || runbook === 'guest-update-check')

@@ -96,4 +96,7 @@ export const guidesGuest = {
   'update-guest.title': 'Update the guest',
   'update-guest.steps':
     'Update {{name}} on its Updates tab. Steward takes a snapshot or backup first, and checks the guest afterwards.\nTo keep it up to date, add it to an update schedule.',
+  'remove-update-backup.title': 'Delete or keep the backup',
+  'remove-update-backup.steps':
+    'Open the guest’s Backups tab, and find the backup with the note “Steward, before update”.\nRemove its protection and delete it, or press Keep.',
 } as const

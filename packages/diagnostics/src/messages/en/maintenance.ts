@@ -56,4 +56,8 @@ export const maintenance = {
   'guest-security-fixes-waiting.says': '{{name}} has {{count}} security fixes waiting',
   'guest-security-fixes-waiting.detail': 'Waiting for more than {{days}} d: {{packages}}',
   'guest-security-fixes-waiting.cost': 'Known vulnerabilities stay open',
+  'guest-update-backup-left.title': 'Backup left after an update',
+  'guest-update-backup-left.says': '{{name}} still has the backup from before a failed update',
+  'guest-update-backup-left.detail': 'The guest works again, and the backup is protected',
+  'guest-update-backup-left.cost': 'The backup takes space, and is never pruned',
 } as const

@@ -92,4 +92,7 @@ export const guidesGuest = {
   'update-guest.title': '更新客户机',
   'update-guest.steps':
     '在“更新”标签页中更新 {{name}}。Steward 会先创建快照或备份，之后检查客户机。\n如要使其保持最新，请将它加入更新计划任务。',
+  'remove-update-backup.title': '删除或保留该备份',
+  'remove-update-backup.steps':
+    '打开客户机的“备份”标签页，找到备注为“Steward, before update”的备份。\n取消保护并删除它，或点击“保留”。',
 } as const

@@ -52,4 +52,8 @@ export const maintenance = translationOf<typeof english>()({
   'guest-security-fixes-waiting.says': '{{name}} 有 {{count}} 个安全修复待安装',
   'guest-security-fixes-waiting.detail': '已等待超过 {{days}} 天：{{packages}}',
   'guest-security-fixes-waiting.cost': '已知漏洞仍未修复',
+  'guest-update-backup-left.title': '更新后遗留的备份',
+  'guest-update-backup-left.says': '{{name}} 仍保留着更新失败前的备份',
+  'guest-update-backup-left.detail': '客户机已恢复正常，而该备份仍受保护',
+  'guest-update-backup-left.cost': '该备份占用空间，且永远不会被清理',
 })

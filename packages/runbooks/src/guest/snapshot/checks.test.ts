@@ -31,6 +31,7 @@ const withNewer: Situation = {
   'guest.snapshots': [snapshot('before'), snapshot('after', { parent: 'before', takenAt: now })],
 }
 
+testChecks('guest-snapshot-keep', existing, [...guestRows, missing])
 testChecks('guest-snapshot-delete', existing, [...guestRows, frozen, missing])
 
 testChecks('guest-rollback', existing, [

@@ -48,4 +48,6 @@ export const many = {
   'many.title-rescue_one': 'Force stop {{count}} guest',
   'many.title-unlock_other': 'Unlock {{count}} guests',
   'many.title-unlock_one': 'Unlock {{count}} guest',
+  'many.title-keep_one': 'Keep {{count}} snapshot',
+  'many.title-keep_other': 'Keep {{count}} snapshots',
 } as const

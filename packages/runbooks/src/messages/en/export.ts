@@ -26,4 +26,8 @@ export const exported = {
     'Requires the collection community.proxmox, ansible-core 2.17 and proxmoxer 2.3 or newer, and requests. A second run changes nothing.',
   'export.terraform-part':
     'Add these attributes to the resource that describes the VM. Applied alone, they may reset its other settings: run “terraform plan” first.',
+  'export.through-steward':
+    'This change decides as it goes, so the script starts it in Steward and waits for the result. The script needs curl and jq.',
+  'export.needs-ssh':
+    'Containers and nodes are updated over SSH access, which the API token of a script cannot use. Use a schedule instead.',
 } as const

@@ -101,4 +101,8 @@ export const snapshot = {
   'savepoint.removal-pauses':
     'The automatic removal pauses these VMs too. “Additional hours” moves it to a better time of day.',
   'savepoint.lost': 'The save point “{{label}}” is lost for this guest',
+  'snapshot.title-keep': 'Keep snapshot {{snapshot}} of {{name}}',
+  'snapshot.step-keep': 'Mark the snapshot as kept in its description',
+  'snapshot.not-kept': 'The description of the snapshot has not changed',
+  'savepoint.is-kept': 'Snapshot {{snapshot}} is marked as kept',
 } as const

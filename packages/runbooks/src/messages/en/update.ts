@@ -51,4 +51,5 @@ export const update = {
   'update.healthy': 'Wait until services, quorum and storages of {{node}} are back',
   'update.storage': 'Storage not available yet on {{node}}: {{names}}',
   'update.pinned': 'HA cannot migrate {{names}}: shut down for the whole update',
+  'update.title-with-guests': 'Update nodes, then guests',
 } as const

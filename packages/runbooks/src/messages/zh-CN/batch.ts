@@ -37,4 +37,5 @@ export const many = translationOf<typeof english>()({
   'many.cancelled-clones_other': '{{count}} 台克隆已创建但缺少设置，{{left}} 台未创建',
   'many.title-rescue_other': '强制停止 {{count}} 台客户机',
   'many.title-unlock_other': '解锁 {{count}} 台客户机',
+  'many.title-keep_other': '保留 {{count}} 个快照',
 })

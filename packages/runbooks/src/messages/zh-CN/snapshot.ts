@@ -88,4 +88,8 @@ export const snapshot = translationOf<typeof english>()({
   'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失。备注保持不变。',
   'savepoint.removal-pauses': '自动删除也会暂停这些虚拟机。可用“额外小时数”将其调整到更合适的时间。',
   'savepoint.lost': '该客户机将失去还原点“{{label}}”',
+  'snapshot.title-keep': '保留 {{name}} 的快照 {{snapshot}}',
+  'snapshot.step-keep': '在快照描述中标记为保留',
+  'snapshot.not-kept': '快照的描述没有改变',
+  'savepoint.is-kept': '快照 {{snapshot}} 已标记为保留',
 })

@@ -45,4 +45,5 @@ export const update = translationOf<typeof english>()({
   'update.healthy': '等待 {{node}} 的服务、仲裁和存储恢复',
   'update.storage': '{{node}} 上的存储尚不可用：{{names}}',
   'update.pinned': 'HA 无法迁移 {{names}}：将在整个更新期间保持关机',
+  'update.title-with-guests': '先更新节点，再更新客户机',
 })

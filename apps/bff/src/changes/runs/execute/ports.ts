@@ -31,6 +31,7 @@ import { recountBatchResult } from '../batch/batch-end.ts'
 import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
+import { reusingConfigs } from '../reader/guest/reused-configs.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { OpenSecrets } from '../secrets.ts'
@@ -80,18 +81,20 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
   const cluster = deps.findCluster(record.cluster)
   if (!cluster) throw new PveUnreachable('this cluster is not connected any more')
   const ways = waysOf(deps, cluster, taken)
-  const { proof, pve, seen } = readersOf(deps, cluster, { taken, ways })
+  const { proof, pve, seen, forget } = readersOf(deps, cluster, { taken, ways })
   const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
     now: () => unixSeconds(clock),
     monotonic: () => clock.monotonic() / 1000,
     async sleep(ms) {
+      forget()
       if (deps.isStopping()) throw new PveUnreachable('Steward is stopping; the run is taken up at its next start')
       await unlessOvertaken(overtaken, clock.sleep(ms, overtaken))
     },
     proof,
     pve,
     async save(run) {
+      forget()
       overtaken.throwIfAborted()
       await store.save(run)
       tell()
@@ -110,7 +113,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
       tell()
     },
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
-    send: (run, act) => send(deps, cluster, { run, act, taken, ways }),
+    send: (run, act) => send(deps, cluster, { run, act, taken, ways }).finally(forget),
     async findTask(intent) {
       const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(callTargetOf(intent.act)))
       return findTaskOfIntent(api(), intent, unixSeconds(clock))
@@ -124,7 +127,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
         cancelled: () => cancelled() || overtaken.aborted,
         offline: () => (at === null ? offlineOf(cluster, record, upid) : null),
       })
-      const end = await unlessOvertaken(overtaken, wait)
+      const end = await unlessOvertaken(overtaken, wait).finally(forget)
       const about = parseUpid(upid)?.id
       if (about) cluster.noteWritten(about)
       return end === 'cancelled' ? end : { ...end, words: secrets.hide(end.words) }
@@ -216,11 +219,14 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
   }
   const proof = createPveReader(reader)
   const { parent } = record
-  return {
-    seen,
-    proof,
-    pve: parent === null ? proof : createPveReader({ ...reader, shared: deps.sharedOf(parent, record) }),
+  if (parent === null) return { seen, proof, pve: proof, forget: () => undefined }
+  const forChecks = reusingConfigs(createPveReader({ ...reader, shared: deps.sharedOf(parent, record) }), clock)
+  const forProof = reusingConfigs(proof, clock)
+  function forget() {
+    forChecks.forget()
+    forProof.forget()
   }
+  return { seen, forget, proof: forProof.pve, pve: forChecks.pve }
 }
 
 type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }

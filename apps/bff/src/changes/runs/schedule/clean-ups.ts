@@ -36,6 +36,15 @@ const cleaning = runbooks.filter((book) => 'isNeedless' in book).map(({ id }) =>
  */
 const lateSec = 30 * 86_400
 const againMs = 60_000
+const keeping = 'guest-snapshot-keep'
+
+/** Whether a run was about what a clean-up would remove. The subject of that is a guest, or a save point's name. */
+function concerns(done: RunRecord, cleanUp: Pick<RunRecord, 'runbook' | 'input'>): boolean {
+  const subjectOf = ({ runbook, input }: typeof cleanUp) => findRunbook(runbook)?.subject(input).id
+  if (done.runbook === keeping)
+    return [subjectOf(done), Reflect.get(Object(done.input), 'name')].includes(subjectOf(cleanUp))
+  return done.runbook === cleanUp.runbook && subjectOf(done) === subjectOf(cleanUp)
+}
 
 /**
  * Missing clean-ups are found by comparing ended runs with the schedules, so none is lost if Steward stops right after
@@ -58,12 +67,12 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     handled.add(record.id)
   }
 
-  /** Ends the schedules that a manual clean-up has made unnecessary, so that no sign-in is kept for them. */
+  /** Ends the schedules that a manual clean-up or a Keep has made unnecessary, so that no sign-in is kept for them. */
   async function skipNeedless(done: RunRecord) {
-    const book = findRunbook(done.runbook)
     for (const schedule of scheduler.all()) {
-      if (schedule.follows === null || schedule.cluster !== done.cluster || schedule.runbook !== done.runbook) continue
-      if (book?.subject(schedule.input).id !== book?.subject(done.input).id) continue
+      if (schedule.follows === null || schedule.cluster !== done.cluster) continue
+      const book = findRunbook(schedule.runbook)
+      if (!concerns(done, schedule)) continue
       const { input, readings } = await makePlan(credentials.actorOf(previewRunOf(schedule).record), schedule)
       if (book?.isNeedless?.(input, readings))
         await scheduler.skip(schedule, { state: 'cancelled', problem: say('engine.overtaken', { id: done.id }) })
@@ -99,8 +108,9 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
       return running
     },
     note(ended) {
-      if (ended && !(hasRunEnded(ended) && [...leaving, ...cleaning].includes(ended.runbook))) return
-      if (ended && cleaning.includes(ended.runbook) && ended.planned?.follows === undefined) doneByHand.push(ended)
+      if (ended && !(hasRunEnded(ended) && [...leaving, ...cleaning, keeping].includes(ended.runbook))) return
+      if (ended && [...cleaning, keeping].includes(ended.runbook) && ended.planned?.follows === undefined)
+        doneByHand.push(ended)
       dueAtMs = 0
       void check()
     },

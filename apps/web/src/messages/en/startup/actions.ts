@@ -75,6 +75,7 @@ export const actions = {
   'storage-remove': 'Remove',
   'replication-create': 'Add replication job',
   'guest-update': 'Update',
+  keep: 'Keep',
   'restore-test': 'Test restore',
   schedule: 'Create schedule',
   'first-backup': 'Set up backups',

@@ -203,4 +203,5 @@ export const findings = {
   'part-goneStorages': 'Removed storages',
   'part-strangers': 'Removed nodes',
   related: 'Related',
+  'verb-backups': 'Open backups',
 } as const

@@ -77,6 +77,7 @@ export const actions = translationOf<typeof english>()({
   'storage-remove': '删除',
   'replication-create': '添加复制作业',
   'guest-update': '更新',
+  keep: '保留',
   'restore-test': '测试还原',
   schedule: '创建计划任务',
   'first-backup': '设置备份',

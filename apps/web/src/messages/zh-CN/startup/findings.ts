@@ -198,4 +198,5 @@ export const findings = translationOf<typeof english>()({
   'part-goneStorages': '已移除的存储',
   'part-strangers': '已移除的节点',
   related: '相关问题',
+  'verb-backups': '打开备份',
 })

@@ -8,7 +8,7 @@ import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { SingleFilesLink } from '../../backup-files/index.ts'
-import { BackupMenu, useRestoreLinks } from '../../backups/index.ts'
+import { BackupMenu, KeepButton, useRestoreLinks } from '../../backups/index.ts'
 import { TestButton, TestedCell } from '../../restore-tests/index.ts'
 import { useMayRun } from './use-guest.ts'
 
@@ -117,6 +117,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
         <WithRunStrings>
           <RestoreLinks backup={backup} guest={guest} />
         </WithRunStrings>
+        <KeepButton backup={backup} variant="link" />
         <span className="ms-auto">
           <BackupMenu backup={backup} />
         </span>

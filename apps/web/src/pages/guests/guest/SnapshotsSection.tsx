@@ -1,4 +1,4 @@
-import type { GuestRow, RunRequest } from '@steward/contracts'
+import { keptDescription, type GuestRow, type RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -7,7 +7,7 @@ import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../c
 import { formatAge, formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { confirmRun, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
+import { confirmRun, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 import { Button, StatusIcon, UntrustedText, WithRunStrings, Section } from '../../../ui/index.ts'
 import { toSnapshotTree, type SnapshotTreeLine } from './snapshot-tree.ts'
 import { guestPathParams, useMayRun, useSnapshots } from './use-guest.ts'
@@ -79,15 +79,25 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: SnapshotT
       )}
       {!isNow && (
         <WithRunStrings>
-          <Acts guest={guest} name={name} hasMemory={vmstate === 1} />
+          <Acts guest={guest} name={name} hasMemory={vmstate === 1} expires={keptDescription(snapshot) !== null} />
         </WithRunStrings>
       )}
     </li>
   )
 }
 
-/** The Roll back and Delete buttons of a snapshot. Each opens its plan. */
-function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMemory: boolean }) {
+/** The buttons of a snapshot. Roll back and Delete open their plan. */
+function Acts({
+  guest,
+  name,
+  hasMemory,
+  expires,
+}: {
+  guest: GuestRow
+  name: string
+  hasMemory: boolean
+  expires: boolean
+}) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
@@ -100,6 +110,16 @@ function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMe
   ]
   return (
     <span className="flex flex-wrap gap-x-3 max-sm:col-start-2 sm:ps-3">
+      {expires && offered.has('guest-snapshot-keep') && (
+        <button
+          type="button"
+          className="link-action tap cursor-pointer"
+          aria-label={`${t('actions:keep')}: ${name}`}
+          onClick={() => void startOrConfirm(cluster, { runbook: 'guest-snapshot-keep', input }, t('actions:keep'))}
+        >
+          {t('actions:keep')}
+        </button>
+      )}
       {acts
         .filter(({ request }) => offered.has(request.runbook))
         .map(({ request, word }) => (

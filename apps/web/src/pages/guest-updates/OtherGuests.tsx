@@ -1,45 +1,37 @@
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useState } from 'react'
-import { useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import {
-  Button,
-  type Column,
-  cx,
-  DataTable,
-  Loading,
-  sanitizeInlineName,
-  Section,
-  WithRunStrings,
-} from '../../ui/index.ts'
+import { Button, type Column, DataTable, Loading, sanitizeInlineName, Section, WithRunStrings } from '../../ui/index.ts'
 import type { GuestLine } from './groups.ts'
-import { guestColumns, GuestName, phaseClasses, phases } from './guest-columns.tsx'
+import { GuestName } from './GuestName.tsx'
 import { ObstacleText } from './ObstacleText.tsx'
 import { isNoteworthy, ResultLabel } from './ResultLabel.tsx'
 import { TurnOnDialog } from './TurnOnDialog.tsx'
 import { useDailyCheck } from './use-daily-check.ts'
 import type { GuestUpdateList } from './use-guest-updates.ts'
 
-/** The guests on the Updates page: those with updates in their order, then all others with the reason. */
-export function GuestUpdatesSection({ list }: { list: GuestUpdateList }) {
+/** The guests that the next update leaves out, with the reason. */
+export function OtherGuests({ list }: { list: GuestUpdateList }) {
   if (list.error) return <ErrorNotice error={list.error} onAgain={list.again} />
   if (list.isLoading) return <Loading rows={4} />
   return (
     <WithRunStrings fallback={<Loading rows={4} />}>
-      {list.waiting.length > 0 && <Waiting list={list} />}
       <NotIncluded list={list} />
     </WithRunStrings>
   )
 }
 
-function noteOf({ last, count }: GuestLine, t: T): ReactNode {
+/** What the user should know before updating a guest. */
+export function noteOf({ last, count }: GuestLine, t: T): ReactNode {
   if (last && isNoteworthy(last))
     return (
       <div className="sm:ps-9">
-        <ResultLabel result={last} />
+        <WithRunStrings>
+          <ResultLabel result={last} />
+        </WithRunStrings>
       </div>
     )
   if (!count?.needsReview && !count?.brokeBefore) return null
@@ -50,32 +42,7 @@ function noteOf({ last, count }: GuestLine, t: T): ReactNode {
   )
 }
 
-function Waiting({ list }: { list: GuestUpdateList }) {
-  const t = useT()
-  const cluster = useClusterId()
-  const now = useNow()
-  return (
-    <Section label={t('guestUpdates:guests')} small={t('guestUpdates:how')} action={<ScheduleLink list={list} />}>
-      <DataTable
-        label={t('guestUpdates:guests')}
-        rows={list.waiting}
-        keyOf={({ guest }) => guest.id}
-        columns={guestColumns(list, { t, cluster, now })}
-        detailOf={(line) => noteOf(line, t)}
-      />
-      <p className="flex flex-wrap justify-end gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3 max-lg:hidden">
-        {phases.map((phase) => (
-          <span key={phase} className="flex items-center gap-2">
-            <i className={cx('h-2.5 w-4.5 rounded-[1px]', phaseClasses[phase])} />
-            {t(`guestUpdates:phase-${phase}`)}
-          </span>
-        ))}
-      </p>
-    </Section>
-  )
-}
-
-function ScheduleLink({ list }: { list: GuestUpdateList }) {
+export function ScheduleLink({ list }: { list: GuestUpdateList }) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const { all, isLoading } = useDailyCheck()

@@ -1,0 +1,43 @@
+import * as z from 'zod'
+import { defineRunbook } from '../define-runbook.ts'
+import { GuestList } from '../guest-update/check-for-updates.ts'
+import { guestsUpdate } from '../guest-update/update-many.ts'
+import { say } from '../say.ts'
+import type { Json } from '../text.ts'
+import { clusterUpdate } from './cluster.ts'
+import { guestHandlingField } from './readings.ts'
+
+const Input = z.object({
+  nodes: z.array(z.string().max(63)).min(1).max(64),
+  /** What happens to the running guests of a node during its update. */
+  guests: guestHandlingField(),
+  vmids: GuestList,
+})
+type Input = z.infer<typeof Input>
+
+const guestsInput = ({ vmids }: Input) => ({ vmids, by: 'batch' })
+
+/** Updates nodes one after another, and then the packages inside guests, unless a node has failed. */
+export const nodesAndGuestsUpdate = defineRunbook<Input, { ofNodes: Json; ofGuests: Json }>({
+  id: 'nodes-and-guests-update',
+  input: Input,
+  subject: (input) => clusterUpdate.subject(input),
+  read: async (input, pve) => ({
+    ofNodes: await clusterUpdate.read(input, pve),
+    ofGuests: await guestsUpdate.read(guestsInput(input), pve),
+  }),
+  title: () => say('update.title-with-guests'),
+  checks: (input, { ofNodes, ofGuests }) => [
+    ...clusterUpdate.checks(input, ofNodes).map((check) => ({ ...check, id: `nodes-${check.id}` })),
+    ...guestsUpdate.checks(guestsInput(input), ofGuests),
+  ],
+  steps: () => [],
+  batch(input, { ofNodes, ofGuests }) {
+    const nodes = clusterUpdate.batch?.(input, ofNodes).runs ?? []
+    const guests = guestsUpdate.batch?.(guestsInput(input), ofGuests) ?? { atOnce: 1, runs: [] }
+    const after = nodes.flatMap(({ id }) => id ?? [])
+    return { ...guests, runs: [...nodes, ...guests.runs.map((run) => ({ ...run, after }))] }
+  },
+  impact: (input, { ofNodes }) => clusterUpdate.impact(input, ofNodes),
+  permissions: [{ privilege: 'Sys.Modify' }, { privilege: 'VM.PowerMgmt' }],
+})
