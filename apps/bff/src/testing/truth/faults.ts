@@ -1,0 +1,53 @@
+import type { SeededRandom } from '../../changes/runs/testing/promises/draw.ts'
+import { cluster } from '../../changes/runs/testing/world.ts'
+import { nodes, vmids, vms, type Lab } from './lab.ts'
+
+/** Breaks something behind Steward's back, and returns what. */
+export type Fault = (lab: Lab, random: SeededRandom) => Promise<string | number>
+
+const event =
+  (type: string, field: string, choices: readonly (string | number)[], more: object = {}): Fault =>
+  async ({ world }, random) => {
+    const choice = random.one(choices)
+    await world.simulator.event(type, { [field]: choice, ...more })
+    return choice
+  }
+
+/** A fault that only a running guest can have. */
+const inGuest =
+  (type: string, choices: readonly number[], more: object = {}): Fault =>
+  async (lab, random) => {
+    const working = (await lab.truth()).guests.filter(({ vmid, fault }) => fault === null && choices.includes(vmid))
+    const candidates = working.map(({ vmid }) => vmid)
+    return event(type, 'vmid', candidates, more)(lab, random)
+  }
+
+export const faults = {
+  'service crashes': inGuest('guest-service-crash', vmids),
+  'guest is killed': inGuest('guest-set', vmids, { state: 'stopped' }),
+  'disk write fails': inGuest('guest-set', vms, { state: 'io-error' }),
+  'kernel panics': inGuest('guest-set', vms, { state: 'guest-panicked' }),
+  'QEMU freezes': inGuest('guest-set', vms, { behaviour: 'frozen-qemu' }),
+  'node loses power': event('node-power-off', 'node', nodes),
+  'storage goes offline': event('storage-offline', 'storage', ['nas', 'offsite']),
+  'storage fills up': event('storage-fill', 'storage', ['nas', 'offsite', 'local-lvm'], { percent: 100 }),
+  async 'node is cut off'({ world }, random) {
+    const node = random.one(nodes)
+    await world.simulator.event('network-cut', { groups: [[node], nodes.filter((other) => other !== node)] })
+    return node
+  },
+  async 'job fails'(lab, random) {
+    const storage = await event('storage-read-only', 'storage', ['offsite', 'nas'])(lab, random)
+    await lab.passNight()
+    return storage
+  },
+  async 'backup is damaged'(lab, random) {
+    const vmid = await inGuest('backups-damage', vmids)(lab, random)
+    const plan = await lab.world.plan('restore-test', { vmid })
+    if (plan.blocked) return vmid
+    const [newest] = (await lab.world.root.call('listBackups', { params: { cluster, vmid: String(vmid) } })).rows
+    await lab.carryOut(plan)
+    if (newest) lab.testedBackups.add(newest.volid)
+    return vmid
+  },
+} satisfies Record<string, Fault>
