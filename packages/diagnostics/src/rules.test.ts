@@ -1,5 +1,5 @@
 import { findBannedWords } from '@steward/messages/banned-words'
-import { globSync, readFileSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { basename, join, sep } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { RuleContext, ThresholdDefinitions } from './engine/define-rule.ts'
@@ -64,12 +64,6 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
       expect(english[`threshold.${name}`], name).toBeTruthy()
       expect(chinese[`threshold.${name}`], name).toBeTruthy()
     }
-  })
-
-  test('says which effects of a plan it concerns, unless it is only ever a notice', () => {
-    const source = readFileSync(join(import.meta.dirname, 'rules', fileOf(id)), 'utf8')
-    const isNoticeOnly = rule.severity === 'notice' && !/'(warning|critical)'/.test(source)
-    expect(isNoticeOnly || rule.effects !== undefined).toBe(true)
   })
 
   test('refers to an existing guide', () => {

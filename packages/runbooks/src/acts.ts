@@ -1,8 +1,9 @@
 import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRunner } from '@steward/contracts'
 import { commandRisk, commandText, type ShellCommand } from './channel/commands.ts'
+import type { KnownWrite } from './effects/calls/pve-calls.ts'
 import type { Secret } from './form/fields.ts'
 import { parameterPairs } from './list-parameters.ts'
-import { methodAndPath, type CheckedParameters, type PathValues, type PveWrite } from './pve-write.ts'
+import { methodAndPath, type CheckedParameters, type PathValues } from './pve-write.ts'
 import {
   decodePath,
   resolveTextRefs,
@@ -72,7 +73,7 @@ export type Act = PveAct | ShellAct | ManualAct
 type PveActOptions = Partial<Pick<PveAct, 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
 /** A write to PVE. Its method, path and parameters are checked against PVE's schema at compile time. */
-export const pveAct = <Call extends PveWrite, const Given extends PveAct['parameters']>(
+export const pveAct = <Call extends KnownWrite, const Given extends PveAct['parameters']>(
   call: Call,
   values: PathValues<Call>,
   options: PveActOptions & { parameters?: CheckedParameters<Call, Given> } = {},
@@ -91,7 +92,7 @@ export const pveAct = <Call extends PveWrite, const Given extends PveAct['parame
 export const pveshVerbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 
 /** A call with its equivalent for a shell: `qm` reads keys from files, `pvesh` accepts everything that the API does. */
-export function pveshAct<Call extends PveWrite, const Given extends Readonly<Record<string, ActText>>>(
+export function pveshAct<Call extends KnownWrite, const Given extends Readonly<Record<string, ActText>>>(
   call: Call,
   values: PathValues<Call>,
   options: Omit<PveActOptions, 'shell' | 'at'> & { node: string | null; parameters?: CheckedParameters<Call, Given> },

@@ -386,7 +386,7 @@ planOf('network-apply', {
   confirm: 'alder',
   data: 'none',
   needs: ['Sys.Modify /nodes/alder'],
-  effects: [],
+  effects: ['risks-vote alder'],
   calls: ['PUT /nodes/alder/network'],
 })
 

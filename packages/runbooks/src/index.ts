@@ -137,7 +137,6 @@ export {
 export { isAgentEnabled } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
 export { worstImpact } from './effects/impact.ts'
-export { effectsOfCall } from './effects/required.ts'
 export { mapParameters } from './list-parameters.ts'
 export { transition, type RunEvent } from './engine/transition.ts'
 export { readingsVersionOf, upgradeReadings } from './stored-readings.ts'

@@ -17,7 +17,7 @@ type InPlan = {
   title: TranslatableMessage
   /** The write, or null for a step that only waits until `verify` succeeds. */
   act: Act | null
-  /** The write's effects on the cluster. The plan gets the safety checks of each. */
+  /** Details of the effects that `effects/calls` gives the write, such as a size. None can be left out this way. */
   effects?: readonly Effect[]
   change?: readonly { what: string; from: string | null; to: string | null }[]
   /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
@@ -150,7 +150,7 @@ export type Undo =
       overwrites?: OverwrittenSettings
       /** The last check before the undo. A message stops it, whatever the user has confirmed. */
       guard?(pve: PveReader): Promise<TranslatableMessage | null>
-      /** Effects whose safety checks run before the undo. A function, because a new VMID is only known by then. */
+      /** Details of the undo's effects. A function, because a new VMID is only known by then. */
       effects?(): readonly Effect[]
       /** The message for a failed undo; by default PVE's error, or the result of `verify`. */
       failure?: TranslatableMessage

@@ -12,6 +12,7 @@ export const EffectKind = z
     'relies-on-backup',
     'takes-space',
     'installs-packages',
+    'risks-vote',
   ])
   .describe(
     'An effect that a plan can have on a cluster. Safety checks and open problems refer to effects, not to ' +

@@ -127,6 +127,10 @@ export const RunCheck = z.object({
     .literal(true)
     .exactOptional()
     .describe('The problem is temporary, so a scheduled run waits for it to clear.'),
+  advisory: z
+    .literal(true)
+    .exactOptional()
+    .describe('The warning only informs, so it does not hold back a scheduled run.'),
   unchecked: z
     .literal(true)
     .exactOptional()

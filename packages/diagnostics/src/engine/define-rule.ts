@@ -58,14 +58,17 @@ export type RuleContext<S extends ThresholdDefinitions> = {
   profile: Profile
 }
 
-/** Which plans a problem appears in: those with one of these effects on the problem's subject. */
+/** How a rule departs from the default, by which its problems warn in every plan that touches their subject. */
 export type RuleEffects = {
   blocks?: readonly EffectKind[]
   /** Effects that are blocked while the problem is critical, and otherwise only get a warning. */
   blocksIfCritical?: readonly EffectKind[]
+  /** Effects that the problem endangers: it warns even if it is ignored, and holds back a scheduled change. */
   warns?: readonly EffectKind[]
   /** `cluster`: effects on any object. `storage`: only effects on the storages that the problem is about or explains. */
   scope?: 'cluster' | 'storage'
+  /** Leaves the problem out of all plans, or of those that only rely on its subject. The effects above still apply. */
+  optOut?: { from: 'all' | 'dependents'; reason: string }
 }
 
 export type Rule<
@@ -77,8 +80,7 @@ export type Rule<
   id: string
   area: FindingArea
   severity: Severity
-  /** The effects of a plan that this problem blocks or warns about. Required if it can be a warning or critical. */
-  effects?: RuleEffects | 'none'
+  effects?: RuleEffects
   /** Profiles in which the rule is off, because it would be noise there. */
   offIn?: readonly Profile[]
   needs: readonly N[]

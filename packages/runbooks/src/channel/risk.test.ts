@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { defineRunbook } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
-import type { PveReader } from '../pve-reader.ts'
+import { readerFor } from '../testing/situation.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { commandRisk, type ShellCommand } from './commands.ts'
 
 // These runbooks read nothing.
-const pve = {} as PveReader
+const pve = readerFor({ 'node.updates': [] })
 
 function planOf(command: ShellCommand, more: Partial<Step> = {}) {
   const step: Step = {

@@ -1,12 +1,12 @@
 import type { RunCheck, RunImpact } from '@steward/contracts'
 import { warn } from '../define-runbook.ts'
-import type { EffectTarget, ProblemNow, PveReader } from '../pve-reader.ts'
+import type { EffectTarget, ProblemNow, PveReader, TouchedObject } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { checkBackup } from './backups.ts'
 import { checkDiskDeletion } from './disks.ts'
 import type { Effect, TakesSpace } from './effect.ts'
 import { checkGuestStart, checkGuestStop } from './guest-power.ts'
-import { checkNodeStop, checkPackages } from './nodes.ts'
+import { checkNodeStop, checkPackages, checkVoteRisk } from './nodes.ts'
 import { createSafetyContext, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
 import { checkRollback } from './rollback.ts'
 import { checkSnapshot, checkSnapshotDeletion } from './snapshots.ts'
@@ -16,6 +16,8 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
   switch (effect.kind) {
     case 'stops-node':
       return checkNodeStop(effect, context)
+    case 'risks-vote':
+      return checkVoteRisk(effect, context)
     case 'stops-guest':
       return checkGuestStop(effect)
     case 'starts-guest':
@@ -41,6 +43,8 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
 export type SafetyResult = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
 
 type Options = {
+  /** The objects whose open problems are listed. */
+  touched?: readonly TouchedObject[]
   /** Whether the plan repairs a problem. Such a problem does not block the plan. */
   repairs?: (problem: ProblemNow) => boolean
   /** A cache of readings to share between several calls. */
@@ -56,8 +60,7 @@ export async function checkEffects(
   pve: PveReader,
   options: Options = {},
 ): Promise<SafetyResult> {
-  if (declared.length === 0) return { checks: [], impacts: [], effects: [] }
-  const { repairs = () => false, context = createSafetyContext(pve), overrides = [] } = options
+  const { repairs = () => false, context = createSafetyContext(pve), overrides = [], touched = [] } = options
   const results: Checked[] = []
   const check = async (effect: Effect) => void results.push({ ...(await checkEffect(effect, context)), effect })
   // The effects are checked one at a time, because a node's update has some for each of its guests.
@@ -68,7 +71,7 @@ export async function checkEffects(
   const guests = new Set(results.flatMap(({ effect }) => vmidOf(effect) ?? []))
   const own = results.flatMap(({ effect, checks }) => (guests.size > 1 ? perGuest(effect, checks) : checks))
   return {
-    checks: withOverrides(await withProblems(own, results, { pve, repairs }), overrides),
+    checks: withOverrides(await withProblems(own, results, { pve, repairs, touched }), overrides),
     impacts: results.flatMap(({ impact }) => impact ?? []),
     effects: results.map(({ effect }) => effect),
   }
@@ -95,15 +98,18 @@ function targetOf({ effect, storages = [] }: Checked): EffectTarget {
 async function withProblems(
   checks: readonly SafetyCheck[],
   results: readonly Checked[],
-  { pve, repairs }: { pve: PveReader } & Required<Pick<Options, 'repairs'>>,
+  { pve, repairs, touched }: { pve: PveReader } & Required<Pick<Options, 'repairs' | 'touched'>>,
 ): Promise<RunCheck[]> {
   const linkable: ProblemNow[] = []
   const listed = new Map<string, RunCheck>()
+  const superseded = new Set<string>()
   for (const result of results) {
     const replaced = new Set(result.replaces)
     const { open, unchecked } = await pve.safety.problems(targetOf(result), replaced)
     linkable.push(...open)
     for (const problem of open) {
+      // The check of free space has its own limits, so passing it does not mean that the problem is gone.
+      if (replaced.has(problem.rule) && !isSpace(result.effect)) superseded.add(problem.id)
       const isKnown = listed.get(problem.id)?.level === 'block'
       if (!replaced.has(problem.rule) && !repairs(problem) && !isKnown) listed.set(problem.id, problemCheck(problem))
     }
@@ -118,7 +124,22 @@ async function withProblems(
       ? { ...check, problem: linkTo(problem), ...(check.overrideKey && { problemKey: problem.id }) }
       : check
   })
+  const reported = new Set(checks.flatMap(({ rules = [] }) => rules))
+  for (const { id, rule } of linkable) if (reported.has(rule)) superseded.add(id)
+  const related = touched.length === 0 ? [] : await pve.safety.problemsOf([...touched, ...results.flatMap(storagesOf)])
+  for (const problem of related)
+    if (!listed.has(problem.id) && !superseded.has(problem.id) && !repairs(problem))
+      listed.set(problem.id, {
+        ...problemCheck(problem),
+        ...(!problem.isVisible && { id: 'problem-hidden' }),
+        advisory: true,
+      })
   return [...linked, ...listed.values()]
+}
+
+function storagesOf(result: Checked): TouchedObject[] {
+  const { node, storages } = targetOf(result)
+  return storages.map((id) => ({ kind: 'storage', id, node, isDependency: true }))
 }
 
 const linkTo = ({ id, rule, params, isListed }: ProblemNow): NonNullable<RunCheck['problem']> => ({

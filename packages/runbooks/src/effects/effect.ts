@@ -1,11 +1,14 @@
 import type { PlannedEffect } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import type { GuestNow } from '../pve-reader.ts'
+import type { GuestNow } from '../reader/guest.ts'
 
 export type EffectGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name' | 'status' | 'ha'>
 
 /** `ownGuestMoves`: if Steward runs in a guest of this node, the run migrates it first. */
 export type StopsNode = { kind: 'stops-node'; node: string; ownGuestMoves?: boolean }
+
+/** The node keeps running, but may drop out of the cluster. */
+export type RisksVote = { kind: 'risks-vote'; node: string }
 
 export type StopsGuest = {
   kind: 'stops-guest'
@@ -103,10 +106,11 @@ export type InstallsPackages = { kind: 'installs-packages'; node: string }
 
 /**
  * An effect of a step or a run on the cluster. Each kind has its safety checks in this directory, and every plan that
- * declares the effect gets them.
+ * has the effect gets them.
  */
 export type Effect =
   | StopsNode
+  | RisksVote
   | StopsGuest
   | StartsGuest
   | TakesSnapshot

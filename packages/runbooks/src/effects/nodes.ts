@@ -4,7 +4,7 @@ import { block, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { HaNow, PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { InstallsPackages, StopsNode } from './effect.ts'
+import type { InstallsPackages, RisksVote, StopsNode } from './effect.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
@@ -28,17 +28,26 @@ export async function checkNodeStop(
   }
 }
 
+export async function checkVoteRisk({ node }: RisksVote, { pve }: SafetyContext): Promise<EffectResult> {
+  const nodes = await pve.cluster.nodes()
+  // A node that is cut off has no vote to lose, and the change may be its repair.
+  if (nodes.length < 2 || nodes.some(({ name, online }) => name === node && !online)) return { checks: [] }
+  const result = await checkQuorum(node, pve, 'safety.vote-at-risk')
+  return { ...result, checks: result.checks.filter(({ level }) => level !== 'ok') }
+}
+
 /** Without a majority, the cluster accepts no changes, and HA resets the nodes that it watches. */
-async function checkQuorum(node: string, pve: PveReader): Promise<EffectResult> {
+async function checkQuorum(node: string, pve: PveReader, risk?: 'safety.vote-at-risk'): Promise<EffectResult> {
   const votes = await pve.safety.votes()
   if (votes === null) return { checks: [warn('quorum', say('check.quorum-unknown'))] }
   const replaces = quorumRules
   if (votes.needed === null) return { checks: [ok('quorum', say('node-power.single'))], replaces }
   const params = { count: votes.present - votesOf(node, votes), needed: votes.needed }
   if (params.count >= votes.needed) return { checks: [ok('quorum', say('node-power.quorum-stays', params))], replaces }
-  const lost = { ...warn('quorum', say('node-power.quorum-goes', params)), rules: quorumRules }
+  const loss = risk ? say(risk, { node }) : say('node-power.quorum-goes', params)
+  const lost = { ...warn('quorum', loss), rules: quorumRules }
   // If quorum is lost already, stopping this node does not cause the reset.
-  if (votes.present < votes.needed) return { checks: [lost], replaces }
+  if (votes.present < votes.needed) return { checks: risk ? [] : [lost], replaces }
   const ha = await pve.safety.ha()
   if (ha === null) return { checks: [lost, warn('ha-reset', say('safety.ha-unknown'))], replaces }
   const nodes = await resetNodes(node, ha, pve)

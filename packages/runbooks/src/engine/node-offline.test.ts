@@ -43,6 +43,7 @@ test('it waits while the cluster still sees the node, or no node answers', async
 test('a long command over SSH is not awaited on a node that is off', async () => {
   const act = { kind: 'shell', node: 'a', command: { name: 'packages-upgrade', digest: 'c' } } as const
   const toy = openWith(async () => 'silent', { act, waitSec: 7200 })
+  toy.ports.pve = readerWith({ node: { updates: async () => [] } })
   toy.answers = [() => ({ kind: 'done' })]
   expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: offline })
   expect(toy.now).toBe(1000)

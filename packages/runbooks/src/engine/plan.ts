@@ -3,13 +3,14 @@ import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } f
 import { commandText } from '../channel/commands.ts'
 import type { Permission, Runbook } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
+import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
 import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
+import { isRepairOf } from '../effects/repairs.ts'
 import { isSecretValue } from '../form/fields.ts'
-import { offersFor } from '../offers.ts'
 import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
-import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
 import { outputLookupFor } from './record.ts'
@@ -45,13 +46,14 @@ export async function makePlan(
   const wayOf = (await readWays?.()) ?? alwaysManual
   const own = planFromReadings(book, input, readings, { wayOf })
   if (own.blocked) return own
-  const steps = book.steps(input, readings, outputLookupFor({ steps: [] }))
-  const declared = effectsOf(book, { input, readings }, steps)
-  const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
-  const safety = await checkEffects(declared, pve, { repairs, overrides })
-  safety.checks.push(
-    ...(await ownGuestChecks({ steps, effects: book.effects?.(input, readings) ?? [], hasSiblings }, pve)),
-  )
+  const ofRun = book.effects?.(input, readings) ?? []
+  const steps = await withAllEffects(book.steps(input, readings, outputLookupFor({ steps: [] })), ofRun, pve)
+  const safety = await checkEffects([...steps.flatMap(({ effects = [] }) => effects), ...ofRun], pve, {
+    repairs: (problem) => isRepairOf(book.id, problem),
+    touched: touchedBy(steps),
+    overrides,
+  })
+  safety.checks.push(...(await ownGuestChecks({ steps, effects: ofRun, hasSiblings }, pve)))
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   return withSafety(
     isBlocked ? planFromReadings(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve),
@@ -65,11 +67,10 @@ function withoutOwnSave({ saves = [], ...plan }: BuiltPlan, pve: PveReader): Bui
   return others.length > 0 ? { ...plan, saves: others } : plan
 }
 
-const effectsOf = (
-  book: Runbook,
-  { input, readings }: { input: unknown; readings: Json },
-  steps: readonly Step[],
-): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, readings) ?? [])]
+const effectsOf = (steps: readonly Step[], ofRun: readonly Effect[]): Effect[] => [
+  ...steps.flatMap(({ act, effects = [] }) => [...effects, ...otherEffectsOf(act, [...effects, ...ofRun])]),
+  ...ofRun,
+]
 
 const listed = (effects: readonly Effect[]): Pick<BuiltPlan, 'effects'> =>
   effects.length === 0 ? {} : { effects: distinct(effects.map(toPlannedEffect)) }
@@ -129,7 +130,7 @@ export function planFromReadings(
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
-    ...listed(blocked ? [] : effectsOf(book, { input, readings }, steps)),
+    ...listed(blocked ? [] : effectsOf(steps, book.effects?.(input, readings) ?? [])),
     readings,
     locks: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: permissionsForPlan(book, input, readings),

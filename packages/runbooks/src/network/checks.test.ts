@@ -89,7 +89,11 @@ test.each(['network-discard', 'network-apply'] as const)(
   },
 )
 
+const lastVote = { cedar: { online: false }, 'safety.ha': { resources: [], watched: ['beech'] } }
+
 testChecks('network-apply', apply, [
+  ['HA would reset another node without its vote', lastVote, 'safety.ha-resets-empty'],
+  ['quorum needs its vote, but there is no HA', { cedar: { online: false } }, null],
   ...pendingRows,
   ['an earlier rollback timer runs', timer(`waiting ${digest} 30`), 'network.timer-waits'],
   ['an earlier change is being rolled back', timer(`returning ${digest}`), 'network.timer-waits'],
@@ -99,6 +103,7 @@ testGuard('network-apply', 'hold', apply, [['the file is edited', timer('none', 
 
 testGuard('network-apply', 'apply', { ...apply, atStep: timer(`waiting ${digest} 60`) }, [
   ['other changes are pending', pending('vmbr2'), 'network.changed-since'],
+  ['another node fails', lastVote, 'safety.ha-resets-empty'],
   ['the timer has less than a minute left', timer(`waiting ${digest} 59`), 'network.hold-over'],
   ['the timer is stopped', timer(`kept ${digest}`), 'network.hold-over'],
   ['the timer would restore another file', timer(`waiting ${otherDigest} 60`), 'network.hold-over'],

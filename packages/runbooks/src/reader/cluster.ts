@@ -77,7 +77,7 @@ export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'po
 export type SavePointExtras = { networks: Readonly<Record<string, StoredSettings>>; running: readonly number[] }
 
 export type ClusterReader = {
-  nodes(): Promise<readonly NodeWithKvm[]>
+  nodes(options?: { fresh: boolean }): Promise<readonly NodeWithKvm[]>
   /**
    * Whether changes are possible, optionally as one node sees it; null when unknown. `fresh` has PVE confirm a node's
    * quorum, because the last poll is some seconds old.

@@ -6,6 +6,18 @@ import type { GuestNow, GuestLocation } from './guest.ts'
 /** An effect with the objects that it touches. */
 export type EffectTarget = { kind: EffectKind; node: string; vmid: number | null; storages: readonly string[] }
 
+/** An object that a plan changes or relies on. For the cluster, `id` is an area such as `ha`, or empty for all. */
+export type TouchedObject = {
+  kind: 'guest' | 'node' | 'storage' | 'job' | 'cluster'
+  id: string
+  /** The node of a storage; by default any. */
+  node?: string
+  /** The plan relies on the object without changing it. */
+  isDependency?: true
+  /** The plan also relies on the storages of this guest. */
+  withStorages?: true
+}
+
 export type ProblemNow = {
   id: string
   rule: string
@@ -50,6 +62,8 @@ export type CephNow = {
 export type SafetyReader = {
   /** Open problems that concern an effect, also snoozed and ignored ones. `checked`: rules whose input was just read. */
   problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
+  /** The open warnings and critical problems of these objects. Sends no request. */
+  problemsOf(objects: readonly TouchedObject[]): Promise<readonly ProblemNow[]>
   /** The current configuration; in a batch, the one that was last read. */
   config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */
@@ -60,8 +74,8 @@ export type SafetyReader = {
   usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
   /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
   thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
-  /** The cluster's votes, counted again because the QDevice is rarely polled. */
-  votes(): Promise<VotesNow | null>
+  /** The cluster's votes, counted again because the QDevice is rarely polled. `fresh`: throws if that fails. */
+  votes(options?: { fresh: boolean }): Promise<VotesNow | null>
   ha(): Promise<HaNow | null>
   /** The nodes that Steward can send calls to directly. */
   entryNodes(): Promise<readonly string[]>

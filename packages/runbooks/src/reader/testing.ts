@@ -3,9 +3,9 @@ import type { PveReader } from '../pve-reader.ts'
 type Group = 'backup' | 'cluster' | 'guest' | 'guestUpdate' | 'node' | 'safety' | 'storage' | 'task'
 export type ReaderOverrides = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
 
-/** A reader that only returns what a test gives it. Later overrides replace earlier ones. */
+/** A reader that only returns what a test gives it, and no open problems. Later overrides replace earlier ones. */
 export function readerWith(...parts: readonly ReaderOverrides[]): PveReader {
-  const merged: Record<string, unknown> = {}
+  const merged: Record<string, unknown> = { safety: { problemsOf: async () => [] } }
   for (const part of parts)
     for (const [key, value] of Object.entries(part))
       merged[key] = typeof value === 'object' && value !== null ? Object.assign({}, merged[key], value) : value

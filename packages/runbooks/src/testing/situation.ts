@@ -163,6 +163,7 @@ function nodeAnswers(situation: Situation): Answers {
     'safety.ha': { resources: [], watched: [] },
     'safety.ceph': 'none',
     'safety.entryNodes': ['alder'],
+    'safety.problemsOf': [],
     'safety.problems': { open: [], unchecked: [] },
   }
 }

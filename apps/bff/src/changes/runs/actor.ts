@@ -5,7 +5,7 @@ import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { hasPrivilegeAt, type PermissionMap } from '../../users/access/visibility.ts'
+import { fullAccess, hasPrivilegeAt, type AccessFilter, type PermissionMap } from '../../users/access/visibility.ts'
 import { withVnetZone } from './plan/vnet-permissions.ts'
 
 /** A user or token that reads a cluster. */
@@ -33,6 +33,12 @@ export function toRunActor(actor: RunActor): RunActor {
 /** The user or script that a run belongs to, which differs from its `user` if a token acts on their behalf. */
 export const ownerOf = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>): string =>
   (actor.kind === 'token' ? actor.owner : undefined) ?? user
+
+/** What the owner of a schedule's token may see, as far as that is known. */
+export function ownerAccessOf(actor: Actor): AccessFilter | undefined {
+  if (actor.kind !== 'token' || actor.scope !== 'all' || actor.owner === undefined) return undefined
+  return actor.owner === 'root@pam' ? fullAccess : actor.cluster.userAccess.get(actor.owner)?.access
+}
 
 type TokenAccess = Viewer & Omit<Extract<RunActor, { kind: 'token' }>, 'kind'> & { address: string; token: string }
 

@@ -6,7 +6,6 @@ export const readingAccountSeesNothing = defineRule({
   id: 'reading-account-sees-nothing',
   area: 'access',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'guests', 'storages'],
   lasting: false,
   fix: 'grant-reading',

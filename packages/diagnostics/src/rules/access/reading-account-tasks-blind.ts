@@ -11,7 +11,6 @@ export const readingAccountTasksBlind = defineRule({
   id: 'reading-account-tasks-blind',
   area: 'access',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'tasks'],
   confirmSec: 60,
   fix: 'grant-reading',

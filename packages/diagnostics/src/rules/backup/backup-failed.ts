@@ -13,7 +13,9 @@ export const backupFailed = defineRule({
   id: 'backup-failed',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
+  effects: {
+    optOut: { from: 'dependents', reason: 'a backup that broke off says nothing about the other guests of its node' },
+  },
   needs: ['guests', 'backupResults'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
   fix: 'look-at-backup',

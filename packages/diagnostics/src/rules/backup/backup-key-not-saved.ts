@@ -10,7 +10,6 @@ export const backupKeyNotSaved = defineRule({
   id: 'backup-key-not-saved',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
   needs: ['storageConfig'],
   lasting: true,
   fix: 'save-backup-key',

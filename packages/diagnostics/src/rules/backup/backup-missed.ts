@@ -10,7 +10,6 @@ export const backupMissed = defineRule({
   id: 'backup-missed',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'backupResults'],
   onlyInTests: 'a job has to be watched from before its time until after it',
   fix: 'run-missed-backup',

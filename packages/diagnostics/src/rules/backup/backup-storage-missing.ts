@@ -7,7 +7,6 @@ export const backupStorageMissing = defineRule({
   id: 'backup-storage-missing',
   area: 'backup',
   severity: 'critical',
-  effects: 'none',
   needs: ['backupJobs', 'storageConfig'],
   wants: ['tasks'],
   fix: 'mend-backup-job',

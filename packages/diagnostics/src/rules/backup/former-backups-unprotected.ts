@@ -10,7 +10,9 @@ export const formerBackupsUnprotected = defineRule({
   id: 'former-backups-unprotected',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
+  effects: {
+    optOut: { from: 'all', reason: 'the backups belong to an earlier guest, and plans that would prune them say so' },
+  },
   needs: ['guests', 'newestBackups'],
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'protect-former-backups',

@@ -21,7 +21,10 @@ export const guestBackupOld = defineRule({
   id: 'guest-backup-old',
   area: 'backup',
   severity: 'warning',
-  effects: { warns: ['deletes-disks'] },
+  effects: {
+    warns: ['deletes-disks'],
+    optOut: { from: 'all', reason: 'the guest works, and the age of its backup only matters when data is deleted' },
+  },
   needs: ['guests', 'backupJobs', 'newestBackups'],
   wants: ['backupResults'],
   settings: { age: { unit: 'days', home: 10, production: 8, min: 1, max: 365 } },

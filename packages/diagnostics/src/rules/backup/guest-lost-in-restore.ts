@@ -9,7 +9,6 @@ export const guestLostInRestore = defineRule({
   id: 'guest-lost-in-restore',
   area: 'backup',
   severity: 'critical',
-  effects: 'none',
   needs: ['removedGuests'],
   settings: {},
   atOnce: true,

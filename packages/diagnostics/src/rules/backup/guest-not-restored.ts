@@ -8,7 +8,6 @@ export const guestNotRestored = defineRule({
   id: 'guest-not-restored',
   area: 'backup',
   severity: 'critical',
-  effects: 'none',
   needs: ['removedGuests'],
   settings: {},
   atOnce: true,

@@ -10,7 +10,7 @@ export const guestsNotBackedUp = defineRule({
   id: 'guests-not-backed-up',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
+  effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },
   needs: ['backupJobs', 'notBackedUp', 'guests'],
   fix: 'make-backup-job',
   check: ({ backupJobs, notBackedUp, guests }, { profile }) => {

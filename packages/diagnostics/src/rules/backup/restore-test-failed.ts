@@ -7,7 +7,6 @@ export const restoreTestFailed = defineRule({
   id: 'restore-test-failed',
   area: 'backup',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'restoreTests'],
   settings: {},
   atOnce: true,

@@ -7,7 +7,7 @@ export const certificateExpired = defineRule({
   id: 'certificate-expired',
   area: 'certificate',
   severity: 'critical',
-  effects: 'none',
+  effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   fix: 'renew-certificate',
   learnMore: 'https://pve.proxmox.com/wiki/Certificate_Management',

@@ -18,7 +18,7 @@ export const certificateExpiring = defineRule({
   id: 'certificate-expiring',
   area: 'certificate',
   severity: 'notice',
-  effects: 'none',
+  effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   settings: {
     ahead: { unit: 'days', home: 30, production: 30, min: 2, max: 365 },

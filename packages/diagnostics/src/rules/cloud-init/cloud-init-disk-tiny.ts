@@ -15,7 +15,6 @@ export const cloudInitDiskTiny = defineRule({
   id: 'cloud-init-disk-tiny',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'grow-cloud-disk',

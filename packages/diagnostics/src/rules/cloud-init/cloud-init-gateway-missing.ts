@@ -8,7 +8,6 @@ export const cloudInitGatewayMissing = defineRule({
   id: 'cloud-init-gateway-missing',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

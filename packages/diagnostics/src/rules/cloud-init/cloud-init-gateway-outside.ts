@@ -12,7 +12,6 @@ export const cloudInitGatewayOutside = defineRule({
   id: 'cloud-init-gateway-outside',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

@@ -19,7 +19,6 @@ export const cloudInitGatewayWithDhcp = defineRule({
   id: 'cloud-init-gateway-with-dhcp',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

@@ -7,7 +7,6 @@ export const cloudInitLoginMissing = defineRule({
   id: 'cloud-init-login-missing',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'set-cloud-init-login',

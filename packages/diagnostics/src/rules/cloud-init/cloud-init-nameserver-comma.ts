@@ -9,7 +9,6 @@ export const cloudInitNameserverComma = defineRule({
   id: 'cloud-init-nameserver-comma',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

@@ -12,7 +12,6 @@ export const cloudInitNicUnconfigured = defineRule({
   id: 'cloud-init-nic-unconfigured',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

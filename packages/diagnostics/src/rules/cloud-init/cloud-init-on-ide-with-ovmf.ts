@@ -7,7 +7,6 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   id: 'cloud-init-on-ide-with-ovmf',
   area: 'cloud-init',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'move-cloud-init-drive',

@@ -12,7 +12,6 @@ export const cpuHostInMixedCluster = defineRule({
   id: 'cpu-host-in-mixed-cluster',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes'],
   impact: 'advice',
   fix: 'choose-cpu-type',

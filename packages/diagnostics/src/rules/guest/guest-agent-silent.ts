@@ -30,7 +30,6 @@ export const guestAgentSilent = defineRule({
   id: 'guest-agent-silent',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
   impact: 'advice',
   fix: 'install-guest-agent',

@@ -14,7 +14,6 @@ export const guestVgaSerialWithoutSerial = defineRule({
   id: 'guest-vga-serial-without-serial',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'add-serial-console',

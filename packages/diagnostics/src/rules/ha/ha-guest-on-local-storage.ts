@@ -12,7 +12,6 @@ export const haGuestOnLocalStorage = defineRule({
   id: 'ha-guest-on-local-storage',
   area: 'ha',
   severity: 'warning',
-  effects: 'none',
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
   lasting: true,
   fix: 'share-ha-disks',

@@ -10,7 +10,6 @@ export const haRequestUnfulfilled = defineRule({
   id: 'ha-request-unfulfilled',
   area: 'ha',
   severity: 'warning',
-  effects: 'none',
   needs: ['ha', 'guests'],
   confirmSec: 180,
   fix: 'unstick-ha',

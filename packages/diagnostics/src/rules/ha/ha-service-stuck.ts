@@ -12,7 +12,6 @@ export const haServiceStuck = defineRule({
   id: 'ha-service-stuck',
   area: 'ha',
   severity: 'warning',
-  effects: 'none',
   needs: ['ha', 'tasks'],
   confirmSec: 600,
   fix: 'unstick-ha',

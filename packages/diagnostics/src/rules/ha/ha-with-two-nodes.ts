@@ -7,7 +7,7 @@ export const haWithTwoNodes = defineRule({
   id: 'ha-with-two-nodes',
   area: 'ha',
   severity: 'warning',
-  effects: { warns: ['stops-node'], scope: 'cluster' },
+  effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['ha', 'quorum'],
   confirmSec: 300,
   fix: 'add-qdevice',

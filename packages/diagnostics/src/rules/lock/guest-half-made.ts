@@ -11,7 +11,6 @@ export const guestHalfMade = defineRule({
   id: 'guest-half-made',
   area: 'lock',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 10, production: 10, min: 2, max: 1440 } },
   lasting: true,

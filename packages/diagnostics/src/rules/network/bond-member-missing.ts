@@ -13,7 +13,6 @@ export const bondMemberMissing = defineRule({
   id: 'bond-member-missing',
   area: 'network',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,
   fix: 'repair-ports',

@@ -13,7 +13,6 @@ export const bridgePortMissing = defineRule({
   id: 'bridge-port-missing',
   area: 'network',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',
   check: ({ nodes, nodeNetwork }) =>

@@ -7,7 +7,7 @@ export const defaultGatewayTwice = defineRule({
   id: 'default-gateway-twice',
   area: 'network',
   severity: 'warning',
-  effects: 'none',
+  effects: { optOut: { from: 'dependents', reason: 'it only affects how the node itself is reached' } },
   needs: ['nodes', 'nodeNetwork'],
   fix: 'one-gateway',
   check: ({ nodes, nodeNetwork }) =>

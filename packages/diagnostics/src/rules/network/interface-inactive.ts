@@ -12,7 +12,6 @@ export const interfaceInactive = defineRule({
   id: 'interface-inactive',
   area: 'network',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,
   fix: 'bring-interface-up',

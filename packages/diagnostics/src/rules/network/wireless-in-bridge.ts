@@ -9,7 +9,6 @@ export const wirelessInBridge = defineRule({
   id: 'wireless-in-bridge',
   area: 'network',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'replace-wireless',
   learnMore: 'https://pve.proxmox.com/wiki/WLAN',

@@ -17,7 +17,6 @@ export const nodeApiDown = defineRule({
   id: 'node-api-down',
   area: 'node',
   severity: 'critical',
-  effects: 'none',
   needs: ['quorum'],
   atOnce: true,
   fix: 'repair-service',

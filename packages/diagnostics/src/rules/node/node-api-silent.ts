@@ -18,7 +18,6 @@ export const nodeApiSilent = defineRule({
   id: 'node-api-silent',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['quorum', 'nodes', 'observed'],
   atOnce: true,
   // An update restarts pveproxy, which takes a few seconds.

@@ -6,7 +6,6 @@ export const nodeCpuHigh = defineRule({
   id: 'node-cpu-high',
   area: 'node',
   severity: 'notice',
-  effects: 'none',
   needs: ['nodeUsage'],
   settings: {
     high: { unit: 'percent', home: 85, production: 85, min: 50, max: 100 },

@@ -6,7 +6,6 @@ export const nodeGhost = defineRule({
   id: 'node-ghost',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'guests'],
   confirmSec: 5,
   fix: 'clean-ghost-node',

@@ -10,7 +10,6 @@ export const nodeHangs = defineRule({
   id: 'node-hangs',
   area: 'node',
   severity: 'critical',
-  effects: 'none',
   needs: ['quorum', 'nodes', 'guests', 'storages'],
   atOnce: true,
   // A node that is off looks the same until a connection attempt has failed.

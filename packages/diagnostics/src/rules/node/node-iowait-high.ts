@@ -6,7 +6,6 @@ export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodeUsage'],
   settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
   // Backups and scrubs keep disks busy, so only a sustained value is a problem.

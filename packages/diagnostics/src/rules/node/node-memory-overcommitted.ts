@@ -16,7 +16,7 @@ export const nodeMemoryOvercommitted = defineRule({
   id: 'node-memory-overcommitted',
   area: 'node',
   severity: 'notice',
-  effects: 'none',
+  effects: { optOut: { from: 'dependents', reason: 'an actual shortage is reported by node-memory-high' } },
   needs: ['nodeUsage', 'guests', 'guestConfigs'],
   settings: {
     promised: { unit: 'percent', home: 120, production: 100, min: 80, max: 400 },

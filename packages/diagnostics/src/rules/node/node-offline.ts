@@ -14,7 +14,6 @@ export const nodeOffline = defineRule({
   id: 'node-offline',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'guests', 'storages', 'tasks'],
   wants: ['quorum', 'guestConfigs'],
   atOnce: true,

@@ -8,7 +8,6 @@ export const nodeServiceDown = defineRule({
   id: 'node-service-down',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeServices'],
   wants: ['tasks'],
   // While a node boots, a single reading may show any service as stopped.

@@ -18,7 +18,6 @@ export const nodeStatisticsStalled = defineRule({
   id: 'node-statistics-stalled',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'guests', 'storages'],
   wants: ['pvestatd', 'quorum'],
   settings: { standing: { unit: 'seconds', home: 30, production: 30, min: 30, max: 300 } },

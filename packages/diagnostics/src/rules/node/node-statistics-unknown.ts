@@ -10,7 +10,6 @@ export const nodeStatisticsUnknown = defineRule({
   id: 'node-statistics-unknown',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'guests', 'storages'],
   // After a node has created or joined a cluster or was started, its data is unknown until the first update.
   confirmSec: 30,

@@ -16,7 +16,6 @@ export const nodeStoppedByChange = defineRule({
   id: 'node-stopped-by-change',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['stoppingNodes', 'guests', 'storages'],
   atOnce: true,
   onlyInTests: 'it is about a change that Steward is carrying out',

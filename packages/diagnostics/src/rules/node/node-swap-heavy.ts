@@ -8,7 +8,6 @@ export const nodeSwapHeavy = defineRule({
   id: 'node-swap-heavy',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodeUsage'],
   settings: {
     swap: { unit: 'percent', home: 60, production: 50, min: 10, max: 100 },

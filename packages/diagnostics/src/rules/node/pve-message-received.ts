@@ -11,7 +11,9 @@ export const pveMessageReceived = defineRule({
   id: 'pve-message-received',
   area: 'node',
   severity: 'warning',
-  effects: 'none',
+  effects: {
+    optOut: { from: 'all', reason: 'it repeats a message about the past, and says nothing about the present state' },
+  },
   needs: ['pveMessages'],
   // PVE sends no message when such a problem is resolved, so each is shown for a fixed time.
   settings: { told: { unit: 'hours', home: 24, production: 24, min: 1, max: 720 } },

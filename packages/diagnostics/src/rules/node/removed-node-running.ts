@@ -10,7 +10,6 @@ export const removedNodeRunning = defineRule({
   id: 'removed-node-running',
   area: 'node',
   severity: 'critical',
-  effects: 'none',
   needs: ['strangers'],
   atOnce: true,
   fix: 'switch-off-removed-node',

@@ -20,7 +20,6 @@ export const guestDownUnexpectedly = defineRule({
   id: 'guest-down-unexpectedly',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
   // During a restart, the guest is off for a few seconds after the task has ended.
   confirmSec: 120,

@@ -7,7 +7,6 @@ export const guestFrozen = defineRule({
   id: 'guest-frozen',
   area: 'power',
   severity: 'critical',
-  effects: 'none',
   needs: ['guests', 'qemuAnswers'],
   secondReading: true,
   impact: 'outage',

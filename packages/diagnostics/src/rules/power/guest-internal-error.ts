@@ -7,7 +7,6 @@ export const guestInternalError = defineRule({
   id: 'guest-internal-error',
   area: 'power',
   severity: 'critical',
-  effects: 'none',
   needs: ['guests'],
   atOnce: true,
   impact: 'outage',

@@ -11,7 +11,6 @@ export const guestLostWithNode = defineRule({
   id: 'guest-lost-with-node',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   atOnce: true,
   impact: 'outage',

@@ -9,7 +9,6 @@ export const guestPageDown = defineRule({
   id: 'guest-page-down',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests'],
   // Three failed checks have confirmed it.
   atOnce: true,

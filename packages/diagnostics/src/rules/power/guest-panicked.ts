@@ -7,7 +7,6 @@ export const guestPanicked = defineRule({
   id: 'guest-panicked',
   area: 'power',
   severity: 'critical',
-  effects: 'none',
   needs: ['guests'],
   atOnce: true,
   impact: 'outage',

@@ -10,7 +10,6 @@ export const guestPaused = defineRule({
   id: 'guest-paused',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests'],
   confirmSec: 900,
   fix: 'resume-or-stop',

@@ -7,7 +7,6 @@ export const guestPrelaunch = defineRule({
   id: 'guest-prelaunch',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests'],
   confirmSec: 600,
   fix: 'resume-or-stop',

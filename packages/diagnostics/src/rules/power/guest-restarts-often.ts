@@ -12,7 +12,6 @@ export const guestRestartsOften = defineRule({
   id: 'guest-restarts-often',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['tasks', 'guests'],
   settings: {
     starts: { unit: 'count', home: 4, production: 3, min: 2, max: 50 },

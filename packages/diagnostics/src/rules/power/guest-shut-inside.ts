@@ -7,7 +7,6 @@ export const guestShutInside = defineRule({
   id: 'guest-shut-inside',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests'],
   confirmSec: 300,
   impact: 'outage',

@@ -11,7 +11,6 @@ export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['tasks', 'guests'],
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
   lasting: true,

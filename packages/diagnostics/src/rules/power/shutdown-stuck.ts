@@ -15,7 +15,6 @@ export const shutdownStuck = defineRule({
   id: 'shutdown-stuck',
   area: 'power',
   severity: 'warning',
-  effects: 'none',
   needs: ['tasks', 'guests'],
   settings: {
     patience: { unit: 'seconds', home: shutdownHangAfterSec, production: shutdownHangAfterSec, min: 15, max: 3600 },

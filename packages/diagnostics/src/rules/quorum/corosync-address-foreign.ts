@@ -26,7 +26,6 @@ export const corosyncAddressForeign = defineRule({
   id: 'corosync-address-foreign',
   area: 'quorum',
   severity: 'critical',
-  effects: 'none',
   needs: ['quorum', 'clusterNodes', 'nodeNetwork'],
   atOnce: true,
   confirmSec: 3,

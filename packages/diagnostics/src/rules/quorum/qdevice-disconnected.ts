@@ -9,7 +9,7 @@ export const qdeviceDisconnected = defineRule({
   id: 'qdevice-disconnected',
   area: 'quorum',
   severity: 'warning',
-  effects: { warns: ['stops-node'], scope: 'cluster' },
+  effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'repair-qdevice',

@@ -9,7 +9,6 @@ export const qdeviceWithOddNodes = defineRule({
   id: 'qdevice-with-odd-nodes',
   area: 'quorum',
   severity: 'warning',
-  effects: 'none',
   needs: ['quorum'],
   fix: 'remove-qdevice',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_corosync_external_vote_support',

@@ -5,7 +5,7 @@ export const twoNodesWithoutQdevice = defineRule({
   id: 'two-nodes-without-qdevice',
   area: 'quorum',
   severity: 'warning',
-  effects: { warns: ['stops-node'], scope: 'cluster' },
+  effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   // The QDevice is read less often than the nodes.
   confirmSec: 300,

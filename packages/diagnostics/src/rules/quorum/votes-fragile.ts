@@ -10,7 +10,7 @@ export const votesFragile = defineRule({
   id: 'votes-fragile',
   area: 'quorum',
   severity: 'warning',
-  effects: { warns: ['stops-node'], scope: 'cluster' },
+  effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'bring-node-back',

@@ -6,7 +6,6 @@ export const replicationFailing = defineRule({
   id: 'replication-failing',
   area: 'replication',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeReplication'],
   // A single attempt may fail while the other node restarts.
   settings: { failures: { unit: 'count', home: 2, production: 1, min: 1, max: 50 } },

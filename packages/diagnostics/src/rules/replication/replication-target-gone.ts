@@ -7,7 +7,6 @@ export const replicationTargetGone = defineRule({
   id: 'replication-target-gone',
   area: 'replication',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 120,
   fix: 'remove-replication',

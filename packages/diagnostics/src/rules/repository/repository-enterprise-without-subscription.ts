@@ -10,7 +10,10 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   id: 'repository-enterprise-without-subscription',
   area: 'repository',
   severity: 'warning',
-  effects: { warns: ['installs-packages'] },
+  effects: {
+    warns: ['installs-packages'],
+    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+  },
   needs: ['nodes', 'nodeRepositories', 'nodeSubscription'],
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',

@@ -7,7 +7,10 @@ export const repositoryFileBroken = defineRule({
   id: 'repository-file-broken',
   area: 'repository',
   severity: 'warning',
-  effects: { warns: ['installs-packages'] },
+  effects: {
+    warns: ['installs-packages'],
+    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+  },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }) =>

@@ -8,7 +8,10 @@ export const repositoryNoneEnabled = defineRule({
   id: 'repository-none-enabled',
   area: 'repository',
   severity: 'warning',
-  effects: { warns: ['installs-packages'] },
+  effects: {
+    warns: ['installs-packages'],
+    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+  },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',

@@ -11,7 +11,10 @@ export const repositorySuitesMixed = defineRule({
   id: 'repository-suites-mixed',
   area: 'repository',
   severity: 'warning',
-  effects: { blocks: ['installs-packages'] },
+  effects: {
+    blocks: ['installs-packages'],
+    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+  },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }) =>

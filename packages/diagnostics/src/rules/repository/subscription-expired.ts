@@ -7,7 +7,10 @@ export const subscriptionExpired = defineRule({
   id: 'subscription-expired',
   area: 'repository',
   severity: 'warning',
-  effects: { warns: ['installs-packages'] },
+  effects: {
+    warns: ['installs-packages'],
+    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+  },
   needs: ['nodes', 'nodeSubscription'],
   fix: 'check-subscription',
   check: ({ nodes, nodeSubscription }) =>

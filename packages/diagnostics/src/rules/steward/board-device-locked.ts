@@ -9,7 +9,6 @@ export const boardDeviceLocked = defineRule({
   id: 'board-device-locked',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['lockedDevices'],
   settings: {},
   atOnce: true,

@@ -9,7 +9,6 @@ export const boardPageDown = defineRule({
   id: 'board-page-down',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['tilePages'],
   atOnce: true,
   onlyInTests: 'a simulated world has no household boards',

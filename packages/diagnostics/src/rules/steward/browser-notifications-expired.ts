@@ -6,7 +6,6 @@ export const browserNotificationsExpired = defineRule({
   id: 'browser-notifications-expired',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['failingTargets'],
   settings: {},
   atOnce: true,

@@ -8,7 +8,6 @@ export const plannedChangeStopped = defineRule({
   id: 'planned-change-stopped',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['plannedChanges'],
   settings: {},
   atOnce: true,

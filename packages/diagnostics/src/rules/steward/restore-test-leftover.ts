@@ -6,7 +6,6 @@ export const restoreTestLeftover = defineRule({
   id: 'restore-test-leftover',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['restoreTests'],
   settings: {},
   // The list of guests shows a copy for a while after its test has removed it.

@@ -6,7 +6,6 @@ export const scheduleFailed = defineRule({
   id: 'schedule-failed',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['schedules'],
   settings: {},
   atOnce: true,

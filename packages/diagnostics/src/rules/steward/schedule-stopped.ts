@@ -6,7 +6,6 @@ export const scheduleStopped = defineRule({
   id: 'schedule-stopped',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['schedules'],
   settings: {},
   atOnce: true,

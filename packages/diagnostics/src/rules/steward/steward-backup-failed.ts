@@ -8,7 +8,6 @@ export const stewardBackupFailed = defineRule({
   id: 'steward-backup-failed',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['ownData'],
   atOnce: true,
   onlyInTests: 'a simulated world has no backups of Steward',

@@ -6,7 +6,6 @@ export const stewardDiskFull = defineRule({
   id: 'steward-disk-full',
   area: 'steward',
   severity: 'critical',
-  effects: 'none',
   needs: ['ownData'],
   atOnce: true,
   onlyInTests: 'the disk is not part of a simulated world',

@@ -9,7 +9,6 @@ export const stewardOverLimit = defineRule({
   id: 'steward-over-limit',
   area: 'steward',
   severity: 'warning',
-  effects: 'none',
   needs: ['overload'],
   atOnce: true,
   onlyInTests: 'it needs more than 20,000 guests, or a small heap',

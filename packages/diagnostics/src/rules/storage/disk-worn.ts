@@ -7,7 +7,7 @@ export const diskWorn = defineRule({
   id: 'disk-worn',
   area: 'storage',
   severity: 'warning',
-  effects: 'none',
+  effects: { optOut: { from: 'dependents', reason: 'the disk still works, and its failure is a problem of its own' } },
   needs: ['nodes', 'nodeDisks'],
   settings: {
     worn: { unit: 'percent', home: 85, production: 70, min: 30, max: 100 },

@@ -10,7 +10,6 @@ export const storageSharedButLocal = defineRule({
   id: 'storage-shared-but-local',
   area: 'storage',
   severity: 'warning',
-  effects: 'none',
   needs: ['storageConfig', 'nodes'],
   fix: 'unshare-storage',
   check: ({ storageConfig, nodes }) =>

@@ -8,7 +8,6 @@ export const taskFailedRepeatedly = defineRule({
   id: 'task-failed-repeatedly',
   area: 'task',
   severity: 'warning',
-  effects: 'none',
   needs: ['tasks'],
   settings: {
     failures: { unit: 'count', home: 3, production: 3, min: 2, max: 20 },

@@ -10,7 +10,6 @@ export const nodeClockDrift = defineRule({
   id: 'node-clock-drift',
   area: 'time',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeTime'],
   settings: { apart: { unit: 'seconds', home: 5, production: 5, min: 2, max: 120 } },
   fix: 'set-clock',

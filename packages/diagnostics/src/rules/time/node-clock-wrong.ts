@@ -9,7 +9,6 @@ export const nodeClockWrong = defineRule({
   id: 'node-clock-wrong',
   area: 'time',
   severity: 'warning',
-  effects: 'none',
   needs: ['nodes', 'nodeTime'],
   settings: { wrong: { unit: 'seconds', home: 60, production: 60, min: 10, max: 3600 } },
   fix: 'set-clock',

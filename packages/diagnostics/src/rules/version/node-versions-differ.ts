@@ -11,7 +11,6 @@ export const nodeVersionsDiffer = defineRule({
   id: 'node-versions-differ',
   area: 'version',
   severity: 'notice',
-  effects: 'none',
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',

@@ -50,7 +50,7 @@ type Readings = GuestReadings & {
 }
 
 type Way = {
-  call: Extract<PveWrite, `${string}/status/${string}`>
+  call: Extract<PveWrite, `${string}{vmid}/status/${string}`>
   parameters?: { todisk: true }
   /**
    * Task types for VMs, containers and guests of HA (qemu-server: src/PVE/API2/Qemu.pm; pve-container:
@@ -163,7 +163,9 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
       ...readings,
       agent: asks ? await pve.guest.agent(guest) : null,
       atWork,
-      ...(awaitPage && { webPage: action === 'start' || action === 'reboot' ? pve.guestUpdate.webPage(vmid, '') : null }),
+      ...(awaitPage && {
+        webPage: action === 'start' || action === 'reboot' ? pve.guestUpdate.webPage(vmid, '') : null,
+      }),
       // The node's clock may be ahead.
       atWorkSec: atWork && Math.max(0, pve.now() - atWork.startedAt),
       ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readVmStateStorage(guest, pve) }),

@@ -25,6 +25,7 @@ export const safety = {
   'safety.damaged': 'This backup failed verification or a restore test. The restore may fail, or restore damaged data.',
   'safety.damaged-replaces':
     'This backup failed verification or a restore test. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
+  'safety.vote-at-risk': 'This change can disconnect {{node}}, and without its vote the cluster loses quorum',
   'safety.ha-unknown':
     'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',
   'safety.ha-resets_one':

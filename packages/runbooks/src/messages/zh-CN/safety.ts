@@ -24,6 +24,7 @@ export const safety = translationOf<typeof english>()({
   'safety.damaged': '该备份未通过校验或还原测试，还原可能失败或得到损坏的数据。',
   'safety.damaged-replaces':
     '该备份未通过校验或还原测试。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为还原为新客户机。',
+  'safety.vote-at-risk': '此操作可能使 {{node}} 断开连接，缺少它的一票，集群将失去仲裁',
   'safety.ha-unknown': '无法检查 HA。失去仲裁约 60 秒后，有 HA 客户机的节点会自行重置。',
   'safety.ha-resets_other':
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及其上所有客户机：{{names}}。请先恢复缺少的投票、添加 QDevice 或解除 HA。',

@@ -32,7 +32,7 @@ import type { SshAccessService } from '../../channel/service.ts'
 import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
-import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../actor.ts'
+import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerAccessOf, ownerOf, toRunActor, type Actor } from '../actor.ts'
 import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { inEnglish } from '../english-messages.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
@@ -192,7 +192,14 @@ export function createPlanner({
         : []
     }
     const guestUpdates = guestUpdatesOf(cluster, { id: null, user, actor })
-    const pve = createPveReader({ ...reader, shared, savedWith, changesOf, guestUpdates })
+    const pve = createPveReader({
+      ...reader,
+      ownerAccess: ownerAccessOf(actor),
+      shared,
+      savedWith,
+      changesOf,
+      guestUpdates,
+    })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)

@@ -68,11 +68,17 @@ async function askQuorum(api: PveApi): Promise<{ status: Status; there: There }>
 }
 
 /** Whether this node is on the side with quorum now. */
-export async function readNodeQuorum(api: PveApi, node: string): Promise<boolean> {
+export async function readNodeQuorum(api: PveApi, node?: string): Promise<boolean> {
   const { status } = await askQuorum(api)
   const cluster = status.find((row) => row.type === 'cluster')
   if (!cluster) return true
+  if (node === undefined) return cluster.quorate === 1
   return cluster.quorate === 1 && status.some((row) => row.type === 'node' && row.name === node && row.online === 1)
+}
+
+export async function readOfflineNodes(api: PveApi): Promise<string[]> {
+  const { status } = await askQuorum(api)
+  return status.flatMap((row) => (row.type === 'node' && row.online !== 1 ? [row.name] : []))
 }
 
 function whenSilent(error: unknown): null {

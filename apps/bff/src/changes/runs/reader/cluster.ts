@@ -4,6 +4,7 @@ import {
   readMembership,
   readNodeQuorum,
   readNotifications,
+  readOfflineNodes,
   readQdevice,
   readCorosyncFileVersion,
 } from './cluster-reads.ts'
@@ -11,7 +12,7 @@ import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
 import { readOwnSettings } from './own-settings.ts'
-import { nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
 import { readAccessNames, readVersionedSettings } from './versioned-settings.ts'
 
@@ -22,22 +23,27 @@ export const clusterReader = (
   { api, asked, cluster, clusterView, may, picture: clusterState, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
-  nodes: async () =>
-    [...((await unread()) ?? clusterState()).nodes.values()].map((node) => ({
+  async nodes(options) {
+    const polled = [...((await unread()) ?? clusterState()).nodes.values()]
+    const lost =
+      options?.fresh && polled.length > 1
+        ? await asked(() => readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbidden))
+        : null
+    return polled.map((node) => ({
       name: node.name,
-      online: node.state === 'online',
+      online: node.state === 'online' && !lost?.includes(node.name),
       memoryFree: node.memory === null || node.memoryMax === null ? null : node.memoryMax - node.memory,
       cpus: node.cpuMax,
       version: node.version,
       maintenance: node.maintenance,
       hvm: node.hvm,
-    })),
+    }))
+  },
   async quorate(node, options) {
     const { quorum } = (await unread()) ?? clusterView().status()
     const polled = quorateOf(quorum, node)
-    if (!polled || !options?.fresh || node === undefined || quorum.state === 'single-node') return polled
-    const auditor = () => (may('/', 'Sys.Audit') ? api() : (cluster.reader?.() ?? api()))
-    return (await asked(() => readNodeQuorum(auditor(), node).catch(nullIfForbidden))) ?? polled
+    if (!polled || !options?.fresh || quorum.state === 'single-node') return polled
+    return (await asked(() => readNodeQuorum(auditorApi({ api, cluster, may }), node).catch(nullIfForbidden))) ?? polled
   },
   votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
   membership: () => asked(() => readMembership(api())),

@@ -1,19 +1,19 @@
 import type { FindingRow } from '@steward/contracts'
 import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
-import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
+import { parseDisks } from '@steward/pve-format'
+import type { EffectTarget, ProblemNow, ProblemsNow, TouchedObject } from '@steward/runbooks'
 import { createRedactor } from '../../../pve/live/redact.ts'
 import { readingNames, readingDefinitions } from '../../../pve/readers/reading-definitions.ts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'
+import { concernsObject } from './problem-subjects.ts'
 import type { ReaderView } from './reader-context.ts'
 
-type RuleEffects = Exclude<AnyRule['effects'], 'none' | undefined>
+type RuleEffects = NonNullable<AnyRule['effects']>
 type Concerned = { rule: AnyRule; effects: RuleEffects }
 type Asked = { target: EffectTarget; checked: ReadonlySet<string>; mayRead: boolean }
 
-const withEffects = rules.flatMap((rule): Concerned[] =>
-  typeof rule.effects === 'object' ? [{ rule, effects: rule.effects }] : [],
-)
+const withEffects = rules.flatMap((rule): Concerned[] => (rule.effects ? [{ rule, effects: rule.effects }] : []))
 /** The plan and its start follow each other within this time, and share one reading. */
 const freshMs = 20_000
 
@@ -34,11 +34,46 @@ export async function readProblems(view: ReaderView, { target, checked, mayRead 
       const outcome = outcomeOf(one)
       const found =
         outcome?.state === 'found' ? outcome.findings.filter((finding) => concerns(finding, one, target)) : []
-      return found.flatMap((finding) => toProblem(finding, one, { target, view }) ?? [])
+      return found.flatMap(
+        (finding) => toProblem(finding, one.rule, { blocks: isBlocking(finding, one, target), view }) ?? [],
+      )
     }),
     unchecked: blocking.flatMap((one) => (isChecked(outcomeOf(one), target) ? [] : [one.rule.id])),
   }
 }
+
+/** The open warnings and critical problems of these objects, except those that a user has marked as intended. */
+export function problemsOf(view: ReaderView, touched: readonly TouchedObject[]): ProblemNow[] {
+  const objects = [
+    ...touched,
+    ...touched.flatMap((object) => (object.withStorages ? storagesOfGuest(view, object.id) : [])),
+  ]
+  const rows = view.diagnosis.findings?.()
+  const isOpen = ({ id }: DetectedProblem) => rows?.get(id)?.state === 'open' && !rows.get(id)?.onPurpose
+  const openRules = new Set(
+    [...(rows?.values() ?? [])].flatMap(({ rule, severity }) => (severity === 'notice' ? [] : [rule])),
+  )
+  return rules.flatMap((rule) => {
+    const outcome = openRules.has(rule.id) ? view.diagnosis.outcomeForPlans?.(rule) : undefined
+    return (outcome?.state === 'found' ? outcome.findings : [])
+      .filter((finding) => isOpen(finding) && objects.some((object) => concernsObject(finding, rule.effects, object)))
+      .flatMap((finding) => toProblem(finding, rule, { blocks: false, view }) ?? [])
+  })
+}
+
+function storagesOfGuest({ poller }: ReaderView, vmid: string): TouchedObject[] {
+  const node = poller.clusterState().guests.get(vmid)?.node ?? ''
+  return parseDisks(poller.gathered().inputs.guestConfigs.read.get(vmid)?.value.values ?? {}).flatMap(
+    ({ storage, role }) =>
+      storage === null || role === 'unused' ? [] : [{ kind: 'storage', id: storage, node, isDependency: true }],
+  )
+}
+
+const isBlocking = (
+  { severity }: DetectedProblem,
+  { effects: { blocks = [], blocksIfCritical = [] } }: Concerned,
+  { kind }: EffectTarget,
+): boolean => blocks.includes(kind) || (severity === 'critical' && blocksIfCritical.includes(kind))
 
 const mayBlock = ({ effects: { blocks = [], blocksIfCritical = [] } }: Concerned, { kind }: EffectTarget): boolean =>
   blocks.includes(kind) || blocksIfCritical.includes(kind)
@@ -89,13 +124,10 @@ const unlisted = {
 
 function toProblem(
   { id, rule, subject, severity, params, unsure }: DetectedProblem,
-  { rule: { fix }, effects }: Concerned,
-  { target, view }: { target: EffectTarget; view: ReaderView },
+  { fix }: AnyRule,
+  { blocks, view }: { blocks: boolean; view: ReaderView },
 ): ProblemNow | null {
   const row: FindingRow | undefined = view.diagnosis.findings?.().get(id)
-  const blocks =
-    (effects.blocks?.includes(target.kind) ?? false) ||
-    (severity === 'critical' && (effects.blocksIfCritical?.includes(target.kind) ?? false))
   // A warning that is not confirmed yet may be a short disturbance.
   if (!blocks && (severity === 'notice' || unsure || row?.state === 'pending')) return null
   const visible = view.view.access.row.findings({ ...(row ?? unlisted), id, rule, severity, subject, params })

@@ -32,6 +32,8 @@ export type ReaderDeps = {
   /** PVE's API with the user's newest ticket; throws TicketExpired without one. */
   api: () => PveApi
   clusterView: () => ReaderView
+  /** For a schedule's token: what its owner may see, which decides whether a problem is named. */
+  ownerAccess?: ReaderView['view']['access'] | undefined
   /** Called with each guest that was read individually. */
   onGuest?: (guest: GuestNow) => void
   /** The readings that the child runs of a batch share. */
@@ -63,6 +65,10 @@ export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | '
   unread: () => Promise<ReturnType<ClusterPoller['clusterState']> | null>
   may: PveReader['may']
 }
+
+/** The API for the cluster's status: the reading token's, if the user may not read it. */
+export const auditorApi = ({ api, cluster, may }: Pick<ReaderContext, 'api' | 'cluster' | 'may'>): PveApi =>
+  may('/', 'Sys.Audit') ? api() : (cluster.reader?.() ?? api())
 
 /** Whether this is a child run of a very large batch, which must not send requests of its own. */
 export const isLargeBatchChild = ({ shared }: ReaderContext): boolean => shared !== undefined && !shared.isHandful

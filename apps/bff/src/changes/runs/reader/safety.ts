@@ -5,19 +5,25 @@ import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
-import { readProblems } from './problems.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { problemsOf, readProblems } from './problems.ts'
+import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
 
-export function safetyReader(look: ReaderContext, cluster: ClusterReader): SafetyReader {
+export function safetyReader(
+  look: ReaderContext,
+  cluster: ClusterReader,
+  ownerAccess?: ReaderView['view']['access'],
+): SafetyReader {
   const { api, asked, clusterView, shared } = look
   // The child runs of a batch must not send requests of their own.
   const isInLargeBatch = shared !== undefined && !shared.isHandful
   const polled = () => clusterView().poller.gathered().inputs
   const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(nullIfUnreadable)
+  const problemView = () => (ownerAccess ? { ...clusterView(), view: { access: ownerAccess } } : clusterView())
   return {
     ...cephReads(look),
-    problems: (target, checked) => readProblems(clusterView(), { target, checked, mayRead: !isInLargeBatch }),
+    problems: (target, checked) => readProblems(problemView(), { target, checked, mayRead: !isInLargeBatch }),
+    problemsOf: async (objects) => problemsOf(problemView(), objects),
     config: async (guest) =>
       isInLargeBatch
         ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
@@ -37,10 +43,11 @@ export function safetyReader(look: ReaderContext, cluster: ClusterReader): Safet
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
     thinMetadata: async (node) =>
       isInLargeBatch ? null : asked(() => readThinMetadata(api(), node)).catch(nullIfUnreadable),
-    async votes() {
+    async votes(options) {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last
-      const present = await asked(() => countVotes(api(), clusterView().status().quorum)).catch(nullIfUnreadable)
+      const counting = asked(() => countVotes(auditorApi(look), look.picture().quorum).catch(nullIfForbidden))
+      const present = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
       return { ...last, present: present ?? last.present }
     },
     async entryNodes() {

@@ -25,7 +25,7 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
   const { mustMatch, confirmed, createdAt } = schedule
   const [missing] = made.plan.missing
   if (missing) return { says: say('planned.missing', { privilege: missing.privilege, path: missing.path }) }
-  const checks = made.plan.checks.filter(({ level, unchecked }) => level !== 'ok' && !unchecked)
+  const checks = made.plan.checks.filter(({ level, unchecked, advisory }) => level !== 'ok' && !unchecked && !advisory)
   const [block] = lastingFirst(checks.filter(({ level }) => level === 'block'))
   if (block) return block
   if (made.plan.blocked) return { says: say('planned.changed') }

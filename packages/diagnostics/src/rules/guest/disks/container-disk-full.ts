@@ -10,7 +10,6 @@ export const containerDiskFull = defineRule({
   id: 'container-disk-full',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guestUsage'],
   wants: ['guestConfigs'],
   settings: {

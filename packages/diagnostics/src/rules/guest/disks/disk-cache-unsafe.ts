@@ -13,7 +13,6 @@ export const diskCacheUnsafe = defineRule({
   id: 'disk-cache-unsafe',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'adjust-disk-options',
   learnMore: 'https://pve.proxmox.com/wiki/Performance_Tweaks#Disk_Cache',

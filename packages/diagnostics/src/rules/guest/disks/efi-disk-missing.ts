@@ -12,7 +12,6 @@ export const efiDiskMissing = defineRule({
   id: 'efi-disk-missing',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'add-firmware-disks',

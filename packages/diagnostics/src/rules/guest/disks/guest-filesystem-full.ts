@@ -22,7 +22,6 @@ export const guestFilesystemFull = defineRule({
   id: 'guest-filesystem-full',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'agents'],
   settings: {
     filling: { unit: 'percent', home: 90, production: 85, min: least, max: 99 },

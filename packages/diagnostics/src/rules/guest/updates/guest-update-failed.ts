@@ -7,7 +7,6 @@ export const guestUpdateFailed = defineRule({
   id: 'guest-update-failed',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
   needs: ['guests', 'guestUpdates'],
   settings: {},
   atOnce: true,

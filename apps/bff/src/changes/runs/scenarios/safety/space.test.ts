@@ -42,6 +42,10 @@ describe('a thin pool whose metadata is full', () => {
         expect.stringContaining('metadata-full'),
       ])
     }
+    const reboot = await world.plan('guest-power', { vmid: 101, action: 'reboot' })
+    expect(reboot.checks.filter(({ level }) => level !== 'ok')).toMatchObject([
+      { level: 'warning', advisory: true, problem: { rule: 'thin-pool-metadata-filling' } },
+    ])
     expect(failedChecksOf(await world.plan('guest-disk-move', { vmid: 101, disk: 'scsi0', storage: 'nas' }))).toEqual(
       [],
     )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { rawAct } from '../testing/raw-act.ts'
-import { effectsOfCall } from './required.ts'
+import { rawAct } from '../../testing/raw-act.ts'
+import { consequencesOf } from './lookup.ts'
 
 test.each([
   ['POST', 'status', {}, ['stops-node']],
@@ -18,8 +18,13 @@ test.each([
   ['PUT', 'qemu/101/resize', {}, ['takes-space']],
   ['POST', 'qemu', { archive: 'a' }, ['takes-space', 'relies-on-backup']],
   ['POST', 'lxc', { restore: '1', force: '1' }, ['takes-space', 'relies-on-backup', 'deletes-disks']],
+  ['PUT', 'network', {}, ['risks-vote']],
+  ['PUT', 'qemu/101/config', { scsi1: 'fast:8,ssd=1' }, ['takes-space']],
+  ['POST', 'vzdump', { mode: 'stop' }, ['takes-space', 'stops-guest']],
   ['POST', 'vzdump', {}, ['takes-space']],
   ['POST', 'vzdump', { stop: '1' }, []],
-] as const)('%s %s with %j has to declare %j', (method, path, parameters, effects) => {
-  expect(effectsOfCall(rawAct(method, [`/nodes/alder/${path}`], { parameters }))).toEqual(effects)
+] as const)('%s %s with %j has the effects %j', (method, path, parameters, effects) => {
+  expect(
+    consequencesOf(rawAct(method, [`/nodes/alder/${path}`], { parameters })).effects.map(({ kind }) => kind),
+  ).toEqual(effects)
 })

@@ -1,0 +1,43 @@
+import type { TouchedObject } from '../../reader/safety.ts'
+import type { Effect, EffectGuest } from '../effect.ts'
+
+/** A call or shell command. Values that only an earlier step will find are empty. */
+export type Write = {
+  node: string
+  /** The guest that the write names; null if it names none, or its VMID is not known yet. */
+  guest: EffectGuest | null
+  /** The values in its path and its parameters, or a command's arguments. */
+  values: Readonly<Record<string, string | undefined>>
+}
+
+export type Touches = (write: Write) => TouchedObject[]
+export type Effects = (write: Write) => Effect[]
+
+/** What a write changes or relies on, and either its effects or the reason why it has none. */
+export type Entry = { touches: readonly Touches[] } & ({ effects: readonly Effects[] } | { noEffects: string })
+
+export const withEffects = (effects: readonly Effects[], ...touches: Touches[]): Entry => ({ effects, touches })
+export const withoutEffects = (reason: string, ...touches: Touches[]): Entry => ({ noEffects: reason, touches })
+
+export const changesNode: Touches = ({ node }) => [{ kind: 'node', id: node }]
+export const needsNode: Touches = ({ node }) => [{ kind: 'node', id: node, isDependency: true }]
+export const changesGuest: Touches = ({ guest }) => (guest ? [{ kind: 'guest', id: String(guest.vmid) }] : [])
+
+/** The guest, with the node and the storages without which it cannot run. */
+export const usesGuest: Touches = (write) => [
+  ...changesGuest(write).map((guest) => ({ ...guest, withStorages: true as const })),
+  ...needsNode(write),
+]
+
+export const needsTarget: Touches = ({ values: { target } }) =>
+  target ? [{ kind: 'node', id: target, isDependency: true }] : []
+export const changesStorage: Touches = ({ node, values: { storage } }) =>
+  storage ? [{ kind: 'storage', id: storage, ...(node && { node }) }] : []
+export const needsStorage: Touches = (write) =>
+  changesStorage(write).map((storage) => ({ ...storage, isDependency: true }))
+export const changesJob: Touches = ({ values: { id } }) => (id ? [{ kind: 'job', id }] : [])
+export const changesCluster: Touches = () => [{ kind: 'cluster', id: '' }]
+export const needsCluster: Touches = () => [{ kind: 'cluster', id: '', isDependency: true }]
+export const needsHa: Touches = () => [{ kind: 'cluster', id: 'ha', isDependency: true }]
+
+export const risksVote: Effects = ({ node }) => [{ kind: 'risks-vote', node }]
