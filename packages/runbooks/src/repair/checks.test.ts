@@ -68,7 +68,11 @@ testChecks('guest-discard', discard, [
   ],
 ])
 
-testGuard('guest-discard', 'move', discard, returns)
+testGuard('guest-discard', 'move', discard, [
+  ...returns,
+  ['quorum is unknown', { quorate: null }, 'delete.no-quorum'],
+  ['the user has already moved the file', { guest: { node: 'beech' } }, null],
+])
 
 testGuard('guest-discard', 'destroy', { ...discard, atStep: { guest: { node: 'beech' } } }, [
   ['quorum is lost', { quorate: false }, 'delete.no-quorum'],

@@ -82,8 +82,9 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
   steps: ({ by }, { guest }) => {
     if (!guest) return []
     const there = guestOnTarget(guest, by)
+    const move = moveConfigStep(guest, by)
     return [
-      moveConfigStep(guest, by),
+      { ...move, guard: async (pve) => (await move.guard?.(pve)) ?? lostQuorumReason(pve, by) },
       ...(guest.lock === null ? [] : [removeStaleLockStep(there)]),
       ...(guest.isProtected === null ? [] : [...stopIncomingMigrationSteps(guest, by), unprotect(there)]),
       {
@@ -120,9 +121,12 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
 const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
   unprotectStep({ kind, node, vmid: () => vmid, plannedVmid: vmid }, say('discard.unprotect'))
 
-function checksFor({ by }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
+function checksFor({ by, vmid }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { life, quorate, unfreeable, neededBy } = readings
-  if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
+  if (guest.node === by)
+    return [
+      { ...block('node', say('migrate.same', { target: by })), instead: { runbook: 'guest-delete', input: { vmid } } },
+    ]
   return [
     nodeOffCheck(guest.node, life),
     quorateCheck({ quorate }),

@@ -258,17 +258,18 @@ export function moveConfigStep({ vmid, kind, node: from, name }: ConfiguredGuest
     act: { kind: 'shell', node: target, command: { name: 'guest-config-move', kind, vmid, from, to: target } },
     change: [{ what: 'node', from, to: target }],
     isAlreadyDone: isThere,
-    guard: async (pve) => (await nodeBackReason(pve, [from])) ?? stillFiled(pve, vmid, from),
+    // Asking a node that is off takes seconds, in which the user may already run the command from the plan.
+    guard: async (pve) => (await nodeBackReason(pve, [from])) ?? stillFiled(pve, vmid, [from, target]),
     verify: async (pve) => ((await isThere(pve)) ? null : say('elsewhere.not-moved', { node: from })),
     isUnchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
     undo: { notPossible: say('elsewhere.undo', { node: from }) },
   }
 }
 
-async function stillFiled(pve: PveReader, vmid: number, from: string): Promise<TranslatableMessage | null> {
+async function stillFiled(pve: PveReader, vmid: number, nodes: readonly string[]): Promise<TranslatableMessage | null> {
   const now = await pve.guest.filed(vmid)
   if (!now) return say('power.gone')
-  return now.node === from ? null : say('power.moved', { node: now.node })
+  return nodes.includes(now.node) ? null : say('power.moved', { node: now.node })
 }
 
 /** Removes a lock that belonged to a task on the node that is off. */

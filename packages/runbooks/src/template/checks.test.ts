@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest'
 import {
   frozen,
   guestRows,
@@ -9,8 +10,8 @@ import {
   vmidTaken,
 } from '../testing/rows.ts'
 import { gib, managed, password, snapshot, stopped } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard } from '../testing/tables.ts'
+import { readerFor, type Situation } from '../testing/situation.ts'
+import { plannedStep, testChecks, testGuard } from '../testing/tables.ts'
 
 const create: Situation = {
   input: {
@@ -76,3 +77,12 @@ testChecks('template-test', trial, [
 ])
 
 testGuard('template-test', 'clone', trial, [vmidTaken('template.vmid-taken')])
+
+test.each([
+  ['My own notes', false],
+  ['Steward is making a template from VM 101.\n', true],
+])('a guest with the VMID and name of the clone and the notes %j is the clone: %s', async (description, isOwn) => {
+  const step = await plannedStep('template-from-guest', 'clone', copy)
+  const pve = readerFor({ other: { name: String(copy.input?.['name']) }, config: { description } })
+  expect(await step.isAlreadyDone?.(pve)).toBe(isOwn)
+})

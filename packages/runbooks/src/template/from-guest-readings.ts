@@ -13,6 +13,8 @@ export type FromGuestReadings = GuestReadings & {
   /** Today's date, as YYYY-MM-DD. */
   today: string
   number: VmidReadings | null
+  /** The notes by which the run recognises its clone; null in runs of earlier releases, which set none. */
+  cloneNotes: string | null
 }
 
 const isCopy = ({ typed }: { typed: Readonly<Record<string, unknown>> }) => typed['way'] !== 'itself'

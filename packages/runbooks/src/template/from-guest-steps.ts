@@ -94,8 +94,15 @@ function unlessConverted(step: Step, subject: Subject): Step {
       }
 }
 
-function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { config }: FromGuestReadings): Step {
-  const isThere = async (pve: PveReader) => (await pve.guest.find(vmid()))?.name === name
+function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, readings: FromGuestReadings): Step {
+  const { config, cloneNotes } = readings
+  /** Another user may have taken the VMID, even with the same name. */
+  async function isThere(pve: PveReader): Promise<boolean> {
+    const copy = await pve.guest.find(vmid())
+    if (copy?.name !== name || copy.node !== node) return false
+    const notes = (await pve.guest.config(copy)).values['description']?.trim()
+    return cloneNotes === null || notes === cloneNotes || notes === templateNotes(name, readings).trim()
+  }
   return {
     id: 'clone',
     title: say('convert.clone', { name }),
@@ -105,7 +112,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
       {
         node,
         asRoot: needsRootToCopy(config),
-        parameters: { newid: id, name, full: '1' },
+        parameters: { newid: id, name, full: '1', ...(cloneNotes !== null && { description: cloneNotes }) },
         task: { types: ['qmclone'], id: String(source.vmid) },
       },
     ),
@@ -113,7 +120,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
     guard: async (pve) => ((await pve.guest.find(vmid())) ? say('template.vmid-taken', { vmid: vmid() }) : null),
     verify: async (pve) => {
       const copy = await pve.guest.find(vmid())
-      return copy?.name === name && copy.lock === null ? null : say('template.not-created')
+      return copy?.lock === null && (await isThere(pve)) ? null : say('template.not-created')
     },
     undo: {
       says: say('template.create-undo', { name }),
@@ -297,9 +304,9 @@ const convertStep = (subject: Subject): Step => ({
 })
 
 /** Replaces the source's notes by a description of how the template was made. */
-function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Step {
+function templateNotes(name: string, readings: FromGuestReadings): string {
   const source = requireGuest(readings)
-  const description = replaceTemplateNotes(readings.config['description'] ?? '', {
+  return replaceTemplateNotes(readings.config['description'] ?? '', {
     template: name,
     image: null,
     name: source.name,
@@ -310,6 +317,10 @@ function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Ste
     agent: readings.agent === 'runs' || readings.agent === 'refuses' ? true : null,
     created: readings.today,
   })
+}
+
+function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Step {
+  const description = templateNotes(name, readings)
   const isKept = async (pve: PveReader) =>
     (await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values['description']?.trim() === description.trim()
   return {

@@ -32,7 +32,8 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
     const readings = await readGuest(vmid, pve)
     const { guest: source } = readings
     const today = new Date(pve.now() * 1000).toISOString().slice(0, 10)
-    if (source?.kind !== 'qemu') return { ...readings, agent: null, config: {}, snapshots: 0, number: null, today }
+    if (source?.kind !== 'qemu')
+      return { ...readings, agent: null, config: {}, snapshots: 0, number: null, cloneNotes: null, today }
     const { values } = await pve.guest.config(source)
     const { digest: _, ...config } = values
     const answers = await pve.guest.agent(source)
@@ -45,9 +46,10 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
       snapshots: (await pve.guest.snapshots(source)).length,
       today,
       number: way === 'copy' ? await readVmid(newid, pve) : null,
+      cloneNotes: `Steward is making a template from VM ${source.vmid}.`,
     }
   },
-  stored: upgradeWithDefaults(2, { number: null }),
+  stored: upgradeWithDefaults(3, { number: null, cloneNotes: null }),
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, guestTitleParams(vmid, source)),
   checks: (input, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(input, readings) : [])],
   steps: (input, readings, known) => fromGuestSteps({ input, readings, known, byHand: isByHand(input, readings) }),

@@ -4,6 +4,7 @@ import { combine, type Situation } from '../testing/situation.ts'
 import { testFailureHandling, testSkipping, testSteps, testUndo, testVerify } from '../testing/step-tables.ts'
 import { plannedCalls, plannedSteps } from '../testing/tables.ts'
 
+const description = 'Steward is making a template from VM 101.'
 const copy: Situation = {
   input: { vmid: 101, name: 'base', newid: 102 },
   outputs: { vmid: 102 },
@@ -50,7 +51,7 @@ test.each([
 test('the copy of a running guest is full, starts without network, and is shut down cleanly', async () => {
   expect(await plannedCalls('template-from-guest', copy)).toEqual(
     expect.arrayContaining([
-      'POST /nodes/alder/qemu/101/clone newid=<vmid> name=base full=1',
+      `POST /nodes/alder/qemu/101/clone newid=<vmid> name=base full=1 description=${description}`,
       'PUT /nodes/alder/qemu/<vmid>/config net0=virtio,bridge=vmbr0,link_down=1',
       'POST /nodes/alder/qemu/<vmid>/status/shutdown',
     ]),
@@ -63,7 +64,7 @@ testFailureHandling('template-from-guest', copy, [
 ])
 
 testSkipping('template-from-guest', 'clone', copy, [
-  ['the copy exists', { other: { name: 'base' } }, 'is skipped'],
+  ['the copy exists', { other: { name: 'base' }, config: { description } }, 'is skipped'],
   ['another guest has the VMID', { other: {} }, 'runs'],
 ])
 
@@ -72,12 +73,12 @@ for (const [id, situation, name] of [
   ['template-test', trial, 'web-test'],
 ] as const) {
   testVerify(id, 'clone', situation, [
-    ['the clone exists', { other: { name } }, 'succeeds'],
+    ['the clone exists', { other: { name }, config: { description } }, 'succeeds'],
     ['it is incomplete', { other: { name, lock: 'clone' } }, 'fails'],
     ['another guest has the VMID', { other: {} }, 'fails'],
   ])
   testUndo(id, 'clone', situation, [
-    ['the clone exists', { other: { name } }, 'is undone'],
+    ['the clone exists', { other: { name }, config: { description } }, 'is undone'],
     ['another guest has the VMID', { other: {} }, 'is left alone'],
   ])
 }

@@ -80,6 +80,51 @@ export async function plannedStep(id: RunbookId, stepId: string, situation: Situ
 /** `atStep` is what the earlier steps have changed by the time that the guard runs. */
 type GuardSituation = Situation & { atStep?: Situation }
 
+/** Refusals that cannot come before the first irreversible step, and why. */
+const onlyKnownLate = {
+  'corosync-edit corosync.changed': 'compares the file that the run has written',
+  'corosync-repair corosync.changed': 'compares the file that the run has written',
+  'corosync-edit check.quorum-lost': 'the earlier steps are what brings quorum back',
+  'guest-discard delete.changed': 'the guest can only start once the run has moved it',
+  'node-update node-power.came': 'the run itself moves the guests that run at its start',
+  'node-update update.task': 'the plan warns, and the task may end during the upgrade',
+}
+
+const isIrreversible = ({ act, undo }: Step): boolean =>
+  act !== null && typeof undo === 'object' && 'notPossible' in undo
+
+/** If what a guard refuses is so from the start, the run must stop before its first step that cannot be undone. */
+async function expectEarlyRefusal(
+  id: RunbookId,
+  stepId: string,
+  situation: GuardSituation,
+  change: Situation,
+): Promise<void> {
+  const isLate = (steps: readonly Step[]) =>
+    steps
+      .slice(
+        0,
+        Math.max(
+          0,
+          steps.findIndex((step) => step.id === stepId),
+        ),
+      )
+      .some(isIrreversible)
+  if (!isLate(await plannedSteps(id, situation))) return
+  const atStart = combine(situation, change)
+  if ((await planIn(id, atStart)).plan.blocked) return
+  const steps = await plannedSteps(id, atStart)
+  if (!isLate(steps)) return
+  for (const step of steps.slice(0, steps.findIndex(isIrreversible) + 1))
+    if (await step.guard?.(readerFor(atStart))) return
+  const late = steps.find((step) => step.id === stepId)
+  const refusal = await late?.guard?.(readerFor(combine(situation, situation.atStep ?? {}, change)))
+  expect(
+    refusal?.key,
+    `refused only after step ${steps.find(isIrreversible)?.id}, which cannot be undone`,
+  ).toBeUndefined()
+}
+
 const guardTable =
   (label: string, ownerOf: (step: Step) => Pick<Step, 'guard'>) =>
   (id: RunbookId, stepId: string, situation: GuardSituation, rows: readonly Row[]): void => {
@@ -90,6 +135,8 @@ const guardTable =
           assert(owner.guard, 'there is no guard')
           const refusal = await owner.guard(readerFor(combine(situation, situation.atStep ?? {}, change)))
           expectReason(refusal ? [refusal] : [], key)
+          if (key && label === 'step' && !(`${id} ${key}` in onlyKnownLate))
+            await expectEarlyRefusal(id, stepId, situation, change)
         })
     })
   }
