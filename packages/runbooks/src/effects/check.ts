@@ -129,11 +129,7 @@ async function withProblems(
   const related = touched.length === 0 ? [] : await pve.safety.problemsOf([...touched, ...results.flatMap(storagesOf)])
   for (const problem of related)
     if (!listed.has(problem.id) && !superseded.has(problem.id) && !repairs(problem))
-      listed.set(problem.id, {
-        ...problemCheck(problem),
-        ...(!problem.isVisible && { id: 'problem-hidden' }),
-        advisory: true,
-      })
+      listed.set(problem.id, advisoryCheck(problem))
   return [...linked, ...listed.values()]
 }
 
@@ -157,6 +153,13 @@ function problemCheck(problem: ProblemNow): RunCheck {
   const check = { ...warn(`problem-${problem.id}`, says), problem: linkTo(problem) }
   return blocks ? { ...check, level: 'block', overrideKey: problem.id } : check
 }
+
+/** The warning about a problem of an object that a plan touches. All hidden ones look the same. */
+export const advisoryCheck = (problem: ProblemNow): RunCheck => ({
+  ...problemCheck(problem),
+  ...(!problem.isVisible && { id: 'problem-hidden' }),
+  advisory: true,
+})
 
 /** Turns the blocks that the user has overridden into warnings. */
 export const withOverrides = (checks: readonly RunCheck[], keys: readonly string[]): RunCheck[] =>

@@ -41,6 +41,8 @@ export type TakesSnapshot = {
   guest: EffectGuest
   /** The snapshot is kept for days without supervision, so more free space is required. */
   unattended?: true
+  /** The snapshot is one of a routine, so the plan does not forecast the case that the guest rewrites all its disks. */
+  isRoutine?: true
 }
 export type DeletesSnapshot = { kind: 'deletes-snapshot'; guest: EffectGuest }
 export type RollsBackSnapshot = {

@@ -29,6 +29,7 @@ const repairs: readonly Repair[] = [
   ],
   [['free-guest-disk', 'give-container-more', 'grow-cloud-disk'], ['guest-disk-grow']],
   [['give-container-more', 'size-guest'], ['guest-config']],
+  [['restart-service'], ['guest-power', 'guest-rescue', 'guest-web-page']],
   [['adjust-disk-options'], ['guest-disk-options']],
   [['add-firmware-disks'], ['guest-system-drive']],
   [
@@ -38,7 +39,7 @@ const repairs: readonly Repair[] = [
   [['mend-cloud-init-network', 'set-cloud-init-login'], ['guest-cloudinit-settings']],
   [['review-guest-update'], ['guest-update', 'guest-rollback', 'guest-restore']],
   [
-    ['look-at-backup', 'look-at-old-backup', 'replace-broken-backup', 'replace-untestable-backup'],
+    ['look-at-backup', 'run-missed-backup', 'look-at-old-backup', 'replace-broken-backup', 'replace-untestable-backup'],
     ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   ],
   [['replace-untestable-backup'], ['restore-test']],

@@ -57,7 +57,7 @@ export async function checkSnapshot(effect: TakesSnapshot, context: SafetyContex
  */
 async function spaceFor(
   disk: StoredDisk,
-  { guest, unattended }: TakesSnapshot,
+  { guest, unattended, isRoutine }: TakesSnapshot,
   { pve }: SafetyContext,
 ): Promise<TakesSpace> {
   const place = { node: guest.node, storage: disk.storage }
@@ -67,7 +67,9 @@ async function spaceFor(
     return takesSpace(place, 'reserved-snapshot', volume?.used ?? disk.size)
   }
   // A single snapshot is usually deleted long before the guest has rewritten its disks.
-  return unattended ? takesSpace(place, 'unattended-snapshot', disk.size) : takesSpace(place, 'snapshot', null)
+  return unattended
+    ? takesSpace(place, 'unattended-snapshot', isRoutine ? null : disk.size)
+    : takesSpace(place, 'snapshot', null)
 }
 
 export async function checkSnapshotDeletion({ guest }: DeletesSnapshot, context: SafetyContext): Promise<EffectResult> {

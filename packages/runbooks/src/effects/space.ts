@@ -11,7 +11,7 @@ const gibibyte = 1024 ** 3
 /** Every disk has at least a header. */
 const leastBytes = 1024 ** 2
 /** A busy guest can overwrite this share of a storage within days, and guests on a full thin pool stop. */
-const lowPart = 0.15
+export const reservedShare = 0.15
 const criticalPart = 0.05
 
 const dataRules = ['thin-pool-data-filling', 'storage-filling', 'zfs-pool-filling']
@@ -56,17 +56,18 @@ async function checkSpaceOn(
   const pools = isThin ? await context.once('metadata', node, () => pve.safety.thinMetadata(node)) : null
   const metadata = pools?.get(storage)
   const filled = row?.filled ?? null
+  const unknown = (check: RunCheck): RunCheck => (effect.bytes === null ? { ...check, unchecked: true } : check)
   return {
     checks: [
-      ...amountChecks(effect, row),
+      ...(forecastChecks(effect, row) ?? amountChecks(effect, row)),
       ...(await newDiskChecks(effect, context)),
       ...(filled === null ? [] : fillChecks(effect, filled, isThin)),
       ...(metadata === undefined ? [] : metadataChecks(effect, metadata)),
       ...(use === 'unattended-snapshot' && row && filled === null
-        ? [warn(`room-${storage}`, say('savepoint.room-unknown', { storage }))]
+        ? [unknown(warn(`room-${storage}`, say('savepoint.room-unknown', { storage })))]
         : []),
       ...(use === 'unattended-snapshot' && isThin && metadata === undefined
-        ? [warn(`metadata-${storage}`, say('savepoint.metadata-unknown', { storage }))]
+        ? [unknown(warn(`metadata-${storage}`, say('savepoint.metadata-unknown', { storage })))]
         : []),
     ],
     storages: [storage],
@@ -79,7 +80,7 @@ async function checkSpaceOn(
 
 const percentOf = (part: number): number => Math.round(part * 100)
 const isSnapshot = (use: SpaceUse): boolean => use.endsWith('snapshot')
-const leastFreeFor = (use: SpaceUse): number => (use === 'unattended-snapshot' ? lowPart : criticalPart)
+const leastFreeFor = (use: SpaceUse): number => (use === 'unattended-snapshot' ? reservedShare : criticalPart)
 
 /** A full thin pool stops all its guests; another storage only refuses the new data. */
 function fillChecks({ node, storage, use }: TakesSpace, filled: number, isThin: boolean): SafetyCheck[] {
@@ -94,19 +95,34 @@ function fillChecks({ node, storage, use }: TakesSpace, filled: number, isThin: 
 function metadataChecks({ node, storage, use }: TakesSpace, filled: number): SafetyCheck[] {
   const id = `metadata-${storage}`
   const params = { storage, free: percentOf(1 - filled), least: percentOf(leastFreeFor(use)) }
-  if (1 - filled >= lowPart) return []
+  if (1 - filled >= reservedShare) return []
   if (1 - filled >= leastFreeFor(use))
     return [{ ...warn(id, say('safety.metadata-low', params)), rules: metadataRules }]
   const says = say(isSnapshot(use) ? 'savepoint.metadata-full' : 'safety.metadata-full', params)
   return [overridableBlock(id, node, says, metadataRules)]
 }
 
+/** The warning for a guest's new disk that fits, but leaves little space; otherwise null. */
+function forecastChecks(
+  { storage, bytes, diskOf }: TakesSpace,
+  row: StorageWithUsage | undefined,
+): SafetyCheck[] | null {
+  const { free = null, filled = null } = row ?? {}
+  if (!diskOf || !bytes || free === null || filled === null || bytes > free) return null
+  const left = (1 - filled) * (1 - bytes / free)
+  return left < reservedShare ? [warn('space', say('safety.fills-up', { storage, filled: percentOf(1 - left) }))] : null
+}
+
 function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWithUsage | undefined): RunCheck[] {
   const free = row?.free ?? null
   if (free !== null) return amounts[use]({ storage, name: row?.shared ? storage : `${storage} (${node})`, free }, bytes)
+  const unchecked = { ...warn(`room-${storage}`, say('safety.space-unchecked', { storage })), unchecked: true as const }
+  if (use === 'unattended-snapshot') return row ? [] : [unchecked]
   if (bytes === null) return []
   if (use === 'copy') return [warn('room', say('clone.room-unknown', { storage, gib: Math.ceil(bytes / gibibyte) }))]
-  return use === 'reserved-snapshot' ? [warn(`room-${storage}`, say('savepoint.room-unknown', { storage }))] : []
+  return use === 'reserved-snapshot'
+    ? [warn(`room-${storage}`, say('savepoint.room-unknown', { storage }))]
+    : [unchecked]
 }
 
 /** The free space on a storage. `name` includes the node, for plans that span several nodes. */

@@ -37,7 +37,10 @@ export function saveStep(update: Update): Step {
 function snapshotStep({ guest, label, readings }: Update): Step {
   const snapshot = { vmid: guest.vmid, name: snapshotNameOf(label), description: snapshotDescription, memory: false }
   const { readAt: _, ...withoutDeadline } = readings
-  return { ...takeStep(guest, snapshot, withoutDeadline), effects: [{ kind: 'takes-snapshot', guest }] }
+  return {
+    ...takeStep(guest, snapshot, withoutDeadline),
+    effects: [{ kind: 'takes-snapshot', guest, unattended: true, isRoutine: true }],
+  }
 }
 
 export async function findUpdateBackup(

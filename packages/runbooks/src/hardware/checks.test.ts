@@ -8,8 +8,9 @@ import {
   isTemplate,
   storageRows,
 } from '../testing/rows.ts'
-import { disk, slots, snapshot } from '../testing/samples.ts'
+import { disk, gib, slots, snapshot } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
+import { testWarnings } from '../testing/step-tables.ts'
 import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
 
 const add: Situation = { input: { vmid: 101, storage: 'fast', gib: 8, bus: 'sata' } }
@@ -99,4 +100,10 @@ testChecks('guest-device-add', { input: { vmid: 101, device: id }, ...device({})
   ['all slots are taken', { config: slots('hostpci', 16, '0000:02:00') }, 'device.no-slot'],
   ['it is mapped on another node only', device({ nodes: ['beech'] }), 'device.not-here'],
   ['the node has no IOMMU', device({ iommuGroup: -1 }), 'device.no-iommu'],
+])
+
+testWarnings('guest-disk-move', { ...move, config: { scsi0: `${disk},size=32G` } }, [
+  ['the disk nearly fills the target', { nas: { free: 35 * gib } }, 'safety.fills-up'],
+  ['the free space is unknown', { nas: { free: null } }, 'safety.space-unchecked'],
+  ['the disk leaves shared storage', { fast: { shared: true }, nas: { shared: false } }, 'hardware.leaves-shared'],
 ])

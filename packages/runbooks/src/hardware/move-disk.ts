@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -34,6 +34,8 @@ type Readings = GuestReadings & {
   from: string | null
   /** The path of a physical disk or a bind mount. */
   hostPath?: string
+  /** Set if other nodes can use the disk where it is now. */
+  isShared?: true
   /** The format of the disk's file; null if it is not a file. */
   format: string | null
   size: number | null
@@ -56,8 +58,11 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
     const [{ values, digest }, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
     const { volume, storage: from, size } = parseDisk(disk, values[disk] ?? '')
     const to = storages.find((one) => one.storage === storage)
+    const isShared =
+      storages.some((row) => row.storage === from && row.shared) && (await pve.cluster.nodes()).length > 1
     return {
       ...readings,
+      ...(isShared && { isShared }),
       digest,
       from,
       ...(isHostPath({ volume }) && { hostPath: volume }),
@@ -98,6 +103,9 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
     // PVE only reports this after it has begun (pve-container: src/PVE/API2/LXC.pm, move_volume).
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [block('runs', say('hardware.move-runs'))] : []),
     ...(disk.startsWith('tpmstate') && guest.status === 'running' ? [block('tpm', say('hardware.move-tpm'))] : []),
+    ...(readings.isShared && !to.shared
+      ? [warn('shared', say('hardware.leaves-shared', { storage, node: guest.node }))]
+      : []),
     ...(from === storage ? [block('same', say('hardware.move-same', { storage }))] : []),
     ...(snapshots.length > 0
       ? [block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') }))]

@@ -43,7 +43,10 @@ export type MembershipNow = { name: string; version: number; quorate: boolean; m
  * An IP address in use. `address` is normalized by `normalizeAddress`. `node`: null for an address that Steward reaches the
  * cluster at, but no node reports as its own. `gateway`: the address is that node's gateway.
  */
-export type UsedAddress = { address: string } & ({ vmid: number } | { node: string | null; gateway?: true })
+export type UsedAddress = { address: string } & (
+  | { vmid: number; /** The guest has reported it, but may have it only by DHCP. */ isReported?: true }
+  | { node: string | null; gateway?: true }
+)
 /** The IP addresses in use. `unread`: nodes whose interfaces could not be read, so they may have more addresses. */
 export type UsedAddresses = { used: readonly UsedAddress[]; unread: readonly string[] }
 

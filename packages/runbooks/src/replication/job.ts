@@ -1,5 +1,5 @@
 import type { RunCheck, RunSubject } from '@steward/contracts'
-import { block, type PermissionRule } from '../define-runbook.ts'
+import { block, type PermissionRule, type Permission } from '../define-runbook.ts'
 import { number, text, type FieldOptions } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { ConfiguredGuest, PveReader, ReplicationJobNow } from '../pve-reader.ts'
@@ -88,11 +88,10 @@ export const jobChecks = (id: string, readings: JobReadings): RunCheck[] => [
 ]
 
 /** pve-manager: PVE/API2/ReplicationConfig.pm */
+export const replicationPermission = (vmid: number, isPve8: boolean): Permission =>
+  isPve8 ? { path: '/storage', privilege: 'Datastore.Allocate' } : { path: `/vms/${vmid}`, privilege: 'VM.Replicate' }
+
 export const replicationPermissions: readonly PermissionRule<{ id: string } | { vmid: number }, ClusterReadings>[] = [
   { privilege: 'VM.Replicate', or: 'Datastore.Allocate' },
-  (input, { isPve8 }) => [
-    isPve8
-      ? { path: '/storage', privilege: 'Datastore.Allocate' }
-      : { path: `/vms/${'id' in input ? vmidOf(input.id) : input.vmid}`, privilege: 'VM.Replicate' },
-  ],
+  (input, { isPve8 }) => [replicationPermission('id' in input ? vmidOf(input.id) : input.vmid, isPve8)],
 ]

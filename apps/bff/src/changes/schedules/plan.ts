@@ -17,6 +17,7 @@ import { guestsOnNodes } from './fire-node-updates.ts'
 import { containersToConfirm, guestUpdateChecks, isGuestUpdateAction } from './guest-updates.ts'
 import { joinNames, selectedGuests, stopsSteward, titleOf } from './guests.ts'
 import { permissionsFor } from './permissions.ts'
+import { snapshotStorageChecks } from './storage-checks.ts'
 import { planToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
 
 export type PreparedSchedule = {
@@ -117,6 +118,7 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
     ...(action.kind === 'snapshot'
       ? [...(await snapshotChecks(actor, guests)), ...(await spaceChecks(actor, guests, deps))]
       : []),
+    ...(action.kind === 'guest-updates' ? snapshotStorageChecks(actor, guests) : []),
     ...(isGuestUpdateAction(action) ? guestUpdateChecks(actor, { action, guests }, deps.updateRecords) : []),
     ...(action.kind === 'restore-test'
       ? [(await isTestReady()) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck]

@@ -127,6 +127,11 @@ export function runHandlers({
       const plan = await runs.plan(actor, { ...wanted, unknownFields: unknownFields(RunRequest, sentBody) })
       refuseIgnoredLimit(plan)
       const { title, runbook, steps, input } = plan
+      // A plan that only lacks a permission has its steps, and an administrator can run the script.
+      if (plan.blocked && steps.length === 0) {
+        const reasons = plan.checks.flatMap(({ level, says }) => (level === 'block' ? [inEnglish(says)] : []))
+        throw new AppError('run-blocked', ['This change is blocked, so it cannot be exported.', ...reasons].join(' '))
+      }
       // Loaded on demand, because few users export plans and the libraries would stay in memory.
       const { exportPlan, toStewardScript } = await import('@steward/runbooks/export')
       // A list of PVE calls would roll back every time.

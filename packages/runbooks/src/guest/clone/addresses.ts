@@ -51,12 +51,15 @@ export async function readAddressConflicts(
 }
 
 export function addressChecks({ used, strangers: unknownHosts, unread }: AddressReadings): RunCheck[] {
-  const ofGuests = new Set(used.flatMap((one) => ('vmid' in one ? [`${one.address} (${one.vmid})`] : [])))
+  const listed = (isReported?: true) =>
+    used.flatMap((use) => ('vmid' in use && use.isReported === isReported ? [`${use.address} (${use.vmid})`] : []))
+  const ofGuests = new Set(listed())
+  const reported = listed(true).filter((text) => !ofGuests.has(text))
   const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
   return [
     ...(ofGuests.size > 0
       ? [block('address', say('clone.address-taken', { addresses: [...ofGuests].join(', ') }))]
-      : ofNodes.size === 0
+      : used.length + unknownHosts.length === 0
         ? [ok('address', say('clone.address-free'))]
         : []),
     ...[...ofNodes].map(([address, { node, gateway = false }]) =>
@@ -67,6 +70,9 @@ export function addressChecks({ used, strangers: unknownHosts, unread }: Address
           : say(gateway ? 'clone.address-gateway' : 'clone.address-node', { address, node }),
       ),
     ),
+    ...(reported.length > 0
+      ? [warn('reported', say('clone.address-reported', { addresses: reported.join(', ') }))]
+      : []),
     ...(unread.length > 0 ? [warn('nodes', say('clone.address-unread', { nodes: unread.join(', ') }))] : []),
     ...(unknownHosts.length > 0
       ? [warn('in-use', say('clone.address-answers', { addresses: unknownHosts.join(', ') }))]

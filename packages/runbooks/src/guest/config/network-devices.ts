@@ -7,6 +7,14 @@ import { say } from '../../say.ts'
 type Lines = Readonly<Record<string, string | null>>
 /** Why PVE could not start a guest, or attach one of its devices. `isSure`: false if it might still succeed. */
 export type DeviceProblem = { part: string; isSure: boolean; says: TranslatableMessage; unchecked?: true }
+
+export const uncheckedDevice = (part: string, item: string, node: string): DeviceProblem => ({
+  part,
+  isSure: false,
+  unchecked: true,
+  says: say('power.item-unchecked', { item, node }),
+})
+
 type Place = { kind: GuestKind; node: string }
 
 /**
@@ -63,14 +71,18 @@ export const networkCardProblems = (
     return says === null ? [] : [{ part, says, isSure: says.key !== 'card.no-bridge' }]
   })
 
-/** Cards that cannot be connected on a node; none if PVE does not list its bridges. */
+/** Cards that cannot be connected on a node, or whose bridges could not be read. */
 export async function readNetworkCardProblems(
   lines: Lines,
   { kind, node }: Pick<GuestNow, 'kind' | 'node'>,
   pve: PveReader,
 ): Promise<DeviceProblem[]> {
   const bridges = Object.keys(lines).some(isNetworkKey) ? await pve.node.bridges(node) : null
-  if (bridges === null) return []
+  if (bridges === null)
+    return Object.entries(lines).flatMap(([part, line]) => {
+      const bridge = isNetworkKey(part) ? parseProperty(line ?? '').options['bridge'] : undefined
+      return bridge === undefined ? [] : [uncheckedDevice(part, bridge, node)]
+    })
   const found = networkCardProblems(lines, { kind, node }, bridges.all)
   return bridges.isFresh ? found : found.map((one) => ({ ...one, isSure: false }))
 }

@@ -12,6 +12,7 @@ import {
 } from '../../testing/rows.ts'
 import { managed, now, stopped, task } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
+import { testWarnings } from '../../testing/step-tables.ts'
 import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
 
 const power = (action: string): Situation => ({ input: { vmid: 101, action } })
@@ -119,4 +120,15 @@ testChecks('guest-discard-hibernation', { ...hibernated, input: { vmid: 101 } },
   noQuorum,
   ['the guest has another lock', { guest: { lock: 'backup' } }, 'hibernation.none'],
   ['no state is saved', { config: { vmstate: null } }, 'hibernation.no-state'],
+])
+
+testWarnings('guest-power', { input: { vmid: 101, action: 'start' }, guest: { status: 'stopped', qmp: null } }, [
+  ['a volume cannot be checked', { 'storage.findVolume': null }, 'power.item-unchecked'],
+  ['the bridges cannot be read', { 'node.bridges': null }, 'power.item-unchecked'],
+  [
+    'the PCI devices cannot be read',
+    { config: { hostpci0: '01:00' }, 'node.pciDevices': null },
+    'power.item-unchecked',
+  ],
+  ['a mapping cannot be read', { config: { usb0: 'mapping=stick' }, 'node.hasMapping': null }, 'power.item-unchecked'],
 ])

@@ -54,8 +54,8 @@ async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = re
     },
     node: {
       bridges: async () => null,
-      pciDevices: async () => null,
-      hasMapping: async () => null,
+      pciDevices: async () => ['0000:01:00.0', '0000:02:00.0'],
+      hasMapping: async () => true,
       printed: async () => null,
     },
     storage: {
@@ -103,6 +103,7 @@ test('a start requires the guest’s disks and images, but not its cloud-init dr
     ['ide1', 'power.no-storage', true],
     ['sata0', 'power.storage-away', false],
     ['scsi1', 'power.no-volume', true],
+    ['scsi2', 'power.item-unchecked', false],
   ])
 })
 

@@ -2,7 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import { parseDisks, parseProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
+import { readNetworkCardProblems, uncheckedDevice, type DeviceProblem } from '../config/network-devices.ts'
 import { readPassthroughProblems } from '../shared/devices.ts'
 import { readHostPathProblems } from '../shared/host-paths.ts'
 
@@ -16,7 +16,7 @@ export async function readNextStartProblems(guest: Place, pve: PveReader): Promi
 
 /**
  * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start
- * (qemu-server: src/PVE/QemuServer.pm, vm_start_nolock). Items that cannot be checked are left out.
+ * (qemu-server: src/PVE/QemuServer.pm, vm_start_nolock). Items that cannot be checked are marked as such.
  */
 export async function readStartProblems(lines: ConfigValues, guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const found = await Promise.all([
@@ -56,6 +56,7 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
     // Images are deleted far more often than disks, and by other users.
     if (state === 'hidden' && role === 'cdrom')
       return { part: key, isSure: false, says: say('power.media-unseen', { volid }) }
+    if (state === null) return uncheckedDevice(key, volid, node)
     if (state !== 'missing') return null
     return {
       part: key,
@@ -80,8 +81,8 @@ async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): 
   ]
   const found = files.map(async ({ part, volid }) => {
     const state = await pve.storage.findVolume({ node, storage: volid.split(':')[0] ?? '', volid })
-    const isGone = state !== null && state !== 'there' && state !== 'hidden'
-    return isGone ? [{ part, isSure: true, says: say('power.no-file', { part, volid, node }) }] : []
+    if (state === null || state === 'hidden') return [uncheckedDevice(part, volid, node)]
+    return state !== 'there' ? [{ part, isSure: true, says: say('power.no-file', { part, volid, node }) }] : []
   })
   return (await Promise.all(found)).flat()
 }

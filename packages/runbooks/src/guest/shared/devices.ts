@@ -1,7 +1,7 @@
 import { parseProperty, type ConfigValues } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { DeviceProblem } from '../config/network-devices.ts'
+import { uncheckedDevice, type DeviceProblem } from '../config/network-devices.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
@@ -38,7 +38,7 @@ const isSame = (a: string, b: string) => a === b || a.startsWith(`${b}.`) || b.s
 async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const own = devicesIn(lines)
   const present = own.length === 0 ? null : await pve.node.pciDevices(node)
-  if (present === null) return []
+  if (present === null) return own.map(({ key, address }) => uncheckedDevice(key, address, node))
   return own
     .filter(({ address }) => !present.some((one) => isSame(shortAddress(one), address)))
     .map(({ key, address }) => ({
@@ -59,7 +59,9 @@ function mappingIn(key: string, line: string): Parameters<PveReader['node']['has
 async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const found = Object.entries(lines).map(async ([key, line]) => {
     const wanted = mappingIn(key, line)
-    if (!wanted || (await pve.node.hasMapping(node, wanted)) !== false) return []
+    if (!wanted) return []
+    const isMapped = await pve.node.hasMapping(node, wanted)
+    if (isMapped !== false) return isMapped ? [] : [uncheckedDevice(key, wanted.mapping, node)]
     return [{ part: key, isSure: true, says: say('power.no-mapping', { key, mapping: wanted.mapping, node }) }]
   })
   return (await Promise.all(found)).flat()

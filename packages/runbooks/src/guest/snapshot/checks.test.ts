@@ -100,9 +100,21 @@ test('a rotation takes the new snapshot first, and then deletes only the expired
 })
 
 testChecks('guest-snapshot-rotate', rotate, [
+  ['the pool has 8 % free', { fast: { filled: 0.92 } }, 'savepoint.full'],
   [
     'a user’s snapshot would pass for the new one',
     { 'guest.snapshots': [expired, snapshot('auto-abcd-2')] },
     'snapshot.name-taken',
   ],
 ])
+
+test('on PVE 8, a rollback starts the replication without VM.Replicate', async () => {
+  const calls = await plannedCalls('guest-rollback', {
+    input: { vmid: 101, name: 'before' },
+    alder: { version: '8.4.1' },
+    may: (_, privilege) => privilege !== 'VM.Replicate',
+    'guest.snapshots': [snapshot('before')],
+    'guest.replication': [{ id: '101-0', target: 'beech' } as never],
+  })
+  expect(calls).toContain('POST /nodes/alder/replication/101-0/schedule_now')
+})

@@ -5,6 +5,7 @@ import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
+import { readCluster, replicationPermission } from '../../replication/job.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
@@ -47,12 +48,14 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
   if (!guest) return { ...rollbackReadingDefaults, ...readings }
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
+  const isPve8 = jobs.length > 0 && (await readCluster(vmid, pve)).isPve8
+  const { path, privilege } = replicationPermission(vmid, isPve8)
   return {
     ...readings,
     byHa: guest.ha.managed && guest.ha.state !== 'ignored',
     replication: {
       jobs: jobs.map(({ id, target }) => ({ id, target })),
-      mayStart: pve.may(`/vms/${vmid}`, 'VM.Replicate'),
+      mayStart: pve.may(path, privilege),
     },
   }
 }

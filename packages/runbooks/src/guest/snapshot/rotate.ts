@@ -81,7 +81,11 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
     const guest = requireGuest(readings)
     return [
       // The new snapshot stays, also if an old one cannot be deleted.
-      { ...takeStep(guest, snapshotOf(input), readings), undo: 'nothing-to-undo' },
+      {
+        ...takeStep(guest, snapshotOf(input), readings),
+        effects: [{ kind: 'takes-snapshot', guest, unattended: true, isRoutine: true }],
+        undo: 'nothing-to-undo',
+      },
       ...readings.expired.map((name) => ({
         ...deleteStep(guest, { name, force: false }),
         id: `delete-${name}`,

@@ -90,6 +90,7 @@ export const clone = {
   'clone.address-gateway': '{{address}} is the gateway of node {{node}}',
   'clone.address-entry': 'Steward reaches this cluster at {{address}}',
   'clone.address-unread': 'Not compared with the addresses of {{nodes}}: its network could not be read',
+  'clone.address-reported': 'Other guests were last seen with these addresses: {{addresses}}',
   'clone.address-answers': 'Another machine answers at {{addresses}}',
   'clone.address-later':
     '{{image}} does not use a static address at its first start. Reboot each clone once, 3 minutes after it was started.',

@@ -5,6 +5,8 @@ export const safety = {
     'An open problem that you have no permission to see affects this change. Ask an administrator.',
   'safety.unchecked': 'Could not be checked: {{rule}}',
   'safety.nearly-full': 'Storage {{storage}} has only {{free}} % free',
+  'safety.fills-up': 'With this disk, storage {{storage}} can be {{filled}} % full',
+  'safety.space-unchecked': 'Could not check the free space on storage {{storage}}',
   'safety.pool-full':
     'The thin pool of storage {{storage}} has only {{free}} % free, and all its guests stop when it is full. At least {{least}} % are needed.',
   'safety.metadata-low': 'The thin pool of storage {{storage}} has only {{free}} % of its metadata free',

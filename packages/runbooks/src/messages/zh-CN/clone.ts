@@ -87,6 +87,7 @@ export const clone = translationOf<typeof english>()({
   'clone.address-gateway': '{{address}} 是节点 {{node}} 的网关',
   'clone.address-entry': '{{address}} 是 Steward 连接此集群所用的地址',
   'clone.address-unread': '未与 {{nodes}} 的地址比对：无法读取其网络',
+  'clone.address-reported': '其他客户机最近使用过这些地址：{{addresses}}',
   'clone.address-answers': '网络中已有设备使用 {{addresses}}',
   'clone.address-later': '{{image}} 首次启动时不使用静态地址。请在每个克隆启动 3 分钟后将其重启一次。',
   'clone.address-free': '没有其他客户机配置了这些地址',

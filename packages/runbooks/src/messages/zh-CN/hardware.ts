@@ -32,6 +32,7 @@ export const hardware = translationOf<typeof english>()({
   'hardware.move-costs': '客户机继续运行，期间磁盘会变慢',
   'hardware.move-runs': 'PVE 只能移动已停止容器的卷。请先关机。',
   'hardware.move-tpm': 'PVE 只能移动已停止虚拟机的 TPM 状态。请先关机。',
+  'hardware.leaves-shared': '存储 {{storage}} 不是共享存储：{{node}} 故障后，客户机将无法在其他节点上启动',
   'hardware.move-same': '磁盘已在 {{storage}} 上',
   'hardware.not-moved': '{{disk}} 不在该存储上',
   'hardware.move-back': '移回 {{storage}}',

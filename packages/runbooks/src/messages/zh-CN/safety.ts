@@ -6,6 +6,8 @@ export const safety = translationOf<typeof english>()({
   'safety.problem-hidden': '一个你无权查看的问题与该操作有关，请联系管理员。',
   'safety.unchecked': '无法检查：{{rule}}',
   'safety.nearly-full': '存储 {{storage}} 仅剩 {{free}}% 可用',
+  'safety.fills-up': '加上此磁盘后，存储 {{storage}} 的使用率可达 {{filled}} %',
+  'safety.space-unchecked': '无法检查存储 {{storage}} 的剩余空间',
   'safety.pool-full':
     '存储 {{storage}} 的精简池仅剩 {{free}}% 可用，写满后其上所有客户机都会停止。至少需要 {{least}}%。',
   'safety.metadata-low': '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用',

@@ -61,7 +61,7 @@ export function problemsOf(view: ReaderView, touched: readonly TouchedObject[]):
   })
 }
 
-function storagesOfGuest({ poller }: ReaderView, vmid: string): TouchedObject[] {
+export function storagesOfGuest({ poller }: ReaderView, vmid: string): TouchedObject[] {
   const node = poller.clusterState().guests.get(vmid)?.node ?? ''
   return parseDisks(poller.gathered().inputs.guestConfigs.read.get(vmid)?.value.values ?? {}).flatMap(
     ({ storage, role }) =>

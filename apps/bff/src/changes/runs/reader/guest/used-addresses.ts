@@ -27,10 +27,19 @@ export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
       ...ofNodes.used,
       ...(entry === null || told.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
       ...addressesOfGuests(await readCurrentConfigs(deps.view)),
+      ...reportedAddresses(deps.view),
     ],
     unread: ofNodes.unread,
   }
 }
+
+const reportedAddresses = ({ poller, view }: ReaderView): UsedAddress[] =>
+  [...poller.clusterState().guests.values()].flatMap((row) =>
+    (view.access.row.guests(row)?.addresses ?? []).flatMap(({ text, toldAt }) => {
+      const address = toldAt === null ? null : normalizeAddress(text)
+      return address === null ? [] : [{ address, vmid: row.vmid, isReported: true as const }]
+    }),
+  )
 
 /** Addresses that PVE assigns: by cloud-init, and directly to containers. Templates never start. */
 const addressesOfGuests = (configs: GuestConfigs): UsedAddress[] =>

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../../../testing/steward.ts'
+import { fire, saveHourly } from '../../../schedules/testing.ts'
 import { cluster, openWorldOf, params, pressKey, type RunWorld } from '../../testing/world.ts'
 import { checkOf, failedChecksOf, nas, waitForProblem, thin } from './testing.ts'
 
@@ -42,6 +43,9 @@ describe('a thin pool whose metadata is full', () => {
         expect.stringContaining('metadata-full'),
       ])
     }
+    expect(await world.root.refusal('exportRun', { params, body: { ...snapshot, form: 'shell' } })).toMatchObject({
+      code: 'run-blocked',
+    })
     const reboot = await world.plan('guest-power', { vmid: 101, action: 'reboot' })
     expect(reboot.checks.filter(({ level }) => level !== 'ok')).toMatchObject([
       { level: 'warning', advisory: true, problem: { rule: 'thin-pool-metadata-filling' } },
@@ -49,6 +53,18 @@ describe('a thin pool whose metadata is full', () => {
     expect(failedChecksOf(await world.plan('guest-disk-move', { vmid: 101, disk: 'scsi0', storage: 'nas' }))).toEqual(
       [],
     )
+  })
+
+  test('is named in the plan of a snapshot schedule, and in its result', async () => {
+    await full()
+    const { id, plan } = await saveHourly(
+      world,
+      { kind: 'snapshot', guests: { vmids: [101] }, keepCount: 2, keepDays: null },
+      { inMinutes: 2 },
+    )
+    const rule = 'thin-pool-metadata-filling'
+    expect(plan.checks.map(({ problem }) => problem?.rule)).toContain(rule)
+    expect(await fire(world, id)).toMatchObject({ state: 'failed', says: { key: 'safety.problem', params: { rule } } })
   })
 
   test('blocks a user who may not read the pool, also while the problem is snoozed or ignored', async () => {
