@@ -26,7 +26,7 @@ const byToken = { user: 'steward@pve!job', actor: { kind: 'token', scope: 'power
 const removal = {
   runbook: 'guest-delete',
   input: { vmid: 101 },
-  facts: { guest: { vmid: 101, kind: 'qemu', node: 'alder' } },
+  facts: { guest: { vmid: 101, kind: 'qemu', node: 'alder' }, strayDisks: [] },
 }
 
 test.each([

@@ -18,6 +18,9 @@ export const nodeStatisticsStalled = defineRule({
   id: 'node-statistics-stalled',
   area: 'node',
   severity: 'warning',
+  effects: {
+    optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },
+  },
   needs: ['nodes', 'guests', 'storages'],
   wants: ['pvestatd', 'quorum'],
   settings: { standing: { unit: 'seconds', home: 30, production: 30, min: 30, max: 300 } },

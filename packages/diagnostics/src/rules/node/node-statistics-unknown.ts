@@ -10,6 +10,9 @@ export const nodeStatisticsUnknown = defineRule({
   id: 'node-statistics-unknown',
   area: 'node',
   severity: 'warning',
+  effects: {
+    optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },
+  },
   needs: ['nodes', 'guests', 'storages'],
   // After a node has created or joined a cluster or was started, its data is unknown until the first update.
   confirmSec: 30,

@@ -54,7 +54,9 @@ export function addressChecks({ used, strangers: unknownHosts, unread }: Address
   const listed = (isReported?: true) =>
     used.flatMap((use) => ('vmid' in use && use.isReported === isReported ? [`${use.address} (${use.vmid})`] : []))
   const ofGuests = new Set(listed())
-  const reported = listed(true).filter((text) => !ofGuests.has(text))
+  const reported = listed(true)
+    .filter((text) => !ofGuests.has(text))
+    .toSorted()
   const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
   return [
     ...(ofGuests.size > 0

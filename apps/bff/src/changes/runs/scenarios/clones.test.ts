@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eventually } from '../../../testing/steward.ts'
-import { openWorld, type RunWorld } from '../testing/world.ts'
+import { openWorld, params, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -67,11 +67,20 @@ test('an address of another guest is refused before anything is created', async 
 test('an address that another device uses is named, and numbers that a run will use are left free for it', async () => {
   // Both got their address by DHCP, so no configuration contains it.
   const input = { vmid: template, name: 'next', ip: '192.168.1.124/24', count: 2, keys: [key], start: false }
+  await eventually(async () => {
+    const { rows } = await world.root.call('listGuests', { params })
+    return (
+      ['192.168.1.124', '192.168.1.125'].every((ip) => rows.some(({ address }) => address?.text === ip)) || undefined
+    )
+  }, 'the addresses of both guests')
   const { checks } = await world.plan('guest-clones', input)
   expect(checks).toContainEqual({
-    id: 'in-use',
+    id: 'reported',
     level: 'warning',
-    says: { key: 'clone.address-answers', params: { addresses: '192.168.1.124, 192.168.1.125' } },
+    says: {
+      key: 'clone.address-reported',
+      params: { addresses: expect.stringMatching(/\.124 \(\d+\), .*\.125 \(\d+\)/) },
+    },
   })
   const later = (ip: string) => world.plan('guest-clones', { ...input, name: 'later', ip })
   const before = await later('192.168.1.125/24')

@@ -20,13 +20,18 @@ test('an accepted difference does not end the wait for a guest that may have bee
 })
 
 const vm = { vmid: 101, kind: 'qemu', node: 'alder', name: 'web', lock: null }
-const removal = { runbook: 'guest-delete', input: { vmid: 101 }, facts: { guest: vm, doomed: null }, viaSsh: [] }
+const removal = {
+  runbook: 'guest-delete',
+  input: { vmid: 101 },
+  facts: { guest: vm, doomed: null, strayDisks: [] },
+  viaSsh: [],
+}
 const warning = { id: 'backup', level: 'warning', says: say('check.no-backup') }
 const blocking = { id: 'off', level: 'block', says: say('delete.runs') }
 const passing = { id: 'lock', level: 'block', says: say('check.lock'), passes: true }
 const subject = { kind: 'guest', id: '101' }
 const usual = { hash: 'same', missing: [], checks: [], steps: [], subject, confirm: null, impact: { data: 'none' } }
-const moved = { readings: { guest: { ...vm, node: 'beech' }, doomed: null } }
+const moved = { readings: { guest: { ...vm, node: 'beech' }, doomed: null, strayDisks: [] } }
 const prepared = (plan = {}, more = {}) => ({
   plan: { ...usual, ...plan },
   input: removal.input,

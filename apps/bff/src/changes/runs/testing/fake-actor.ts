@@ -39,6 +39,7 @@ export function fakeActor(setUp: ActorSetUp): Actor {
   }
   const clusterView = {
     poller,
+    diagnosis: {},
     view: { rows: () => [], access: { row: { guests: () => (seesGuest ? guest : null) } } },
   }
   const cluster = {

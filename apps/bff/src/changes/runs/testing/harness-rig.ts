@@ -260,7 +260,12 @@ const shellOf =
     ssh
       ? { node, ...(await runOnNode(rig, node, command)) }
       : prints
-        ? { node: 'oak', status: 0, output: rig.hasRun ? prints.after : prints.before, digest: 'c'.repeat(64) }
+        ? {
+            node: node || (rig.simulator.nodes[0]?.name ?? ''),
+            status: 0,
+            output: rig.hasRun ? prints.after : prints.before,
+            digest: 'c'.repeat(64),
+          }
         : null
 
 export type WorldDump = {

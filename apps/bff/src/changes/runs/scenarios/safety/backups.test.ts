@@ -71,6 +71,7 @@ test('a removal names disks that no backup has, and keeps a file that another gu
     ],
   })
   await world.run('guest-backup', { vmid: 101, storage: 'nas' })
-  expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning backup.left-out'])
+  const plan = await world.plan('guest-delete', { vmid: 101 })
+  expect(failedChecksOf(plan), checkOf(plan, 'safety.problem')?.id).toEqual(['warning backup.left-out'])
   expect(failedChecksOf(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
 })

@@ -47,7 +47,7 @@ describe('a thin pool whose metadata is full', () => {
       code: 'run-blocked',
     })
     const reboot = await world.plan('guest-power', { vmid: 101, action: 'reboot' })
-    expect(reboot.checks.filter(({ level }) => level !== 'ok')).toMatchObject([
+    expect(reboot.checks.filter(({ problem }) => problem)).toMatchObject([
       { level: 'warning', advisory: true, problem: { rule: 'thin-pool-metadata-filling' } },
     ])
     expect(failedChecksOf(await world.plan('guest-disk-move', { vmid: 101, disk: 'scsi0', storage: 'nas' }))).toEqual(

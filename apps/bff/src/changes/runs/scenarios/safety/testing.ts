@@ -1,5 +1,5 @@
 import type { RunCheck, RunPlan, FindingRow } from '@steward/contracts'
-import { eventually } from '../../../../testing/steward.ts'
+import { passTime, eventually } from '../../../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../../testing/world.ts'
 
 export const gib = 1024 ** 3
@@ -16,7 +16,7 @@ export const checkOf = ({ checks }: RunPlan, key: string): RunCheck | undefined 
 /** Waits until a rule reports a problem. */
 export const waitForProblem = (world: RunWorld, rule: string): Promise<FindingRow> =>
   eventually(async () => {
-    world.steward.clock.jump(10)
+    await passTime(world, 10)
     const { rows } = await world.root.call('listFindings', { params })
     return rows.find((row) => row.rule === rule && row.state === 'open')
   }, rule)
