@@ -16,7 +16,7 @@ export type TaskResults = {
 const successesKept = 3
 
 /** A backup that a user has stopped did not fail. If it was due, it is missing. */
-const isCancelled = (text = ''): boolean => /received interrupt|interrupted by signal/.test(text)
+export const isCancelled = (text = ''): boolean => /received interrupt|interrupted by signal/.test(text)
 
 /** Joins the stored results with the tasks that PVE lists now. */
 export function collectTaskResults({

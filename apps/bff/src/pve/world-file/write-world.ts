@@ -5,6 +5,7 @@ import { emptyObservations } from '../diagnosis/observations.ts'
 import { ruleInputsOf, newInputCache } from '../diagnosis/rule-inputs.ts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import { createAnonymizer, type Anonymizer } from './anonymizer.ts'
+import { backupLogOf } from './backup-logs.ts'
 import { withoutEmptyValues, anonymizeGuest, type WorldEntry } from './guests.ts'
 import { keepIfKnown, anonymizeNode } from './nodes.ts'
 import { listOmittedData } from './omitted-data.ts'
@@ -85,7 +86,10 @@ export function exportAnonymizedWorld(
             ],
       ),
     ),
-    tasks: tasks.map((task) => anonymizeTask(task, { names, now })),
+    tasks: tasks.map((task) => ({
+      ...anonymizeTask(task, { names, now }),
+      ...backupLogOf(task, source.gathered(), names),
+    })),
     cut: cutOf(source, names),
   }
   const world = withoutEmptyValues(sections)
