@@ -33,7 +33,8 @@ export type ListedStorage = {
 export async function listBackupStorages(request: ListingRequest): Promise<ListedStorage[]> {
   const { store, cluster, clusterView, may, api } = request
   const { poller, view } = clusterView
-  const { storages } = poller.clusterState()
+  // PVE's order changes, while pages tell backups apart by node and volume.
+  const storages = new Map([...poller.clusterState().storages].toSorted(([a], [b]) => a.localeCompare(b)))
   const stored = await store.listings(cluster)
   const usable = backupStorages({ storages })
   const rows = [...storages.values()].filter(({ content }) => content.includes('backup'))
