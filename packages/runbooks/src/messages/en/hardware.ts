@@ -31,7 +31,7 @@ export const hardware = {
   'hardware.move-runs': 'PVE moves volumes of stopped containers only. Shut it down first.',
   'hardware.move-tpm': 'PVE moves the TPM state of stopped VMs only. Shut it down first.',
   'hardware.leaves-shared':
-    'Storage {{storage}} is not shared: if {{node}} fails, the guest can no longer be started on another node',
+    'Storage {{storage}} is not shared: if {{node}} is down, the guest can no longer be started on another node',
   'hardware.move-same': 'The disk is already on {{storage}}',
   'hardware.not-moved': '{{disk}} is not on that storage',
   'hardware.move-back': 'Move it back to {{storage}}',
