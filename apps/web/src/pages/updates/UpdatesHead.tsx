@@ -61,7 +61,8 @@ export function UpdatesHead(props: Props) {
   const offered = useOfferedRunbooks()
   const [isRefreshing, setRefreshing] = useState(false)
   const toCheck = guests.checkable.map(({ vmid }) => vmid)
-  const update = updateOf(props, t)
+  // Until both lists are read, "all" would leave out the nodes or the guests.
+  const update = isLoading ? null : updateOf(props, t)
 
   async function refresh() {
     const title = t('updates:refresh')

@@ -129,7 +129,7 @@ export function UpdatesTable(props: Props) {
     }),
   ]
   // The plans arrive one after another, and the sum of the first is not the total.
-  const isEstimating = queued.some(({ estimate, hasNoPlan }) => !estimate && !hasNoPlan)
+  const isEstimating = found.isLoading || queued.some(({ estimate, hasNoPlan }) => !estimate && !hasNoPlan)
   const total = isEstimating ? 0 : minutesOf(queued) + timeline.totalSec / 60
   const checkedAt = Math.min(...guests.waiting.flatMap(({ count }) => count?.at ?? []))
   const notes = [

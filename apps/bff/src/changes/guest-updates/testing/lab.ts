@@ -60,12 +60,17 @@ export async function turnOn({ root }: RunWorld, vmids: readonly number[], chang
 }
 
 /** An update takes minutes, so time passes in larger steps than for other runs. */
-export const untilRun = (world: RunWorld, id: number, isReached: (run: RunReply) => boolean): Promise<RunReply> =>
+export const untilRun = (
+  world: RunWorld,
+  id: number,
+  isReached: (run: RunReply) => boolean,
+  stepSec = 5,
+): Promise<RunReply> =>
   eventually(
     async () => {
       // A run that polls never becomes idle, so `passTime` would let it poll twenty times.
-      await world.simulator.advance(5)
-      world.steward.clock.jump(5)
+      await world.simulator.advance(stepSec)
+      world.steward.clock.jump(stepSec)
       await finishWork()
       const run = await world.read(id)
       return isReached(run) && run
@@ -75,7 +80,7 @@ export const untilRun = (world: RunWorld, id: number, isReached: (run: RunReply)
   )
 
 export const ended = (world: RunWorld, id: number): Promise<RunReply> =>
-  untilRun(world, id, ({ endedAt, state }) => endedAt !== null || state === 'needs-attention')
+  untilRun(world, id, ({ endedAt, state }) => endedAt !== null || state === 'needs-attention', 10)
 
 export const isAt = (step: string) => (run: RunReply) =>
   run.steps.some(({ id, state }) => id === step && state !== 'waiting')

@@ -113,11 +113,11 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
         )}
       </span>
       <span className="flex flex-wrap items-center gap-x-4 max-sm:basis-full">
+        <KeepButton backup={backup} variant="link" />
         <SingleFilesLink backup={backup} variant="link" />
         <WithRunStrings>
           <RestoreLinks backup={backup} guest={guest} />
         </WithRunStrings>
-        <KeepButton backup={backup} variant="link" />
         <span className="ms-auto">
           <BackupMenu backup={backup} />
         </span>
