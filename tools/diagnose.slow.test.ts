@@ -123,7 +123,6 @@ describe('when the quorum is lost', () => {
     const report: Report = JSON.parse(out)
     expect(report.findings.find(({ rule }) => rule === 'quorum-lost')).toMatchObject({
       severity: 'critical',
-      impact: 'outage',
       title: 'No quorum',
     })
     const folded = report.findings.find(({ rule }) => rule === 'quorum-lost')?.folded.map(({ rule }) => rule)

@@ -1,5 +1,9 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
+  {
+    version: '0.8.0',
+    keys: ['newPageChecks', 'newOutagesFirst', 'newJobResults', 'newPlanProblems', 'newUpdateChecks', 'newKeep'],
+  },
   { version: '0.7.1', keys: ['newFreshQuorum', 'newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'] },
   { version: '0.7.0', keys: ['newDamagedBackups', 'newFormerBackups', 'newIgnoredFields', 'newGuards'] },
   { version: '0.6.0', keys: ['newGuestUpdates'] },

@@ -14,6 +14,15 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newPageChecks:
+    'The web pages of guests are checked every minute. Some existing links need an administrator’s approval first.',
+  newOutagesFirst: 'Outages come first in the overview, and are also sent during quiet hours',
+  newJobResults:
+    'Each backup job is checked for each guest. A failed backup that you ignored may be reported once more.',
+  newPlanProblems: 'A plan shows the open problems of everything that it depends on',
+  newUpdateChecks:
+    'Guest updates also check addresses and web servers. Their snapshots, and scheduled ones, need 15 % free space.',
+  newKeep: 'Schedules wait for busy guests, and “Keep” saves a snapshot or backup from expiring',
   newFreshQuorum: 'A guest’s disks are not deleted if the cluster lost quorum seconds before',
   newPrivileges:
     'Auditors and API tokens only see addresses from guest agents, and the history of users, if PVE permits it',
