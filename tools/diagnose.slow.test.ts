@@ -162,6 +162,7 @@ describe('hostile text', () => {
       rule: 'node-offline',
       subject: { kind: 'node', id: hostile },
       severity: 'critical',
+      impact: 'outage',
       params: { node: hostile, guests: 1, missing: 1 },
       evidence: [{ what: hostile, value: hostile, call: hostile, readAt: null }],
       explains: [],

@@ -27,7 +27,7 @@ const repairs: readonly Repair[] = [
     ['leave-storage', 'share-ha-disks'],
     ['guest-disk-move', 'guest-disk-detach', 'guest-cd', 'replication-create'],
   ],
-  [['free-guest-disk', 'give-container-more', 'grow-cloud-disk'], ['guest-disk-grow']],
+  [['free-guest-disk', 'free-container-disk', 'grow-cloud-disk'], ['guest-disk-grow']],
   [['give-container-more', 'size-guest'], ['guest-config']],
   [['restart-service'], ['guest-power', 'guest-rescue', 'guest-web-page']],
   [['adjust-disk-options'], ['guest-disk-options']],

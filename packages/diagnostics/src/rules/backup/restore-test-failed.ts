@@ -19,6 +19,8 @@ export const restoreTestFailed = defineRule({
       return [
         {
           subject: guestSubject(guest),
+          // No other backup is known to be good.
+          ...(guest.lastBackup?.at === null && { severity: 'critical' as const }),
           params: { ...guestParams(guest), run, volume },
           evidence: [evidenceFrom(restoreTests, volume, reason)],
         },

@@ -1,6 +1,7 @@
 import { configEdited, frozen, guestRows, isContainer, isProtected, isTemplate, poolFull } from '../../testing/rows.ts'
 import { disk } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
+import { testWarnings } from '../../testing/step-tables.ts'
 import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
 
 const request = (input: object = {}): Situation => ({ input: { vmid: 101, ...input } })
@@ -63,4 +64,12 @@ testChecks('guest-put-back', request({ lines: { scsi0: null } }), [
   isProtected,
   ['the setting is back already', { config: { scsi0: null } }, 'put-back.same'],
   ['the setting cannot be written', { input: { lines: { 'lxc.idmap': 'u 0 0 1' } } }, 'put-back.none'],
+])
+
+testWarnings('guest-config', request({ memory: 8192 }), [
+  ['the node’s memory is not known', { alder: { memoryFree: null } }, 'config.memory-unchecked'],
+])
+
+testWarnings('guest-put-back', request({ lines: { ide2: 'local:iso/a.iso,media=cdrom' } }), [
+  ['the former image cannot be checked', { 'storage.findVolume': null }, 'power.item-unchecked'],
 ])

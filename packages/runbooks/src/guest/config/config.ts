@@ -237,7 +237,9 @@ const cpuSettingChecks = ({ wanted, cpusAfter }: ConfigReadings): RunCheck[] =>
  */
 function memoryCheck({ guest, wanted, memoryFree }: ConfigReadings): RunCheck[] {
   const memory = Number(configuredMemoryMib({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
-  if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
+  if (!guest || !(memory > guest.memory) || guest.status !== 'running') return []
+  if (memoryFree === null)
+    return [{ ...warn('memory', say('config.memory-unchecked', { node: guest.node })), unchecked: true }]
   return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
 }
 

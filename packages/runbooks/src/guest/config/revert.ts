@@ -35,6 +35,7 @@ import {
   type ConfigLineChanges,
 } from './config-change.ts'
 import { becomesUnused } from './drive-line.ts'
+import { deviceProblemChecks, uncheckedDevice } from './network-devices.ts'
 
 const Input = z.object({ vmid: Vmid, ...revertInputShape(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>
@@ -47,6 +48,8 @@ type Readings = ConfigReadings & {
   order: { from: string | null; to: string } | null
   isProtected: boolean | null
   isPrivileged: boolean | null
+  /** Former disks and images whose existence could not be checked. */
+  unchecked?: string[]
 }
 
 const book = configRunbookBase<Wanted>()
@@ -57,7 +60,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
   id: 'guest-put-back',
   input: Input,
   async read({ vmid, lines }, pve) {
-    const missing = await missingVolumes(vmid, lines, pve)
+    const { missing, unchecked } = await missingVolumes(vmid, lines, pve)
     let now: ConfigValues = {}
     let back = revertedLines({}, now)
     const readings = await readConfigChange(
@@ -75,6 +78,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
       ...readings,
       // The keys were checked against all that PVE's API sets, which is more than the forms change.
       impossible: [],
+      unchecked,
       left: Object.keys(back.left),
       obstacles: back.left,
       order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
@@ -92,6 +96,9 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
   title: ({ vmid }, { guest }) => say('put-back.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
     ...changedSince(input.replaced, readings),
+    ...deviceProblemChecks(
+      (readings.unchecked ?? []).map((volid) => uncheckedDevice(volid, volid, readings.guest?.node ?? '')),
+    ),
     ...(readings.guest ? [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)] : []),
     ...book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
   ],
@@ -131,19 +138,25 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
 })
 
 /** The keys whose former ISO image or disk has been deleted from its storage. */
-async function missingVolumes(vmid: number, lines: ConfigLineChanges, pve: PveReader): Promise<string[]> {
+async function missingVolumes(
+  vmid: number,
+  lines: ConfigLineChanges,
+  pve: PveReader,
+): Promise<Record<'missing' | 'unchecked', string[]>> {
   const disks = Object.entries(lines).flatMap(([key, line]) => (line && isDiskKey(key) ? [parseDisk(key, line)] : []))
   const guest = disks.length > 0 && (await pve.guest.find(vmid))
-  if (!guest) return []
+  if (!guest) return { missing: [], unchecked: [] }
   const now = linesAtNextStart(await pve.guest.config(guest))
   const missing: string[] = []
+  const unchecked: string[] = []
   for (const { key, role, storage, volume } of disks) {
     if (storage === null || role === 'cloudinit' || role === 'unused') continue
     if (parseDisk(key, now[key] ?? '').volume === volume) continue
     const found = await pve.storage.findVolume({ node: guest.node, storage, volid: volume })
     if (found === 'missing' || found === 'no-storage') missing.push(key)
+    if (found === null) unchecked.push(volume)
   }
-  return missing
+  return { missing, unchecked }
 }
 
 const hasWork = ({ wanted }: Readings): boolean => Object.keys(wanted).length > 0

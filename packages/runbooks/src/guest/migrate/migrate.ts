@@ -149,6 +149,9 @@ function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, 
     ...(refused.length === 0 ? [ok('target', say('migrate.target', { target: name }))] : refused),
     ...(target.maintenance ? [warn('maintenance', say('migrate.maintenance', { target: name }))] : []),
     ...(room ? [warn('memory', say('migrate.memory', { target: name }))] : []),
+    ...(guest.status === 'running' && target.memoryFree === null
+      ? [{ ...warn('memory', say('config.memory-unchecked', { node: name })), unchecked: true as const }]
+      : []),
     ...(older(target.version, own?.version) ? [warn('version', say('migrate.older', { target: name }))] : []),
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [warn('restart', say('migrate.lxc-restart'))] : []),
   ]

@@ -12,6 +12,7 @@ testCalls('guest-migrate', migration, [
 
 testWarnings('guest-migrate', migration, [
   ['a container restarts', { guest: { kind: 'lxc' } }, 'migrate.lxc-restart'],
+  ['the target’s memory is not known', { beech: { memoryFree: null } }, 'config.memory-unchecked'],
   ['the target lacks memory', { beech: { memoryFree: 0 } }, 'migrate.memory'],
 ])
 

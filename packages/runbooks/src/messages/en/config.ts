@@ -7,6 +7,7 @@ export const config = {
   'config.too-many-cores':
     'The VM will no longer start: it would have {{cores}} CPU cores, but {{node}} has only {{cpus}}',
   'config.memory-tight': 'Configured memory exceeds the free memory of {{node}}',
+  'config.memory-unchecked': 'Could not check the free memory of {{node}}',
   'config.cpu-host': 'With CPU type host, live migration only works between nodes with the same CPU',
   'config.may-wait': 'Some settings take effect only after the next shutdown and start',
   'config.not-of-it': 'No such option or disk: {{keys}}',

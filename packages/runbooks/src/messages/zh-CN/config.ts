@@ -9,6 +9,7 @@ export const config = translationOf<typeof english>()({
   'config.same': '已是该设置',
   'config.too-many-cores': '将无法再启动：{{cores}} 个 CPU 核心，{{node}} 只有 {{cpus}} 个',
   'config.memory-tight': '配置内存超过 {{node}} 的可用内存',
+  'config.memory-unchecked': '无法检查 {{node}} 的可用内存',
   'config.cpu-host': 'CPU 类型为 host 时，只能在 CPU 相同的节点之间在线迁移',
   'config.may-wait': '部分设置在下次关机并启动后才生效',
   'config.not-of-it': '没有这些选项或磁盘：{{keys}}',

@@ -40,6 +40,19 @@ test('a plan for many guests distinguishes guests that other runs use from those
   expect(judged({ busyWith: 7 }, {})).toMatchObject([{ level: 'ok' }])
 })
 
+test.each([
+  [20, []],
+  [21, ['power.batch-unchecked']],
+])('a start of %i guests names these checks as not made: %j', (length, expected) => {
+  const children = Array.from({ length }, (_, at) => {
+    const plan = planOf(100 + at, { effects: [{ kind: 'starts-guest', id: String(100 + at) }] })
+    return { plan, child: uncheckedRequest(plan) }
+  })
+  const whole = { book: findRunbook(batchRunbookId) as never, own: planOf(0, {}), input: {}, readings: null, atOnce: 4 }
+  const { checks } = planBatch(whole, children).plan
+  expect(checks.filter(({ unchecked }) => unchecked).map(({ says }) => says.key)).toEqual(expected)
+})
+
 test('backups of one node are made one by one, as PVE always does', () => {
   const batch = (...books: string[]) =>
     findRunbook(batchRunbookId)?.batch?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null)

@@ -47,6 +47,7 @@ export function planBatch(
     blocked
       ? { id: 'many', level: 'block', says: first && words.length < 2 ? canBeChanged : noneCan }
       : { id: 'many', level: 'ok', says: canBeChanged },
+    ...uncheckedStarts(children),
     ...children.flatMap(({ plan }) => troubles(plan)),
   ]
   const hash = createHash('sha256')
@@ -92,6 +93,15 @@ export function planBatch(
     hash,
   }
   return { plan, kept }
+}
+
+/** A large batch does not read each guest's configuration, and relies on the open problems instead. */
+function uncheckedStarts(children: readonly ChildPlan[]): RunCheck[] {
+  const starts = children.some(({ plan }) => plan.effects?.some(({ kind, id }) => kind === 'starts-guest' && id))
+  if (!starts || children.length <= smallBatchSize) return []
+  return [
+    { id: 'starts', level: 'warning', unchecked: true, says: say('power.batch-unchecked', { most: smallBatchSize }) },
+  ]
 }
 
 /** An ad-hoc batch omits the child runs for which this is false. */
