@@ -67,7 +67,7 @@ export const callEffects = {
   'POST /nodes/{node}/qemu/{vmid}/status/reset': withEffects([stops('restarts')], usesGuest),
   'POST /nodes/{node}/{kind}/{vmid}/status/suspend': withEffects([suspends], usesGuest),
   'POST /nodes/{node}/{kind}/{vmid}/snapshot': withEffects([takesSnapshot], usesGuest),
-  'PUT /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/config': withoutEffects('sets only notes', changesGuest),
+  'PUT /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/config': withoutEffects('sets only notes'),
   'DELETE /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}': withEffects([deletesSnapshot], usesGuest),
   'POST /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/rollback': withEffects(
     [rollsBack, ifSet('start', resumes)],
