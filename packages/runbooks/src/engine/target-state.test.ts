@@ -12,7 +12,7 @@ import { transition } from './transition.ts'
 type World = { guest: GuestNow | null; digest: string; by: string }
 const off: GuestNow = { ...guest, name: 'paper', vmid: 205, kind: 'lxc', status: 'stopped', qmp: null, uptime: 0 }
 const archive = 'vault:backup/vzdump-lxc-205-2026_12_01-00_00_00.tar.zst'
-const readings = { guest: off, quorate: true, self: false, stuck: null, newid: 300 }
+const readings = { guest: off, quorate: true, self: false, stuck: null, newid: 300, strayDisks: [] }
 const known = outputLookupFor({ steps: [] })
 const replacing = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, readings, known)
 const beside = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: false }, readings, known)
