@@ -56,6 +56,7 @@ export type RoundSchedule = {
 const urgentTurnMs = 1000
 const fewGuests = 100
 const manyTargets = 1000
+const heldBackRetryMs = 30_000
 const outOfTurnMs = 6000
 /** While no page is open, this many readings follow each other, because Steward wakes up less often. */
 const quietTurns = 10
@@ -67,6 +68,8 @@ type Entry = {
   /** When it was last read, if its interval alone decides when it is due. */
   readAtMs: number | null
   failures: number
+  /** Its call was not sent, because calls to the node were paused. */
+  wasHeldBack?: boolean
   due: string | undefined
 }
 
@@ -215,10 +218,13 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       }
       entry.failures += 1
       const refused = error instanceof PveError && (error.kind === 'forbidden' || error.kind === 'unauthorized')
+      entry.wasHeldBack = error instanceof CallPausedError
       // An urgent target is never read less often than usual: otherwise its return would be noticed late.
-      // Nor is a quick one that was held back because of another call, and so has not failed itself.
-      const isSoon = round.urgent || (!round.slow && error instanceof CallPausedError)
-      const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
+      // Nor is one that was held back because of another call, and so has not failed itself.
+      const backoff = (round.urgent || entry.wasHeldBack ? Math.min : Math.max)(every, backoffMs(entry.failures))
+      // Trying costs no request during the pause, but thousands of guests would take the turns of other nodes.
+      const again =
+        entry.wasHeldBack && !now.clusterState.guests.has(target.id) ? Math.min(backoff, heldBackRetryMs) : backoff
       settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
       // A single unreadable guest or node does not fail the whole section.
       if (round.section !== null && mostFail(round.section)) deps.onMostFailed(round.section, error)
@@ -240,9 +246,9 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         const key = keyOf(turn)
         // Wait for a request in flight and read again: its response may predate the change of interest.
         await inFlight.get(key)
-        const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
+        const { failures = 0, readAtMs = 0, wasHeldBack = false } = entryOf(turn) ?? {}
         // A target that fails keeps its back-off.
-        const isStale = failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs
+        const isStale = wasHeldBack || (failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs)
         await (inFlight.get(key) ?? (isStale && !now.signal.aborted ? read(turn) : undefined))
       }
     })
