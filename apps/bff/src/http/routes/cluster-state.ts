@@ -188,6 +188,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
           query: plainQuery(request.query),
           clock: deps.clock,
           catalog: cluster.clusterView(user)?.poller.gathered().backups,
+          readings: cluster.clusterView(user)?.poller.gathered().inputs,
           onAddress(vmid, devices) {
             const gathered = cluster.clusterView(user)?.poller.gathered()
             if (gathered) recordGuestAddresses(gathered, String(vmid), { devices, at: unixSeconds(deps.clock) })

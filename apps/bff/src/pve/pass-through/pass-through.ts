@@ -4,13 +4,19 @@ import { type GuestInterface, type PassThroughReplies, stripStoragePrefix } from
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
+import type { ReadingStore } from '../readers/reading-store.ts'
+import { withKnownSmart } from '../readers/sources/disks.ts'
 
 type Params = { node: string; kind: 'qemu' | 'lxc'; vmid: number; storage: string; upid: string }
 type Query = Record<string, string>
 type Read<Data> = (api: PveApi, params: Params, query: Query, context: ReadContext) => Promise<PveReply<Data>>
 /** Addresses that a user has just read from a guest are newer than those in the lists. */
 export type GuestAddressListener = (vmid: number, devices: readonly GuestInterface[]) => void
-type ReadContext = { onAddress: GuestAddressListener; catalog?: BackupCatalog | undefined }
+type ReadContext = {
+  onAddress: GuestAddressListener
+  catalog?: BackupCatalog | undefined
+  readings?: ReadingStore | undefined
+}
 
 const timeframe = (query: Query) => {
   const known = (['hour', 'day', 'week', 'month', 'year'] as const).find((name) => name === query['timeframe'])
@@ -66,7 +72,12 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   nodeConfig: (api, { node }) => api.call('nodeConfig', { node }),
   nodeServices: (api, { node }) => api.call('nodeServices', { node }),
   // Health and wear need the disks themselves to answer, so this slow call is made only on demand.
-  nodeDisks: (api, { node }, query) => api.call('nodeDisks', { node, skipsmart: query['skipsmart'] === '1' }),
+  async nodeDisks(api, { node }, query, { readings }) {
+    const skipsmart = query['skipsmart'] === '1'
+    const reply = await api.call('nodeDisks', { node, skipsmart })
+    const known = skipsmart ? readings?.nodeDisks.read.get(node)?.value : undefined
+    return known ? { ...reply, data: withKnownSmart(reply.data, known) } : reply
+  },
   nodeTemplates: (api, { node }) => api.call('nodeTemplates', { node }),
   nodeNetwork: (api, { node }, query) =>
     api.call('nodeNetwork', { node, type: query['type'] === 'any_bridge' ? 'any_bridge' : undefined }),

@@ -3,7 +3,7 @@ import { emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { recordReading } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { smartTemperatureOf, isWearoutUnreliable, smartPollTargets } from './disks.ts'
+import { smartTemperatureOf, isWearoutUnreliable, smartPollTargets, withKnownSmart } from './disks.ts'
 
 test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
   expect(smartTemperatureOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
@@ -57,4 +57,11 @@ test('hard disks are woken once a day, and no disk is asked while both rules are
   expect(askedAfter(6)).toEqual(['ssd'])
   expect(askedAfter(24, ['disk-worn'])).toEqual(['hdd', 'ssd'])
   expect(askedAfter(24, ['disk-worn', 'disk-health-failed'])).toEqual([])
+})
+
+test('a list without SMART values gets the known ones, except for a disk that has been replaced', () => {
+  const known = [{ devpath: '/dev/sda', serial: 'A', health: 'FAILED', wearout: 4 }]
+  const listed = (serial: string) => [{ devpath: '/dev/sda', serial, health: 'UNKNOWN', wearout: 'N/A' }]
+  expect(withKnownSmart(listed('A'), known)).toEqual(known)
+  expect(withKnownSmart(listed('B'), known)).toEqual(listed('B'))
 })

@@ -53,6 +53,13 @@ export async function readDisks(node: string, { api, signal }: RoundContext) {
 export const isWearoutUnreliable = ({ wearout }: Pick<NodeDisk, 'wearout'>, { attributes = [] }: Smart): boolean =>
   attributes.some(({ id, value }) => id?.trim() === '230' && value === Number(wearout))
 
+/** Fills a list that was read without SMART values with those that the rules have. */
+export const withKnownSmart = (listed: readonly NodeDisk[], known: readonly NodeDisk[]): NodeDisk[] =>
+  listed.map((disk) => {
+    const last = known.find(({ devpath, serial }) => devpath === disk.devpath && serial === disk.serial)
+    return last ? { ...disk, health: last.health, wearout: last.wearout } : disk
+  })
+
 const hasSmart = ({ health }: NodeDisk) => health !== undefined && health !== 'UNKNOWN'
 
 /** ATA disks have attributes 194 or 190, "34 (Min/Max 19/52)"; NVMe and SAS disks a line of text. */

@@ -138,7 +138,7 @@ export const node = {
   healthOk: 'passed',
   healthBad: 'failed',
   healthUnread: 'not checked',
-  healthUnreadWhy: 'SMART values are not loaded in this list, because that is slow and wakes sleeping disks',
+  healthUnreadWhy: 'SMART values are read once a day, because that wakes sleeping disks',
   wear: 'Wearout',
   wearLeft: '{{percent}} left',
   wearNone: 'N/A',

@@ -131,7 +131,7 @@ export const node = translationOf<typeof english>()({
   healthOk: '通过',
   healthBad: '失败',
   healthUnread: '未检查',
-  healthUnreadWhy: '列表中不加载 SMART 数据，因为耗时较长，还会唤醒休眠的磁盘',
+  healthUnreadWhy: 'SMART 数据每天只读取一次，因为读取会唤醒休眠的磁盘',
   wear: '磨损',
   wearLeft: '剩余 {{percent}}',
   wearNone: '无',
