@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
-import type { CollectionReply, FindingRow } from '@steward/contracts'
+import type { CollectionReply, FindingRow, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { resultWithMaximum, type Benchmark } from '../result.ts'
@@ -168,10 +168,31 @@ const serviceOutage: Benchmark = {
     }),
 }
 
+/** Lists the content of a shared storage that has just gone offline, and waits for the rows of all nodes. */
+const storageOutage: Benchmark = {
+  figures: ['notice.storage-seconds'],
+  run: () =>
+    withLab(async ({ simulator, steward }) => {
+      const { ask } = await openScheduleClient(steward)
+      const available = async () =>
+        (await ask<CollectionReply<StorageRow>>('/storages')).rows.filter(({ state }) => state === 'available')
+      const target = (await available()).find(({ shared }) => shared)
+      if (!target) throw new Error('the scenario has no shared storage')
+      const { node, storage } = target
+      await simulator.event('storage-offline', { storage })
+      const reply = await ask(`/pve/nodes/${node}/storage/${storage}/content`).catch(String)
+      if (!String(reply).includes('is not online')) throw new Error(`unexpected reply: ${JSON.stringify(reply)}`)
+      const from = performance.now()
+      while ((await available()).some((row) => row.storage === storage)) await wait(200)
+      return [resultWithMaximum('notice.storage-seconds', (performance.now() - from) / 1000, 10, 's')]
+    }),
+}
+
 export const detectionDelayBenchmarks: readonly Benchmark[] = [
   nodeOnPage,
   nodeInMetrics,
   guestState,
   hangingShutdown,
   serviceOutage,
+  storageOutage,
 ]

@@ -1,5 +1,6 @@
-import type { GuestAddress } from '@steward/contracts'
+import type { GuestAddress, GuestRow, StorageRow } from '@steward/contracts'
 import { applyGuestConditions, type GuestObservations } from './guest-conditions.ts'
+import { applyGuestObstacles, type GuestDependencies } from './guest-obstacles.ts'
 import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
 import { applyNewStorageGrace } from './new-storages.ts'
 import { buildNodeRows } from './nodes.ts'
@@ -17,6 +18,7 @@ import type {
   PveTask,
 } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
+import { applyStorageFaults, type StorageEvidence } from './storage-faults.ts'
 import { buildStorageRows } from './storages.ts'
 import { guestsWithFailedStart, trackUserStoppedGuests, buildTaskRows, withOlderFailedTasks } from './tasks.ts'
 
@@ -36,6 +38,8 @@ export type ClusterReadings = {
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
   extras?: GuestExtras
   observations?: GuestObservations
+  storageEvidenceOf?: (storage: StorageRow) => StorageEvidence
+  dependenciesOf?: (guest: GuestRow) => GuestDependencies | null
   /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
   reserved?: ReadonlyMap<string, number>
   /**
@@ -147,7 +151,6 @@ export function buildClusterState(
       failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),
   })
   const { now, observations } = readings
-  applyGuestConditions(guests.rows, { now, before: before.guests, tasks: listed.values(), observations })
   const { quorum, firstAt: loweredAt } = debounceLoweredVotes(
     deriveQuorumStatus({
       answers: readings.answers.map(dropStaleNodeView(presence)),
@@ -160,6 +163,15 @@ export function buildClusterState(
     buildStorageRows(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),
     { now: readings.now, before },
   )
+  applyStorageFaults(storages.rows, { now, before: before.storages, evidenceOf: readings.storageEvidenceOf })
+  applyGuestObstacles(guests.rows, {
+    before: before.guests,
+    storages: storages.rows,
+    quorum,
+    failedToStart,
+    dependenciesOf: readings.dependenciesOf,
+  })
+  applyGuestConditions(guests.rows, { now, before: before.guests, tasks: listed.values(), observations })
   return {
     guests: reuseUnchangedRows(before.guests, guests.rows),
     nodes: reuseUnchangedRows(before.nodes, nodes.rows),

@@ -196,6 +196,7 @@ function toGuest(
     pageCheck: null,
     frozen: false,
     beingChanged: false,
+    obstacle: null,
     downSince: null,
   }
 }

@@ -50,6 +50,7 @@ function toStorage(
             (node.state === 'unknown' || node.stalledSince) && before?.unknown !== 'read-failed'
             ? 'statistics-stalled'
             : 'read-failed',
+    fault: null,
     kind: raw.plugintype ?? before?.kind ?? null,
     // PVE lists the content types in random order: they are sorted, so that nothing seems to change.
     content: raw.content === undefined ? (before?.content ?? []) : raw.content.split(',').toSorted(),

@@ -7,6 +7,7 @@ export const upgradeGuestRow = (guest: GuestRow): GuestRow => ({
   pageCheck: guest.pageCheck ?? null,
   frozen: guest.frozen ?? false,
   beingChanged: guest.beingChanged ?? false,
+  obstacle: guest.obstacle ?? null,
   downSince: guest.downSince ?? null,
   webPage: guest.webPage ?? null,
   proposedWebPage: guest.proposedWebPage ?? null,

@@ -206,6 +206,8 @@ export type ThinPool = {
   vg: string
   lv_size?: number | undefined
   used?: number | undefined
+  /** `a`: active; `-`: inactive, and then its usage is reported as 0. */
+  lv_state?: string | undefined
   metadata_size?: number | undefined
   metadata_used?: number | undefined
 }

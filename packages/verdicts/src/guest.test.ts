@@ -1,7 +1,7 @@
 import type { GuestRow, PageCheck } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { guestVerdict } from './guest.ts'
+import { guestStartVerdict, guestVerdict } from './guest.ts'
 
 const page = (state: PageCheck['state']) => ({ pageCheck: { state, status: null, since: 1 } })
 const onDeadNode = { state: 'unknown', unknown: 'node-offline' } as const
@@ -11,6 +11,8 @@ test.each<[Partial<GuestRow>, string]>([
   [page('up'), 'works'],
   [page('never-reached'), 'works'],
   [page('down'), 'down web-page'],
+  [{ obstacle: 'storage-unusable' }, 'down storage'],
+  [{ obstacle: 'storage-unusable', ...page('up') }, 'works'],
   [page('starting'), 'changing'],
   [{ ...page('down'), beingChanged: true }, 'changing'],
   [{ beingChanged: true }, 'works'],
@@ -41,4 +43,17 @@ test('a guest is not down while its node may only be cut off', () => {
   expect(seenAs({ notAsked: 'not-yet' }).state).toBe('unknown')
   expect(seenAs({ notAsked: null, online: [guest.node] }).state).toBe('unknown')
   expect(seenAs({ notAsked: 'offline' })).toEqual({ state: 'down', reason: 'node-offline', since: 5 })
+})
+
+test.each<[Partial<GuestRow>, string]>([
+  [{}, 'possible'],
+  [{ lock: 'suspended' }, 'possible'],
+  [{ lock: 'backup', obstacle: 'start-failed' }, 'impossible locked'],
+  [{ obstacle: 'start-failed' }, 'doubtful start-failed'],
+  [{ obstacle: 'storage-gone' }, 'impossible storage-gone'],
+  [onDeadNode, 'impossible node-offline'],
+  [{ unknown: 'statistics-stalled' }, 'unknown'],
+])('the start of a stopped guest with %j is: %s', (values, expected) => {
+  const { state, reason } = guestStartVerdict(guestRow(100, { state: 'stopped', ...values }))
+  expect([state, reason].join(' ').trim()).toBe(expected)
 })

@@ -12,6 +12,7 @@ export type GuestDownReason =
   | 'guest-panicked'
   | 'frozen'
   | 'web-page'
+  | 'storage'
 
 /** `off`: on purpose. `changing`: it does not work because a task or run is working on it, or it is still booting. */
 export type GuestVerdict = Verdict<'works' | 'down' | 'off' | 'changing' | 'unknown', GuestDownReason>
@@ -30,6 +31,7 @@ export type GuestFacts = Pick<
   | 'beingChanged'
   | 'pageCheck'
   | 'downSince'
+  | 'obstacle'
 >
 type NodeViews = Pick<QuorumStatus, 'views'>
 
@@ -48,6 +50,7 @@ export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdic
     case 'running':
       if (guest.frozen) return down('frozen')
       if (guest.pageCheck?.state === 'down') return guest.beingChanged ? changing : down('web-page')
+      if (guest.obstacle === 'storage-unusable' && guest.pageCheck?.state !== 'up') return down('storage')
       return guest.pageCheck?.state === 'starting' ? changing : works
     case 'stopped':
       if (isOffOnPurpose(guest)) return off
@@ -68,6 +71,28 @@ export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdic
     case 'unknown':
       return unknown
   }
+}
+
+/** `doubtful`: its last start failed, for a reason that may have passed. */
+export type StartVerdict = Verdict<
+  'possible' | 'doubtful' | 'impossible' | 'unknown',
+  NonNullable<GuestRow['obstacle']> | 'node-offline' | 'locked'
+>
+
+/** Whether a guest that does not run could start, from what is already known. A plan reads PVE again. */
+export function guestStartVerdict(guest: GuestFacts): StartVerdict {
+  const { obstacle, lock } = guest
+  const verdict = (state: StartVerdict['state'], reason: StartVerdict['reason'] = null) => ({
+    state,
+    reason,
+    since: null,
+  })
+  if (guest.unknown === 'node-offline') return verdict('impossible', 'node-offline')
+  if (obstacle && obstacle !== 'start-failed') return verdict('impossible', obstacle)
+  if (guest.unknown !== null) return verdict('unknown')
+  // A start resumes a hibernated VM.
+  if (lock !== null && lock !== 'suspended') return verdict('impossible', 'locked')
+  return obstacle ? verdict('doubtful', obstacle) : verdict('possible')
 }
 
 const isOffOnPurpose = ({ offOnPurpose, ha, lock }: GuestFacts): boolean =>

@@ -1,5 +1,5 @@
 import type { GuestRow, UnknownReason } from '@steward/contracts'
-import { guestVerdict, type GuestFacts } from '@steward/verdicts'
+import { guestStartVerdict, guestVerdict, type GuestFacts } from '@steward/verdicts'
 import { formatPercent } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import type { StatusIconName, Tone } from '../ui/index.ts'
@@ -32,7 +32,11 @@ const drawn = {
 export const isInError = (guest: GuestRow): boolean =>
   guest.unknown === null &&
   !guest.template &&
-  (drawn[guest.state].tone === 'critical' || guest.frozen || guest.ha === 'error' || guest.ha === 'fence')
+  (drawn[guest.state].tone === 'critical' ||
+    guest.frozen ||
+    guestVerdict(guest).reason === 'storage' ||
+    guest.ha === 'error' ||
+    guest.ha === 'fence')
 
 /** Without data from inside the guest, PVE reports the memory of its process, which may be more than the guest has. */
 export function formatGuestMemory(share: number | null, t: T): string {
@@ -43,6 +47,12 @@ export function formatGuestMemory(share: number | null, t: T): string {
 /** The last known state of a guest whose current state is unknown; null if there is none. */
 function lastOf({ rawState }: Pick<GuestRow, 'rawState'>): 'running' | 'stopped' | 'paused' | null {
   return rawState === 'running' || rawState === 'stopped' || rawState === 'paused' ? rawState : null
+}
+
+/** A lock and an offline node have their own labels. */
+function obstacleLabel(guest: GuestFacts, t: T): string | null {
+  const { reason } = guestStartVerdict(guest)
+  return reason === null || reason === 'locked' || reason === 'node-offline' ? null : t(`facts:obstacle-${reason}`)
 }
 
 type Judged = GuestFacts & Pick<GuestRow, 'rawState'>
@@ -58,15 +68,17 @@ export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
   }
   if (guest.template) return { mark: 'template', tone: 'plain', word: t('facts:guestTemplate'), reason: null }
   const locked = guest.lock === null ? null : t('facts:guestLocked', { lock: guest.lock })
+  const obstacle = guest.state === 'stopped' ? obstacleLabel(guest, t) : null
   if (guest.state === 'stopped' && guest.offOnPurpose !== null) {
-    const reason = locked ?? t(`facts:off-${guest.offOnPurpose}`)
+    const reason = obstacle ?? locked ?? t(`facts:off-${guest.offOnPurpose}`)
     return { mark: 'off', tone: 'plain', word: t('facts:guestOffOnPurpose'), reason }
   }
   const verdict = guestVerdict(guest)
   if (verdict.reason === 'frozen') return { ...drawn['io-error'], word: t('facts:guestFrozen'), reason: locked }
+  if (verdict.reason === 'storage') return { ...drawn['io-error'], word: t('facts:guestStorageDown'), reason: locked }
   if (verdict.reason === 'web-page')
     return { mark: 'warn', tone: 'warn', word: t('facts:guestPageDown'), reason: locked }
   if (verdict.state === 'changing' && guest.state === 'running')
     return { mark: 'busy', tone, word, reason: locked ?? t('facts:guestPageStarting') }
-  return { mark, tone, word, reason: locked }
+  return { mark, tone, word, reason: obstacle ?? locked }
 }

@@ -27,6 +27,7 @@ const guest = {
   frozen: false,
   beingChanged: false,
   pageCheck: null,
+  obstacle: null,
   downSince: null,
   addresses: [],
   webPage: null,

@@ -111,6 +111,13 @@ export const GuestRow = z
     pageCheck: PageCheck.nullable().describe('null without a `webPage`.'),
     frozen: z.boolean().describe('PVE reports the VM as running, but its QEMU process does not answer.'),
     beingChanged: z.boolean().describe('A task or run that may interrupt the guest is working on it.'),
+    obstacle: z
+      .enum(['storage-unusable', 'storage-gone', 'bridge-missing', 'no-quorum', 'start-failed'])
+      .nullable()
+      .describe(
+        'What is known to keep a stopped guest from starting, apart from its lock and its node. A running guest ' +
+          'can only have `storage-unusable`. `storage-gone`: removed, disabled, or restricted to other nodes.',
+      ),
     downSince: z.number().nullable().describe('When its outage began; null without one, or if the start was not seen.'),
     proposedWebPage: z
       .string()
@@ -192,6 +199,17 @@ export const NodeRow = z.object({
 })
 export type NodeRow = z.infer<typeof NodeRow>
 
+export const StorageFault = z.object({
+  reason: z
+    .enum(['inactive', 'hangs', 'pool-inactive', 'pool-failed', 'data-full', 'metadata-full'])
+    .describe(
+      '`inactive`: PVE cannot open it. `pool-failed` is about ZFS; the other reasons of pools are about LVM-thin.',
+    ),
+  since: z.number().describe('When Steward first saw a fault.'),
+  error: z.string().nullable().describe("PVE's own message; untrusted input."),
+})
+export type StorageFault = z.infer<typeof StorageFault>
+
 export const StorageRow = z.object({
   id: z
     .string()
@@ -200,6 +218,7 @@ export const StorageRow = z.object({
   storage: z.string(),
   state: z.enum(['available', 'unknown']),
   unknown: UnknownReason.nullable(),
+  fault: StorageFault.nullable().describe('Why the node cannot use the storage, or cannot write to it.'),
   kind: z.string().nullable(),
   content: z.array(z.string()),
   shared: z.boolean(),

@@ -21,6 +21,7 @@ export const guestRow = (vmid: number, values: Partial<GuestRow> = {}): GuestRow
   pageCheck: null,
   frozen: false,
   beingChanged: false,
+  obstacle: null,
   downSince: null,
   lastBackup: null,
   address: null,

@@ -35,3 +35,28 @@ test.each([
   const subject = { kind: 'storage', id: 'alder/data' } as const
   expect(classifyAbsence(ruleOf('storage-filling'), { subject }, inputs)).toBe(expected)
 })
+
+test.each([
+  ['storage-unavailable', 'nas', 'alder, birch', 'gone'],
+  ['storage-unavailable', 'nas', 'birch', 'unchecked'],
+  ['storage-unavailable', 'removed', 'alder', 'obsolete'],
+  ['storage-full-soon', 'birch/data/growth', '', 'unchecked'],
+  ['storage-node-unknown', 'nas', 'birch', 'gone'],
+])('%s of %s on "%s" is no longer found while birch sends no metrics: %s', (rule, id, nodes, expected) => {
+  const storages = testReading([
+    storage('alder', 'nas', { shared: true }),
+    storage('birch', 'nas', { shared: true, unknown: 'statistics-stalled' }),
+    storage('birch', 'data', { unknown: 'statistics-stalled' }),
+  ])
+  const problem = { subject: { kind: 'storage', id }, params: { nodes } } as const
+  expect(classifyAbsence(ruleOf(rule), problem, inputsOf({ storages }))).toBe(expected)
+})
+
+test.each([
+  ['a', 'gone'],
+  ['-', 'unchecked'],
+])('a full thin pool that now reads as empty in state "%s": %s', (state, expected) => {
+  const nodeThinPools = keyedTestReadings({ alder: [{ vg: 'pve', lv: 'data', lv_state: state }] })
+  const subject = { kind: 'node', id: 'alder/pve-data' } as const
+  expect(classifyAbsence(ruleOf('thin-pool-metadata-filling'), { subject }, inputsOf({ nodeThinPools }))).toBe(expected)
+})

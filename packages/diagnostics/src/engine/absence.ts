@@ -1,20 +1,31 @@
-import type { FindingRow, GuestWithoutMetrics } from '@steward/contracts'
-import { guestVerdict } from '@steward/verdicts'
+import type { FindingRow, GuestWithoutMetrics, StorageRow } from '@steward/contracts'
+import { guestVerdict, storageVerdict } from '@steward/verdicts'
 import type { Absence, AnyRule } from './define-rule.ts'
 import { memoizeByObject } from './memoize.ts'
 import { isMissingInput, type RuleInput, type RuleInputs } from './rule-input.ts'
 
 const byId = memoizeByObject(({ value }: RuleInput['guests']) => new Map(value.map((guest) => [guest.id, guest])))
 
+const isMeasured = (row: StorageRow): boolean => ['usable', 'full'].includes(storageVerdict(row).state)
+
 /** Decides what it means that a rule has stopped reporting a problem. */
-export function classifyAbsence(rule: AnyRule, { subject }: Pick<FindingRow, 'subject'>, inputs: RuleInputs): Absence {
+export function classifyAbsence(
+  rule: AnyRule,
+  { subject, params }: Pick<FindingRow, 'subject'> & Partial<Pick<FindingRow, 'params'>>,
+  inputs: RuleInputs,
+): Absence {
   const { guests, storages } = inputs
   const [first = '', second = ''] = subject.id.split('/')
-  if (subject.kind === 'storage' && !isMissingInput(storages)) {
+  // A rule about a storage's settings sees them whatever its state.
+  if (subject.kind === 'storage' && rule.needs.includes('storages') && !isMissingInput(storages)) {
     const rows = storages.value.filter(
       ({ id, storage, shared }) => id === `${first}/${second}` || (shared && storage === first),
     )
-    if (rows.length > 0 && rows.every(({ state }) => state !== 'available')) return 'unchecked'
+    if (rows.length === 0) return 'obsolete'
+    // That one node reaches a shared storage says nothing about the nodes that had lost it.
+    const named = String(params?.['nodes'] ?? '').split(', ')
+    const affected = rows.filter(({ node }) => named.includes(node))
+    if (!(affected.length > 0 ? affected : rows).some(isMeasured)) return 'unchecked'
   }
   if (subject.kind !== 'guest' || isMissingInput(guests)) return rule.whenAbsent?.({ subject, inputs }) ?? 'gone'
   const guest = byId(guests).get(first)

@@ -1,4 +1,4 @@
-import type { ProblemSubject } from '../engine/define-rule.ts'
+import type { Absence, ProblemSubject } from '../engine/define-rule.ts'
 import { isMissingInput, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
 
 type Input = Pick<RuleInputs, 'storages' | 'storageConfig'>
@@ -27,6 +27,21 @@ export function storagesOnThinPool(
   // Without the storage configuration, the match is only certain if the node has one thin pool and one thin storage.
   const thin = input.storages.value.filter((row) => row.node === node && row.kind === 'lvmthin')
   return pools.length === 1 && thin.length === 1 ? thin.map(({ id }): ProblemSubject => ({ kind: 'storage', id })) : []
+}
+
+/** LVM reports an inactive pool as empty, and a pool often becomes inactive because it was full. */
+export function thinPoolAbsence({
+  subject,
+  inputs: { nodeThinPools },
+}: {
+  subject: ProblemSubject
+  inputs: RuleInputs
+}): Absence {
+  const [node = '', name] = subject.id.split('/')
+  const pools = isMissingInput(nodeThinPools) ? undefined : nodeThinPools.read.get(node)?.value
+  if (!pools) return 'unchecked'
+  const pool = pools.find(({ vg, lv }) => `${vg}-${lv}` === name)
+  return !pool ? 'obsolete' : pool.lv_state === '-' ? 'unchecked' : 'gone'
 }
 
 /** The storages of a node on this ZFS pool: its datasets, and directories below its default mount point. */

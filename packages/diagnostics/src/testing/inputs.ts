@@ -32,6 +32,7 @@ export const storage = (nodeName: string, name: string, values: Partial<StorageR
   node: nodeName,
   storage: name,
   state: 'available',
+  fault: null,
   unknown: null,
   kind: 'lvmthin',
   content: ['images', 'rootdir'],

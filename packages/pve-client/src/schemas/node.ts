@@ -129,6 +129,7 @@ export const ZfsPoolStatus = z.object({ errors: optionalKey(text), children: opt
 export const ThinPool = z.object({
   lv: text,
   vg: text,
+  lv_state: optionalKey(text),
   lv_size: optionalKey(numeric),
   used: optionalKey(numeric),
   metadata_size: optionalKey(numeric),

@@ -1,5 +1,6 @@
 import { brokenNames } from '../guest-system/state.ts'
-import { isRunning, type Guest } from '../world/guest.ts'
+import { allocatedDrives, isRunning, type Guest } from '../world/guest.ts'
+import { availableBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 /** Why a guest does not serve its users; null if it does. */
@@ -8,5 +9,14 @@ export function guestFaultOf(world: World, guest: Guest): string | null {
   if (!isRunning(guest)) return 'stopped'
   if (guest.state !== 'running') return guest.state
   if (guest.behaviour === 'frozen-qemu') return 'frozen'
-  return brokenNames(guest).length > 0 ? 'service' : null
+  if (brokenNames(guest).length > 0) return 'service'
+  return hasUnusableDisk(world, guest) ? 'storage' : null
 }
+
+const hasUnusableDisk = (world: World, guest: Guest): boolean =>
+  allocatedDrives(guest).some((drive) => {
+    const storage = world.storages.get(drive.storage ?? '')
+    if (!storage || drive.key.startsWith('unused')) return false
+    const isPoolFull = storage.type === 'lvmthin' && availableBytesOn(storage, guest.node) === 0
+    return storage.offlineOn.has(guest.node) || (isPoolFull && guest.type === 'lxc')
+  })

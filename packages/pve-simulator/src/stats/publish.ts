@@ -48,8 +48,14 @@ export function publishNodeMetrics(world: World, node: Node): void {
   const before = stuck ? node.heard.get(node.name) : undefined
   const storages = new Map<string, StorageMetrics>(before?.storages)
   for (const storage of stuck ? [] : world.storages.values()) {
-    if (isOnNode(storage, node.name) && !storage.disabled)
+    if (!isOnNode(storage, node.name) || storage.disabled) continue
+    const last = node.heard.get(node.name)?.storages.get(storage.id)
+    // pvestatd sends nothing for an inactive storage, so its last values stay until they expire.
+    if (storage.offlineOn.has(node.name) && last?.active && areMetricsFresh(world, last.at))
+      storages.set(storage.id, last)
+    else
       storages.set(storage.id, {
+        at: now,
         used: usedBytesOn(storage, node.name),
         total: totalBytesOn(storage, node.name),
         active: !storage.offlineOn.has(node.name),

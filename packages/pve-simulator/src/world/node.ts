@@ -23,6 +23,7 @@ export interface GuestMetrics {
 }
 
 export interface StorageMetrics {
+  readonly at: number
   readonly used: number
   readonly total: number
   readonly active: boolean

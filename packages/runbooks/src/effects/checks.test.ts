@@ -101,6 +101,7 @@ const oldMachine: Row = [
 ]
 
 testChecks('guest-disk-add', addDisk, [
+  ['PVE lists the storage, but cannot open it', { 'safety.storageError': 'not online' }, 'safety.storage-error'],
   ['the thin pool is 94.9 % full', { fast: { filled: 0.949 } }, null],
   ['the thin pool is 95.1 % full', { fast: { filled: 0.951 } }, 'safety.pool-full'],
   ['a full pool cannot be read again', { fast: { filled: 0.96 }, 'safety.usage': null }, 'safety.pool-full'],

@@ -34,6 +34,7 @@ export type CachedSafetyReadings = {
   storages: Awaited<ReturnType<PveReader['storage']['on']>>
   usage: Awaited<ReturnType<PveReader['safety']['usage']>>
   metadata: Awaited<ReturnType<PveReader['safety']['thinMetadata']>>
+  errors: string | null
   traits: Awaited<ReturnType<PveReader['safety']['storageTraits']>>
 }
 
@@ -42,6 +43,7 @@ export function createSafetyContext(pve: PveReader): SafetyContext {
     storages: new Map(),
     usage: new Map(),
     metadata: new Map(),
+    errors: new Map(),
     traits: new Map(),
   }
   return {

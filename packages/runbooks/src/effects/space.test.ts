@@ -13,6 +13,7 @@ async function checksOf(use: SpaceUse, { kind, filled, metadata = 0.2, sizes = [
     safety: {
       thinMetadata: async () => (metadata === null ? null : new Map([['store', metadata]])),
       usage: async () => null,
+      storageError: async () => null,
       problems: async () => ({ open: [], unchecked: [] }),
     },
   })

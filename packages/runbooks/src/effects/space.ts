@@ -39,6 +39,10 @@ export async function checkSpace(effect: TakesSpace, context: SafetyContext): Pr
   const { node, storage } = effect
   const { pve } = context
   const row = (await context.once('storages', node, () => pve.storage.on(node))).find((one) => one.storage === storage)
+  const error = row?.active
+    ? await context.once('errors', `${node}/${storage}`, () => pve.safety.storageError({ node, storage }))
+    : null
+  if (error) return { checks: [block(`open-${storage}`, say('safety.storage-error', { storage, node, error }))] }
   const result = await checkSpaceOn(row, effect, context)
   if (!row || result.checks.every(({ level }) => level !== 'block')) return result
   const now = (await context.once('usage', node, () => pve.safety.usage(node)))?.get(storage)

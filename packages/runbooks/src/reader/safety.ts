@@ -74,6 +74,8 @@ export type SafetyReader = {
   usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
   /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
   thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
+  /** PVE's reason why the node cannot open the storage now; null if it can, or was not asked. */
+  storageError(place: { node: string; storage: string }): Promise<string | null>
   /** The cluster's votes, counted again because the QDevice is rarely polled. `fresh`: throws if that fails. */
   votes(options?: { fresh: boolean }): Promise<VotesNow | null>
   ha(): Promise<HaNow | null>

@@ -207,6 +207,7 @@ function storageAnswers(situation: Situation): Answers {
       ]),
     ),
     'safety.usage': new Map(rows.map(({ storage, free, filled }) => [storage, { free: free ?? 0, filled }])),
+    'safety.storageError': null,
     'safety.thinMetadata': null,
   }
 }

@@ -1,4 +1,5 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import { storageVerdict } from '@steward/verdicts'
 import { clusterIdLabel, guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
 import { lazySamples, type Metric, type MetricSample } from './text-format.ts'
 
@@ -153,9 +154,11 @@ const ofNode = (node: NodeRow): Thing => ({
   startedAt: node.startedAt,
 })
 
+const storageUp = { usable: 1, full: 1, unusable: 0, unknown: null } as const
+
 const ofStorage = (storage: StorageRow): Thing => ({
   id: `storage/${storage.id}`,
-  up: storage.state === 'available' ? 1 : isAway(storage) ? 0 : null,
+  up: storageUp[storageVerdict(storage).state],
   disk: storage.max,
   diskUsed: storage.used,
   memory: null,
@@ -164,7 +167,3 @@ const ofStorage = (storage: StorageRow): Thing => ({
   cpus: null,
   startedAt: null,
 })
-
-/** A storage counts as down only if PVE could not reach it or its node is off; otherwise its state is unknown. */
-const isAway = ({ unknown }: StorageRow) =>
-  unknown === 'read-failed' || unknown === 'node-offline' || unknown === 'node-silent'

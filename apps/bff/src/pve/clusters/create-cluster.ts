@@ -26,7 +26,7 @@ import type { PageMonitor } from '../web-pages/monitor.ts'
 import { guestPageId } from '../web-pages/targets.ts'
 import type { Cluster } from './cluster.ts'
 import { describeConnection, connectionState } from './connection-status.ts'
-import { pollingRequestPurpose, retryRecoveredNodes, divideTransport } from './divide-requests.ts'
+import { pollingRequestPurpose, retryRecoveredNodes, withFailureReports, divideTransport } from './divide-requests.ts'
 import { createGuestIdentities } from './guest-identities.ts'
 import { createNewObjectTracker } from './new-objects.ts'
 import { createPollers } from './pollers.ts'
@@ -80,7 +80,10 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         .saveHangs(id, hangs)
         .catch((error: unknown) => log.error({ err: error }, 'hung calls could not be saved')),
   })
-  const divided = divideTransport(transport, guard)
+  const reporting = withFailureReports(transport, (failure) => {
+    for (const poller of pollers.all()) poller.noteFailure(failure)
+  })
+  const divided = divideTransport(reporting, guard)
   const userAccess = new Map<string, UserAccess>()
   const newObjects = createNewObjectTracker()
   const joined = () => deps.joined(record)

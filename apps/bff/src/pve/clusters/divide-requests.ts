@@ -7,6 +7,7 @@ import {
 } from '@steward/pve-client'
 import PQueue from 'p-queue'
 import type { HangGuard, NodeLifeSigns } from '../readers/scheduler/hang-guard.ts'
+import type { NodeFailure } from '../readers/storages/checks.ts'
 
 /** The purpose under which Steward's own requests are counted. */
 export const pollingRequestPurpose = 'reading'
@@ -68,6 +69,17 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
 /** Adds a timeout to a quick read. Slow calls and writes may take as long as PVE itself allows. */
 const within = (limitMs: number, request: TransportRequest): TransportRequest =>
   request.reading && !request.slow && request.answerMs === undefined ? { ...request, answerMs: limitMs } : request
+
+/** Reports every error that a node returns, whoever has sent the call. */
+export const withFailureReports = (transport: PveTransport, report: (failure: NodeFailure) => void): PveTransport => ({
+  ...transport,
+  async send(request) {
+    const reply = await transport.send(request)
+    if (request.node !== null && reply.status === 500)
+      report({ node: request.node, text: `${reply.reason} ${request.path}` })
+    return reply
+  },
+})
 
 type Way = { transport: PveTransport; guard: HangGuard; own: boolean }
 

@@ -53,8 +53,10 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
     ...emptyClusterState,
     guests: byId(guests.map(upgradeGuestRow)),
     nodes: byId(nodes),
-    // Earlier releases did not store `free`.
-    storages: byId(storages.map((storage) => ({ ...storage, free: storage.free ?? null }))),
+    // Earlier releases did not store `free` and `fault`.
+    storages: byId(
+      storages.map((storage) => ({ ...storage, free: storage.free ?? null, fault: storage.fault ?? null })),
+    ),
     tasks: byId(tasks),
     memory: {
       ...emptyClusterState.memory,

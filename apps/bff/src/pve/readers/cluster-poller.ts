@@ -18,9 +18,13 @@ import { createRoundSchedule, type RoundSchedule } from './scheduler/round-sched
 import { createSectionStates } from './scheduler/section-states.ts'
 import { sectionReaders } from './section-readers.ts'
 import { createPowerTaskWatcher } from './sources/power-tasks.ts'
+import type { NodeFailure } from './storages/checks.ts'
+import { doubtedStorageRound, quietStorageRound } from './storages/rounds.ts'
 
 /** Seconds between two checks for due readings. */
 const roundPauseSec = { watched: 0.4, idle: 1, calm: idleIntervalMs / 1000 }
+/** These rebuild the cluster state themselves, and only if they have news. */
+const storageRounds = new Set([doubtedStorageRound.id, quietStorageRound.id])
 const hurriedPauseMs = 50
 /** How often to check for a due list, or for updates that a user is waiting for. */
 const pollSec = { watched: 0.5, idle: 1, calm: idleIntervalMs / 1000 }
@@ -69,6 +73,8 @@ export type ClusterPoller = {
   /** Resolves when PVE's guests and tasks have been read again, or the attempt has failed. */
   listsNow(): Promise<void>
   readNow: RoundSchedule['readNow']
+  /** A call has just failed. If a storage may be the cause, it is probed at once. */
+  noteFailure(failure: NodeFailure): void
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
   /** Another guest has this VMID now: everything about it is read again. */
@@ -104,6 +110,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const confirmedGuests = createConfirmedGuestStates(() => clock.monotonic())
   if (deps.restored) {
     sections.of('resources').readAt = deps.restored.readAt
+    gathered.storageChecks.restore(deps.restored.clusterState.storages.values())
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
     for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
   }
@@ -150,7 +157,8 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       if (section !== null) Object.assign(sections.of(section), { readAt: nowSec(), error: null, failures: 0 })
       if (section === 'history') deps.onHistory()
       else if (id === lostNodeViewRound.id) showNow()
-      else lists.noteNews({ of: section === 'diagnosis' ? 'rules' : 'clusterState', canWait: true })
+      else if (!storageRounds.has(id))
+        lists.noteNews({ of: section === 'diagnosis' ? 'rules' : 'clusterState', canWait: true })
     },
     onMostFailed: (section, error) => noteError(sections.of(section), error, nowSec()),
   })
@@ -286,6 +294,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
         pollNow()
       }),
     readNow: schedule.readNow,
+    noteFailure(failure) {
+      if (gathered.storageChecks.noteFailure(failure)) endPauses()
+    },
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
       forgetGuestReadings(gathered.inputs, vmid)

@@ -55,6 +55,7 @@ export function createLiveState({ clock, transport, sections, gathered, main, be
     resources: ClusterReadings['resources'],
     rests?: (row: PveResource) => boolean,
   ) {
+    gathered.storageChecks.follow(readings)
     const guestsBefore = clusterState.guests
     const answers = collectNodeViews(main(), { clusterState, answers: gathered.answers, known: endpoints() })
     clusterState = buildClusterState({ ...readings, resources, answers }, clusterState, { rests })

@@ -1,10 +1,12 @@
 import type { SectionStatus } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
 import type { NodeClusterView, ClusterReadings } from '@steward/cluster-state'
+import { dependenciesOf } from './guest-dependencies.ts'
 import type { RoundResults } from './round-results.ts'
 import type { brokenServiceOf } from './rounds/view-rounds.ts'
 import type { RoundContext } from './scheduler/round.ts'
 import { createReachabilityProbe, nodesThatResponded } from './sources/node-views.ts'
+import { storageEvidenceOf } from './storages/evidence.ts'
 
 export const emptyReadings = (gathered: RoundResults): ClusterReadings => ({
   now: 0,
@@ -19,6 +21,8 @@ export const emptyReadings = (gathered: RoundResults): ClusterReadings => ({
   guestConfigs: gathered.guestConfigs,
   reportedAddresses: gathered.reportedAddresses,
   reserved: gathered.reserved,
+  storageEvidenceOf: (storage) => storageEvidenceOf(storage, gathered),
+  dependenciesOf: (guest) => dependenciesOf(guest, gathered.inputs),
   failures: gathered.failures,
 })
 

@@ -6,6 +6,7 @@ import type { BackupTaskRecord } from '../../data/store/tables/backup-history.ts
 import type { ObservedJob } from '../backup-results/due-times.ts'
 import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../backup-catalog/catalog.ts'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
+import { createStorageChecks, type StorageChecks } from './storages/checks.ts'
 
 /** Lists that are read only for the settings history, by call name. */
 export type VersionedLists = {
@@ -71,6 +72,7 @@ export type RoundResults = {
   backups: BackupCatalog
   /** Complete lists of backups by storage, until the backup history has stored them. */
   backupListings: Map<string, { listedAt: number; backups: readonly GuestBackup[] }>
+  storageChecks: StorageChecks
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
@@ -118,6 +120,7 @@ export const emptyRoundResults = (
   guestSince: sources.guestSince ?? (() => 0),
   nowSec: sources.nowSec ?? (() => 0),
   backupListings: new Map(),
+  storageChecks: createStorageChecks(sources.nowSec ?? (() => 0)),
   reserved: new Map(),
   failures: new Map(),
   answers: new Map(),

@@ -23,7 +23,8 @@ const bootSec = 120
 
 function modeOf(guests: readonly (GuestRow | undefined)[], now: number): PageTarget['mode'] {
   const runs = (guest: GuestRow | undefined): guest is GuestRow =>
-    guest !== undefined && guestVerdict({ ...guest, pageCheck: null }).state === 'works'
+    guest !== undefined &&
+    guestVerdict({ ...guest, pageCheck: { state: 'up', status: null, since: null } }).state === 'works'
   if (!guests.every(runs)) return 'paused'
   const isExcused = guests.some(({ beingChanged, startedAt }) => beingChanged || now - (startedAt ?? 0) < bootSec)
   return isExcused ? 'excused' : 'checked'

@@ -1,5 +1,5 @@
 import type { FindingRow, GuestRow } from '@steward/contracts'
-import { guestVerdict } from '@steward/verdicts'
+import { guestVerdict, storageVerdict } from '@steward/verdicts'
 import { cluster, params } from '../../changes/runs/testing/world.ts'
 import { board, type Lab } from './lab.ts'
 import type { Mismatch, Truth } from './truth.ts'
@@ -9,7 +9,8 @@ const delays: Readonly<Record<string, { shown: number; problem: number }>> = {
   service: { shown: 200, problem: 200 },
   stopped: { shown: 60, problem: 720 },
   frozen: { shown: 300, problem: 420 },
-  offline: { shown: 330, problem: 420 },
+  offline: { shown: 180, problem: 180 },
+  storage: { shown: 180, problem: 180 },
   job: { shown: 900, problem: 900 },
 }
 const delayOf = (fault: string) => delays[fault] ?? { shown: 60, problem: 120 }
@@ -102,11 +103,24 @@ function ofGuest({ vmid, name, node, fault }: Truth['guests'][number], claims: C
     names(problem, 'guest', vmid) ||
     names(problem, 'steward', vmid) ||
     names(problem, 'node', node) ||
+    (fault === 'storage' && problem.area === 'storage') ||
     problem.rule.startsWith('quorum-')
+  // A guest whose web page still answers works for its users.
+  if (fault === 'storage' && claims.guests.some((row) => row.vmid === vmid && row.pageCheck?.state === 'up'))
+    return found
   if (fault !== null)
     return [
       ...found,
-      ...falseAllClears({ name, fault, views, isAbout, alarm: RegExp(`${name}|${vmid}|${node}|quorum`) }, claims),
+      ...falseAllClears(
+        {
+          name,
+          fault,
+          views,
+          isAbout,
+          alarm: RegExp(`${name}|${vmid}|${node}|quorum${fault === 'storage' ? '|[Ss]torage' : ''}`),
+        },
+        claims,
+      ),
     ]
   if (claims.tiles.some((tile) => tile.name === String(vmid) && tile.state === 'broken'))
     found.push({ text: `${name} works, but its tile is red`, toleratedSec: recoverySec })
@@ -126,7 +140,7 @@ function ofNode({ name, fault }: Truth['nodes'][number], claims: Claims): Mismat
 
 function ofStorage({ name, fault }: Truth['storages'][number], claims: Claims): Mismatch[] {
   if (fault === null) return []
-  const usable = claims.storages.filter((row) => row.storage === name && row.state === 'available')
+  const usable = claims.storages.filter((row) => row.storage === name && storageVerdict(row).state === 'usable')
   const views = { 'the list': usable.some(({ used, max }) => (used ?? 0) < (max ?? 0) * 0.99) }
   const isAbout = (problem: FindingRow) => names(problem, 'storage', name)
   return falseAllClears({ name, fault, views, isAbout, alarm: RegExp(name) }, claims)

@@ -29,7 +29,7 @@ export const faults = {
   'kernel panics': inGuest('guest-set', vms, { state: 'guest-panicked' }),
   'QEMU freezes': inGuest('guest-set', vms, { behaviour: 'frozen-qemu' }),
   'node loses power': event('node-power-off', 'node', nodes),
-  'storage goes offline': event('storage-offline', 'storage', ['nas', 'offsite']),
+  'storage goes offline': event('storage-offline', 'storage', ['nas', 'offsite', 'local-lvm']),
   'storage fills up': event('storage-fill', 'storage', ['nas', 'offsite', 'local-lvm'], { percent: 100 }),
   async 'node is cut off'({ world }, random) {
     const node = random.one(nodes)

@@ -1,4 +1,5 @@
 import type { BoardTile, GuestRow, TileAction, TileView } from '@steward/contracts'
+import { guestStartVerdict } from '@steward/verdicts'
 import type { RunRecord } from '@steward/runbooks'
 import type { RunService } from '../../changes/runs/service.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
@@ -45,7 +46,8 @@ const isOn = ({ state }: GuestRow) => state === 'running' || state === 'paused'
 /** The call for a guest in its current state; null: none. A restart also starts guests that are off. */
 function powerFor(action: TileAction, guest: GuestRow): 'start' | 'reboot' | 'shutdown' | null {
   if (guest.unknown !== null || guest.template) return null
-  if (guest.state === 'stopped') return action === 'shutdown' ? null : 'start'
+  if (guest.state === 'stopped')
+    return action === 'shutdown' || guestStartVerdict(guest).state === 'impossible' ? null : 'start'
   // Never shut down Steward's own guest: nothing on the board could start it again.
   if (!isOn(guest) || (action === 'shutdown' && guest.runsSteward)) return null
   return action === 'start' ? null : action === 'restart' ? 'reboot' : 'shutdown'

@@ -1,5 +1,5 @@
 import type { BoardTile, PageCheck, RunImpact, TileState, TileSubject } from '@steward/contracts'
-import { guestVerdict, type GuestVerdict } from '@steward/verdicts'
+import { guestVerdict, storageVerdict, type GuestVerdict } from '@steward/verdicts'
 import {
   ownerOfTileUrl,
   tilePageId,
@@ -37,10 +37,11 @@ export function tileStateOf(tile: WatchedTile, question: Question): TileState {
   return isCaredFor && state !== 'works' ? 'cared-for' : state
 }
 
-/** When the earliest outage of a tile's guests and URLs began; null if that is not known. */
+/** When the earliest outage of a tile's guests, storages and URLs began; null if that is not known. */
 export function tileOutageStartOf({ id, watches }: WatchedTile, { seen, pageCheckOf }: Question): number | null {
   const times = watches.flatMap((subject) => {
     if (subject.kind === 'guest') return seen(subject.cluster)?.guests.get(subject.id)?.downSince ?? []
+    if (subject.kind === 'storage') return seen(subject.cluster)?.storages.get(subject.id)?.fault?.since ?? []
     if (subject.kind !== 'url') return []
     if (subject.pageOf) return seen(subject.pageOf.cluster)?.guests.get(subject.pageOf.vmid)?.downSince ?? []
     const { state, since } = pageCheckOf(tilePageId(id, subject))
@@ -68,6 +69,7 @@ const byGuestVerdict: Record<GuestVerdict['state'], TileState> = {
   changing: 'cared-for',
   unknown: 'unknown',
 }
+const byStorageVerdict = { usable: 'works', full: 'broken', unusable: 'broken', unknown: 'unknown' } as const
 const byPageState: Partial<Record<PageCheck['state'], TileState>> = {
   up: 'works',
   down: 'broken',
@@ -117,5 +119,6 @@ function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster:
     const state = nodes.get(id)?.state ?? 'unknown'
     return state === 'unknown' ? 'unknown' : state === 'online' ? 'works' : 'broken'
   }
-  return storages.get(id)?.state === 'available' ? 'works' : 'unknown'
+  const storage = storages.get(id)
+  return storage ? byStorageVerdict[storageVerdict(storage).state] : 'unknown'
 }

@@ -1,4 +1,5 @@
 import { type BackupTally, type ClusterSummary, type QuorumStatus, tallyBackups } from '@steward/contracts'
+import { hasStorageFailed } from '@steward/verdicts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import {
@@ -163,7 +164,8 @@ function StorageAnswer({
 }) {
   const t = useT()
   const cluster = useClusterId()
-  const { meter } = useFindingsBySubject()
+  const findings = useFindingsBySubject()
+  const { meter } = findings
   // A node without data must not hide that another node can use the same storage.
   const all = mergeSharedStorages(
     clusterData.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)),
@@ -175,8 +177,13 @@ function StorageAnswer({
     : known.find(({ storage, nodes }) => nodes.some((node) => `${node}/${storage}` === forecast?.id))
   const storage = growing ?? known[0]
   const unknown = [...new Set(all.filter((one) => one.unknown !== null).map((one) => one.storage))]
-  const text = summarizeStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
-  const fraction = text.tone === 'unknown' ? null : (storage?.fraction ?? null)
+  // A backup server that is off between its jobs is only a notice.
+  const failedRows = clusterData.storages.filter(
+    (row) => hasStorageFailed(row) && findings.storage(row).some(({ severity }) => severity !== 'notice'),
+  )
+  const failed = [...new Set(failedRows.map((row) => row.storage))]
+  const text = summarizeStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown, failed })
+  const fraction = text.tone === 'unknown' || failed.length > 0 ? null : (storage?.fraction ?? null)
   return (
     <Answer label={t('overview:storage')} link={paths.storages(cluster)} text={text}>
       <Meter

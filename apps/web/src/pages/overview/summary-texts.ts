@@ -74,9 +74,13 @@ type StorageAnswer = {
   days: number | null
   /** The names of storages whose usage is not known. */
   unknown: readonly string[]
+  /** The names of storages that some node cannot use. */
+  failed?: readonly string[]
 }
 
-export function summarizeStorage(t: T, { storage, tone, days, unknown }: StorageAnswer): SummaryText {
+export function summarizeStorage(t: T, { storage, tone, days, unknown, failed = [] }: StorageAnswer): SummaryText {
+  if (failed.length > 0)
+    return { value: t('overview:storageFailed'), note: formatNameList(t, failed), tone: 'critical' }
   const missing = t('overview:storageUnknown', { names: formatNameList(t, unknown) })
   if (!storage || (!tone && unknown.length > 0)) return unknownSummary(t, missing)
   const params = {

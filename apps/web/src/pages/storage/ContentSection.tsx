@@ -3,13 +3,14 @@ import type { StorageVolume } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pveQuery } from '../../api/index.ts'
-import { NodeQueryBoundary, useClusterId, useGuests, unknownReasonLabel } from '../../cluster/index.ts'
+import { NodeQueryBoundary, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, sanitizeInlineName, Notice, Section } from '../../ui/index.ts'
 import { volumeOwnerOf } from './content.ts'
 import { ContentTable } from './ContentTable.tsx'
 import { GuestTotals } from './GuestTotals.tsx'
+import { storageStateLabel } from './labels.ts'
 import { storageAuditPermission } from './StorageChart.tsx'
 
 /**
@@ -33,7 +34,7 @@ export function ContentSection({ row }: { row: StorageRow }) {
         <div className="grid content-start gap-4">
           <p className="text-sm text-ink-2 max-w-[68ch]">{t('storage:askWhy')}</p>
           {row.unknown !== null && (
-            <Notice tone="warn">{t('storage:askUnknown', { why: unknownReasonLabel(row.unknown, t) })}</Notice>
+            <Notice tone="warn">{t('storage:askUnknown', { why: storageStateLabel(row, t) })}</Notice>
           )}
           <div className="flex flex-wrap items-center gap-2">
             <Button onClick={() => setAsked(true)}>{t('storage:ask')}</Button>

@@ -28,16 +28,16 @@ import {
   PageTabs,
   UntrustedText,
   Section,
-  StatusLabel,
   TabRows,
   toneTextClasses,
   UnknownValue,
 } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
-import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './labels.ts'
+import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
 import { StorageChart } from './StorageChart.tsx'
 import { StorageSettings } from './StorageSettings.tsx'
+import { StorageState } from './StorageState.tsx'
 import { StorageStatusByNode } from './StorageStatusByNode.tsx'
 import { UploadSection } from './UploadSection.tsx'
 
@@ -131,13 +131,7 @@ function Head({ row }: { row: StorageRow }) {
       </Crumbs>
       <ObjectHead
         name={row.storage}
-        state={
-          row.unknown === null ? (
-            <StatusLabel mark="run">{t('storage:isAvailable')}</StatusLabel>
-          ) : (
-            <UnknownValue why={`${t('facts:storageUnknown')}: ${unknownReasonLabel(row.unknown, t)}`} />
-          )
-        }
+        state={<StorageState row={row} />}
         actions={<StorageActions storage={row} />}
         values={[
           {
@@ -185,7 +179,9 @@ function Fill({ row, fraction }: FillProps) {
               {reserved > (row.max ?? 0) / 100 && <> · {t('storage:reserved', { size: formatSize(reserved) })}</>}
             </p>
           ) : (
-            <UnknownValue why={unknownReasonLabel(row.unknown ?? 'not-read-yet', t)} />
+            <UnknownValue
+              why={row.unknown === null ? unknownReasonLabel('not-read-yet', t) : storageStateLabel(row, t)}
+            />
           )}
           {tone && fraction !== null && (
             <p className="text-sm text-warn" title={formatPercent(fraction)}>

@@ -2,7 +2,7 @@ import type { StorageRow } from '@steward/contracts'
 import { usableCapacityOf, usageRatio } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { type FindingsBySubject, useClusterId, useFindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
+import { type FindingsBySubject, useClusterId, useFindingsBySubject } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -14,9 +14,8 @@ import {
   UntrustedText,
   Section,
   sortRows,
-  StatusLabel,
-  UnknownValue,
 } from '../../ui/index.ts'
+import { StorageState } from './StorageState.tsx'
 
 /** Which nodes see a storage of this name, and how each sees it. */
 export function StorageStatusByNode({ row, views }: { row: StorageRow; views: readonly StorageRow[] }) {
@@ -63,12 +62,7 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     head: t('storage:view'),
     onPhone: 'beside',
     width: '17rem',
-    cell: ({ unknown }) =>
-      unknown === null ? (
-        <StatusLabel mark="ok">{t('storage:viewFine')}</StatusLabel>
-      ) : (
-        <UnknownValue why={unknownReasonLabel(unknown, t)} />
-      ),
+    cell: (row) => <StorageState row={row} />,
   },
   {
     id: 'filled',

@@ -105,7 +105,7 @@ function GroupHead({ group, count, grouping }: GroupHeadProps) {
   )
 }
 
-const told = ['full', 'unknown'] as const
+const told = ['unavailable', 'full', 'unknown'] as const
 
 /** The storage counts, including those that need attention. Each count is a filter. */
 function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
@@ -123,7 +123,7 @@ function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
           key: state,
           count,
           label: t(`storage:n_${state}`, { count }),
-          tone: state === 'full' ? 'warn' : 'unknown',
+          tone: state === 'full' ? 'warn' : state === 'unavailable' ? 'critical' : 'unknown',
           onPick: () => change({ state }),
         }
       })}

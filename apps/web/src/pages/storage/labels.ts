@@ -1,3 +1,5 @@
+import { storageVerdict, type StorageFacts } from '@steward/verdicts'
+import { unknownReasonLabel } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 
@@ -29,6 +31,13 @@ export function storageTypeLabel(kind: string | null, t: T): string {
   if (kind === null) return t('overview:kindUnknown')
   const known = storageKinds.find((one) => one === kind)
   return known ? t(`storage:kind-${known}`) : sanitizeInlineName(kind, 24)
+}
+
+export function storageStateLabel(row: StorageFacts, t: T): string {
+  const { state, reason } = storageVerdict(row)
+  if (state === 'usable') return t('storage:isAvailable')
+  if (reason !== null && reason !== 'node-offline') return t(`storage:fault-${reason}`)
+  return unknownReasonLabel(row.unknown ?? 'not-read-yet', t)
 }
 
 export function contentTypeLabel(content: string, t: T): string {

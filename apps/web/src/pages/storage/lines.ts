@@ -1,4 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
+import { hasStorageFailed, storageVerdict } from '@steward/verdicts'
 import { type DistinctStorage, mergeSharedStorages, type FindingsBySubject } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
@@ -26,11 +27,21 @@ export function toStorageLines(rows: readonly StorageRow[], findings: FindingsBy
   })
 }
 
-export const storageFilters = ['full', 'available', 'unknown'] as const
+/** The view of a node on which the storage has failed, unless another node can use it. */
+export const failedViewOf = (views: readonly StorageRow[]): StorageRow | undefined =>
+  views.some((view) => storageVerdict(view).state === 'usable') ? undefined : views.find(hasStorageFailed)
+
+export const storageFilters = ['unavailable', 'full', 'available', 'unknown'] as const
 export type StorageFilterState = (typeof storageFilters)[number]
 
 export const storageFilterStateOf = (line: StorageLine): StorageFilterState =>
-  line.unknown !== null ? 'unknown' : line.fill !== undefined ? 'full' : 'available'
+  failedViewOf(line.views)
+    ? 'unavailable'
+    : line.unknown !== null
+      ? 'unknown'
+      : line.fill !== undefined
+        ? 'full'
+        : 'available'
 
 type Filter = {
   readonly q?: string | undefined

@@ -1,4 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
+import { storageVerdict } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { type FindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
@@ -6,8 +7,9 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
-import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './labels.ts'
-import type { StorageLine } from './lines.ts'
+import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
+import { failedViewOf, type StorageLine } from './lines.ts'
+import { StorageState } from './StorageState.tsx'
 
 const sorted = () => null
 
@@ -85,8 +87,10 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
   return columns.map((column) => ({ ...column, sortBy: sorted }))
 }
 
-function Used({ line: { used, max, reserved, isExact, unknown } }: { line: StorageLine }) {
+function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line: StorageLine }) {
   const t = useT()
+  const failed = failedViewOf(views)
+  if (failed) return <StorageState row={failed} />
   if (unknown !== null && (used === null || max === null)) return <UnknownValue why={unknownReasonLabel(unknown, t)} />
   return (
     <>
@@ -112,14 +116,14 @@ function Used({ line: { used, max, reserved, isExact, unknown } }: { line: Stora
 /** Which nodes do not see a shared storage, and why. */
 function SeenBy({ views }: { views: readonly StorageRow[] }) {
   const t = useT()
-  const lost = views.filter(({ unknown }) => unknown !== null)
+  const lost = views.filter((view) => storageVerdict(view).state !== 'usable')
   if (lost.length === 0) return <span className="text-ink-2">{t('storage:seenAll', { count: views.length })}</span>
   return (
     <span>
       {t('storage:seenSome', { seen: views.length - lost.length, all: views.length })}
-      {lost.slice(0, 3).map(({ node, unknown }) => (
-        <small key={node} className="block text-xs leading-[1.35] text-ink-3">
-          {sanitizeInlineName(node)}: {unknown !== null && unknownReasonLabel(unknown, t)}
+      {lost.slice(0, 3).map((view) => (
+        <small key={view.node} className="block text-xs leading-[1.35] text-ink-3">
+          {sanitizeInlineName(view.node)}: {storageStateLabel(view, t)}
         </small>
       ))}
     </span>

@@ -10,6 +10,7 @@ const row = (node: string, storage: string, given: Partial<StorageRow> = {}): St
   node,
   storage,
   state: 'available',
+  fault: null,
   unknown: null,
   kind: 'dir',
   content: ['iso'],

@@ -31,7 +31,8 @@ export const disk = {
   'thin-pool-data-filling.title': 'Thin pool nearly full',
   'thin-pool-data-filling.says': 'Thin pool {{pool}} on {{node}} is {{percent}} % full',
   'thin-pool-data-filling.detail': 'Disks and snapshots grow as they are written, and can together exceed the pool',
-  'thin-pool-data-filling.cost': 'On a full pool, all its guests are paused and data can be damaged',
+  'thin-pool-data-filling.cost':
+    'On a full pool, VMs are paused, and containers keep running while their file systems get damaged',
   'thin-pool-metadata-filling.title': 'Thin pool metadata nearly full',
   'thin-pool-metadata-filling.says': 'Thin pool {{pool}}: metadata {{percent}} % full',
   'thin-pool-metadata-filling.detail': 'On {{node}}, metadata has its own small volume, which snapshots fill faster',

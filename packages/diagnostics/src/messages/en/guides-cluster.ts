@@ -39,9 +39,9 @@ export const guidesCluster = {
   'wait-for-join.title': 'Wait until the cluster has changed',
   'wait-for-join.steps':
     'Wait until the task has ended, usually within one minute.\nThe certificate of the new node changes. Compare its fingerprint before you confirm it.\nThen check the members:\n$ pvecm status',
-  'find-dead-storage.title': 'Check the connection to the storage',
+  'find-dead-storage.title': 'Check the storage',
   'find-dead-storage.steps':
-    'Check the network storages of this node first.\nOn {{node}}, check which mounts hang:\n$ mount -t nfs,nfs4,cifs\n$ journalctl -u pvestatd -n 30\nFix the storage: the node status updates again within seconds.\nIf the storage is gone for good, disable it in Datacenter, Storage. If you did that, or if no mount hangs, restart pvestatd:\n$ systemctl restart pvestatd',
+    'On {{node}}, the log names the storage and the reason:\n$ journalctl -u pvestatd -n 30\nFor a local storage, check its disk or pool. For a network storage, check its server and the mounts:\n$ mount -t nfs,nfs4,cifs\nFix the storage: the node status updates again within seconds.\nIf the storage is gone for good, disable it in Datacenter, Storage. If you did that, or if no mount hangs, restart pvestatd:\n$ systemctl restart pvestatd',
   'find-dead-storage.title_stopped': 'Start pvestatd',
   'find-dead-storage.steps_stopped':
     'On {{node}}:\n$ systemctl start pvestatd\nIf it stops again, check its log:\n$ journalctl -u pvestatd -n 30',
@@ -119,7 +119,7 @@ export const guidesCluster = {
     'On {{node}}, check what takes up space, usually old snapshots:\n$ zfs list -o space\n$ zfs list -t snapshot -o name,used,creation -S used\nIn PVE, remove old snapshots and unused disks, or move large disks to another storage.\nZFS cannot be defragmented: writes get faster with more free space.',
   'free-thin-pool.title': 'Free up space in the thin pool',
   'free-thin-pool.steps':
-    'On {{node}}, check data and metadata usage:\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\nRemove old snapshots and unused disks. Guests with discard enabled free deleted space with fstrim.\nIf the volume group has free space, extend the metadata online. For the default pool:\n$ lvextend --poolmetadatasize +1G pve/data\nDo not let it reach 100 %: the repair requires all guests to be stopped.',
+    'On {{node}}, check data and metadata usage:\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\nRemove old snapshots and unused disks. To free deleted space, run fstrim in VMs that have discard enabled, and pct fstrim on the node for containers.\nIf the volume group has free space, extend the part that is filling up. For the data:\n$ lvextend -L +10G {{pool}}\nFor the metadata:\n$ lvextend --poolmetadatasize +1G {{pool}}\nDo not let the metadata reach 100 %: its repair requires all guests to be stopped.',
   'renew-certificate.title': 'Renew certificate',
   'renew-certificate.steps':
     'For certificates of PVE, on {{node}}:\n$ pvecm updatecerts --force\n$ systemctl restart pveproxy pvedaemon\nFor ACME certificates:\n$ pvenode acme cert renew\nFor a custom certificate (pveproxy-ssl.pem), upload the new one in System, Certificates.\nThen confirm the changed certificate in Steward.',

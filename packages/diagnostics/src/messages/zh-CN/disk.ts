@@ -33,7 +33,7 @@ export const disk = translationOf<typeof english>()({
   'thin-pool-data-filling.title': '精简池即将写满',
   'thin-pool-data-filling.says': '{{node}} 的精简池 {{pool}} 已用 {{percent}}%',
   'thin-pool-data-filling.detail': '磁盘和快照随写入而增长，总量可能超过精简池的容量',
-  'thin-pool-data-filling.cost': '写满后，其上的所有客户机会暂停，数据可能损坏',
+  'thin-pool-data-filling.cost': '写满后，虚拟机会暂停；容器继续运行，但其文件系统会损坏',
   'thin-pool-metadata-filling.title': '精简池元数据即将写满',
   'thin-pool-metadata-filling.says': '精简池 {{pool}} 的元数据已用 {{percent}}%',
   'thin-pool-metadata-filling.detail': '在 {{node}} 上，元数据有单独的小卷，快照会使其更快写满',

@@ -40,9 +40,9 @@ export const guidesCluster = translationOf<typeof english>()({
   'wait-for-join.title': '等待集群变更完成',
   'wait-for-join.steps':
     '等待任务结束，通常在一分钟内。\n新节点的证书会变更，确认前请核对指纹。\n然后检查成员：\n$ pvecm status',
-  'find-dead-storage.title': '检查存储连接',
+  'find-dead-storage.title': '检查存储',
   'find-dead-storage.steps':
-    '先检查该节点的网络存储。\n在 {{node}} 上检查哪些挂载卡住：\n$ mount -t nfs,nfs4,cifs\n$ journalctl -u pvestatd -n 30\n修复存储后，节点状态会在几秒内恢复更新。\n如果存储永久停用，请在 数据中心 → 存储 中禁用它。禁用后，或没有挂载卡住时，重启 pvestatd：\n$ systemctl restart pvestatd',
+    '{{node}} 上的日志会指出存储及原因：\n$ journalctl -u pvestatd -n 30\n本地存储请检查其磁盘、精简池或 ZFS 池。网络存储请检查其服务器和挂载：\n$ mount -t nfs,nfs4,cifs\n修复存储后，节点状态会在几秒内恢复更新。\n如果存储永久停用，请在 数据中心 → 存储 中禁用它。禁用后，或没有挂载卡住时，重启 pvestatd：\n$ systemctl restart pvestatd',
   'find-dead-storage.title_stopped': '启动 pvestatd',
   'find-dead-storage.steps_stopped':
     '在 {{node}} 上：\n$ systemctl start pvestatd\n如果再次停止，请检查其日志：\n$ journalctl -u pvestatd -n 30',
@@ -120,7 +120,7 @@ export const guidesCluster = translationOf<typeof english>()({
     '在 {{node}} 上检查空间占用，通常是旧快照：\n$ zfs list -o space\n$ zfs list -t snapshot -o name,used,creation -S used\n在 PVE 中删除旧快照和未使用的磁盘，或将大磁盘移动到其他存储。\nZFS 无法整理碎片：可用空间增加后，写入会变快。',
   'free-thin-pool.title': '释放精简池空间',
   'free-thin-pool.steps':
-    '在 {{node}} 上检查数据和元数据使用率：\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\n删除旧快照和未使用的磁盘。启用 discard 的客户机可通过 fstrim 释放已删除的空间。\n如果卷组有可用空间，可在线扩展元数据。默认池：\n$ lvextend --poolmetadatasize +1G pve/data\n不要达到 100%：修复时必须停止所有客户机。',
+    '在 {{node}} 上检查数据和元数据使用率：\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\n删除旧快照和未使用的磁盘。要释放已删除的空间，请在启用 discard 的虚拟机中运行 fstrim；容器则在节点上运行 pct fstrim。\n如果卷组有可用空间，请扩展即将写满的部分。数据：\n$ lvextend -L +10G {{pool}}\n元数据：\n$ lvextend --poolmetadatasize +1G {{pool}}\n不要让元数据达到 100%：修复时必须停止所有客户机。',
   'renew-certificate.title': '续期证书',
   'renew-certificate.steps':
     'PVE 自身的证书，在 {{node}} 上：\n$ pvecm updatecerts --force\n$ systemctl restart pveproxy pvedaemon\nACME 证书：\n$ pvenode acme cert renew\n自定义证书（pveproxy-ssl.pem）：在 系统 → 凭证 中上传新证书。\n然后在 Steward 中确认已变更的证书。',

@@ -1,5 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
+import { storageVerdict } from '@steward/verdicts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -51,6 +52,7 @@ export const storageFilling = defineRule({
         {
           subject: storageSubject(row),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          ...(storageVerdict(row).state === 'full' && { impact: 'outage' as const }),
           params: {
             ...storageParams(row),
             percent: Math.floor(percent),

@@ -27,9 +27,11 @@ test('accepts available storages', () => {
   expect(subjectsOf(storageUnavailable, facts(storage('alder', 'tank')))).toEqual([])
 })
 
-test('has a higher severity if a running guest uses the storage', () => {
+test('is an outage if a guest uses the storage, even one that does not run', () => {
   expect(findingsOf(storageUnavailable, facts(dead))).toMatchObject([{ severity: 'critical', params: { guests: 1 } }])
-  expect(findingsOf(storageUnavailable, facts(dead, {}, 'stopped'))).toMatchObject([{ severity: 'warning' }])
+  expect(findingsOf(storageUnavailable, facts(dead, {}, 'stopped'))).toMatchObject([
+    { severity: 'critical', impact: 'outage', explains: [{ kind: 'node' }, { kind: 'guest' }] },
+  ])
   expect(findingsOf(storageUnavailable, facts({ ...dead, storage: 'other' }))).toMatchObject([
     { severity: 'warning', params: { guests: 0 } },
   ])

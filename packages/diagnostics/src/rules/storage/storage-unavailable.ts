@@ -1,8 +1,10 @@
-import type { StorageRow } from '@steward/contracts'
+import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
+import { guestVerdict, hasStorageFailed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
+import { guestSubject } from '../../helpers/guests.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 import {
@@ -12,6 +14,10 @@ import {
   storageSubject,
   guestsUsingStorage,
 } from '../../helpers/storages.ts'
+
+/** Whether the guest has an outage of its own, such as a failed start, that the storage accounts for. */
+const showsSymptom = (guest: GuestWithoutMetrics): boolean =>
+  ['stopped', 'io-error', 'frozen', 'web-page'].includes(guestVerdict(guest).reason ?? '')
 
 /**
  * A storage that does not respond blocks starts, stops and backups of its guests, and finally the node’s usage data. A
@@ -29,12 +35,12 @@ export const storageUnavailable = defineRule({
   check: ({ storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks }) => {
     const hangs = isStorageHanging(pvestatd)
     const online = new Set(onlineNodesOf(nodes).map((node) => node.name))
-    const isMissed = (row: StorageRow) =>
-      hangs(row) || (row.state !== 'available' && row.unknown === 'read-failed' && online.has(row.node))
+    const isMissed = (row: StorageRow) => hangs(row) || (hasStorageFailed(row) && online.has(row.node))
     return [...Map.groupBy(storages.value.filter(isMissed), storageId)].flatMap(([id, rows]) => {
       const [first] = rows
       if (!first) return []
       const users = rows.flatMap((row) => guestsUsingStorage(row, guests, guestConfigs))
+      const error = rows.find(({ fault }) => fault?.error)?.fault?.error
       const jobs = isMissingInput(backupJobs) ? [] : backupJobs.value
       const isAsleep =
         users.length === 0 &&
@@ -43,11 +49,8 @@ export const storageUnavailable = defineRule({
       return [
         {
           subject: storageSubject(first),
-          severity: isAsleep
-            ? ('notice' as const)
-            : users.some((guest) => guest.state !== 'stopped')
-              ? ('critical' as const)
-              : ('warning' as const),
+          severity: isAsleep ? ('notice' as const) : users.length > 0 ? ('critical' as const) : ('warning' as const),
+          ...(users.length > 0 && { impact: 'outage' as const }),
           params: {
             ...storageParams(first),
             nodes: joinSorted(rows.map(({ node }) => node)),
@@ -55,15 +58,23 @@ export const storageUnavailable = defineRule({
             ...(users.length === 0
               ? { context: 'unused' }
               : { names: joinSorted([...new Set(users.map(({ name, id }) => name ?? id))]) }),
+            ...(error && { error, context: users.length === 0 ? 'unusedError' : 'error' }),
           },
           evidence: rows.map((row) =>
-            evidenceFrom(storages, `status of ${row.id}`, hangs(row) ? 'no answer' : (row.unknown ?? row.state)),
+            evidenceFrom(
+              storages,
+              `status of ${row.id}`,
+              hangs(row) ? 'no answer' : (row.fault?.error ?? 'not active'),
+            ),
           ),
           // pvestatd waits for a hanging storage, and then reports nothing about the node's other storages either. Each
           // node is checked separately.
-          explains: (rows.some(hangs) ? storages.value.filter((row) => storageId(row) === id) : rows).map(({ node }) =>
-            nodeSubject(node, 'statistics'),
-          ),
+          explains: [
+            ...(rows.some(hangs) ? storages.value.filter((row) => storageId(row) === id) : rows).map(({ node }) =>
+              nodeSubject(node, 'statistics'),
+            ),
+            ...users.filter(showsSymptom).map((guest) => guestSubject(guest)),
+          ],
         },
       ]
     })

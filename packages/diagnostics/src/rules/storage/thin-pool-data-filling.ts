@@ -2,9 +2,9 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf } from '../../helpers/numbers.ts'
-import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
+import { storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
 
-/** A full thin pool immediately stops every guest that writes to it. */
+/** A full thin pool pauses the VMs that write to it, and fails the writes of containers. */
 export const thinPoolDataFilling = defineRule({
   id: 'thin-pool-data-filling',
   area: 'storage',
@@ -16,6 +16,7 @@ export const thinPoolDataFilling = defineRule({
     filling: { unit: 'percent', home: 85, production: 80, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
   },
+  whenAbsent: thinPoolAbsence,
   fix: 'free-thin-pool',
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf } from '../../helpers/numbers.ts'
-import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
+import { storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
 
 /**
  * PVE does not show it prominently, but a thin pool with full metadata becomes read-only and may need repair, even with
@@ -19,6 +19,7 @@ export const thinPoolMetadataFilling = defineRule({
     filling: { unit: 'percent', home: 85, production: 75, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
   },
+  whenAbsent: thinPoolAbsence,
   fix: 'free-thin-pool',
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>
@@ -29,6 +30,7 @@ export const thinPoolMetadataFilling = defineRule({
           {
             subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+            ...(percent >= 100 && { impact: 'outage' as const }),
             params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
             evidence: [
               evidenceFrom(part, 'metadata_used', pool.metadata_used),

@@ -97,7 +97,9 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     if (!guest) return { ...readings, ...unread, storage: null, running: null }
     const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
     const storages = await pve.storage.on(guest.node)
-    const found = storages.find((one) => one.storage === storage)
+    const listed = storages.find((one) => one.storage === storage)
+    const error = listed?.active ? await pve.safety.storageError({ node: guest.node, storage }) : null
+    const found = listed && { ...listed, active: listed.active && error === null }
     const { values } = await pve.guest.config(guest)
     const own = diskStoragesOf(values)
     const used = guest.kind === 'lxc' ? own : []

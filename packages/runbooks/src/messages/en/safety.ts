@@ -7,8 +7,9 @@ export const safety = {
   'safety.nearly-full': 'Storage {{storage}} has only {{free}} % free',
   'safety.fills-up': 'With this disk, storage {{storage}} can be {{filled}} % full',
   'safety.space-unchecked': 'Could not check the free space on storage {{storage}}',
+  'safety.storage-error': 'Storage {{storage}} is unavailable on {{node}}: {{error}}',
   'safety.pool-full':
-    'The thin pool of storage {{storage}} has only {{free}} % free, and all its guests stop when it is full. At least {{least}} % are needed.',
+    'The thin pool of storage {{storage}} has only {{free}} % free, and its guests cannot write when it is full. At least {{least}} % are needed.',
   'safety.metadata-low': 'The thin pool of storage {{storage}} has only {{free}} % of its metadata free',
   'safety.metadata-full':
     'The thin pool of storage {{storage}} has only {{free}} % of its metadata free, and becomes read-only when that is full. At least {{least}} % are needed.',

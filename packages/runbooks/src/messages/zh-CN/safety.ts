@@ -8,8 +8,9 @@ export const safety = translationOf<typeof english>()({
   'safety.nearly-full': '存储 {{storage}} 仅剩 {{free}}% 可用',
   'safety.fills-up': '加上此磁盘后，存储 {{storage}} 的使用率可达 {{filled}} %',
   'safety.space-unchecked': '无法检查存储 {{storage}} 的剩余空间',
+  'safety.storage-error': '存储 {{storage}} 在 {{node}} 上不可用：{{error}}',
   'safety.pool-full':
-    '存储 {{storage}} 的精简池仅剩 {{free}}% 可用，写满后其上所有客户机都会停止。至少需要 {{least}}%。',
+    '存储 {{storage}} 的精简池仅剩 {{free}}% 可用，写满后其上的客户机将无法写入。至少需要 {{least}}%。',
   'safety.metadata-low': '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用',
   'safety.metadata-full':
     '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用，写满后精简池会变为只读。至少需要 {{least}}%。',

@@ -2,6 +2,7 @@ import { hasArmedWatchdog } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import { probeStorage } from '../../../pve/readers/storages/probe.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
@@ -23,6 +24,11 @@ export function safetyReader(
   return {
     ...cephReads(look),
     problems: (target, checked) => readProblems(problemView(), { target, checked, mayRead: !isInLargeBatch }),
+    async storageError(place) {
+      // A storage whose state is in doubt may hang.
+      const row = look.picture().storages.get(`${place.node}/${place.storage}`)
+      return isInLargeBatch || row?.unknown !== null ? null : probeStorage(api(), place).catch(() => null)
+    },
     problemsOf: async (objects) => problemsOf(problemView(), objects),
     config: async (guest) =>
       isInLargeBatch

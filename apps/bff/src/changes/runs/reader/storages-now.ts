@@ -1,6 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import { usageRatio } from '@steward/pve-format'
 import type { StorageWithUsage } from '@steward/runbooks'
+import { hasStorageFailed } from '@steward/verdicts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
@@ -25,7 +26,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     content: row.content,
     shared: row.shared,
     ...(usage.get(row.storage) ?? { free: row.free, filled: usageRatio(row) }),
-    active: row.state === 'available' || (isNew(row) && usage.has(row.storage)),
+    active: (row.state === 'available' && !hasStorageFailed(row)) || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
   }))
 }

@@ -28,6 +28,7 @@ import {
   pvestatdLastWroteAt,
 } from '../sources/pvestatd.ts'
 import { readZfs } from '../sources/zfs.ts'
+import { thinPoolTargets, zfsPoolTargets } from '../storages/evidence.ts'
 import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
 import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
 import { readRemovedStorages, unlistedStorageTargets } from './removed-storages.ts'
@@ -69,7 +70,8 @@ const readings: Readings = {
     source: () => 'GET /nodes/…/services/pvestatd/state, …/storage/…/status',
     read: readPvestatd,
   },
-  nodeZfs: { source: ofNode('disks/zfs'), read: readZfs },
+  nodeThinPools: { targets: thinPoolTargets },
+  nodeZfs: { targets: zfsPoolTargets, source: ofNode('disks/zfs'), read: readZfs },
   nodeNetwork: {
     targets: nodesForNetwork,
     source: ofNode('network'),

@@ -1,6 +1,7 @@
 import { archivedConfigsRound, containerCreationsRound } from '../../backup-catalog/rounds.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
+import { doubtedStorageRound, quietStorageRound } from '../storages/rounds.ts'
 import { addressRound } from './address-round.ts'
 import { backupDefaultsRound, backupTasksRound } from './backup-tasks.ts'
 import { configRound } from './config-round.ts'
@@ -17,11 +18,13 @@ export const pollingRounds: readonly PollingRound[] = [
   nodeDetailsRound,
   connectionRound,
   lostNodeViewRound,
+  doubtedStorageRound,
   failedTasksRound,
   nodeLoadHistoryRound,
   configRound,
   ...versionRounds,
   ...readingRounds.filter(({ last }) => !last),
+  quietStorageRound,
   backupDefaultsRound,
   backupTasksRound,
   // One call per storage or node, which must not wait for the addresses of all guests.

@@ -152,6 +152,7 @@ export const overview = {
   'updates-read-failed': 'Loading failed on {{nodes}}',
   'updates-not-read-yet': 'Not loaded yet from {{nodes}}',
   'updates-not-refreshed': 'Lists not refreshed on {{nodes}}',
+  storageFailed: 'Unavailable',
   storageUnknown: 'Usage unknown: {{names}}',
   storageFull: '{{name}} is full',
   storageNear: '{{name}} is nearly full',

@@ -130,6 +130,7 @@ export const overview = translationOf<typeof english>()({
   'updates-read-failed': '{{nodes}} 加载失败',
   'updates-not-read-yet': '{{nodes}} 尚未加载',
   'updates-not-refreshed': '{{nodes}} 的软件包列表未刷新',
+  storageFailed: '不可用',
   storageUnknown: '用量未知：{{names}}',
   storageFull: '{{name}} 已满',
   storageNear: '{{name}} 即将写满',

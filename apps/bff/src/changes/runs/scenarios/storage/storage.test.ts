@@ -202,3 +202,17 @@ test('an auditor can neither scan nor change storages', async () => {
   expect((await world.plan('storage-add', nfs, auditor)).blocked).toBe(true)
   expect((await world.plan('storage-remove', { storage: 'nas' }, auditor)).blocked).toBe(true)
 })
+
+test('a plan is blocked by a storage that PVE still lists as available, and its error opens the problem', async () => {
+  world = await openWorld('single-node')
+  const { rows } = await world.root.call('listGuests', { params })
+  const vmid = rows.find(({ state, kind }) => state === 'running' && kind === 'qemu')?.vmid
+  await world.simulator.event('storage-offline', { storage: 'local-lvm' })
+  const plan = await world.plan('guest-snapshot', { vmid, name: 'before' })
+  expect(failedChecksOf(plan)).toContain('block safety.storage-error')
+  await waitForProblem(world, 'storage-unavailable')
+  const problems = (await world.root.call('listFindings', { params })).rows
+  expect(problems.find(({ rule }) => rule === 'storage-unavailable')?.params['error']).toBe(
+    "storage 'local-lvm' is not online",
+  )
+})

@@ -1,0 +1,65 @@
+import type { StorageRow } from '@steward/contracts'
+import type { StorageEvidence } from '@steward/cluster-state'
+import type { ThinPool } from '@steward/diagnostics'
+import { usageRatio } from '@steward/pve-format'
+import { clusterWideKey } from '../reading-store.ts'
+import type { RoundResults } from '../round-results.ts'
+import type { PollTarget, RoundContext } from '../scheduler/round.ts'
+import { readableNodes } from '../sources/pvestatd.ts'
+
+const hasZfsFailed = ({ health }: { health: string }): boolean => ['FAULTED', 'UNAVAIL', 'SUSPENDED'].includes(health)
+const metadataRatio = ({ metadata_used: used = 0, metadata_size: size }: ThinPool): number => (size ? used / size : 0)
+
+export function storageEvidenceOf(row: StorageRow, gathered: RoundResults): StorageEvidence {
+  const stalled = gathered.inputs.pvestatd.read.get(clusterWideKey)?.value ?? []
+  return {
+    error: gathered.storageChecks.errorOf(row.id),
+    hangs: stalled.some(({ node, waitsFor }) => node === row.node && waitsFor.includes(row.storage)),
+    pool: poolFaultOf(row, gathered),
+  }
+}
+
+function poolFaultOf(row: StorageRow, { inputs, storageChecks }: RoundResults): StorageEvidence['pool'] {
+  const config = inputs.storageConfig.read.get(clusterWideKey)?.value.find(({ storage }) => storage === row.storage)
+  if (row.kind === 'zfspool') {
+    const pool = inputs.nodeZfs.read.get(row.node)?.value.find(({ name }) => name === config?.pool?.split('/')[0])
+    return pool && hasZfsFailed(pool) ? 'pool-failed' : undefined
+  }
+  if (row.kind !== 'lvmthin') return undefined
+  const pools = inputs.nodeThinPools.read.get(row.node)?.value
+  const pool = pools?.find(({ vg, lv }) => vg === config?.vgname && lv === config.thinpool)
+  if (pool && metadataRatio(pool) >= 1) return 'metadata-full'
+  if (storageChecks.isExhausted(row.id)) return 'data-full'
+  return pool?.lv_state === '-' ? 'pool-inactive' : undefined
+}
+
+/** Below this usage, no rule can report a pool. */
+const leastReportedPercent = 50
+const criticalMetadataRatio = 0.95
+const recheckSec = 60
+
+/**
+ * Pools are read rarely, so they are also due when the state or usage of a storage on them changes. A fault that PVE's
+ * list does not show is read every minute until it is repaired.
+ */
+const poolTargets =
+  (kind: string, hasFault: (node: string, inputs: RoundResults['inputs']) => boolean | undefined) =>
+  (context: RoundContext): PollTarget[] => {
+    const rows = [...context.clusterState.storages.values()].filter((row) => row.kind === kind)
+    return readableNodes(context).map((node) => {
+      if (hasFault(node, context.gathered.inputs))
+        return { id: node, due: `fault ${Math.floor(context.nowSec() / recheckSec)}` }
+      const levels = rows.flatMap((row) => {
+        const percent = Math.floor((usageRatio({ ...row, free: null }) ?? 0) * 100)
+        return row.node === node ? `${row.state} ${Math.max(percent, leastReportedPercent - 1)}` : []
+      })
+      return { id: node, due: levels.toSorted().join() }
+    })
+  }
+
+export const thinPoolTargets = poolTargets('lvmthin', (node, { nodeThinPools }) =>
+  nodeThinPools.read.get(node)?.value.some((pool) => metadataRatio(pool) >= criticalMetadataRatio),
+)
+export const zfsPoolTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
+  nodeZfs.read.get(node)?.value.some(hasZfsFailed),
+)
