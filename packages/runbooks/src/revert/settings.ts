@@ -10,7 +10,7 @@ import type { Step } from '../step.ts'
 import { settingsLists, type SettingsList } from './lists.ts'
 import { shorterRetention } from './retention.ts'
 import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './revert-input.ts'
-import { findExcludedStorageUsers, type ExcludedStorageUsers } from './storage-users.ts'
+import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './storage-users.ts'
 
 const Input = z.object({
   kind: z.enum(['storage', 'ha', 'job']),
@@ -74,7 +74,7 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
       ...(unrecorded.length > 0 && { unrecorded }),
       ...(!isUsable && { unusable: storage }),
       ...(shorter !== undefined && { shorter }),
-      ...(excluded && excluded.guests.length + excluded.jobs.length > 0 && { excluded }),
+      ...(excluded && storageUserKinds.some((users) => excluded[users]?.length) && { excluded }),
     }
   },
   title: (input) =>
@@ -193,8 +193,8 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
     // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
     ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
     ...(newId === undefined ? [] : [warn('id', say('put-back.new-id', { id, newId }))]),
-    ...(['guests', 'jobs'] as const).flatMap((users) =>
-      excluded?.[users].length
+    ...storageUserKinds.flatMap((users) =>
+      excluded?.[users]?.length
         ? [warn(users, say(`put-back.${users}-excluded`, { id, names: excluded[users].join(', ') }))]
         : [],
     ),

@@ -11,7 +11,8 @@ export const removal = {
   'delete.task': 'Task {{type}} of {{user}} is running',
   'delete.half-made': 'Creation was interrupted. The stale lock ({{lock}}) is removed first.',
   'delete.ha': 'Managed by HA. The guest is also removed from HA, backup jobs and replication.',
-  'delete.template': 'This is a template. PVE refuses to remove it while linked clones exist.',
+  'delete.template':
+    'This is a template. On LVM-thin, its linked clones keep working without it. On other storages, PVE refuses to remove it while they exist.',
   'delete.disk-used': 'Disk {{volid}} is used by {{guests}} as well. PVE would delete it',
   'delete.needed_one': 'Linked clone {{names}} needs the disk of this template. Remove or move it first.',
   'delete.needed_other':

@@ -29,6 +29,8 @@ export const revert = {
   'put-back.new-id': 'PVE does not accept the ID {{id}} for a new job, so it is added as {{newId}}',
   'put-back.undo-id': 'PVE does not accept this ID for a new job. Put it back under Versions, with a new ID.',
   'put-back.guests-excluded': 'These guests use {{id}}, and will no longer start: {{names}}',
+  'put-back.storages-excluded': 'These storages depend on {{id}}, and would become unavailable: {{names}}',
+  'put-back.replications-excluded': 'These replication jobs would fail, because they need {{id}}: {{names}}',
   'put-back.jobs-excluded': 'These backup jobs write to {{id}}, and will fail: {{names}}',
   'put-back.method':
     'The method follows from the address, and PVE’s API cannot save DHCP. Put back a newer change, or edit /etc/network/interfaces on the node.',

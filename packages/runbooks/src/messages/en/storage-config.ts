@@ -79,6 +79,8 @@ export const storageConfig = {
   'storage-add.impact': 'Existing files stay as they are. Only a first backup proves that PVE may write there.',
   'storage-add.offline': '{{server}} is not reachable. Check the address and the name of the share.',
   'storage-add.offline-nfs': '{{server}} is not reachable. Check the address, or select “Use NFS version 4”.',
+  'storage-add.root-squash':
+    '{{server}} does not let root write to the share. On the NAS, turn off root squashing (no_root_squash) and retry. PVE has left the share mounted; to remove it, run “umount /mnt/pve/{{storage}}” on the node.',
   'storage-add.denied-nfs':
     '{{server}} refused the mount. Check the export, and allow the addresses of the nodes on the NAS.',
   'storage-add.denied': '{{server}} refused the user name or password',
@@ -108,11 +110,15 @@ export const storageConfig = {
     'With {{rules}}, the next backup deletes older ones that are kept now, unless its job has its own retention',
   'storage-edit.remount': 'Mount options apply when the share is mounted the next time, such as after a reboot',
   'storage-edit.guests-excluded': 'These guests could no longer start, because they use {{storage}}: {{names}}',
+  'storage-edit.storages-excluded': 'These storages depend on {{storage}}, and would become unavailable: {{names}}',
+  'storage-edit.replications-excluded': 'These replication jobs would fail, because they need {{storage}}: {{names}}',
   'storage-edit.jobs-excluded': 'These backup jobs would fail, because they write to {{storage}}: {{names}}',
   'storage-edit.not-saved': 'PVE did not save the settings of {{storage}}',
   'storage-edit.undo-password': 'PVE does not reveal the former password',
 
   'storage-remove.title': 'Remove storage {{storage}}',
+  'storage-remove.is-base': 'Storage {{other}} is on a volume of {{storage}}. Remove {{other}} first.',
+  'storage-remove.dependents': 'Storage {{other}} is a directory on {{storage}}, which PVE will no longer mount',
   'storage-remove.local': 'PVE does not allow removing the storage “local”. Disable the storage instead.',
   'storage-remove.guests': 'These guests use {{storage}} and can no longer start: {{names}}',
   'storage-remove.no-guests': 'No guest uses {{storage}}',

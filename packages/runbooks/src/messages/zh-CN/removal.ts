@@ -13,7 +13,8 @@ export const removal = translationOf<typeof english>()({
   'delete.task': '{{user}} 的任务 {{type}} 正在运行',
   'delete.half-made': '创建过程已中断，会先清除残留的锁（{{lock}}）。',
   'delete.ha': '由 HA 管理。客户机也会从 HA、备份作业和复制中移除。',
-  'delete.template': '这是模板。存在链接克隆时，PVE 会拒绝删除。',
+  'delete.template':
+    '这是模板。在 LVM-thin 上，删除后其链接克隆仍可使用。在其他存储上，存在链接克隆时 PVE 会拒绝删除。',
   'delete.disk-used': '磁盘 {{volid}} 也被 {{guests}} 使用，PVE 会将其删除',
   'delete.needed_other': '{{count}} 个链接克隆依赖此模板的磁盘：{{names}}。请先删除或移动它们。',
   'delete.changed': '执行计划生成后，客户机已被启动、迁移、替换或更换磁盘',

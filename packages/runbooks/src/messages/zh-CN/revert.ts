@@ -30,6 +30,8 @@ export const revert = translationOf<typeof english>()({
   'put-back.new-id': 'PVE 不接受 {{id}} 作为新作业的 ID，因此将以 {{newId}} 添加',
   'put-back.undo-id': 'PVE 不接受此 ID 作为新作业的 ID。请在“设置版本”中以新 ID 还原。',
   'put-back.guests-excluded': '以下客户机使用 {{id}}，将无法再启动：{{names}}',
+  'put-back.storages-excluded': '以下存储依赖 {{id}}，将变为不可用：{{names}}',
+  'put-back.replications-excluded': '以下复制作业需要 {{id}}，将会失败：{{names}}',
   'put-back.jobs-excluded': '以下备份作业写入 {{id}}，将会失败：{{names}}',
   'put-back.method':
     'method 由地址决定，且 PVE 的 API 无法保存 DHCP。请还原较新的更改，或在节点上编辑 /etc/network/interfaces。',

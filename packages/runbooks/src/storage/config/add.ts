@@ -123,10 +123,12 @@ function createStep(input: AddStorageInput, nodes: readonly string[]): Step {
   }
 }
 
-function explain({ type, server = '', nfs4 }: AddStorageInput, error: string): TranslatableMessage | null {
+function explain({ type, storage, server = '', nfs4 }: AddStorageInput, error: string): TranslatableMessage | null {
   if (/is not online|Can't connect to/.test(error))
     return say(type === 'nfs' && !nfs4 ? 'storage-add.offline-nfs' : 'storage-add.offline', { server })
   if (/access denied by server/.test(error)) return say('storage-add.denied-nfs', { server })
+  if (type === 'nfs' && /(mkdir|create content directory) .*Permission denied/.test(error))
+    return say('storage-add.root-squash', { server, storage })
   if (/NT_STATUS_(LOGON_FAILURE|ACCESS_DENIED)|401 Unauthorized/.test(error))
     return say('storage-add.denied', { server })
   return /expected to be a mount point/.test(error) ? say('storage-add.not-mounted') : null
@@ -138,8 +140,8 @@ const removal = (storage: string): Undo => ({
   async guard(pve) {
     // A key may have been added since, and PVE would delete it with the storage.
     if ((await find(pve, storage))?.key) return say('storage-add.undo-key')
-    const { guests, jobs } = await readStorageUsers(storage, pve)
-    const users = [...guests, ...(jobs ?? [])]
+    const { dependents, guests, jobs } = await readStorageUsers(storage, pve)
+    const users = [...dependents.map(({ id }) => id), ...guests, ...(jobs ?? [])]
     return users.length > 0 ? say('storage-add.undo-in-use', { storage, names: listNames(users) }) : null
   },
   verify: async (pve) => ((await find(pve, storage)) ? say('storage-remove.still', { storage }) : null),

@@ -50,6 +50,16 @@ testGuard('storage-edit', 'write', edit, [
 testChecks('storage-remove', existing, [
   noQuorum,
   missing,
+  [
+    'an LVM is based on it',
+    {
+      'storage.configs': [
+        { id: 'vault', settings: { type: 'iscsi' }, key: null },
+        { id: 'disks', settings: { type: 'lvm', base: 'vault:0.0.1.scsi-36' }, key: null },
+      ],
+    },
+    'storage-remove.is-base',
+  ],
   ['it is local', { input: { storage: 'local' }, ...configured({}, null, 'local') }, 'storage-remove.local'],
 ])
 

@@ -7,7 +7,7 @@ import { quorateCheck } from '../../guest/shared/checks.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { shorterRetention } from '../../revert/retention.ts'
 import { applySettingLines } from '../../revert/revert-input.ts'
-import { findExcludedStorageUsers, type ExcludedStorageUsers } from '../../revert/storage-users.ts'
+import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from '../../revert/storage-users.ts'
 import { say } from '../../say.ts'
 import { editEntryStep, effectiveEdits, type SettingEdits } from '../../settings/list-entry.ts'
 import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
@@ -204,8 +204,8 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...(listed.length > 0 ? nodeListChecks(nodes, listed) : []),
     ...(shorter === null ? [] : [warn('retention', say('storage-edit.keeps-less', { rules: shorter }))]),
     ...('options' in edits ? [warn('remount', say('storage-edit.remount'))] : []),
-    ...(['guests', 'jobs'] as const).flatMap((users) =>
-      excluded?.[users].length
+    ...storageUserKinds.flatMap((users) =>
+      excluded?.[users]?.length
         ? [warn(users, say(`storage-edit.${users}-excluded`, { storage, names: listNames(excluded[users]) }))]
         : [],
     ),

@@ -8,6 +8,7 @@ import { storage as storageField } from '../../form/fields.ts'
 import { quorateCheck } from '../../guest/shared/checks.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { nodeListOf, nodesServed, readNodeStates, storageConfigPermissions } from './node-checks.ts'
 import { listNames, readStorageUsers, type StorageUsers } from './users.ts'
 
@@ -32,10 +33,11 @@ export const storageRemove = defineRunbook<z.infer<typeof Input>, Readings>({
     return {
       quorate: await pve.cluster.quorate(),
       config,
-      ...(config ? await readStorageUsers(storage, pve) : { guests: [], jobs: [] }),
+      ...(config ? await readStorageUsers(storage, pve) : { dependents: [], guests: [], jobs: [] }),
       backupOwners: config && (await readBackupOwners(config, pve)),
     }
   },
+  stored: upgradeWithDefaults(2, { dependents: [] }),
   title: ({ storage }) => say('storage-remove.title', { storage }),
   checks: ({ storage }, readings) => checksOf(storage, readings),
   confirm: ({ storage }) => storage,
@@ -101,12 +103,18 @@ async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveRead
 }
 
 function checksOf(storage: string, readings: Readings): RunCheck[] {
-  const { config, guests, jobs, backupOwners } = readings
+  const { config, dependents, guests, jobs, backupOwners } = readings
   if (!config) return [block('storage', say('storage-config.missing', { storage }))]
   return [
     quorateCheck(readings),
     // PVE always adds it again (pve-storage: src/PVE/Storage/Plugin.pm, parse_config).
     ...(storage === 'local' ? [block('local', say('storage-remove.local'))] : []),
+    ...dependents.map(({ id, through }) =>
+      // PVE refuses to remove a base (pve-storage: src/PVE/API2/Storage/Config.pm).
+      through === 'base'
+        ? block(`dependent-${id}`, say('storage-remove.is-base', { storage, other: id }))
+        : warn(`dependent-${id}`, say('storage-remove.dependents', { storage, other: id })),
+    ),
     guests.length > 0
       ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
       : ok('guests', say('storage-remove.no-guests', { storage })),

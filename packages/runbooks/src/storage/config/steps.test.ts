@@ -75,3 +75,32 @@ test('a removal is another plan once the storage has another key', async () => {
     (await planIn('storage-remove', { ...existing, ...configured({}, key) })).plan.identity
   expect(await identityWith('aa:bb')).not.toBe(await identityWith('cc:dd'))
 })
+
+const withDependent: Situation = {
+  'storage.configs': [
+    { id: 'vault', settings: { type: 'nfs' }, key: null },
+    { id: 'weekly', settings: { type: 'dir', path: '/mnt/pve/vault/weekly' }, key: null },
+  ],
+}
+const jobWithDefaultStorage: Situation = {
+  'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: null, schedule: null, all: true, vmids: [] }],
+  'backup.defaults': { storage: 'vault' },
+}
+const replicated: Situation = {
+  ...configured({ type: 'zfspool', content: 'images' }),
+  'guest.disks': [{ key: 'scsi0', volid: 'vault:vm-101-disk-0' } as never],
+  'storage.replicationJobs': [{ id: '101-0', vmid: 101, target: 'birch', isRemoving: false, settings: {} }],
+}
+testWarnings('storage-remove', existing, [
+  ['another storage lies in it', withDependent, 'storage-remove.dependents'],
+  ['vzdump.conf sends a job there', jobWithDefaultStorage, 'storage-remove.jobs'],
+])
+testWarnings('storage-edit', combine(existing, { input: { nodes: ['alder'] } }), [
+  ['a node loses a storage that lies in it', withDependent, 'storage-edit.storages-excluded'],
+  [
+    'vzdump.conf sends a job there',
+    { ...configured({ content: 'backup' }), ...jobWithDefaultStorage },
+    'storage-edit.jobs-excluded',
+  ],
+  ['the target of a replication loses it', replicated, 'storage-edit.replications-excluded'],
+])
