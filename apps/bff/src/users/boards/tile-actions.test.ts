@@ -1,12 +1,12 @@
 import type { GuestRow, TileAction } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
 import { expect, test, vi } from 'vitest'
 import { testBoardId, testTile } from './testing/helpers.ts'
 import { createTileActionService } from './tile-actions.ts'
 
 /** The actions that a tile with these permissions offers while its guest is in this state. */
-function offered(state: GuestRow['state'], actions: TileAction[]) {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
-  const row = { id: '101', state, unknown: null, template: false } as GuestRow
+function offered(state: GuestRow['state'], actions: TileAction[], obstacle: GuestRow['obstacle'] = null) {
+  const row = guestRow(101, { state, obstacle })
   const seen = () => ({ guests: new Map([['101', row]]), nodes: new Map(), storages: new Map(), readAt: 1 })
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- nothing is pressed
   const presses = createTileActionService({ seen, tokens: { has: () => true } } as never)
@@ -18,6 +18,11 @@ test('the permission to restart includes starting a guest that is off', () => {
   expect(offered('stopped', ['restart'])).toEqual(['start'])
   expect(offered('stopped', ['start', 'restart', 'shutdown'])).toEqual(['start'])
   expect(offered('stopped', ['shutdown'])).toEqual([])
+})
+
+test('a start that cannot work is not offered, but one that has failed can be retried', () => {
+  expect(offered('stopped', ['start', 'restart'], 'storage-unusable')).toEqual([])
+  expect(offered('stopped', ['start'], 'start-failed')).toEqual(['start'])
 })
 
 test('a tile neither offers nor accepts turning off the guest in which Steward runs', async () => {
