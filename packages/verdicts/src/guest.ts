@@ -56,6 +56,8 @@ export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdic
       if (isOffOnPurpose(guest)) return off
       return guest.beingChanged ? changing : down('stopped')
     case 'paused':
+      // A task that pauses a guest for its own work also locks it.
+      return guest.beingChanged && guest.lock !== null ? changing : down('paused')
     case 'prelaunch':
     case 'shutdown':
       return guest.beingChanged ? changing : down(guest.state)

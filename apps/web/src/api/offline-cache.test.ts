@@ -62,6 +62,20 @@ test('guests that an earlier release has kept get the fields that it did not hav
   left(now() + 3600, [{ id: '100', address: ip }])
   await readSession()
   expect(queryClient.getQueryData(guests)).toEqual({
-    rows: [{ id: '100', address: ip, addresses: [ip], webPage: null, proposedWebPage: null, lastBackup: null }],
+    rows: [
+      {
+        id: '100',
+        address: ip,
+        addresses: [ip],
+        webPage: null,
+        proposedWebPage: null,
+        lastBackup: null,
+        pageCheck: null,
+        frozen: false,
+        beingChanged: false,
+        downSince: null,
+        obstacle: null,
+      },
+    ],
   })
 })

@@ -21,7 +21,7 @@ export function findIgnoredShutdown(guest: GuestWithoutMetrics, tasks: readonly 
  */
 function hasFailed(task: TaskRow, guest: GuestWithoutMetrics): boolean {
   // A container's reboot task also includes its start.
-  if (task.state === 'running') return (guest.startedAt ?? 0) <= task.startedAt + 2
+  if (task.state === 'running') return task.type !== 'vzreboot' || (guest.startedAt ?? 0) <= task.startedAt + 2
   // If PVE could not get the lock file, it never sent the request to the guest.
   if (task.state !== 'failed' || wasTaskInterrupted(task.exit) || /can't lock file/.test(task.exit ?? '')) return false
   return guest.startedAt === null || guest.startedAt <= (task.endedAt ?? task.startedAt)

@@ -80,7 +80,7 @@ test('one call does not end a later attempt by another user', async () => {
 
 test('a VMID that belongs to another guest by now is not deleted', async () => {
   const off = { ...guest, status: 'stopped', qmp: null, uptime: 0 }
-  const readings = { guest: off, quorate: true, self: false, stuck: null }
+  const readings = { guest: off, quorate: true, self: false, stuck: null, strayDisks: [] }
   const step = stepOf(guestDelete.steps({ vmid: 101 }, readings, outputLookupFor({ steps: [] })), 'destroy')
   expect(await step.guard?.(lookAt(off))).toBeNull()
   expect(await step.guard?.(lookAt({ ...off, name: 'database' }))).toMatchObject({ key: 'delete.changed' })

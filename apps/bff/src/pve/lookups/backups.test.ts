@@ -50,7 +50,7 @@ test('a guest keeps its backups when a join changes its VMID, and the guest with
 })
 
 test('the rules get the newest backup of each guest under its present VMID', async () => {
-  const clusterState = { guests: new Map(), storages: new Map(storages.map((row) => [row.id, row])) }
+  const clusterState = { guests: new Map(), tasks: new Map(), storages: new Map(storages.map((row) => [row.id, row])) }
   const gathered = emptyRoundResults()
   const nowSec = () => 3000
   const context = { clusterState, backupViewerOf: () => api, renumbered, gathered, nowSec } as unknown as RoundContext

@@ -90,14 +90,7 @@ export function createClusterListReader(
     since: (vmid) => gathered.backups.ownSince(Number(vmid)),
   })
   let readings: ClusterReadings = {
-    ...emptyReadings(gathered),
-    observations: {
-      ...(deps.observations ?? { pageCheck: () => null, isInRun: () => false }),
-      frozenAt(vmid) {
-        const answer = gathered.inputs.qemuAnswers.read.get(vmid)
-        return answer?.value === false ? answer.readAt : null
-      },
-    },
+    ...emptyReadings(gathered, deps.observations),
     extras: { confirmedPage: deps.confirmedPage ?? (() => null), isOnBoard: deps.isOnBoard, lastBackup },
   }
   /** The nodes that are online, and since when (Unix seconds). */

@@ -63,6 +63,8 @@ export async function readClusterOnce(deps: ReadOnceDeps): Promise<ReadingsSourc
     // The cluster state decides which guests and nodes are read next.
     if (round.section !== 'diagnosis') assembleNow(deps, state)
   }
+  // The verdicts of guests and storages depend on readings that are made for the rules.
+  assembleNow(deps, state)
   // Lowered votes are reported only after a second reading, and readings are distinguished by their second.
   const status = sectionReaders.find(({ section }) => section === 'status')
   if (status && state.clusterState.memory.loweredAt !== null) {

@@ -1,6 +1,6 @@
 import type { SectionStatus } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
-import type { NodeClusterView, ClusterReadings } from '@steward/cluster-state'
+import type { NodeClusterView, GuestObservations, ClusterReadings } from '@steward/cluster-state'
 import { dependenciesOf } from './guest-dependencies.ts'
 import type { RoundResults } from './round-results.ts'
 import type { brokenServiceOf } from './rounds/view-rounds.ts'
@@ -8,7 +8,10 @@ import type { RoundContext } from './scheduler/round.ts'
 import { createReachabilityProbe, nodesThatResponded } from './sources/node-views.ts'
 import { storageEvidenceOf } from './storages/evidence.ts'
 
-export const emptyReadings = (gathered: RoundResults): ClusterReadings => ({
+export const emptyReadings = (
+  gathered: RoundResults,
+  observations?: Omit<GuestObservations, 'frozenAt'>,
+): ClusterReadings => ({
   now: 0,
   resources: null,
   status: null,
@@ -24,6 +27,13 @@ export const emptyReadings = (gathered: RoundResults): ClusterReadings => ({
   storageEvidenceOf: (storage) => storageEvidenceOf(storage, gathered),
   dependenciesOf: (guest) => dependenciesOf(guest, gathered.inputs),
   failures: gathered.failures,
+  observations: {
+    ...(observations ?? { pageCheck: () => null, isInRun: () => false }),
+    frozenAt(vmid) {
+      const answer = gathered.inputs.qemuAnswers.read.get(vmid)
+      return answer?.value === false ? answer.readAt : null
+    },
+  },
 })
 
 /** Reports through which endpoint each reply came: it shows that node's own view of the cluster. */

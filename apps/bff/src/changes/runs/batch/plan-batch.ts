@@ -99,9 +99,7 @@ export function planBatch(
 function uncheckedStarts(children: readonly ChildPlan[]): RunCheck[] {
   const starts = children.some(({ plan }) => plan.effects?.some(({ kind, id }) => kind === 'starts-guest' && id))
   if (!starts || children.length <= smallBatchSize) return []
-  return [
-    { id: 'starts', level: 'warning', unchecked: true, says: say('power.batch-unchecked', { most: smallBatchSize }) },
-  ]
+  return [{ id: 'starts', level: 'warning', unchecked: true, says: say('power.batch-unchecked') }]
 }
 
 /** An ad-hoc batch omits the child runs for which this is false. */

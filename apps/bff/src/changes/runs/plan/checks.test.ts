@@ -36,7 +36,11 @@ test.each([
   ['the cluster’s reading token', false, 'schedule.no-reading-token'],
   ['its own token', true, 'restore-test.no-token'],
 ] as const)('a restore test is blocked without %s', async (_, hasReadingToken, key) => {
-  const { plan } = await planner(fakeActor({ hasReadingToken }), { runbook: 'restore-test', input: { vmid: 101 } })
+  const replies = { accessPermissions: { '/vms/101': { 'VM.Backup': 1 } } }
+  const { plan } = await planner(fakeActor({ hasReadingToken, replies }), {
+    runbook: 'restore-test',
+    input: { vmid: 101 },
+  })
   expectBlock(plan.checks, key)
   expect(plan.blocked).toBe(true)
 })

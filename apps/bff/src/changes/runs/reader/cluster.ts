@@ -12,12 +12,16 @@ import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
 import { readOwnSettings } from './own-settings.ts'
+import { brokenServiceOf } from '../../../pve/readers/rounds/view-rounds.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
 import { readAccessNames, readVersionedSettings } from './versioned-settings.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
+
+/** The repair of a stopped PVE service cannot wait for that service to list the nodes. */
+const nullIfForbiddenOrStopped = (error: unknown): null => (brokenServiceOf(error) ? null : nullIfForbidden(error))
 
 export const clusterReader = (
   { api, asked, cluster, clusterView, may, picture: clusterState, unread }: ReaderContext,
@@ -27,7 +31,7 @@ export const clusterReader = (
     const polled = [...((await unread()) ?? clusterState()).nodes.values()]
     const lost =
       options?.fresh && polled.length > 1
-        ? await asked(() => readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbidden))
+        ? await asked(() => readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped))
         : null
     return polled.map((node) => ({
       name: node.name,
