@@ -4,7 +4,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { findIgnoredShutdown } from '../../helpers/ignored-shutdown.ts'
 
-/** The task of a reboot goes on after the guest has shut down, and a poll may miss the moment in which it is off. */
+/** A container's reboot task goes on after it has shut down, and a poll may miss the moment in which it is off. */
 const rebootSec = 90
 
 /**
@@ -28,7 +28,7 @@ export const shutdownStuck = defineRule({
       const last = findIgnoredShutdown(guest, tasks.value)
       if (!last) return []
       const waited = now - last.startedAt
-      const isRebooting = last.state === 'running' && last.type.endsWith('reboot')
+      const isRebooting = last.state === 'running' && last.type === 'vzreboot'
       const patience = isRebooting ? Math.max(settings.patience, rebootSec) : settings.patience
       if (!passed(last.startedAt, patience) || waited > settings.told * 3600) return []
       return [
