@@ -162,6 +162,7 @@ export async function createServices(deps: AppDeps) {
     hub,
     clusterStore: clusterStore(database),
     findings: findingStore(database),
+    versions,
     freezes,
     identities,
     backupHistory,
@@ -312,6 +313,7 @@ const ownInput =
     restoreTests: runs.restoreTests.ruleInput(cluster),
     guestUpdates: runs.guestUpdates.ruleInput(cluster),
     removedGuests: runs.removedGuests.of(cluster),
+    networkChange: runs.executor.networkChange(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),
   })

@@ -3,6 +3,7 @@ import { applyGuestConditions, type GuestObservations } from './guest-conditions
 import { applyGuestObstacles, type GuestDependencies } from './guest-obstacles.ts'
 import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
 import { applyNewStorageGrace } from './new-storages.ts'
+import { applyNodeConditions } from './node-conditions.ts'
 import { buildNodeRows } from './nodes.ts'
 import { reuseUnchangedRows } from './patch.ts'
 import { updateNodePresence, type NodePresence, dropStaleNodeView } from './presence.ts'
@@ -124,6 +125,7 @@ export function buildClusterState(
     readings.tasks === null
       ? before.tasks
       : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows })
+  applyNodeConditions(nodes.rows, { now: readings.now, before: before.nodes, tasks: listed.values() })
   const managed = new Set(
     resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),
   )
@@ -171,7 +173,13 @@ export function buildClusterState(
     failedToStart,
     dependenciesOf: readings.dependenciesOf,
   })
-  applyGuestConditions(guests.rows, { now, before: before.guests, tasks: listed.values(), observations })
+  applyGuestConditions(guests.rows, {
+    nodes: nodes.rows,
+    now,
+    before: before.guests,
+    tasks: listed.values(),
+    observations,
+  })
   return {
     guests: reuseUnchangedRows(before.guests, guests.rows),
     nodes: reuseUnchangedRows(before.nodes, nodes.rows),

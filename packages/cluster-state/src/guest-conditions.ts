@@ -1,4 +1,4 @@
-import type { GuestRow, PageCheck, TaskRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, PageCheck, TaskRow } from '@steward/contracts'
 import { guestVerdict } from '@steward/verdicts'
 
 /** What Steward has found out about guests by itself, by VMID. */
@@ -13,6 +13,7 @@ export type GuestObservations = {
 type Context = {
   now: number
   before: ReadonlyMap<string, GuestRow>
+  nodes?: ReadonlyMap<string, NodeRow>
   tasks: Iterable<TaskRow>
   observations: GuestObservations | undefined
 }
@@ -24,14 +25,21 @@ const movedByHa = new Set(['migrate', 'relocate', 'request_start', 'request_star
 const listLagSec = 20
 
 /** Brings the inputs of `guestVerdict` up to date, also in rows that were reused because PVE reports no change. */
-export function applyGuestConditions(rows: Map<string, GuestRow>, { now, before, tasks, observations }: Context): void {
+export function applyGuestConditions(
+  rows: Map<string, GuestRow>,
+  { now, before, nodes, tasks, observations }: Context,
+): void {
   const isInTask = createTaskLookup(tasks, now)
   for (const [id, row] of rows) {
     const pageCheck = row.webPage === null ? null : (observations?.pageCheck(id) ?? null)
     const frozenAt = row.state === 'running' ? (observations?.frozenAt(id) ?? null) : null
     // A check from before the guest started was about a different process.
     const frozen = frozenAt !== null && frozenAt >= (row.startedAt ?? 0)
-    const beingChanged = isInTask(row) || movedByHa.has(row.ha ?? '') || observations?.isInRun(row) === true
+    // No task or run works on a guest whose node has failed.
+    const beingChanged =
+      row.unknown === 'node-offline'
+        ? Boolean(nodes?.get(row.node)?.shutdownAt)
+        : isInTask(row) || movedByHa.has(row.ha ?? '') || observations?.isInRun(row) === true
     const isSame = pageCheck === row.pageCheck && frozen === row.frozen && beingChanged === row.beingChanged
     const updated = isSame ? row : { ...row, pageCheck, frozen, beingChanged }
     const downSince = downSinceOf(updated, before.get(id), now)

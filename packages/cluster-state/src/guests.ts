@@ -27,6 +27,7 @@ export type GuestExtras = {
   /** The link that a user has confirmed for the guest that currently has this VMID. */
   confirmedPage(id: string): string | null
   isOnBoard?: ((id: string) => boolean) | undefined
+  lastName?: (id: string) => string | null
   lastBackup(id: string): LastBackup | null
 }
 
@@ -85,7 +86,7 @@ export function buildGuestRows(resources: readonly PveResource[], context: Guest
     const id = String(raw.vmid)
     const held = context.motion.get(id)
     const last = context.before.get(id)
-    if (last && context.rests(raw, last)) {
+    if (last && last.name !== null && context.rests(raw, last)) {
       if (!isSameSet) {
         rows.set(id, last)
         if (held) motion.set(id, held)
@@ -158,7 +159,11 @@ function toGuest(
     kind: identity.kind,
     node: identity.node,
     // PVE forgets the name of a guest five minutes after its node was lost.
-    name: raw.name ?? before?.name ?? null,
+    name:
+      raw.name ??
+      before?.name ??
+      (seen.unknown === 'node-offline' ? context.extras?.lastName?.(identity.id) : null) ??
+      null,
     state: seen.state,
     rawState: raw.status === undefined || raw.status === 'unknown' ? (before?.rawState ?? 'unknown') : raw.status,
     unknown: seen.unknown,

@@ -124,6 +124,8 @@ function toNode(
         ? (before?.stalledSince ?? null)
         : null,
     maintenance: inMaintenance(name, context.ha),
+    downSince: null,
+    shutdownAt: null,
   }
 }
 
@@ -225,6 +227,8 @@ function ghostNode(name: string, before: NodeRow | undefined): NodeRow {
     ioWait: null,
     swapUsed: null,
     stalledSince: null,
+    downSince: null,
+    shutdownAt: null,
   }
   const lasting = {
     address: before?.address ?? null,

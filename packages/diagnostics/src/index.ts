@@ -39,7 +39,6 @@ export {
   type RuleRunSettings,
   type UncheckedObject,
 } from './engine/run-rules.ts'
-export { hasArmedWatchdog } from './helpers/ha.ts'
 export { classifyAbsence } from './engine/absence.ts'
 export type { Absence } from './engine/define-rule.ts'
 export { isStandardBridgeName } from './helpers/bridges.ts'

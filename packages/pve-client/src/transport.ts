@@ -79,6 +79,8 @@ export type TransportOptions = {
   timeouts?: Partial<Timeouts>
   /** Checks each address after name resolution, before a connection is made. Default: all are allowed. */
   isAllowedAddress?: AddressFilter
+  /** Whether an endpoint is on the side of a split that cannot write, and so is the last choice for cluster-wide calls. */
+  lacksQuorum?: (name: string) => boolean
   /** The size limit for calls that do not set their own; 2 MiB by default. */
   maxReplyBytes?: number
 }
@@ -281,6 +283,10 @@ export function createTransport(options: TransportOptions): PveTransport {
     // An endpoint that is already slow to respond is tried last.
     const isLate = ({ endpoint: { name } }: Member) => gate.isLate(name) || gate.silentSince(name, 'direct') !== null
     const inOrder = [...usual.filter((member) => !isLate(member)), ...usual.filter(isLate)]
+    if (request.node === null) {
+      const rankOf = ({ endpoint }: Member) => Number(options.lacksQuorum?.(endpoint.name) ?? false)
+      return inOrder.toSorted((a, b) => rankOf(a) - rankOf(b))
+    }
     const direct = request.reading && inOrder.find(({ endpoint }) => endpoint.name === request.node)
     return direct && direct.breaker.state(monotonic()) === 'ok'
       ? [direct, ...inOrder.filter((member) => member !== direct)]

@@ -54,6 +54,7 @@ export type { Json } from './text.ts'
 export type { Step } from './step.ts'
 export { advanceRun, effectOfCancelling } from './engine/advance.ts'
 export {
+  ReadFailed,
   ReadRefused,
   RunReplaced,
   PveUnreachable,

@@ -1,4 +1,5 @@
 import type { GuestRow, QuorumStatus } from '@steward/contracts'
+import { mayStillRun } from './node.ts'
 import type { Verdict } from './verdict.ts'
 
 export type GuestDownReason =
@@ -44,7 +45,8 @@ export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdic
   if (guest.template) return off
   if (guest.unknown !== null) {
     if (!isNodeOff(guest, quorum)) return unknown
-    return guest.offOnPurpose === null ? down('node-offline') : off
+    if (guest.offOnPurpose !== null) return off
+    return guest.unknown === 'node-offline' && guest.beingChanged ? changing : down('node-offline')
   }
   switch (guest.state) {
     case 'running':
@@ -103,5 +105,5 @@ const isOffOnPurpose = ({ offOnPurpose, ha, lock }: GuestFacts): boolean =>
 /** While a split begins or heals, the cluster misses a node that answers Steward, or has not been asked again yet. */
 function isNodeOff({ node, unknown: reason, lostWithNode }: GuestFacts, quorum: NodeViews | undefined): boolean {
   if (reason !== 'node-offline') return lostWithNode && reason !== 'starting'
-  return !quorum?.views.some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null))
+  return !mayStillRun(node, quorum)
 }

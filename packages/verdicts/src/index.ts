@@ -10,3 +10,5 @@ export {
   type DependentStorage,
   type StorageFacts,
 } from './storage.ts'
+export { expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
+export { armedNodes, hasArmedWatchdog, isHaDisarmed, nodesResetWithout, resetWithinSec } from './fencing.ts'

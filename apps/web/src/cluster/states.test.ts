@@ -36,7 +36,15 @@ const guest = {
   address: null,
   lock: null,
 } as const
-const node = { state: 'online', unknown: null, ghost: false, maintenance: false, stalledSince: null } as const
+const node = {
+  state: 'online',
+  unknown: null,
+  ghost: false,
+  downSince: null,
+  shutdownAt: null,
+  maintenance: false,
+  stalledSince: null,
+} as const
 
 test('a guest runs, is stopped, or is off on purpose with its reason', () => {
   expect(guestStateDisplay(guest, t('en'))).toEqual({ mark: 'run', tone: 'plain', word: 'running', reason: null })

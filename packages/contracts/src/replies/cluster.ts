@@ -196,6 +196,11 @@ export const NodeRow = z.object({
     .nullable()
     .describe('When the metrics of an online node stopped changing, which means that its statistics daemon hangs.'),
   maintenance: z.boolean(),
+  downSince: z.number().nullable().describe('When Steward first saw that the cluster has lost the node.'),
+  shutdownAt: z
+    .number()
+    .nullable()
+    .describe('When an orderly shutdown began; null once the node is back, or has been away for ten minutes.'),
 })
 export type NodeRow = z.infer<typeof NodeRow>
 
@@ -383,7 +388,16 @@ export const ConnectionState = z.discriminatedUnion('state', [
     .object({ state: z.literal('joined'), cluster: z.string(), name: z.string() })
     .describe('The node behind this connection has become a member of another connected cluster.'),
   z.object({ state: z.literal('connecting') }),
-  z.object({ state: z.literal('away'), since: z.number(), nextTryAt: z.number(), message: z.string() }),
+  z.object({
+    state: z.literal('away'),
+    since: z.number(),
+    nextTryAt: z.number(),
+    message: z.string(),
+    cause: z
+      .enum(['pve-cluster', 'pvedaemon', 'slow'])
+      .exactOptional()
+      .describe('The stopped service of a node that answers, or `slow` after a single request has timed out.'),
+  }),
   z.object({ state: z.literal('certificate-changed'), since: z.number(), ...CertificateChange.shape }),
   z.object({ state: z.literal('token-refused'), since: z.number(), message: z.string() }),
   z.object({ state: z.literal('waiting-for-sign-in') }),

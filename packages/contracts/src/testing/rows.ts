@@ -68,6 +68,8 @@ export const nodeRow = (name: string, values: Partial<NodeRow> = {}): NodeRow =>
   cpuModel: 'Intel(R) Core(TM) i5-10500T CPU @ 2.30GHz',
   hvm: true,
   stalledSince: null,
+  downSince: null,
+  shutdownAt: null,
   maintenance: false,
   ...values,
 })

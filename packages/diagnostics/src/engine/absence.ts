@@ -1,5 +1,6 @@
 import type { FindingRow, GuestWithoutMetrics, StorageRow } from '@steward/contracts'
-import { guestVerdict, storageVerdict } from '@steward/verdicts'
+import { guestVerdict, storageVerdict, nodeVerdict } from '@steward/verdicts'
+import { isPersistentProblem } from './confirmation.ts'
 import type { Absence, AnyRule } from './define-rule.ts'
 import { memoizeByObject } from './memoize.ts'
 import { isMissingInput, type RuleInput, type RuleInputs } from './rule-input.ts'
@@ -27,6 +28,8 @@ export function classifyAbsence(
     const affected = rows.filter(({ node }) => named.includes(node))
     if (!(affected.length > 0 ? affected : rows).some(isMeasured)) return 'unchecked'
   }
+  const unseen = absenceInOutage(rule, subject, inputs)
+  if (unseen) return unseen
   if (subject.kind !== 'guest' || isMissingInput(guests)) return rule.whenAbsent?.({ subject, inputs }) ?? 'gone'
   const guest = byId(guests).get(first)
   if (!guest) return rule.impact === 'outage' ? 'obsolete' : 'gone'
@@ -39,4 +42,21 @@ export function endOfOutage(guest: GuestWithoutMetrics): Absence {
   const { state } = guestVerdict(guest)
   if (state === 'works') return 'gone'
   return state === 'off' || state === 'down' ? 'obsolete' : 'unchecked'
+}
+
+/** Nothing is resolved by its node going away, or by the cluster losing quorum. */
+function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes, quorum }: RuleInputs): Absence | null {
+  if (rule.whenAbsent) return null
+  if (subject.kind === 'node' && !isMissingInput(nodes)) {
+    const node = nodes.value.find(({ name }) => name === subject.id.split('/')[0])
+    if (!node || nodeVerdict(node).isOnline !== false) return null
+    return isPersistentProblem(rule) && node.state === 'offline' && !node.ghost ? 'unchecked' : 'obsolete'
+  }
+  if (subject.kind !== 'cluster' || (rule.area !== 'quorum' && rule.area !== 'ha') || isMissingInput(quorum))
+    return null
+  const { state, votes } = quorum.value
+  if (state === 'unknown') return 'unchecked'
+  // A split also ends when HA resets the smaller side.
+  const hasLostSide = rule.id === 'quorum-split' && votes.some(({ present }) => present === false)
+  return state === 'lost' || state === 'split' || hasLostSide ? 'obsolete' : null
 }

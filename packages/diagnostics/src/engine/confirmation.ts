@@ -47,6 +47,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   guestUsage: 'passing',
   ha: 'passing',
   lockedDevices: 'passing',
+  networkChange: 'passing',
   newerVersions: 'passing',
   nodeReplication: 'passing',
   nodeServices: 'passing',

@@ -118,7 +118,14 @@ export type User = { userid: string; enable?: number | undefined; expire?: numbe
 /** When Steward first observed each current state (Unix seconds). Saved across restarts. */
 export type ObservedSince = {
   lockSince: ReadonlyMap<string, number>
-  nodeOfflineSince: ReadonlyMap<string, number>
+  /**
+   * By node: a loss of quorum while HA's watchdog was armed, with the guests that ran and the change that came before.
+   * `wasRunning`: the node still answered Steward. `bootedAt` is set once it has been reset.
+   */
+  isolations?: ReadonlyMap<
+    string,
+    { since: number; wasRunning: boolean; run: number | null; guests: readonly string[]; bootedAt: number | null }
+  >
   /** Since when each node has not responded to Steward although the cluster sees it. Not saved. */
   silentSince?: ReadonlyMap<string, number>
   /**
@@ -268,6 +275,8 @@ export type RuleInput = {
    * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
    */
   stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]>
+  /** Steward's last write to a node's network or to corosync. */
+  networkChange: InputReading<{ run: number; node: string | null; at: number } | null>
   /** Notifications that PVE has sent to Steward, without those about problems that Steward finds itself. */
   pveMessages: InputReading<readonly PveMessage[]>
 }
@@ -288,6 +297,7 @@ export type InternalRuleInput = Pick<
   | 'guestUpdates'
   | 'removedGuests'
   | 'stoppingNodes'
+  | 'networkChange'
   | 'pveMessages'
 >
 

@@ -20,13 +20,3 @@ export const activeHaServicesOf = (rows: readonly PveHaRow[]) =>
   )
 
 export const isHaManagerDead = (row: PveHaRow) => /old timestamp/.test(row.status ?? '')
-export const isHaDisarmed = (rows: readonly PveHaRow[]) =>
-  rows.some((row) => row.type === 'fencing' && (row['armed-state'] ?? '').startsWith('disarm'))
-
-/**
- * Whether an HA status row shows an armed watchdog, as in "pve1 (active, watchdog active, …)". The master closes its
- * own watchdog when it loses quorum, and so does an agent in maintenance mode once its resources have left
- * (docs/dev/pve-behaviour.md §14.3).
- */
-export const hasArmedWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
-  type === 'lrm' && /\(active\b|watchdog active/.test(status)

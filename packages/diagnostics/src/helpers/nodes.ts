@@ -1,7 +1,7 @@
-import type { GuestWithoutMetrics, NodeWithoutMetrics, StorageRow } from '@steward/contracts'
+import type { GuestWithoutMetrics, NodeWithoutMetrics, StorageRow, TaskRow } from '@steward/contracts'
 import type { RuleContext, ThresholdDefinitions, ProblemSubject } from '../engine/define-rule.ts'
-import type { KeyedReadings, InputReading } from '../engine/rule-input.ts'
-import { sortByName } from './numbers.ts'
+import { isMissingInput, type KeyedReadings, type InputReading, type RuleInputs } from '../engine/rule-input.ts'
+import { joinSorted, sortByName } from './numbers.ts'
 
 /**
  * Whether a node has only just booted. Its services are then still starting, and the last readings date from before the
@@ -45,3 +45,23 @@ export const guestSubjectsOnNode = (
   guests.value.filter((guest) => guest.node === name).map((guest) => ({ kind: 'guest', id: guest.id }))
 export const storageSubjectsOnNode = (name: string, storages: InputReading<readonly StorageRow[]>): ProblemSubject[] =>
   storages.value.filter((storage) => storage.node === name).map((storage) => ({ kind: 'storage', id: storage.id }))
+
+/**
+ * Whether a node stopped its guests before its last boot. Every boot has a `startall` task, so a `stopall` before one
+ * of those belongs to an earlier boot.
+ */
+export function wasShutDownInOrder({ name, startedAt }: NodeWithoutMetrics, tasks: readonly TaskRow[]): boolean {
+  const [last] = tasks
+    .filter(({ node, type }) => node === name && (type === 'stopall' || type === 'startall'))
+    // A boot time is derived from an uptime that is some seconds old, and may lie after the boot's own task.
+    .filter((task) => task.startedAt < (startedAt ?? 0) - (task.type === 'startall' ? 20 : 0))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+  return last?.type === 'stopall'
+}
+
+/** The names of the guests that a reset of these nodes would stop. */
+export function runningGuestNames(nodes: readonly string[], guests: RuleInputs['guests']): string {
+  const rows = isMissingInput(guests) ? [] : guests.value
+  const running = rows.filter(({ node, rawState }) => nodes.includes(node) && rawState === 'running')
+  return joinSorted(running.map(({ id, name }) => name ?? id)) || '–'
+}

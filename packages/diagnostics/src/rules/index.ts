@@ -92,6 +92,7 @@ import { haGuestOnLocalStorage } from './ha/ha-guest-on-local-storage.ts'
 import { haManagerOfNodeDead } from './ha/ha-manager-of-node-dead.ts'
 import { haMasterMissing } from './ha/ha-master-missing.ts'
 import { haRequestUnfulfilled } from './ha/ha-request-unfulfilled.ts'
+import { haResetNode } from './ha/ha-reset-node.ts'
 import { haServiceError } from './ha/ha-service-error.ts'
 import { haServiceStuck } from './ha/ha-service-stuck.ts'
 import { haWithTwoNodes } from './ha/ha-with-two-nodes.ts'
@@ -290,6 +291,7 @@ export const rules: readonly AnyRule[] = [
   haManagerOfNodeDead,
   haMasterMissing,
   haRequestUnfulfilled,
+  haResetNode,
   haServiceError,
   haServiceStuck,
   haWithTwoNodes,

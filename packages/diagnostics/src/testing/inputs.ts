@@ -135,6 +135,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'guestUpdates',
     'removedGuests',
     'stoppingNodes',
+    'networkChange',
     'pveMessages',
   ]
   const blank = Object.fromEntries(names.map((name) => [name, notRead]))
@@ -171,3 +172,16 @@ export const subjectsOf = (rule: AnyRule, values: Partial<RuleInput>, options?: 
   findingsOf(rule, values, options).map((finding) => `${finding.subject.kind}/${finding.subject.id}`)
 export const paramsOf = (rule: AnyRule, values: Partial<RuleInput>, options?: Options): MessageParams =>
   findingsOf(rule, values, options)[0]?.params ?? {}
+
+/** Observations in which a node with the guest "photos" has lost quorum under HA's watchdog. */
+export const isolated = (
+  name: string,
+  isolation: { since: number; bootedAt?: number; run?: number },
+): RuleInput['observed'] =>
+  testReading({
+    lockSince: new Map(),
+    stateSince: new Map(),
+    wentOff: new Set(),
+    storageUsed: new Map(),
+    isolations: new Map([[name, { wasRunning: true, run: null, guests: ['photos'], bootedAt: null, ...isolation }]]),
+  })

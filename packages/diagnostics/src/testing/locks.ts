@@ -5,7 +5,6 @@ import { guest, node, now, testReading, task } from './inputs.ts'
 export const observedLock = (seconds: number, word: string): RuleInput['observed'] =>
   testReading({
     lockSince: new Map([[`101:${word}`, now - seconds]]),
-    nodeOfflineSince: new Map(),
     stateSince: new Map(),
     wentOff: new Set(),
     storageUsed: new Map(),

@@ -44,6 +44,20 @@ export async function runStartAllTask(
   }
 }
 
+/** The `stopall` task that begins an orderly shutdown (pve-manager: services/pve-guests.service). */
+export function stopGuestsForShutdown(world: World, node: Node): void {
+  const asRoot = { node: node.name, authid: 'root@pam' }
+  world.tasks.start({ ...asRoot, type: 'stopall', id: '' }, (worker) => worker.sleep(4))
+  for (const guest of world.guestsOn(node.name)) {
+    if (!isRunning(guest) || world.haManaged(guest)) continue
+    const type = guest.type === 'lxc' ? 'vzshutdown' : 'qmshutdown'
+    world.tasks.start({ ...asRoot, type, id: String(guest.vmid) }, async (worker) => {
+      await worker.sleep(3)
+      handleGuestExit(world, guest)
+    })
+  }
+}
+
 /** Cuts a node's power. Its guests and tasks stop immediately, and the other nodes only notice later. */
 export function powerOff(world: World, node: Node): void {
   if (node.power === 'off') return

@@ -1,4 +1,4 @@
-import { powerOff, powerOn } from '../cluster/boot.ts'
+import { powerOff, powerOn, stopGuestsForShutdown } from '../cluster/boot.ts'
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { scheduleMembershipUpdate } from '../cluster/membership.ts'
 import { logService } from '../journal/events.ts'
@@ -92,6 +92,7 @@ function power(call: ApiCall): null {
   const { world, node } = call
   const restarts = call.text('command') === 'reboot'
   world.record(node.name, { user: call.authid, msg: `${restarts ? 'reboot' : 'shutdown'} requested` })
+  stopGuestsForShutdown(world, node)
   const { powerCuts } = node
   world.scheduler.after(5, () => {
     if (node.powerCuts !== powerCuts) return

@@ -1,8 +1,9 @@
 import type { RunCheck } from '@steward/contracts'
 import { getOwnProperty } from '@steward/pve-format'
+import { nodesResetWithout } from '@steward/verdicts'
 import { block, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
-import type { HaNow, PveReader, VotesNow } from '../pve-reader.ts'
+import type { PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, RisksVote, StopsNode } from './effect.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
@@ -50,7 +51,8 @@ async function checkQuorum(node: string, pve: PveReader, risk?: 'safety.vote-at-
   if (votes.present < votes.needed) return { checks: risk ? [] : [lost], replaces }
   const ha = await pve.safety.ha()
   if (ha === null) return { checks: [lost, warn('ha-reset', say('safety.ha-unknown'))], replaces }
-  const nodes = await resetNodes(node, ha, pve)
+  const online = (await pve.cluster.nodes()).flatMap((row) => (row.online ? [row.name] : []))
+  const nodes = nodesResetWithout(node, online, ha)
   if (nodes.length === 0) return { checks: [lost], replaces }
   const running = (await Promise.all(nodes.map((name) => pve.node.guests(name))))
     .flat()
@@ -68,16 +70,6 @@ async function checkQuorum(node: string, pve: PveReader, risk?: 'safety.vote-at-
 }
 
 const votesOf = (node: string, { ofNode }: VotesNow): number => getOwnProperty(ofNode, node) ?? 1
-
-/**
- * The nodes that HA would reset. A node's watchdog is armed while it has HA resources, and for a while afterwards
- * (docs/dev/pve-behaviour.md §14.3). The resources of the stopping node may first move to any other node.
- */
-async function resetNodes(node: string, { resources, watched }: HaNow, pve: PveReader): Promise<string[]> {
-  const others = (await pve.cluster.nodes()).flatMap(({ name, online }) => (online && name !== node ? [name] : []))
-  if (resources.some((resource) => resource.node === node)) return others
-  return others.filter((name) => watched.includes(name) || resources.some((resource) => resource.node === name))
-}
 
 async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   const unknown = { checks: [warn('ceph', say('safety.ceph-unknown', { node }))] }

@@ -3,7 +3,7 @@ import type { Step } from '../step.ts'
 import { rawAct } from '../testing/raw-act.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
-import { PveUnreachable, TicketExpired, ReadRefused } from './ports.ts'
+import { PveUnreachable, TicketExpired, ReadFailed, ReadRefused } from './ports.ts'
 import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 
@@ -601,6 +601,16 @@ describe('trying again', () => {
     expect((await toy.go()).state).toBe('undone')
     // The state before the very first try.
     expect(toy.value).toBe(0)
+  })
+
+  test.each([
+    ['fails twice', new ReadFailed('no certificate'), 2, 'succeeded'],
+    ['keeps failing', new ReadFailed('no certificate'), Infinity, 'needs-attention'],
+    ['is forbidden', new ReadRefused('403'), 2, 'needs-attention'],
+  ])('a read that %s while a step waits', async (_, error, times, state) => {
+    let reads = 0
+    open(step(1), step(2, { act: null, verify: async () => (++reads <= times ? Promise.reject(error) : null) }))
+    expect((await toy.go()).state).toBe(state)
   })
 
   test('follows a task that is still running instead of starting another', async () => {

@@ -34,6 +34,9 @@ export class ReadRefused extends Error {
   override readonly name = 'LookRefused'
 }
 
+/** PVE has accepted a read and failed at it. Unlike a missing permission, that may pass by itself. */
+export class ReadFailed extends ReadRefused {}
+
 /** Thrown when another run has replaced this one: it has already ended, and must do nothing more. */
 export class RunReplaced extends Error {
   override readonly name = 'Overtaken'

@@ -3,7 +3,7 @@ import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
-import { type EnginePorts, ReadRefused } from './ports.ts'
+import { type EnginePorts, ReadFailed, ReadRefused } from './ports.ts'
 import { updateStep, type RunRecord, type StepRecord } from './record.ts'
 import { resumeRun } from './states.ts'
 
@@ -73,3 +73,16 @@ export async function failStep(
 }
 
 export const undoDefinitionOf = ({ undo }: Step) => (typeof undo === 'object' && 'act' in undo ? undo : null)
+
+/** In the middle of a change PVE may fail to describe it, so until `until` a read that fails there means "not yet". */
+export async function verifyWhileWaiting(
+  { step, record, ports }: StepContext,
+  until: number,
+): Promise<TranslatableMessage | null> {
+  try {
+    return await step.verify(ports.proof, record.before)
+  } catch (error) {
+    if (!(error instanceof ReadFailed) || ports.monotonic() >= until) throw error
+    return say('engine.look-refused', { words: error.message })
+  }
+}

@@ -24,6 +24,7 @@ import {
   skipUnneeded,
   type StepResult,
   undoDefinitionOf,
+  verifyWhileWaiting,
 } from './step-end.ts'
 import { checkBeforeSending, prepareWrite } from './step-start.ts'
 import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts'
@@ -316,11 +317,12 @@ const withoutProgressSec = 50
  * Waits for the step's effect. Returns null when it shows, or the reason why it does not, once that reason has stayed
  * the same for too long.
  */
-async function awaitEffect({ step, record, ports }: StepContext): Promise<TranslatableMessage | null> {
+async function awaitEffect(doing: StepContext): Promise<TranslatableMessage | null> {
+  const { step, ports } = doing
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
   let last = { key: '', since: ports.monotonic() }
   for (;;) {
-    const problem = await step.verify(ports.proof, record.before)
+    const problem = await verifyWhileWaiting(doing, until)
     if (problem === null) return null
     if (problem.key !== last.key) last = { key: problem.key, since: ports.monotonic() }
     if (ports.monotonic() >= Math.min(until, last.since + withoutProgressSec)) return problem
@@ -384,7 +386,7 @@ async function settle(doing: StepContext): Promise<StepResult> {
   const { run, step, record, ports } = doing
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
   for (;;) {
-    const problem = await step.verify(ports.proof, record.before)
+    const problem = await verifyWhileWaiting(doing, until)
     if (problem === null) return completeStep(doing, 'done')
     await assertShellNodeOnline(doing)
     // PVE can be reached again: a run that was paused for it now waits for something else.

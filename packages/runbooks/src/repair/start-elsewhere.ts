@@ -1,5 +1,6 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
+import { commandText } from '../channel/commands.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'
 import { bestNode } from '../form/suggest.ts'
@@ -8,7 +9,7 @@ import { powerStep } from '../guest/power/power.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
 import type { ConfiguredDisk, ConfiguredGuest, GuestNow, NodeLiveness, NodeNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { Step } from '../step.ts'
+import type { Step, Undo } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { ageWithUnit } from './age.ts'
 import { nodesOffDeclaration, nodeOffCheck, nodeBackReason } from './node-off.ts'
@@ -68,7 +69,7 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
     const there = guestOnTarget(guest, input.target)
     const media = (missing ?? []).filter(({ cdrom }) => cdrom)
     return [
-      moveConfigStep(guest, input.target),
+      { ...moveConfigStep(guest, input.target), undo: moveBack(guest, input.target) },
       ...(guest.lock === null ? [] : [removeStaleLockStep(there)]),
       ...stopIncomingMigrationSteps(guest, input.target),
       ...(media.length === 0 ? [] : [ejectStep(there, media)]),
@@ -263,6 +264,25 @@ export function moveConfigStep({ vmid, kind, node: from, name }: ConfiguredGuest
     verify: async (pve) => ((await isThere(pve)) ? null : say('elsewhere.not-moved', { node: from })),
     isUnchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
     undo: { notPossible: say('elsewhere.undo', { node: from }) },
+  }
+}
+
+/** The user runs this command, because SSH access never takes a guest away from a node that is online. */
+function moveBack({ vmid, kind, node: home, name }: ConfiguredGuest, target: string): Undo {
+  const isStopped = `${kind === 'qemu' ? 'qm' : 'pct'} status ${vmid} | grep -q stopped`
+  const move = commandText({ name: 'guest-config-move', kind, vmid, from: target, to: home })
+  const says = say('elsewhere.move-back', { name, node: home })
+  return {
+    says,
+    act: () => ({ kind: 'person', says, commands: [{ on: target, lines: [`${isStopped} && ${move}`] }] }),
+    async guard(pve) {
+      if ((await pve.guest.filed(vmid))?.node === home) return null
+      const now = await pve.guest.find(vmid)
+      return now?.node === target && now.status === 'stopped' ? null : say('elsewhere.undo', { node: home })
+    },
+    verify: async (pve) =>
+      (await pve.guest.filed(vmid))?.node === home ? null : say('elsewhere.not-moved', { node: target }),
+    untilDone: true,
   }
 }
 

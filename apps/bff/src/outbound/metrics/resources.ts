@@ -1,5 +1,5 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { storageVerdict } from '@steward/verdicts'
+import { storageVerdict, nodeVerdict } from '@steward/verdicts'
 import { clusterIdLabel, guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
 import { lazySamples, type Metric, type MetricSample } from './text-format.ts'
 
@@ -143,7 +143,7 @@ const ofGuest = (guest: GuestRow): Thing => ({
 
 const ofNode = (node: NodeRow): Thing => ({
   id: `node/${node.name}`,
-  up: node.state === 'unknown' ? null : node.state === 'online' ? 1 : 0,
+  up: gaugeOf(nodeVerdict(node).isOnline),
   disk: node.rootMax,
   diskUsed: node.rootUsed,
   memory: node.memoryMax,
@@ -167,3 +167,5 @@ const ofStorage = (storage: StorageRow): Thing => ({
   cpus: null,
   startedAt: null,
 })
+
+const gaugeOf = (value: boolean | null) => (value === null ? null : value ? 1 : 0)

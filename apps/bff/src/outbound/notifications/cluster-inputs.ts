@@ -1,6 +1,8 @@
 import type { TargetSettings } from '@steward/contracts'
+import { expectedAbsenceSec } from '@steward/verdicts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { isOrderlyShutdown } from '../../pve/diagnosis/expected-problems.ts'
 import { storageHistoryId } from '../../pve/history/track-objects.ts'
 import type { ClusterProblems } from './problem-filter.ts'
 import type { MonitoringCoverage } from './pve-messages.ts'
@@ -12,7 +14,14 @@ export function notifiableProblemsOf(cluster: Cluster, now: number): ClusterProb
   const { id, name } = cluster.record
   const findings = cluster.sharedFindings()
   if (!findings) return null
-  const blind = unreadableClusterFinding(id, name, cluster.connection().state, now)
+  const { state } = cluster.connection()
+  // While the only node reboots, nothing can answer.
+  const isRebooting =
+    state.state === 'away' &&
+    now - state.since < expectedAbsenceSec &&
+    cluster.members().length === 1 &&
+    [...findings.values()].some((row) => row.state === 'open' && isOrderlyShutdown(row))
+  const blind = isRebooting ? null : unreadableClusterFinding(id, name, state, now)
   return {
     id,
     name,

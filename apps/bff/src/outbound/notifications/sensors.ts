@@ -1,5 +1,6 @@
 import type { ClusterStatus, FindingRow, GuestRow, NodeRow, NotificationFilter, StorageRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
+import { nodeVerdict } from '@steward/verdicts'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
 import { sensorNames } from './strings.ts'
 
@@ -127,7 +128,8 @@ function sensorsOf(
   ]
 }
 
-function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, strings: (typeof sensorNames)[Locale]): Sensor[] {
+function ofNode(node: NodeRow, strings: (typeof sensorNames)[Locale]): Sensor[] {
+  const { name, cpu, memory, memoryMax } = node
   const load = cpu === null ? null : Math.round(cpu * 100)
   return [
     {
@@ -135,7 +137,7 @@ function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, strings: (type
       key: `node/${name}`,
       name,
       device: 'connectivity',
-      value: onOff(state === 'unknown' ? null : state === 'online'),
+      value: onOff(nodeVerdict(node).isOnline),
     },
     { kind: 'sensor', key: `node/${name}/cpu`, name: `${name} ${strings.cpu}`, unit: '%', value: load },
     {

@@ -86,6 +86,8 @@ export const sensorNames = {
 const blind = {
   'blind-away.says': 'Cluster {{name}} is unreachable',
   'blind-away.detail': 'No node answers Steward. The state of the guests is unknown.',
+  'blind-away.says_service': '{{service}} is not running in {{name}}',
+  'blind-away.detail_service': 'The node answers, but cannot be managed. The state of the guests is unknown.',
   'blind-certificate-changed.says': 'The certificate of {{name}} has changed',
   'blind-certificate-changed.detail': 'Steward sends nothing there until a user has compared it.',
   'blind-token-refused.says': 'PVE rejects Steward’s API token for {{name}}',
@@ -93,6 +95,7 @@ const blind = {
 } as const
 const blindGuides = {
   'blind-away.title': 'Check power and network of the nodes',
+  'blind-away.title_service': 'See the cause on the node: journalctl -b -u {{service}}',
   'blind-certificate-changed.title': 'Compare the fingerprint in Steward’s settings',
   'blind-token-refused.title': 'Create a new API token in Steward’s settings',
 } as const
@@ -100,6 +103,8 @@ const blindGuides = {
 const blindZh = translationOf<typeof blind>()({
   'blind-away.says': '无法连接集群 {{name}}',
   'blind-away.detail': '没有节点响应 Steward，客户机状态未知。',
+  'blind-away.says_service': '{{name}} 的 {{service}} 未运行',
+  'blind-away.detail_service': '节点有响应，但无法管理，客户机状态未知。',
   'blind-certificate-changed.says': '{{name}} 的证书已更改',
   'blind-certificate-changed.detail': '在有人比对证书之前，Steward 不会向其发送任何数据。',
   'blind-token-refused.says': 'PVE 拒绝了 Steward 访问 {{name}} 的 API 令牌',
@@ -107,6 +112,7 @@ const blindZh = translationOf<typeof blind>()({
 })
 const blindGuidesZh = translationOf<typeof blindGuides>()({
   'blind-away.title': '检查节点的电源和网络',
+  'blind-away.title_service': '在节点上查看原因：journalctl -b -u {{service}}',
   'blind-certificate-changed.title': '在 Steward 设置中比对指纹',
   'blind-token-refused.title': '在 Steward 设置中创建新的 API 令牌',
 })

@@ -23,7 +23,12 @@ export function unreadableClusterFinding(
     severity: 'critical',
     impact: 'outage',
     subject: { kind: 'cluster', id },
-    params: { name },
+    params: {
+      name,
+      ...(state.state === 'away' &&
+        state.cause &&
+        state.cause !== 'slow' && { context: 'service', service: state.cause }),
+    },
     evidence: [],
     fix: rule,
     state: 'open',

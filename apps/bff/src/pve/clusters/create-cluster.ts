@@ -10,6 +10,7 @@ import type { FindingStore } from '../../data/store/tables/findings.ts'
 import type { FreezeStore } from '../../data/store/tables/freezes.ts'
 import type { GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
+import type { VersionStore } from '../../data/store/tables/versions.ts'
 import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -42,6 +43,7 @@ export type ClusterDeps = {
   hub: EventStreamHub
   clusterStore: ClusterStore
   findings: FindingStore
+  versions: VersionStore
   freezes: FreezeStore
   identities: GuestIdentityStore
   webPages: WebPageStore
@@ -71,6 +73,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     monotonic: () => clock.monotonic(),
     onRequest: (request) => budget.note(clock.monotonic(), request.purpose === pollingRequestPurpose),
     isAllowedAddress,
+    lacksQuorum: (name): boolean => pollers.any()?.clusterState().nodes.get(name)?.state === 'cut-off',
   })
   const guard = createHangGuard({
     now: () => clock.now(),
@@ -108,6 +111,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     hub,
     store: deps.clusterStore,
     findings: deps.findings,
+    versions: deps.versions,
     budget,
     transport,
     reading: divided.own,
@@ -174,12 +178,25 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
+    // A power cut may take Steward next, and the start of the outage cannot be read again.
+    const outages = [...nodes.values()].flatMap(({ downSince }) => downSince ?? []).join()
+    if (poller !== pollers.shared() || outages === savedOutages) return
+    savedOutages = outages
+    saveInBackground()
+  }
+
+  function saveInBackground() {
+    savedAtMs = clock.monotonic()
+    pollers
+      .saveClusterState()
+      .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved'))
   }
 
   let freeze = await deps.freezes.read(id)
   let news = await deps.clusterStore.news(id)
   // Saved within the first minute, so that an early power cut does not cost the names of a dead node's guests.
   let savedAtMs = -Infinity
+  let savedOutages = ''
   let stalledChecks = 0
   /** Restarts of the pollers run one after the other. */
   const restarts = new PQueue({ concurrency: 1 })
@@ -328,11 +345,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     publishChange: (topic) => views.publish('', { type: 'changed', topic }),
     prune() {
       views.prune()
-      if (clock.monotonic() - savedAtMs <= stateSaveMs) return
-      savedAtMs = clock.monotonic()
-      cluster
-        .saveClusterState()
-        .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved'))
+      if (clock.monotonic() - savedAtMs > stateSaveMs) saveInBackground()
     },
     saveClusterState: () => pollers.saveClusterState(),
     async stop() {

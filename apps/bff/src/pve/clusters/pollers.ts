@@ -7,6 +7,7 @@ import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
+import type { VersionStore } from '../../data/store/tables/versions.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { guestAgentPrivileges, hasPrivilegeAt } from '../../users/access/visibility.ts'
@@ -14,6 +15,7 @@ import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diag
 import type { EventStreamHub } from '../live/hub.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
 import type { RequestBudget } from '../readers/scheduler/budget.ts'
+import { restoreLastKnownGuests } from '../readers/sources/last-known-guests.ts'
 import type { NewObjectTracker } from './new-objects.ts'
 import { packClusterState, unpackClusterState } from './state-store.ts'
 import type { UserAccess } from './user-access.ts'
@@ -27,6 +29,7 @@ type Deps = {
   hub: EventStreamHub
   store: ClusterStore
   findings: FindingStore
+  versions: VersionStore
   budget: RequestBudget
   transport: PveTransport
   /** The transport for Steward's own polling. */
@@ -126,11 +129,13 @@ export function createPollers(deps: Deps) {
       const stored = await store.clusterState(id)
       const remembered = await loadFindings(deps.findings, id)
       const restoreBackups = await loadStoredBackups(deps.backupHistory, id)
+      const guests = await deps.versions.all({ cluster: id, kind: 'guest' })
       const restored = stored ? unpackClusterState(stored, unixSeconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.clusterState)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
       restoreBackups(shared.gathered())
+      restoreLastKnownGuests(shared.gathered(), guests)
       shared.start()
     },
     attend(user: string) {

@@ -52,8 +52,10 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
   const clusterState: ClusterState = {
     ...emptyClusterState,
     guests: byId(guests.map(upgradeGuestRow)),
-    nodes: byId(nodes),
-    // Earlier releases did not store `free` and `fault`.
+    // Earlier releases did not store these fields.
+    nodes: byId(
+      nodes.map((node) => ({ ...node, downSince: node.downSince ?? null, shutdownAt: node.shutdownAt ?? null })),
+    ),
     storages: byId(
       storages.map((storage) => ({ ...storage, free: storage.free ?? null, fault: storage.fault ?? null })),
     ),

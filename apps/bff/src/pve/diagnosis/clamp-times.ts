@@ -26,7 +26,6 @@ export function clampObservedTimes(observed: ObservedSince, now: number): Observ
   return {
     ...observed,
     lockSince: clamp(observed.lockSince),
-    nodeOfflineSince: clamp(observed.nodeOfflineSince),
     stateSince: clamp(observed.stateSince),
     storageUsed: new Map([...observed.storageUsed].map(([key, points]) => [key, points.filter(({ at }) => at <= now)])),
   }

@@ -15,6 +15,7 @@ import {
   type RuleRunSettings,
   type InternalRuleInput,
 } from '@steward/diagnostics'
+import { armedNodes } from '@steward/verdicts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -64,7 +65,6 @@ export type Diagnosis = {
   stoppedSince(guest: string): number | null
   /** Since when this lock has been seen on the guest (Unix seconds). */
   lockSince(guest: string, lock: string | null): number | null
-  offlineSince(node: string): number | null
   changeSettings(change: {
     profile?: RuleSettings['profile'] | undefined
     switches?: Record<string, boolean | null> | undefined
@@ -162,11 +162,16 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 
   function update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>) {
     const now = unixSeconds(clock)
+    const ownInput = own?.()
     // A stored cluster state from before a restart does not count as a reading.
     if (poller.readings().resources !== null) {
       const clusterState = poller.clusterState()
       const { guests } = memory.steadyOf(clusterState)
-      observed = updateObservations(observed, { ...clusterState, guests }, now, observedGuests)
+      const { isolations } = observed
+      const fencing = { armed: armedNodes(poller.readings().ha ?? []), change: ownInput?.networkChange.value ?? null }
+      observed = updateObservations(observed, { ...clusterState, guests, ...fencing }, now, observedGuests)
+      // Steward may run on the node that is about to be reset.
+      if (isolations && observed.isolations !== isolations) lastSaveMs = -Infinity
       observedGuests = guests
       initialScan ??= beginInitialScan(now, rules)
     }
@@ -181,7 +186,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       thresholds: new Map(Object.entries(settings.thresholds)),
       ignores: compileIgnores(settings.ignores, poller.clusterState().guests),
     }
-    const inputs = ruleInputsOf(poller, observed, memory, own?.(), reused)
+    const inputs = ruleInputsOf(poller, observed, memory, ownInput, reused)
     const hasChanged = run(inputs, runSettings, all)
     withoutIgnores = settings.ignores.length === 0 ? null : runOnce(inputs, { ...runSettings, ignores: () => false })
     checkedAt = now
@@ -271,7 +276,6 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed, meters }),
     settings: () => settings,
-    offlineSince: (node) => observed.nodeOfflineSince.get(node) ?? null,
     stoppedSince: (guest) => observed.stateSince.get(`${guest}:stopped`) ?? null,
     lockSince: (guest, lock) => observed.lockSince.get(`${guest}:${lock}`) ?? null,
     rules: () => ({ checkedAt, settings, rules: rules.map((rule) => ruleRow(rule, outcomes.get(rule.id), settings)) }),

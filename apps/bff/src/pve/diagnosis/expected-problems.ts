@@ -3,8 +3,11 @@ import { type DetectedProblem, subjectKey } from '@steward/diagnostics'
 
 const ownChange = 'node-stopped-by-change'
 
+/** Whether a finding stands for a node's orderly shutdown, which is no reason for an alarm. */
+export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean => rule === ownChange
+
 /**
- * Omits the problems that one of Steward's runs causes on purpose: the run is shown instead. Problems that were open
+ * Omits the problems that a node's orderly shutdown causes: the shutdown is shown instead. Problems that were open
  * before it stay, and those that outlast it are reported afterwards.
  */
 export function withoutProblemsCausedByRuns(

@@ -2,20 +2,21 @@ import type { GuestWithoutMetrics } from '@steward/contracts'
 import type { ObservedSince } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
 import type { InitialScan } from './initial-scan.ts'
+import { trackIsolations, type Isolation, type IsolationFacts } from './isolations.ts'
 
 const storageStepSec = 3600
 const storageKeptSec = 21 * 86_400
 
 export const emptyObservations: ObservedSince = {
   lockSince: new Map(),
-  nodeOfflineSince: new Map(),
   stateSince: new Map(),
   wentOff: new Set(),
   storageUsed: new Map(),
 }
 
 type Guests = Pick<ObservedSince, 'lockSince' | 'stateSince' | 'wentOff'>
-type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, GuestWithoutMetrics> }
+type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> &
+  Partial<Pick<IsolationFacts, 'armed' | 'change'>> & { guests: ReadonlyMap<string, GuestWithoutMetrics> }
 
 /**
  * Tracks how long locks, states and absences have lasted, and how fast storages fill up, which PVE does not report.
@@ -29,13 +30,13 @@ export function updateObservations(
 ): ObservedSince {
   const next: ObservedSince = {
     ...(seen.guests === guestsBefore ? before : observeGuests(before, seen.guests, now, guestsBefore)),
-    nodeOfflineSince: since(before.nodeOfflineSince, offlineNodes(seen), now),
+    isolations: trackIsolations(before.isolations ?? new Map(), { armed: [], change: null, ...seen }, now),
     silentSince: since(before.silentSince ?? noTimes, silentNodes(seen), now),
     storageUsed: usage(before.storageUsed, seen, now),
   }
   const isSame =
     seen.guests === guestsBefore &&
-    next.nodeOfflineSince === before.nodeOfflineSince &&
+    next.isolations === before.isolations &&
     next.silentSince === before.silentSince &&
     next.storageUsed === before.storageUsed
   return isSame ? before : next
@@ -58,8 +59,6 @@ function observeGuests(before: Guests, guests: Seen['guests'], now: number, gues
   return { lockSince, stateSince, wentOff }
 }
 
-const offlineNodes = ({ nodes }: Seen) =>
-  [...nodes.values()].filter(({ state }) => state !== 'online').map(({ name }) => name)
 const silentNodes = ({ quorum }: Seen) =>
   quorum.views.filter(({ notAsked }) => notAsked === 'silent').map(({ node }) => node)
 
@@ -96,7 +95,7 @@ export const serializeObservations = (
     lookedAt: checkedAt,
     firstLook: initialScan,
     lockSince: [...observed.lockSince],
-    nodeOfflineSince: [...observed.nodeOfflineSince],
+    isolations: [...(observed.isolations ?? [])],
     stateSince: [...observed.stateSince],
     storageUsed: [...observed.storageUsed],
   })
@@ -110,13 +109,13 @@ export function parseObservations(text: string | null): ObservedSince {
   if (text === null) return emptyObservations
   const parsed: {
     lockSince: [string, number][]
-    nodeOfflineSince: [string, number][]
+    isolations?: [string, Isolation][]
     stateSince: [string, number][]
     storageUsed: [string, { at: number; used: number }[]][]
   } = JSON.parse(text)
   return {
     lockSince: new Map(parsed.lockSince),
-    nodeOfflineSince: new Map(parsed.nodeOfflineSince),
+    isolations: new Map(parsed.isolations),
     // A guest that was running may have ended in any way while Steward was off.
     stateSince: new Map(parsed.stateSince.filter(([key]) => !key.endsWith(':running'))),
     wentOff: new Set(),

@@ -42,6 +42,7 @@ export const emptyInternalInput: InternalRuleInput = {
   restoreTests: { value: { failed: [], leftovers: [] }, readAt: 0, call: 'seen by Steward' },
   guestUpdates: { value: { failed: [], securityFixes: [] }, readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
+  networkChange: { value: null, readAt: 0, call: 'sent by Steward' },
   stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },
 }

@@ -12,6 +12,7 @@ import {
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { ClusterView } from '../clusters/views.ts'
+import { lastKnownConfig } from '../readers/round-results.ts'
 import { type BackupListing, readBackups } from './backups.ts'
 
 type Asked = {
@@ -34,7 +35,7 @@ export async function readNodeRecoveryOptions({
   endpoints,
   renumbered,
 }: Asked): Promise<NodeLoss> {
-  const { poller, view, diagnosis } = clusterView
+  const { poller, view } = clusterView
   const clusterState = poller.clusterState()
   const ran = createWasRunningLookup(poller)
   const seen = [...clusterState.guests.values()].flatMap((row) =>
@@ -59,21 +60,20 @@ export async function readNodeRecoveryOptions({
       catalog: poller.gathered().backups,
     }),
   ])
-  const last = poller.gathered().inputs.guestConfigs.read
   const { state } = clusterState.quorum
   const answer = clusterState.quorum.views.find((one) => one.node === node)?.notAsked
   return {
     life,
     ...(answer === 'no-file-system' && { stopped: 'pve-cluster' }),
     ...(answer === 'no-daemon' && { stopped: 'pvedaemon' }),
-    since: diagnosis.offlineSince(node),
+    since: clusterState.nodes.get(node)?.downSince ?? null,
     quorate: state === 'unknown' ? null : state !== 'lost',
     unread: backups.unread,
     alive,
     guests: seen
       .toSorted((a, b) => a.vmid - b.vmid)
       .map((row) => {
-        const config = last.get(row.id)?.value.values
+        const config = lastKnownConfig(poller.gathered(), row.id)
         const { name = null, disks } = filed.get(row.vmid) ?? {}
         const own = disks ?? (config ? disksOfConfig(config).filter(({ cdrom }) => !cdrom) : null)
         return lostGuest(

@@ -11,7 +11,7 @@ import type { createConnectionTracker } from './connection.ts'
 import { createLiveState } from './live-state.ts'
 import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
 import { emptyReadings, respondingNodeView, withEndpointTracking } from './responding-node.ts'
-import type { RoundResults } from './round-results.ts'
+import { lastKnownGuest, type RoundResults } from './round-results.ts'
 import { nodeLossDetectionSec, brokenServiceOf } from './rounds/view-rounds.ts'
 import { backoffMs, forbiddenRetryMs, refusedTokenRetryMs } from './scheduler/backoff.ts'
 import type { RequestBudget } from './scheduler/budget.ts'
@@ -19,6 +19,7 @@ import { createIntervalPicker, isClusterHealthy } from './scheduler/intervals.ts
 import type { SectionState, SectionStates } from './scheduler/section-states.ts'
 import { sectionReaders, type SectionReader } from './section-readers.ts'
 import { createLastBackups } from './sources/last-backups.ts'
+import { readMissingNames } from './sources/last-known-guests.ts'
 import { withoutTestCopies } from './test-copies.ts'
 import { createUnchangedGuestTracker } from './unchanged-guests.ts'
 
@@ -91,7 +92,12 @@ export function createClusterListReader(
   })
   let readings: ClusterReadings = {
     ...emptyReadings(gathered, deps.observations),
-    extras: { confirmedPage: deps.confirmedPage ?? (() => null), isOnBoard: deps.isOnBoard, lastBackup },
+    extras: {
+      confirmedPage: deps.confirmedPage ?? (() => null),
+      isOnBoard: deps.isOnBoard,
+      lastBackup,
+      lastName: (vmid) => lastKnownGuest(gathered, vmid)?.name ?? null,
+    },
   }
   /** The nodes that are online, and since when (Unix seconds). */
   let membership = { online: '', since: 0 }
@@ -130,12 +136,22 @@ export function createClusterListReader(
       if (readings.resources !== before) takeTurnsWithResources()
       if (hasUnlistedGuest(tasksBefore, readings))
         await readAll(sectionReaders.filter(({ section }) => section === 'resources'))
+      // Only its tasks tell a node's orderly shutdown from its failure.
+      if (hasNodeLeft()) await readAll(sectionReaders.filter(({ section }) => section === 'tasks'))
       if (signal.aborted) return
       followMembership()
       publish(done.some(Boolean) || news.some((one) => one.of === 'clusterState'))
+      if (connection.isUp() && (await readMissingNames(api, gathered, clusterState.latest())) && !signal.aborted)
+        publish(true)
     } else if (news.some(({ canWait }) => !canWait || (deps.awaited() && performance.now() >= restsUntilMs)))
       publish(news.some((one) => one.of === 'clusterState'))
   }
+
+  const hasNodeLeft = () =>
+    sections.of('tasks').error === null &&
+    (readings.status ?? []).some(
+      ({ type, name, online }) => type === 'node' && !online && membership.online.split(',').includes(name),
+    )
 
   function takeTurnsWithResources() {
     const status = sections.of('status')

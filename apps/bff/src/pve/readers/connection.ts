@@ -1,6 +1,9 @@
 import type { ConnectionState } from '@steward/contracts'
 import { PveError, type PveTransport } from '@steward/pve-client'
 import { errorMessageOf } from '../../http/app-error.ts'
+import { brokenServiceOf } from './rounds/view-rounds.ts'
+
+const serviceNames = { 'no-file-system': 'pve-cluster', 'no-daemon': 'pvedaemon' } as const
 
 /** Whether the cluster answers, and if not, since when and why. */
 export function createConnectionTracker(transport: PveTransport, nowSec: () => number) {
@@ -19,7 +22,18 @@ export function createConnectionTracker(transport: PveTransport, nowSec: () => n
         const seen = error.seenFingerprint ?? ''
         connection = { state: 'certificate-changed', since, endpoint: error.via ?? '', seen, pinned }
       } else if (kind === 'unauthorized') connection = { state: 'token-refused', since, message: errorMessageOf(error) }
-      else connection = { state: 'away', since, nextTryAt: Math.ceil(nextTryMs / 1000), message: errorMessageOf(error) }
+      else {
+        const broken = brokenServiceOf(error)
+        const isSlow = connection.state === 'connected' && error instanceof PveError && kind === 'timeout' && error.sent
+        const cause = broken ? serviceNames[broken] : isSlow && 'slow'
+        connection = {
+          state: 'away',
+          since,
+          nextTryAt: Math.ceil(nextTryMs / 1000),
+          message: errorMessageOf(error),
+          ...(cause && { cause }),
+        }
+      }
     },
   }
 }

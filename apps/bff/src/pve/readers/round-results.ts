@@ -1,6 +1,6 @@
 import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
-import type { BackupLog, PveNodeStatus, PveTask } from '@steward/pve-format'
+import type { BackupLog, ConfigValues, PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
 import type { BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
 import type { ObservedJob } from '../backup-results/due-times.ts'
@@ -43,6 +43,8 @@ export type RoundResults = {
   /** The size of ZFS's cache on each node; undefined if PVE does not report it. */
   arc: Map<string, { bytes: number | undefined; readAt: number }>
   guestConfigs: Map<string, GuestConfigSummary>
+  /** Names and disks from before Steward's start, or from another node than the guest's own. */
+  lastKnownGuests: Map<string, { name: string | null; values?: ConfigValues; readAt: number }>
   /** Why each guest's configuration was due when it was read. A newer reason makes the reading outdated. */
   configReadAs: Map<string, string>
   /**
@@ -106,6 +108,7 @@ export const emptyRoundResults = (
   detailsReadAt: new Map(),
   arc: new Map(),
   guestConfigs: new Map(),
+  lastKnownGuests: new Map(),
   configReadAs: new Map(),
   outdatedAt: new Map(),
   changedAt: new Map(),
@@ -128,3 +131,13 @@ export const emptyRoundResults = (
   hung: new Map(),
   history: new Map(),
 })
+
+/** What was stored about a guest, unless its VMID has passed to another one since. */
+export function lastKnownGuest({ lastKnownGuests, guestSince, outdatedAt }: RoundResults, vmid: string) {
+  const known = lastKnownGuests.get(vmid)
+  return known && known.readAt >= Math.max(guestSince(vmid), outdatedAt.get(vmid) ?? 0) ? known : undefined
+}
+
+/** The last known disks and protection of a guest whose node may be dead. */
+export const lastKnownConfig = (gathered: RoundResults, vmid: string): ConfigValues | undefined =>
+  gathered.inputs.guestConfigs.read.get(vmid)?.value.values ?? lastKnownGuest(gathered, vmid)?.values

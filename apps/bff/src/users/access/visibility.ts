@@ -81,7 +81,8 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
       nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
       storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
-      findings: (row) => (seesSubject(permissions, denied, row) ? withoutPackages(permissions, row) : null),
+      findings: (row) =>
+        seesSubject(permissions, denied, row) ? withoutPackages(permissions, withoutGuestNames(row)) : null,
     },
     cluster: (whole) => {
       const clusterStatus = withoutErrorMessages(whole)
@@ -196,6 +197,12 @@ export const packagePrivileges: readonly string[] = [
   'VM.GuestAgent.Unrestricted',
   'VM.Console',
 ]
+
+const namesGuests = new Set(['node-offline', 'quorum-lost', 'quorum-split', 'ha-reset-node'])
+
+/** A user who may see a node or the quorum need not be allowed to see all guests that depend on it. */
+const withoutGuestNames = (row: FindingRow): FindingRow =>
+  namesGuests.has(row.rule) ? { ...row, params: { ...row.params, names: '…', movable: '…' } } : row
 
 function withoutPackages(permissions: PermissionMap, row: FindingRow): FindingRow {
   if (row.subject.kind !== 'guest' || !('packages' in row.params)) return row

@@ -1,5 +1,5 @@
 import type { BoardTile, PageCheck, RunImpact, TileState, TileSubject } from '@steward/contracts'
-import { guestVerdict, storageVerdict, type GuestVerdict } from '@steward/verdicts'
+import { guestVerdict, storageVerdict, type GuestVerdict, nodeVerdict } from '@steward/verdicts'
 import {
   ownerOfTileUrl,
   tilePageId,
@@ -42,6 +42,7 @@ export function tileOutageStartOf({ id, watches }: WatchedTile, { seen, pageChec
   const times = watches.flatMap((subject) => {
     if (subject.kind === 'guest') return seen(subject.cluster)?.guests.get(subject.id)?.downSince ?? []
     if (subject.kind === 'storage') return seen(subject.cluster)?.storages.get(subject.id)?.fault?.since ?? []
+    if (subject.kind === 'node') return seen(subject.cluster)?.nodes.get(subject.id)?.downSince ?? []
     if (subject.kind !== 'url') return []
     if (subject.pageOf) return seen(subject.pageOf.cluster)?.guests.get(subject.pageOf.vmid)?.downSince ?? []
     const { state, since } = pageCheckOf(tilePageId(id, subject))
@@ -62,7 +63,7 @@ export function tileBackupTimeOf({ watches }: Pick<BoardTile, 'watches'>, backup
   )
 }
 
-const byGuestVerdict: Record<GuestVerdict['state'], TileState> = {
+const byVerdict: Record<GuestVerdict['state'], TileState> = {
   works: 'works',
   down: 'broken',
   off: 'off',
@@ -113,11 +114,11 @@ function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster:
   if (kind === 'guest') {
     const guest = guests.get(id)
     if (!guest || (guest.unknown === null && cluster.isSuspect?.(id))) return 'unknown'
-    return byGuestVerdict[guestVerdict(guest, quorum).state]
+    return byVerdict[guestVerdict(guest, quorum).state]
   }
   if (kind === 'node') {
-    const state = nodes.get(id)?.state ?? 'unknown'
-    return state === 'unknown' ? 'unknown' : state === 'online' ? 'works' : 'broken'
+    const node = nodes.get(id)
+    return node ? byVerdict[nodeVerdict(node).state] : 'unknown'
   }
   const storage = storages.get(id)
   return storage ? byStorageVerdict[storageVerdict(storage).state] : 'unknown'

@@ -60,6 +60,8 @@ const nodeBase: Omit<NodeRow, 'id' | 'name'> = {
   cpuModel: null,
   hvm: null,
   stalledSince: null,
+  downSince: null,
+  shutdownAt: null,
   maintenance: false,
 }
 

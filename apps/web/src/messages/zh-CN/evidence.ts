@@ -29,6 +29,8 @@ const words: Readonly<Record<string, string>> = {
   'repositories of PVE that are enabled': '已启用的 PVE 软件源',
   'run state': '运行状态',
   'running task': '正在运行的任务',
+  'without quorum since': '失去仲裁的时间',
+  'stopall since': 'stopall 开始时间',
   'runs since': '运行开始时间',
   'started at': '启动时间',
   'state of the node': '节点状态',

@@ -13,7 +13,7 @@ export function NetworkApplied({ node }: { node: string }) {
   const cluster = useClusterId()
   const change = useNetworkChange(node)
   if (!change) return null
-  const { run, isReturning } = change
+  const { run, isAhead } = change
   const { returnsAt = 0 } = run
   const textParams = {
     node: sanitizeInlineName(node),
@@ -23,7 +23,7 @@ export function NetworkApplied({ node }: { node: string }) {
   return (
     <div className="pt-3">
       <Notice tone="warn">
-        {t(isReturning ? 'findings:networkReturns' : 'findings:networkApplied', textParams)}{' '}
+        {t(isAhead ? 'findings:networkReturns' : 'findings:networkApplied', textParams)}{' '}
         <Link {...paths.run(cluster, run.id)} className="link">
           {runLabel(run.id)}
         </Link>

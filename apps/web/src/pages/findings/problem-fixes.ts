@@ -129,6 +129,7 @@ function nodeVerb({ rule, subject }: FindingRow, cluster: string): ProblemFix | 
         runbook,
       }
     }
+    case 'ha-reset-node':
     case 'node-rebooted-lately':
       return page('log', paths.node(cluster, node, 'log'))
     default:

@@ -13,7 +13,7 @@ const returnsWithinSec = 60
 
 /**
  * The change of this node's network that has been applied and is not over yet. `isReturning`: the node is about
- * to restore its former network by itself.
+ * to restore its former network by itself. `isAhead`: the time for that has not passed yet.
  */
 export function useNetworkChange(node: string | null) {
   const now = useNow()
@@ -21,5 +21,5 @@ export function useNetworkChange(node: string | null) {
     ({ runbook, subject, endedAt, planned }) =>
       runbook === 'network-apply' && subject.id === node && endedAt === null && planned === null,
   )
-  return run && { run, isReturning: now < (run.returnsAt ?? 0) + returnsWithinSec }
+  return run && { run, isAhead: now < (run.returnsAt ?? 0), isReturning: now < (run.returnsAt ?? 0) + returnsWithinSec }
 }

@@ -1,8 +1,9 @@
 import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import { useEffect } from 'react'
 import { currentAppPath, apiQuery, toApiError, useSession, openSignInDialog } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -29,6 +30,12 @@ export function LostNode({ node }: { node: NodeRow }) {
     // The response of an earlier outage must not be shown for this one.
     gcTime: 0,
   })
+  const quorum = useCluster().clusterStatus?.quorum.state ?? 'unknown'
+  const quorate = quorum === 'unknown' ? null : quorum !== 'lost'
+  const isOutdated = data !== undefined && data.quorate !== quorate
+  useEffect(() => {
+    if (isOutdated) void refetch()
+  }, [isOutdated, refetch])
   const isReturning = useNetworkChange(node.name)?.isReturning
   // The problem shown above says to wait, and the node's guests may still be running.
   if (isReturning) return null
@@ -39,6 +46,17 @@ export function LostNode({ node }: { node: NodeRow }) {
           {t('shell:signIn')}
         </Link>
       </Section>
+    )
+  // Every plan checks for itself, so the steps can be offered without knowing the guests.
+  if (!data && error && !node.ghost)
+    return (
+      <>
+        <WhatToDo
+          node={node.name}
+          loss={{ life: 'silent', since: node.downSince, quorate, unread: [], alive: [], guests: [] }}
+        />
+        <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
+      </>
     )
   if (!data)
     return (

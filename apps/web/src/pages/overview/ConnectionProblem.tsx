@@ -19,6 +19,7 @@ export function ConnectionProblem({ connection }: { connection: ConnectionState 
         <p className="text-sm">{t('overview:why-waiting')}</p>
       </Section>
     )
+  if (connection.state === 'away' && connection.cause === 'slow') return null
   const mend =
     connection.state === 'certificate-changed' ? 'repin' : connection.state === 'token-refused' ? 'reading' : null
   return (
@@ -39,6 +40,7 @@ type Broken = Extract<ConnectionState, { state: 'away' | 'certificate-changed' |
 
 function why(t: ReturnType<typeof useT>, connection: Broken): string {
   if (connection.state === 'certificate-changed') return t('overview:why-certificate')
+  if (connection.state === 'away' && connection.cause) return t('overview:why-service', { service: connection.cause })
   const said = sanitizeInlineName(connection.message, 160)
   return connection.state === 'away' ? t('overview:why-away', { said }) : t('overview:why-token', { said })
 }

@@ -6,7 +6,16 @@ import type { T } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import { withDefaultParams, type Headline } from './headline.ts'
 
-const isOld: ReadonlySet<Headline['key']> = new Set(['away', 'certificate', 'token', 'waiting', 'joined', 'stale'])
+const isOld: ReadonlySet<Headline['key']> = new Set([
+  'away',
+  'slow',
+  'service',
+  'certificate',
+  'token',
+  'waiting',
+  'joined',
+  'stale',
+])
 
 /** The text of every headline except that of a problem, whose strings come with the rules. */
 export function formatHeadline(t: T, { key, params }: Headline, readAt: number | null): string {

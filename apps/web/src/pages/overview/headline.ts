@@ -29,6 +29,8 @@ export const withDefaultParams = (params: HeadlineParams): Required<HeadlinePara
 export type Headline = {
   key:
     | 'away'
+    | 'slow'
+    | 'service'
     | 'certificate'
     | 'token'
     | 'waiting'
@@ -64,7 +66,8 @@ type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boo
  */
 export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: Known): Headline {
   const { connection, judgement } = cluster
-  if (connection.state === 'away') return say('away', 'critical')
+  if (connection.state === 'away')
+    return connection.cause === 'slow' ? say('slow', 'unknown') : say(connection.cause ? 'service' : 'away', 'critical')
   if (connection.state === 'certificate-changed')
     return say('certificate', 'critical', { endpoint: connection.endpoint })
   if (connection.state === 'token-refused') return say('token', 'critical')

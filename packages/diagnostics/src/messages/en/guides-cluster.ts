@@ -6,6 +6,9 @@ export const guidesCluster = {
   'bring-node-back.title': 'Bring the node back online',
   'bring-node-back.steps':
     'Check power, network card LEDs and screen of the node.\nIf the node is running, check its cluster services:\n$ systemctl status corosync pve-cluster\nIf the node is off for good, remove it from the cluster. Do not start its guests elsewhere while it may still be running.\nIf it is running but unreachable, reset it as a last resort: unsaved data in guests is lost.',
+  'bring-node-back.title_back': 'Wait for the guests',
+  'bring-node-back.steps_back':
+    'PVE starts them one after another once {{node}} has quorum. Its tasks show the progress.',
   'add-qdevice.title': 'Add a QDevice',
   'add-qdevice.steps':
     'A QDevice is a small service on a host outside the cluster, such as a NAS or Raspberry Pi.\nOn that host (Debian):\n$ apt install corosync-qnetd\nOn every node of the cluster, while all nodes are online:\n$ apt install corosync-qdevice\nThen on one node as root: pvecm qdevice setup, followed by the address of that host (TCP port 5403 must be open).\nCheck that the QDevice is connected:\n$ pvecm status\nDo not add a QDevice with an odd number of nodes.',
@@ -27,9 +30,8 @@ export const guidesCluster = {
   'correct-corosync-address.title': 'Correct the address',
   'correct-corosync-address.steps':
     'Show the addresses of {{node}} in its shell:\n$ ip -brief address\nOn the Quorum page, choose Edit links and votes, and enter the right one. This also works without quorum.',
-  'wait-for-node.title': 'Wait for the change',
-  'wait-for-node.steps':
-    'Change R-{{run}} shows its progress. If {{node}} is still missing after 10 minutes, it is reported as offline.',
+  'wait-for-node.title': 'Wait for the node',
+  'wait-for-node.steps': 'If {{node}} is still missing after 10 minutes, it is reported as offline.',
   'add-corosync-link.title': 'Add a second corosync link',
   'add-corosync-link.steps':
     'Connect the nodes by a second network with its own card and switch, not shared with storage traffic.\nCheck the current links:\n$ corosync-cfgtool -s\nEdit a copy of /etc/pve/corosync.conf: add ring1_addr for every node and a second interface block, and increase config_version by one.\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\nIf the nodes have only one network card, ignore this problem.',

@@ -5,6 +5,12 @@ export const ha = {
   'ha-service-error.detail':
     'HA could not start or stop {{sid}} on {{node}}, and accepts only the request state disabled',
   'ha-service-error.cost': 'The guest cannot be started, stopped or migrated',
+  'ha-reset-node.title': 'Node reset by HA',
+  'ha-reset-node.says': 'HA reset {{node}} after it lost quorum',
+  'ha-reset-node.says_change': 'HA reset {{node}}, which lost quorum after R-{{run}}',
+  'ha-reset-node.detail':
+    'HA resets a node after a minute without quorum. Guests stopped without a shutdown: {{names}}',
+  'ha-reset-node.cost': 'Unsaved data in these guests is lost, and the next loss of quorum resets the node again',
   'ha-service-stuck.title': 'HA resource stuck in a state',
   'ha-service-stuck.says': '{{name}}: HA resource stays in state {{state}}',
   'ha-service-stuck.detail': 'No task is running for {{sid}} on {{node}}',

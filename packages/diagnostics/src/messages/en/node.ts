@@ -16,6 +16,9 @@ export const node = {
   'node-offline.detail_unread_one':
     '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
+  'node-offline.says_back': '{{node}} is back, but its guests do not all run yet',
+  'node-offline.detail_back': 'Stopped with {{node}} and not running yet: {{names}}',
+  'node-offline.cost_back': 'These guests are unavailable until PVE has started them',
   'node-statistics-stalled.title': 'pvestatd not updating',
   'node-statistics-stalled.says': '{{node}}: pvestatd is not updating',
   'node-statistics-stalled.detail':
@@ -33,7 +36,7 @@ export const node = {
   'node-ghost.detail': '{{node}} is not a cluster member, but {{guests}} guest configurations remain in /etc/pve/nodes',
   'node-ghost.detail_one':
     '{{node}} is not a cluster member, but {{guests, plural}} guest configuration remains in /etc/pve/nodes',
-  'node-ghost.cost': 'These guests cannot be started or removed, and their IDs stay in use',
+  'node-ghost.cost': 'These guests stay off and their IDs stay in use, until they are started elsewhere or removed',
   'node-api-silent.title': 'Node API not responding',
   'node-api-silent.says': 'API of {{node}} is not responding',
   'node-api-silent.detail': '{{service}} on {{node}} hangs or is stopped. Guests keep running.',
@@ -46,7 +49,13 @@ export const node = {
   'node-api-silent.says_pmxcfs': 'pmxcfs on {{node}} does not respond',
   'node-api-silent.detail_pmxcfs': 'The API and pvestatd of {{node}} wait for it. Guests keep running.',
   'node-api-silent.cost': 'The node’s web interface is unavailable, and its guests cannot be changed',
-  'node-stopped-by-change.title': 'Node stopped by a change',
+  'node-stopped-by-change.title': 'Node shut down in order',
+  'node-stopped-by-change.says_pve': '{{node}} is rebooting or was shut down',
+  'node-stopped-by-change.detail_pve': '{{node}} stopped its guests in order before it left',
+  'node-stopped-by-change.says_guests': '{{node}} is shutting down its guests',
+  'node-stopped-by-change.detail_guests':
+    'A reboot or shutdown of {{node}} begins this way, and so does a bulk shutdown',
+  'node-stopped-by-change.cost_guests': 'These guests are unavailable meanwhile',
   'node-stopped-by-change.says': '{{node}} is rebooting (R-{{run}})',
   'node-stopped-by-change.says_off': '{{node}} is shutting down (R-{{run}})',
   'node-stopped-by-change.detail': 'Change R-{{run}} has told {{node}} to stop, and waits for the result',

@@ -7,10 +7,12 @@ export const quorum = {
   'quorum-lost.says_one': 'No quorum: {{present}} of {{expected, plural}} vote',
   'quorum-lost.says': 'No quorum: {{present}} of {{expected}} votes',
   'quorum-lost.says_ha': 'No quorum: HA resets {{nodes}} within a minute',
+  'quorum-lost.detail_ha': 'Unless quorum returns, these guests are stopped without a shutdown: {{names}}',
+  'quorum-lost.says_apart': 'No quorum: {{nodes}} run, but cannot reach each other',
   'quorum-lost.detail_one': '{{needed, plural}} vote is needed. Until it is present, the configuration is read-only.',
   'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
   'quorum-lost.cost':
-    'Guests keep running, but nothing can be started, changed or backed up. Nodes with HA guests reset themselves after a minute (fencing).',
+    'Nothing can be started, changed or backed up, and after a boot all guests wait. Those that run are not stopped, but nodes with HA guests reset themselves after a minute (fencing).',
   'corosync-address-foreign.title': 'Wrong address in corosync.conf',
   'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
   'corosync-address-foreign.detail': 'The address {{address}} in corosync.conf is on no interface of {{node}}',
@@ -18,6 +20,8 @@ export const quorum = {
   'quorum-split.title': 'Cluster is split',
   'quorum-split.says': 'Cluster is split, no quorum on {{outside}}',
   'quorum-split.detail': 'The side with quorum is {{inside}}',
+  'quorum-split.says_ha': 'Cluster is split: HA resets {{nodes}} within a minute',
+  'quorum-split.detail_ha': 'Unless quorum returns, these guests are stopped without a shutdown: {{names}}',
   'quorum-split.cost':
     'Nothing can be started or changed without quorum. HA resources are restarted on the other side.',
   'votes-fragile.title': 'One more failure breaks quorum',

@@ -8,6 +8,8 @@ export const guidesCluster = translationOf<typeof english>()({
   'bring-node-back.title': '恢复节点',
   'bring-node-back.steps':
     '检查节点的电源、网卡指示灯和屏幕。\n如果节点正在运行，检查集群服务：\n$ systemctl status corosync pve-cluster\n如果节点永久停用，请将其移出集群。在它可能仍在运行时，不要在其他节点启动其客户机。\n如果节点正在运行但无法连接，最后才重置：客户机内未保存的数据会丢失。',
+  'bring-node-back.title_back': '等待客户机启动',
+  'bring-node-back.steps_back': '{{node}} 获得仲裁后，PVE 会依次启动客户机。可在其任务中查看进度。',
   'add-qdevice.title': '添加 QDevice',
   'add-qdevice.steps':
     'QDevice 是运行在集群外部主机（例如 NAS 或树莓派）上的小型服务。\n在该主机上（Debian）：\n$ apt install corosync-qnetd\n所有节点在线时，在集群的每个节点上：\n$ apt install corosync-qdevice\n然后在任一节点上以 root 执行 pvecm qdevice setup，后接该主机的地址（需开放 TCP 端口 5403）。\n确认 QDevice 已连接：\n$ pvecm status\n节点数为奇数时，不要添加 QDevice。',
@@ -29,8 +31,8 @@ export const guidesCluster = translationOf<typeof english>()({
   'correct-corosync-address.title': '更正地址',
   'correct-corosync-address.steps':
     '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在仲裁页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
-  'wait-for-node.title': '等待操作完成',
-  'wait-for-node.steps': '操作 R-{{run}} 会显示进度。如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
+  'wait-for-node.title': '等待节点恢复',
+  'wait-for-node.steps': '如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',
   'add-corosync-link.steps':
     '通过独立的网卡和交换机为节点连接第二个网络，不要与存储流量共用。\n检查现有链路：\n$ corosync-cfgtool -s\n编辑 /etc/pve/corosync.conf 的副本：为每个节点添加 ring1_addr 和第二个 interface 段，并将 config_version 加 1。\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\n如果节点只有一块网卡，可忽略此问题。',

@@ -1,6 +1,7 @@
+import { isHaDisarmed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { activeHaServicesOf, isHaDisarmed } from '../../helpers/ha.ts'
+import { activeHaServicesOf } from '../../helpers/ha.ts'
 
 /**
  * Reports HA that was left disarmed. The state "standby" is fine: it only means that there are no guests to protect

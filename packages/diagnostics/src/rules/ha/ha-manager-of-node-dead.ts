@@ -3,7 +3,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { activeHaServicesOf, isHaManagerDead } from '../../helpers/ha.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
 
-/** Reports a node whose HA manager is dead. A removed node's row may remain in the status, and is ignored. */
+/** Reports a node whose HA manager is dead. That goes without saying for a node that is offline or was removed. */
 export const haManagerOfNodeDead = defineRule({
   id: 'ha-manager-of-node-dead',
   area: 'ha',
@@ -14,7 +14,9 @@ export const haManagerOfNodeDead = defineRule({
   fix: 'restart-lrm',
   check: ({ ha, nodes }, { passed }) => {
     const members = new Set(
-      nodes.value.filter((node) => !node.ghost && !hasJustBooted(node, passed)).map((node) => node.name),
+      nodes.value
+        .filter((node) => node.state !== 'offline' && !node.ghost && !hasJustBooted(node, passed))
+        .map((node) => node.name),
     )
     const services = activeHaServicesOf(ha.value)
     if (services.length === 0) return []

@@ -1,6 +1,7 @@
+import { isHaDisarmed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { activeHaServicesOf, isHaDisarmed } from '../../helpers/ha.ts'
+import { activeHaServicesOf } from '../../helpers/ha.ts'
 
 /** If one of two nodes fails, the remaining one has no quorum, so its HA watchdog resets it repeatedly. */
 export const haWithTwoNodes = defineRule({

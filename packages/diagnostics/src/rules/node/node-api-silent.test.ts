@@ -6,7 +6,6 @@ import { nodeApiSilent } from './node-api-silent.ts'
 const facts = (notAsked: QuorumView['notAsked'], values: Partial<NodeRow> = {}, silentFor = 60) => ({
   observed: testReading({
     lockSince: new Map(),
-    nodeOfflineSince: new Map(),
     silentSince: new Map([['alder', now - silentFor]]),
     stateSince: new Map(),
     wentOff: new Set<string>(),

@@ -5,6 +5,7 @@ import {
   findingsOf,
   guest,
   node,
+  now,
   quorum,
   testReading,
   storage,
@@ -88,4 +89,14 @@ test('ignores nodes that answer Steward, or that it has not tried yet', () => {
 
 test('ignores removed nodes', () => {
   expect(subjectsOf(nodeOffline, facts('offline', [guest(100)], { ghost: true }))).toEqual([])
+})
+
+test('lasts while the node is back and its guests wait for their start', () => {
+  const found = (onboot: string, uptime: number) =>
+    findingsOf(nodeOffline, {
+      ...facts('online', [guest(100, { state: 'stopped', lostWithNode: true })], { startedAt: now - uptime }),
+      guestConfigs: keyedTestReadings({ 100: config({ onboot }) }),
+    })
+  expect(found('1', 30)).toMatchObject([{ impact: 'outage', params: { context: 'back', names: 'guest-100' } }])
+  expect([...found('0', 30), ...found('1', 600)]).toEqual([])
 })

@@ -1,9 +1,17 @@
-import type { GuestWithoutMetrics } from '@steward/contracts'
-import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
+import type { GuestWithoutMetrics, NodeWithoutMetrics } from '@steward/contracts'
+import { expectedAbsenceSec, mayStillRun } from '@steward/verdicts'
+import { isPveTrue } from '@steward/pve-format'
+import { defineRule, type ProblemSubject, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { type RuleInput, isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
-import { nodeMetricSubjects, guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
+import {
+  nodeMetricSubjects,
+  guestSubjectsOnNode,
+  nodeSubject,
+  storageSubjectsOnNode,
+  wasShutDownInOrder,
+} from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
@@ -18,8 +26,14 @@ export const nodeOffline = defineRule({
   wants: ['quorum', 'guestConfigs'],
   atOnce: true,
   fix: 'bring-node-back',
-  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs }) =>
-    nodes.value
+  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs }, { passed }) => [
+    ...nodes.value
+      .filter(
+        (node) =>
+          node.state === 'online' && (node.unknown === 'starting' || !passed(node.startedAt ?? 0, expectedAbsenceSec)),
+      )
+      .flatMap((node) => awaitedGuests(node, { guests, tasks, guestConfigs })),
+    ...nodes.value
       .filter((node) => node.state === 'offline' && !node.ghost && !isToldOtherwise(node.name, quorum))
       .map(({ name, address }) => {
         // Templates are never started.
@@ -29,7 +43,7 @@ export const nodeOffline = defineRule({
         const running = tasks.value.filter((task) => task.node === name && task.unconfirmed)
         return {
           subject: nodeSubject(name),
-          unsure: mayLive(name, quorum),
+          unsure: !isMissingInput(quorum) && mayStillRun(name, quorum.value),
           severity: wanted.length > 0 ? ('critical' as const) : ('warning' as const),
           ...(wanted.length > 0 && { impact: 'outage' as const }),
           params: {
@@ -58,7 +72,34 @@ export const nodeOffline = defineRule({
           ],
         }
       }),
+  ],
 })
+
+/** A node's outage lasts until its guests run. Those that nothing will start, or that stay off, have their own rules. */
+function awaitedGuests(
+  node: NodeWithoutMetrics,
+  { guests, tasks, guestConfigs }: Pick<RuleInput, 'guests' | 'tasks'> & Pick<RuleInputs, 'guestConfigs'>,
+): RuleMatch[] {
+  const isStarting = node.unknown === 'starting'
+  if (isStarting ? node.shutdownAt !== null : wasShutDownInOrder(node, tasks.value)) return []
+  const willStart = ({ id, ha }: GuestWithoutMetrics) =>
+    ha === null
+      ? !isMissingInput(guestConfigs) && isPveTrue(guestConfigs.read.get(id)?.value.values['onboot'])
+      : !['stopped', 'disabled', 'ignored', 'error'].includes(ha)
+  const awaited = guests.value.filter(
+    (guest) => guest.node === node.name && guest.lostWithNode && (guest.unknown !== null || willStart(guest)),
+  )
+  if (awaited.length === 0) return []
+  return [
+    {
+      subject: nodeSubject(node.name),
+      severity: 'critical',
+      impact: 'outage',
+      params: { node: node.name, names: joinSorted(awaited.map(({ id, name }) => name ?? id)), context: 'back' },
+      evidence: [evidenceFrom(guests, 'guests that should run', awaited.length)],
+    },
+  ]
+}
 
 type Disks = { storages: RuleInput['storages']; guestConfigs: RuleInputs['guestConfigs'] }
 
@@ -79,15 +120,6 @@ const isRead = (guests: readonly GuestWithoutMetrics[], configs: RuleInputs['gue
 
 const viewOf = (name: string, quorum: RuleInputs['quorum']) =>
   isMissingInput(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
-
-/**
- * Whether a node may still be alive: Steward is waiting for its response, or it responds to Steward but not to its
- * peers, in which case the next reading shows a split.
- */
-const mayLive = (name: string, quorum: RuleInputs['quorum']): boolean => {
-  const view = viewOf(name, quorum)
-  return view !== undefined && (view.notAsked === 'not-yet' || view.online !== null)
-}
 
 /** Whether another rule covers the node, because it is on but disconnected, or its services have stopped. */
 const isToldOtherwise = (name: string, quorum: RuleInputs['quorum']): boolean => {

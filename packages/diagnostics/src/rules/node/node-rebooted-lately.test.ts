@@ -36,3 +36,11 @@ test('handles a missing value and one in the future', () => {
   expect(subjectsOf(nodeRebootedLately, facts([older], null))).toEqual([])
   expect(subjectsOf(nodeRebootedLately, facts([older], now + 900))).toEqual([])
 })
+
+test('reports a crash soon after a regular reboot', () => {
+  const reboot = [
+    task({ type: 'stopall', startedAt: startedAt - 9 * minute }),
+    task({ type: 'startall', startedAt: startedAt - 7 * minute }),
+  ]
+  expect(subjectsOf(nodeRebootedLately, facts(reboot))).toHaveLength(1)
+})

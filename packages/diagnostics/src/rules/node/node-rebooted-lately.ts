@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
+import { nodeSubject, onlineNodesOf, wasShutDownInOrder } from '../../helpers/nodes.ts'
 
 /**
  * In a clean shutdown, a node first stops its guests with a "stopall" task. A boot without one means that it lost
@@ -17,13 +17,15 @@ export const nodeRebootedLately = defineRule({
   },
   confirmSec: 60,
   fix: 'find-reboot-cause',
+  whenAbsent: () => 'obsolete',
   check: ({ nodes, tasks }, { now, settings }) =>
-    onlineNodesOf(nodes).flatMap(({ name, startedAt }) => {
+    onlineNodesOf(nodes).flatMap((node) => {
+      const { name, startedAt } = node
       if (startedAt === null || startedAt > now || now - startedAt >= settings.lately * 60) return []
       const earlier = tasks.value.filter((task) => task.node === name && task.startedAt < startedAt)
-      const inOrder = earlier.some(
-        (task) => task.type === 'stopall' && startedAt - task.startedAt <= settings.before * 60,
-      )
+      const inOrder =
+        wasShutDownInOrder(node, earlier) &&
+        earlier.some((task) => task.type === 'stopall' && startedAt - task.startedAt <= settings.before * 60)
       if (earlier.length === 0 || inOrder) return []
       return [
         {

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
-import { findingsOf, now, testReading } from '../../testing/inputs.ts'
+import { findingsOf, node, now, testReading } from '../../testing/inputs.ts'
 import { nodeStoppedByChange } from './node-stopped-by-change.ts'
 
 const found = (ageSec: number) =>
   findingsOf(nodeStoppedByChange, {
     stoppingNodes: testReading([{ run: 17, node: 'alder', reboots: true, since: now - ageSec }]),
+    nodes: testReading([node('alder')]),
     guests: testReading([]),
     storages: testReading([]),
   })

@@ -1,37 +1,50 @@
-import { defineRule } from '../../engine/define-rule.ts'
+import { expectedAbsenceSec, nodeVerdict } from '@steward/verdicts'
+import { defineRule, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
- * How long a rebooting node may be away, allowing for guest shutdowns and a slow boot. After that, its absence is a
- * problem.
- */
-const expectedSec = 600
-
-/**
- * Reports a node that a change is shutting down. Its services stop one after another, and each would otherwise look
- * like a separate failure.
+ * Reports a node that is being shut down in order, through Steward or otherwise. Its services stop one after another,
+ * and each would otherwise look like a separate failure. This problem is shown, but never sent.
  */
 export const nodeStoppedByChange = defineRule({
   id: 'node-stopped-by-change',
   area: 'node',
   severity: 'warning',
-  needs: ['stoppingNodes', 'guests', 'storages'],
+  needs: ['stoppingNodes', 'nodes', 'guests', 'storages'],
   atOnce: true,
-  onlyInTests: 'it is about a change that Steward is carrying out',
+  onlyInTests: 'it is about a shutdown that is under way',
   fix: 'wait-for-node',
-  check: ({ stoppingNodes, guests, storages }, { passed }) =>
-    stoppingNodes.value
-      .filter(({ since }) => !passed(since, expectedSec))
-      .map(({ run, node, reboots }) => ({
-        subject: nodeSubject(node, 'change'),
-        params: { node, run, ...(!reboots && { context: 'off' }) },
-        evidence: [evidenceFrom(stoppingNodes, 'change', `R-${run}`)],
-        explains: [
-          nodeSubject(node),
-          { kind: 'cluster', id: 'votes' } as const,
-          ...guestSubjectsOnNode(node, guests),
-          ...storageSubjectsOnNode(node, storages),
-        ],
-      })),
+  check: ({ stoppingNodes, nodes, guests, storages }, { passed }) =>
+    nodes.value.flatMap((row): RuleMatch[] => {
+      const node = row.name
+      const change = stoppingNodes.value.find(
+        (entry) => entry.node === node && !passed(entry.since, expectedAbsenceSec),
+      )
+      const { state, reason, since } = nodeVerdict(row)
+      if (!change && (state !== 'changing' || since === null || passed(since, expectedAbsenceSec))) return []
+      const cause = change
+        ? {
+            params: { node, run: change.run, ...(!change.reboots && { context: 'off' }) },
+            evidence: [evidenceFrom(stoppingNodes, 'change', `R-${change.run}`)],
+          }
+        : {
+            // Until the node leaves, it may be only a bulk action on its guests.
+            severity: reason === 'shut-down' ? ('warning' as const) : ('notice' as const),
+            params: { node, context: reason === 'stopping' ? 'guests' : 'pve' },
+            evidence: [evidenceFrom(nodes, 'stopall since', row.shutdownAt)],
+          }
+      return [
+        {
+          ...cause,
+          subject: nodeSubject(node, 'change'),
+          explains: [
+            nodeSubject(node),
+            { kind: 'cluster', id: 'votes' },
+            ...guestSubjectsOnNode(node, guests),
+            ...storageSubjectsOnNode(node, storages),
+          ],
+        },
+      ]
+    }),
 })

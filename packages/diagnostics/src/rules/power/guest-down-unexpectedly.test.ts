@@ -32,7 +32,6 @@ const facts = (more: Partial<GuestRow> = {}, rest: More = {}) => {
     tasks: testReading(tasks.map((one) => task({ subject: '101', ...one }))),
     observed: testReading({
       lockSince: new Map([[`101:${more.lock}`, ago(lockedFor)]]),
-      nodeOfflineSince: new Map(),
       stateSince: new Map([['101:stopped', ago(offFor)]]),
       wentOff: new Set(ran ? ['101'] : []),
       storageUsed: new Map(),

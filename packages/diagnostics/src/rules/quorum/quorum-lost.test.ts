@@ -82,3 +82,13 @@ test('a surviving node without resources is reset too if its agent is still acti
   expect(resetWith(idle, haMasterRow('alder'))).toBeUndefined()
   expect(resetWith(idle, haMasterRow('birch'))).toBeUndefined()
 })
+
+test('tells running nodes without a link from offline ones', () => {
+  const unheard = [
+    { node: 'birch', by: ['alder'] },
+    { node: 'alder', by: ['birch'] },
+  ]
+  expect(findingsOf(quorumLost, { quorum: testReading(quorum({ state: 'lost', unheard })) })).toMatchObject([
+    { params: { context: 'apart', nodes: 'alder, birch' } },
+  ])
+})

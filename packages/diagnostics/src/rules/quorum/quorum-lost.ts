@@ -1,9 +1,9 @@
 import type { QuorumVote } from '@steward/contracts'
+import { armedNodes, resetWithinSec } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type PveHaRow } from '../../engine/rule-input.ts'
-import { activeHaServicesOf, hasArmedWatchdog, isHaDisarmed } from '../../helpers/ha.ts'
-import { nodeSubject } from '../../helpers/nodes.ts'
+import { nodeSubject, runningGuestNames } from '../../helpers/nodes.ts'
 
 /**
  * Detects lost quorum from the views of all nodes and the HA manager. `/cluster/status` alone can be wrong either way
@@ -15,13 +15,13 @@ export const quorumLost = defineRule({
   severity: 'critical',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
-  wants: ['ha'],
+  wants: ['ha', 'guests'],
   atOnce: true,
   impact: 'outage',
   fix: 'restore-quorum',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_quorum',
-  check: ({ quorum, ha }, { passed }) => {
-    const { state, present, needed, expected, votes, views } = quorum.value
+  check: ({ quorum, ha, guests }, { passed }) => {
+    const { state, present, needed, expected, votes, views, unheard } = quorum.value
     if (state !== 'lost') return []
     const reset = isMissingInput(ha) ? [] : aboutToReset(ha.value, votes, passed)
     return [
@@ -33,7 +33,14 @@ export const quorumLost = defineRule({
           present: present ?? '?',
           needed: needed ?? '?',
           expected: expected ?? '?',
-          ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', ') }),
+          ...(unheard.length > 1 && {
+            context: 'apart',
+            nodes: unheard
+              .map(({ node }) => node)
+              .toSorted()
+              .join(', '),
+          }),
+          ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', '), names: runningGuestNames(reset, guests) }),
         },
         evidence: [
           evidenceFrom(quorum, 'votes present', present),
@@ -55,9 +62,6 @@ export const quorumLost = defineRule({
   },
 })
 
-/** The watchdog's 60 s, plus the time until the node is gone. */
-const resetAfterSec = 80
-
 /**
  * Nodes whose watchdog is armed: those with HA resources, and those whose agent is still active after its
  * last resource has left (docs/dev/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
@@ -73,8 +77,5 @@ function aboutToReset(
     0,
     ...rows.flatMap((row) => (row.type === 'lrm' && !isPresent(row.node) ? (row.timestamp ?? []) : [])),
   )
-  if (isHaDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
-  const services = activeHaServicesOf(rows)
-  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(hasArmedWatchdog)]
-  return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
+  return passed(lostAt, resetWithinSec) ? [] : armedNodes(rows).filter(isPresent)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, guest, isolated, now, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { quorumSplit } from './quorum-split.ts'
 
 const view = (node: string, quorate: boolean | null) => ({
@@ -27,4 +27,15 @@ test('leaves out nodes whose view is not known', () => {
   expect(findingsOf(quorumSplit, { quorum: testReading(quorum({ state: 'split', views })) })[0]?.evidence).toHaveLength(
     2,
   )
+})
+
+test('announces a reset with its guests, until the watchdog has had its time', () => {
+  const paramsAfter = (seconds: number) =>
+    findingsOf(quorumSplit, {
+      quorum: testReading(quorum({ state: 'split', views: [view('alder', false), view('birch', true)] })),
+      guests: testReading([guest(100), guest(200, { node: 'birch' })]),
+      observed: isolated('alder', { since: now - seconds }),
+    })[0]?.params
+  expect(paramsAfter(10)).toMatchObject({ context: 'ha', nodes: 'alder', names: 'guest-100' })
+  expect(paramsAfter(80)).not.toHaveProperty('context')
 })

@@ -1,6 +1,8 @@
+import { resetWithinSec } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { nodeSubject } from '../../helpers/nodes.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
+import { nodeSubject, runningGuestNames } from '../../helpers/nodes.ts'
 import { sortByName, joinSorted } from '../../helpers/numbers.ts'
 
 /**
@@ -13,23 +15,29 @@ export const quorumSplit = defineRule({
   severity: 'critical',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
+  wants: ['observed', 'guests'],
   atOnce: true,
   // A node that has just failed may have responded a moment before. Each node is polled again within three seconds.
   confirmSec: 3,
   impact: 'outage',
   fix: 'heal-split',
-  check: ({ quorum }) => {
+  check: ({ quorum, observed, guests }, { passed }) => {
     const { state } = quorum.value
     const views = sortByName(quorum.value.views, (view) => view.node)
     if (state !== 'split') return []
     const cut = views.filter((view) => view.quorate === false)
     const whole = views.filter((view) => view.quorate === true)
+    const reset = cut.flatMap(({ node }) => {
+      const isolation = isMissingInput(observed) ? undefined : observed.value.isolations?.get(node)
+      return isolation?.bootedAt === null && !passed(isolation.since, resetWithinSec) ? [node] : []
+    })
     return [
       {
         subject: { kind: 'cluster', id: 'quorum' },
         params: {
           inside: joinSorted(whole.map((view) => view.node)),
           outside: joinSorted(cut.map((view) => view.node)),
+          ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', '), names: runningGuestNames(reset, guests) }),
         },
         evidence: [...whole, ...cut].map((view) =>
           evidenceFrom(

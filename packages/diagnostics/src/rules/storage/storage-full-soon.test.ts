@@ -12,7 +12,6 @@ const facts = (points: { at: number; used: number }[], max = 1000) => ({
   storages: testReading([storage('alder', 'tank', { used: points.at(-1)?.used ?? 0, max })]),
   observed: testReading({
     lockSince: new Map(),
-    nodeOfflineSince: new Map(),
     stateSince: new Map(),
     wentOff: new Set<string>(),
     storageUsed: new Map([['alder/tank', points]]),

@@ -1,5 +1,5 @@
 import { PveError, unresolvedNodeName } from '@steward/pve-client'
-import { ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
+import { ReadFailed, ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
 import { AppError, toAppError } from '../../../http/app-error.ts'
 
 /** Failures before the call was sent, so that PVE has changed nothing. */
@@ -38,6 +38,7 @@ export function toEngineError(error: unknown): unknown {
   if (!(error instanceof PveError)) return error
   if (error.kind === 'unauthorized') return new TicketExpired(error.reason)
   if (wasNotSent(error) || isOutcomeUnknown(error)) return toUnreachableError(error)
+  if (error.kind === 'failed' || error.kind === 'no-quorum') return new ReadFailed(pveErrorMessage(error))
   return new ReadRefused(pveErrorMessage(error))
 }
 

@@ -27,6 +27,7 @@ import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { RunSecrets } from '../secrets.ts'
+import { createNetworkChanges } from '../network-change.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
 import { createPorts, type PortDeps } from './ports.ts'
 import type { RootTickets } from './root-tickets.ts'
@@ -76,6 +77,7 @@ export type RunExecutor = {
   live(id: number): RunRecord | null
   /** The records of all unfinished runs in this process. */
   all(): RunRecord[]
+  networkChange: ReturnType<typeof createNetworkChanges>
   /** The nodes of a cluster that runs are rebooting or shutting down. */
   stoppingNodes: ReturnType<typeof createStoppingNodes>
   /** Whether a run that may interrupt this guest is working on it or on its node. */
@@ -295,6 +297,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     },
     live: (id) => held.get(id)?.record ?? null,
     all,
+    networkChange: createNetworkChanges(all),
     stoppingNodes: createStoppingNodes(all),
     interrupts(cluster, guest) {
       for (const { record, plan } of held.values()) {

@@ -102,8 +102,8 @@ async function readCertified(api: PveApi, there: There, status: Status): Promise
     const { nodelist } = (await api.call('clusterConfigJoin', {}, there)).data
     return new Map(nodelist.map((member) => [member.name, member]))
   } catch (error) {
-    if (error instanceof PveError && /pve-ssl\.pem' does not exist/.test(error.reason)) return new Map()
-    if (error instanceof PveError && unresolvedNodeName(error) !== null) return readEachCertificate(api, there, status)
+    if (error instanceof PveError && (error.kind === 'failed' || unresolvedNodeName(error) !== null))
+      return readEachCertificate(api, there, status)
     throw error
   }
 }

@@ -10,6 +10,7 @@ import type {
   NodeLiveness,
   ReplicaNow,
 } from '@steward/runbooks'
+import { lastKnownConfig } from '../../../pve/readers/round-results.ts'
 import type { ReaderView } from './reader-context.ts'
 import { isReinstalled, type Address } from './reinstalled.ts'
 
@@ -192,7 +193,7 @@ async function readFiledWhere(
     const { vmid, node, type } = row
     if (!isWanted(row) || vmid === undefined || !node || (type !== 'qemu' && type !== 'lxc')) return []
     const known = view.poller.clusterState().guests.get(String(vmid))
-    const last = view.poller.gathered().inputs.guestConfigs.read.get(String(vmid))?.value.values
+    const last = lastKnownConfig(view.poller.gathered(), String(vmid))
     const media = last ? disksOfConfig(last) : null
     const { name = null, disks } = filed.get(vmid) ?? {}
     return {

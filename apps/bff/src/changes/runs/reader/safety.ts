@@ -1,4 +1,4 @@
-import { hasArmedWatchdog } from '@steward/diagnostics'
+import { hasArmedWatchdog } from '@steward/verdicts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'

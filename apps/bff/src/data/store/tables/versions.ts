@@ -30,8 +30,8 @@ export type InitialSettings = { object: VersionedObject; settings: VersionSettin
 
 export type VersionStore = {
   find(object: VersionedObject): Promise<StoredSettings | null>
-  /** The current objects of all clusters. */
-  all(): Promise<(VersionedObject & StoredSettings)[]>
+  /** The current objects of all clusters, or those of one kind in one cluster. */
+  all(only?: Omit<VersionedObject, 'subject'>): Promise<(VersionedObject & StoredSettings)[]>
   /** Starts versioning an object. An earlier object with the same name keeps its own versions. */
   begin(object: VersionedObject, settings: VersionSettings, at: number): Promise<number>
   /** Like `begin`, for many objects in one transaction, because each commit waits for the disk. */
@@ -109,10 +109,11 @@ export function versionStore(database: Database): VersionStore {
         .executeTakeFirst()
       return row ? toKept(row) : null
     },
-    async all() {
+    async all(only) {
       const rows = await database
         .selectFrom('version_subjects')
         .selectAll()
+        .where((where) => where.and(only ?? {}))
         .where('id', 'in', (query) =>
           query
             .selectFrom('version_subjects')

@@ -215,7 +215,9 @@ function nodesForNetwork(context: RoundContext): PollTarget[] {
     ({ type, subject }) => type === 'srvreload' && subject === 'networking',
   )
   return readableNodes(context).map((node) => {
-    const last = Math.max(0, ...reloads.flatMap((task) => (task.node === node ? (task.endedAt ?? 0) : [])))
+    // A node that has rolled its network back, or has booted, did so without a task.
+    const returnedAt = context.clusterState.memory.presence.get(node)?.since ?? 0
+    const last = Math.max(returnedAt, ...reloads.flatMap((task) => (task.node === node ? (task.endedAt ?? 0) : [])))
     return last === 0 ? { id: node } : { id: node, due: `reloaded ${last}` }
   })
 }

@@ -42,6 +42,7 @@ export const facts = {
   'why-read-failed': 'loading failed',
   'why-too-old': 'data is outdated',
   nodeStarting: 'starting',
+  nodeShutDown: 'shut down',
   'node-online': 'online',
   'node-cut-off': 'disconnected from cluster',
   'node-offline': 'offline',

@@ -188,6 +188,7 @@ export const findings = {
   'part-ceph': 'Ceph status',
   'part-observed': 'History',
   'part-stoppingNodes': 'Nodes that a change reboots or shuts down',
+  'part-networkChange': 'Steward’s last network change',
   'part-removedGuests': 'Guests removed for a restore',
   'part-schedules': 'Schedules',
   'part-guestUpdates': 'Guest updates',

@@ -45,6 +45,7 @@ export const facts = translationOf<typeof english>()({
   'why-read-failed': '加载失败',
   'why-too-old': '数据已过期',
   nodeStarting: '启动中',
+  nodeShutDown: '已关机',
   'node-online': '在线',
   'node-cut-off': '已与集群断开',
   'node-offline': '离线',

@@ -183,6 +183,7 @@ export const findings = translationOf<typeof english>()({
   'part-ceph': 'Ceph 状态',
   'part-observed': '历史',
   'part-stoppingNodes': '正由操作重启或关闭的节点',
+  'part-networkChange': 'Steward 最近一次网络变更',
   'part-removedGuests': '为还原而删除的客户机',
   'part-schedules': '计划任务',
   'part-guestUpdates': '客户机更新',

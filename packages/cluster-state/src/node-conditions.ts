@@ -1,0 +1,34 @@
+import type { NodeRow, TaskRow } from '@steward/contracts'
+import { expectedAbsenceSec } from '@steward/verdicts'
+
+/** A node that is still there this long after its guests were stopped is not shutting down: it was a bulk action. */
+const leavesWithinSec = 120
+
+type Context = { now: number; before: ReadonlyMap<string, NodeRow>; tasks: Iterable<TaskRow> }
+
+/** Sets the inputs of `nodeVerdict` that come from the sequence of events. */
+export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, tasks }: Context): void {
+  const newest = new Map<string, TaskRow>()
+  for (const task of tasks) {
+    const isBulk = task.type === 'stopall' || task.type === 'startall'
+    if (isBulk && task.startedAt >= (newest.get(task.node)?.startedAt ?? 0)) newest.set(task.node, task)
+  }
+  for (const [name, row] of rows) {
+    const last = before.get(name)
+    const downSince = row.state === 'offline' || row.state === 'cut-off' ? Math.min(last?.downSince ?? now, now) : null
+    const dated = { ...row, downSince, shutdownAt: last?.shutdownAt ?? null }
+    rows.set(name, { ...dated, shutdownAt: shutdownStartOf(dated, newest.get(name), now) })
+  }
+}
+
+/** A node that shuts down first stops its guests as root@pam, even if it has none (docs/dev/pve-behaviour.md §6.15). */
+function shutdownStartOf(row: NodeRow, task: TaskRow | undefined, now: number): number | null {
+  if (row.unknown === 'starting') return row.shutdownAt
+  if (task && (task.type !== 'stopall' || task.user !== 'root@pam' || task.token !== null)) return null
+  // The tasks of many guests push it out of PVE's list.
+  const startedAt = task?.startedAt ?? row.shutdownAt
+  if (startedAt === null || (row.downSince === null && (row.startedAt ?? 0) > startedAt)) return null
+  const leavesBy = task?.endedAt ? task.endedAt + leavesWithinSec : startedAt + expectedAbsenceSec
+  const leftAt = row.downSince ?? now
+  return leftAt <= leavesBy && now - leftAt < expectedAbsenceSec ? startedAt : null
+}
