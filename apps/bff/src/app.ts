@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { installPlugins } from './http/plugins/install.ts'
 import { installStaticWeb } from './http/plugins/static-web.ts'
 import { installRoutes } from './http/routes/install.ts'
@@ -87,6 +88,11 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: second, quietMs: idleIntervalMs, work: () => access.round() },
     { everyMs: second, quietMs: idleIntervalMs, work: () => Promise.all(registry.all().map(learn)) },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.wake() },
+    {
+      everyMs: 4 * second,
+      quietMs: idleIntervalMs,
+      work: () => Promise.all(runs.executor.all().map((run) => followNodeAddress(run, services))),
+    },
     {
       everyMs: 21 * second,
       quietMs: 4 * idleIntervalMs,

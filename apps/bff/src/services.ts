@@ -2,6 +2,7 @@ import type { FastifyBaseLogger } from 'fastify'
 import { changesMembership, nodesJoinedByRun, parseTemperatures, type RunRecord } from '@steward/runbooks'
 import { createSshAccessService, type SshAccessService } from './changes/channel/service.ts'
 import { createRuns, type Runs } from './changes/runs/area.ts'
+import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import { readRenumberedGuests } from './changes/runs/renumbered.ts'
 import type { Config } from './config.ts'
@@ -331,6 +332,7 @@ type Followed = {
 function followRuns({ log, runs, registry, service, channel, versionKeeper }: Followed) {
   const takeIn = async (run: RunRecord) => {
     for (const joined of nodesJoinedByRun(run)) await service.takeIn(run.cluster, joined, run)
+    await followNodeAddress(run, { registry, channel, service })
   }
   const progressOf = new WeakMap<RunRecord, string>()
   function readSettings(run: RunRecord) {
@@ -357,7 +359,7 @@ function followRuns({ log, runs, registry, service, channel, versionKeeper }: Fo
         log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
       })
     takeIn(run).catch((error: unknown) => {
-      log.warn({ err: error, run: run.id }, 'the connection of a joined node could not be merged into its cluster')
+      log.warn({ err: error, run: run.id }, 'the connection to a node that has joined or moved could not be updated')
     })
   })
 }

@@ -63,6 +63,8 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/qemu/{vmid}/status/suspend': 'qemu-server: src/PVE/API2/Qemu.pm, vm_suspend',
   'POST /nodes/{node}/qemu/{vmid}/template': 'qemu-server: src/PVE/API2/Qemu.pm, template',
   'POST /nodes/{node}/replication/{id}/schedule_now': 'pve-manager: PVE/API2/Replication.pm, schedule_now',
+  'POST /nodes/{node}/hosts': 'pve-manager: PVE/API2/Nodes.pm, write_etc_hosts',
+  'POST /nodes/{node}/services/{service}/restart': 'pve-manager: PVE/API2/Services.pm, service_restart',
   'POST /nodes/{node}/services/{service}/start': 'pve-manager: PVE/API2/Services.pm, service_start',
   'POST /nodes/{node}/status': 'pve-manager: PVE/API2/Nodes.pm, node_cmd',
   'POST /nodes/{node}/storage/{storage}/download-url': 'pve-storage: src/PVE/API2/Storage/Status.pm, download_url',

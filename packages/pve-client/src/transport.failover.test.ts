@@ -39,6 +39,14 @@ describe('fail-over', () => {
     expect(transport.health()[0]?.pausedUntil).toBe(clock + 7_500)
   })
 
+  it('sends a cluster-wide write to the side with quorum, and to the other only if that is gone', async () => {
+    const servers = [await startServer('pve1', respondOk(null)), await startServer('pve2', respondOk(null))]
+    const { api } = connect(servers, { lacksQuorum: (name) => name === 'pve1' })
+    expect((await api.call('userDelete', { userid: 'a@pve' })).via).toBe('pve2')
+    await servers[1]?.stop()
+    expect((await api.call('userDelete', { userid: 'a@pve' })).via).toBe('pve1')
+  })
+
   it('may move a write if nothing was sent', async () => {
     const [one, two] = [await startServer('pve1'), await startServer('pve2', respondOk(null))]
     await one.stop()

@@ -56,6 +56,7 @@ import { guestDeviceAdd, guestDeviceRemove } from './hardware/device.ts'
 import { guestDiskMove } from './hardware/move-disk.ts'
 import { guestNetwork, guestNetworkRemove } from './hardware/network.ts'
 import { guestDiskAttach, guestDiskDelete, guestDiskDetach } from './hardware/remove-disk.ts'
+import { nodeAddress } from './network/address.ts'
 import { networkApply, networkDiscard } from './network/apply.ts'
 import { networkEdit, networkRemove } from './network/change.ts'
 import { networkBond, networkBridge, networkVlan } from './network/create.ts'
@@ -199,6 +200,7 @@ export const runbooks: readonly Runbook[] = [
   networkRemove,
   networkApply,
   networkDiscard,
+  nodeAddress,
   guestStartElsewhere,
   nodeStartElsewhere,
   guestRestore,

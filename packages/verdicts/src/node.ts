@@ -21,8 +21,7 @@ export function nodeVerdict({ state, unknown, ghost, downSince, shutdownAt }: No
   const since = downSince ?? shutdownAt
   if (ghost) return down('removed')
   if (unknown === 'starting') return { state: 'changing', reason: 'starting', since, isOnline }
-  if (shutdownAt !== null)
-    return { state: 'changing', reason: isOnline === false ? 'shut-down' : 'stopping', since, isOnline }
+  if (shutdownAt) return { state: 'changing', reason: isOnline === false ? 'shut-down' : 'stopping', since, isOnline }
   if (state === 'offline') return down(unknown === 'node-silent' ? 'silent' : 'offline')
   if (state === 'cut-off') return down('cut-off')
   return { state: isOnline ? 'works' : 'unknown', reason: null, since: null, isOnline }

@@ -85,6 +85,7 @@ export type RunbookInputs = {
   'network-put-back': { node: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'network-remove': { node: string; name: string }
   'network-vlan': { node: string; device: string; tag: number; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
+  'node-address': { node: string; name: string; cidr: string; gateway?: string | undefined }
   'node-empty': { node: string; targets?: { [key: string]: string } | undefined }
   'node-end-task': { upid: string }
   'node-folder-remove': { node: string }

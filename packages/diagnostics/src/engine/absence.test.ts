@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { rules } from '../rules/index.ts'
-import { guest, inputsOf, keyedTestReadings, storage, testReading } from '../testing/inputs.ts'
+import { guest, inputsOf, keyedTestReadings, node, quorum, storage, testReading } from '../testing/inputs.ts'
 import { classifyAbsence } from './absence.ts'
 
 const ruleOf = (name: string) => rules.find(({ id }) => id === name) as never
@@ -59,4 +59,25 @@ test.each([
   const nodeThinPools = keyedTestReadings({ alder: [{ vg: 'pve', lv: 'data', lv_state: state }] })
   const subject = { kind: 'node', id: 'alder/pve-data' } as const
   expect(classifyAbsence(ruleOf('thin-pool-metadata-filling'), { subject }, inputsOf({ nodeThinPools }))).toBe(expected)
+})
+
+test.each([
+  ['node-offline', 'online', 'gone'],
+  ['node-offline', 'cut-off', 'obsolete'],
+  ['node-service-down', 'offline', 'obsolete'],
+  ['default-gateway-twice', 'offline', 'unchecked'],
+  ['ha-reset-node', 'online', 'obsolete'],
+] as const)('%s is no longer found for a node that is %s: %s', (rule, state, expected) => {
+  const inputs = inputsOf({ nodes: testReading([node('alder', { state })]) })
+  expect(classifyAbsence(ruleOf(rule), { subject: { kind: 'node', id: 'alder/part' } }, inputs)).toBe(expected)
+})
+
+test.each<[string, object, string]>([
+  ['quorum-lost', {}, 'gone'],
+  ['quorum-lost', { state: 'unknown' }, 'unchecked'],
+  ['votes-fragile', { state: 'lost' }, 'obsolete'],
+  ['quorum-split', { votes: [{ node: 'alder', votes: 1, present: false }] }, 'obsolete'],
+])('%s is no longer found with the quorum %j: %s', (rule, values, expected) => {
+  const inputs = inputsOf({ quorum: testReading(quorum(values)) })
+  expect(classifyAbsence(ruleOf(rule), { subject: { kind: 'cluster', id: 'quorum' } }, inputs)).toBe(expected)
 })

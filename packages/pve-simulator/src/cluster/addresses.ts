@@ -29,3 +29,9 @@ export const hostLookupError = (name: string): ApiError =>
 export function requireResolvableNode(world: World, viewer: Node, name: string): void {
   if (withoutDns.has(world) && seenSinceBoot.get(viewer)?.has(name) === false) throw hostLookupError(name)
 }
+
+/** Takes the node's address from its /etc/hosts. In a cluster, that happens only when pmxcfs starts. */
+export function resolveOwnName(node: Node): void {
+  const lines = node.hostsFile?.split('\n').map((line) => line.trim().split(/\s+/))
+  node.ip = lines?.find((words) => words.includes(node.name))?.[0] ?? node.ip
+}

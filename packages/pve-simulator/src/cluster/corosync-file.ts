@@ -7,7 +7,7 @@ export function renderCorosyncConf(world: World): string {
     .members()
     .map(
       (one) =>
-        `  node {\n    name: ${one.name}\n    nodeid: ${one.id}\n    quorum_votes: ${one.votes}\n    ring0_addr: ${one.ip}\n${one.secondIp === undefined ? '' : `    ring1_addr: ${one.secondIp}\n`}  }\n`,
+        `  node {\n    name: ${one.name}\n    nodeid: ${one.id}\n    quorum_votes: ${one.votes}\n    ring0_addr: ${one.ringIp ?? one.ip}\n${one.secondIp === undefined ? '' : `    ring1_addr: ${one.secondIp}\n`}  }\n`,
     )
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   const second = world.members().some((one) => one.secondIp !== undefined)

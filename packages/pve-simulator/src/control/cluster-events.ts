@@ -1,3 +1,4 @@
+import { hasLiveAddress } from '../world/interfaces.ts'
 import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import {
   applyCorosyncConfigChange,
@@ -54,8 +55,8 @@ function setUpQdevice(world: World, body: JsonFields): void {
 }
 
 /**
- * Writes a new /etc/pve/corosync.conf. Its votes and second link apply immediately. The main addresses stay, because
- * the API listens there.
+ * Writes a new /etc/pve/corosync.conf. Its votes and second link apply immediately. Link 0 only takes an address
+ * that its node has.
  */
 function writeCorosync(world: World, body: JsonFields): void {
   const text = stringField(body, 'text') ?? ''
@@ -71,7 +72,10 @@ function writeCorosync(world: World, body: JsonFields): void {
     if (!node) continue
     node.votes = Number(valueOf('quorum_votes') ?? 1)
     const secondIp = valueOf('ring1_addr')
-    if (secondIp && node.secondIp && secondIp !== node.secondIp)
+    const ringIp = valueOf('ring0_addr') ?? ''
+    const isMoved = ringIp !== (node.ringIp ?? node.ip) && hasLiveAddress(node, ringIp)
+    if (isMoved) node.ringIp = ringIp
+    if (isMoved || (secondIp && node.secondIp && secondIp !== node.secondIp))
       for (const member of world.members()) member.corosyncVersion ??= running
     node.secondIp = secondIp
   }

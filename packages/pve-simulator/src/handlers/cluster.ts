@@ -50,7 +50,7 @@ const inCluster = ({ world, node }: ApiCall): boolean =>
   world.cluster !== undefined && (node.member || node.former !== undefined)
 
 const ringsOf = (node: Node): Row => ({
-  ring0_addr: node.ip,
+  ring0_addr: node.ringIp ?? node.ip,
   ...(node.secondIp === undefined ? {} : { ring1_addr: node.secondIp }),
 })
 

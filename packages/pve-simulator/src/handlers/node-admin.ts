@@ -1,3 +1,4 @@
+import { resolveOwnName } from '../cluster/addresses.ts'
 import { powerOff, powerOn, stopGuestsForShutdown } from '../cluster/boot.ts'
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { scheduleMembershipUpdate } from '../cluster/membership.ts'
@@ -82,6 +83,10 @@ export function setServiceState(world: World, node: Node, service: string, state
   node.services.set(service, state)
   logService(world, node, service)
   if (service === 'corosync') scheduleMembershipUpdate(world)
+  if (service === 'pve-cluster' && state === 'running') {
+    node.ringIp ??= node.ip
+    resolveOwnName(node)
+  }
   if (service === 'pve-cluster') node.quorate = state === 'running' && (!world.cluster || node.quorate)
   if (service === 'pveproxy' || service === 'pvedaemon') world.onNodeChange(node)
   if (service === 'pvestatd' && state === 'running') publishNodeMetrics(world, node)

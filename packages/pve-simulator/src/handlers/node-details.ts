@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { X509Certificate } from 'node:crypto'
+import { resolveOwnName } from '../cluster/addresses.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { hash, seededHex } from '../sim/random.ts'
@@ -199,12 +200,23 @@ const time = async (call: ApiCall): Promise<Row> => {
 }
 
 const hosts = (call: ApiCall): Row => {
-  const data = [
-    '127.0.0.1 localhost.localdomain localhost',
-    ...call.world.members().map((node) => `${node.ip} ${node.name}.home.arpa ${node.name}`),
-    '',
-  ].join('\n')
+  const data =
+    call.node.hostsFile ??
+    [
+      '127.0.0.1 localhost.localdomain localhost',
+      ...call.world.members().map((node) => `${node.ip} ${node.name}.home.arpa ${node.name}`),
+      '',
+    ].join('\n')
   return { data, digest: createHash('sha1').update(data).digest('hex') }
+}
+
+function writeHosts(call: ApiCall): null {
+  const digest = call.text('digest')
+  if (digest !== undefined && digest !== hosts(call).digest)
+    throw serverError('detected modified configuration - file changed by other user? Try again.')
+  call.node.hostsFile = call.needed('data')
+  if (!call.world.cluster) resolveOwnName(call.node)
+  return null
 }
 
 const digestOfNode = ({ config }: Node): string => createHash('sha1').update(JSON.stringify(config)).digest('hex')
@@ -236,6 +248,7 @@ export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/time': time,
   'GET /nodes/{node}/dns': (call) => ({ search: 'home.arpa', dns1: '192.168.1.1', ...call.node.description.dns }),
   'GET /nodes/{node}/hosts': hosts,
+  'POST /nodes/{node}/hosts': writeHosts,
   'GET /nodes/{node}/hardware/pci': (call) => call.node.description.pci ?? [],
   'GET /nodes/{node}/hardware/usb': (call) => call.node.description.usb ?? [],
   'GET /nodes/{node}/config': ({ node }) => ({ ...node.config, digest: digestOfNode(node) }),

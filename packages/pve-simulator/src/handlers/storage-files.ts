@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { hasLiveAddress } from '../world/interfaces.ts'
 import { requireVolumeAccess } from '../access/guest-permissions.ts'
 import { findDiskByVolume, volumePath } from '../guests/files.ts'
 import { importMetadata, virtualSize } from '../guests/import-source.ts'
@@ -191,7 +192,10 @@ async function fetchFile(
 async function urlMetadata(call: ApiCall): Promise<Row> {
   const url = call.needed('url')
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? ''
-  const node = [...call.world.nodes.values()].find(({ ip }) => host === `${ip}:8006`)
+  const node = [...call.world.nodes.values()].find(
+    (other) =>
+      host === `${other.ip}:8006` || (host.endsWith(':8006') && hasLiveAddress(other, host.replace(':8006', ''))),
+  )
   if (node) {
     if (!node.apiOpen || !call.world.linked(call.node, node))
       throw serverError(`invalid server response: '500 Can't connect to ${host} (No route to host)'`)

@@ -191,6 +191,7 @@ export function managementNetworkCards(node: Node): string[] {
   const below = (name: string, above: readonly string[]): string[] => {
     const row = rows.find(({ iface }) => iface === name)
     if (above.includes(name) || !row) return []
+    if (row.type === 'alias') return below(name.replace(/:\d+$/, ''), [...above, name])
     const ports = row.type === 'vlan' ? [String(row['vlan-raw-device'] ?? name.split('.')[0])] : portsOf(row)
     return row.type === 'eth' ? [name] : ports.flatMap((port) => below(port, [...above, name]))
   }
@@ -198,3 +199,6 @@ export function managementNetworkCards(node: Node): string[] {
     address === node.ip && method !== 'manual' ? below(String(iface), []) : [],
   )
 }
+
+export const hasLiveAddress = (node: Node, wanted: string): boolean =>
+  liveInterfaces(node).some(({ address }) => address === wanted)

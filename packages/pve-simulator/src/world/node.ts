@@ -53,7 +53,11 @@ export interface Node {
   /** The content of /etc/pve/nodes/…/config: notes, and the delay before guests start. */
   config: Readonly<Record<string, string>>
   id: number
-  readonly ip: string
+  ip: string
+  /** The address of link 0 in corosync.conf, once it has been set apart from `ip`. */
+  ringIp?: string
+  /** /etc/hosts, once it has been written. */
+  hostsFile?: string
   /** The address on the cluster's second link, if there is one. */
   secondIp: string | undefined
   /** How often the node has lost power. A change aborts a reboot or boot in progress. */

@@ -73,3 +73,7 @@ test('an edit needs an administrator, who types the file’s name', async () => 
   expect(confirm).toBe('corosync.conf')
   expect(needs).toContainEqual({ path: '/', privilege: 'Sys.Modify' })
 })
+
+testGuard('corosync-edit', 'write', { ...edit, ...editCedar({ links: { 0: 'cedar.example' } }) }, [
+  ['HA arms a watchdog', { 'safety.ha': { resources: [], watched: ['beech'] } }, 'corosync.ha-resets'],
+])

@@ -47,7 +47,7 @@ type Wanted = z.infer<typeof Input>
 
 /** corosync.conf as read over SSH from the node `at`. */
 type File = { at: string; digest: string; text: string }
-type Readings = {
+export type CorosyncEditReadings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
   /** The `config_version` of corosync.conf. */
@@ -64,33 +64,14 @@ type Readings = {
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
-export const corosyncEdit = defineRunbook<Wanted, Readings>({
+export const corosyncEdit = defineRunbook<Wanted, CorosyncEditReadings>({
   id: 'corosync-edit',
   input: Input,
   subject: () => membershipLock,
-  async read(input, pve) {
-    const [membership, shared, { quorate, node }] = await Promise.all([
-      pve.cluster.membership(),
-      pve.cluster.sharedVersion(),
-      sideWithQuorum(pve),
-    ])
-    const printed = await pve.node.printed({ name: 'corosync-read' }, node)
-    const members = membership?.members.map((one) => ({ ...one })) ?? null
-    const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
-    const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
-    // A running corosync may have an older version, and refuses a configuration that is older than the file.
-    const version = file ? corosyncConfigVersion(file.text) : membership && Math.max(membership.version, shared ?? 0)
-    const alone = members && quorate === false ? await readDirectEdit(input.members, members, pve) : null
-    const isMoved = members !== null && !alone && changesLinkAddress(input.members, members)
-    const restart = isMoved ? await readCorosyncRestart(input.members, members, pve) : null
-    const there = members?.filter(({ name, online }) => (alone ?? restart)?.reached.includes(name) ?? online) ?? []
-    const foreign = await findForeign(input, there, pve)
-    const hasOtherLines = printed?.status === 0 && !isWritable
-    return { members, quorate, version, file, foreign, alone, hasOtherLines, ...(restart && { restart }) }
-  },
+  read: readCorosyncEdit,
   stored: {
     version: 2,
-    upgrade: (old: WithOptional<Readings, 'hasOtherLines'>) => ({
+    upgrade: (old: WithOptional<CorosyncEditReadings, 'hasOtherLines'>) => ({
       hasOtherLines: null,
       ...old,
       alone: old.alone && upgradeDirectEdit(old.alone),
@@ -98,14 +79,8 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
     }),
   },
   title: () => say('corosync.title'),
-  checks: checksFor,
-  steps: (input, readings) =>
-    readings.alone
-      ? directEditSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
-      : [
-          writeStep(input, readings),
-          ...(readings.restart ? corosyncRestartSteps(input.members, readings.restart) : [onlineStep(readings)]),
-        ],
+  checks: corosyncEditChecks,
+  steps: corosyncEditSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
   // No node can revert by itself: all need the former text with a higher version, even without quorum.
   revertRun: (_, { members }) =>
@@ -117,6 +92,36 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
   confirm: () => 'corosync.conf',
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
+
+export async function readCorosyncEdit(input: Wanted, pve: PveReader): Promise<CorosyncEditReadings> {
+  const [membership, shared, { quorate, node }] = await Promise.all([
+    pve.cluster.membership(),
+    pve.cluster.sharedVersion(),
+    sideWithQuorum(pve),
+  ])
+  const printed = await pve.node.printed({ name: 'corosync-read' }, node)
+  const members = membership?.members.map((one) => ({ ...one })) ?? null
+  const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
+  const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
+  // A running corosync may have an older version, and refuses a configuration that is older than the file.
+  const version = file ? corosyncConfigVersion(file.text) : membership && Math.max(membership.version, shared ?? 0)
+  const alone = members && quorate === false ? await readDirectEdit(input.members, members, pve) : null
+  const isMoved = members !== null && !alone && changesLinkAddress(input.members, members)
+  const restart = isMoved ? await readCorosyncRestart(input.members, members, pve) : null
+  const there = members?.filter(({ name, online }) => (alone ?? restart)?.reached.includes(name) ?? online) ?? []
+  const foreign = await findForeign(input, there, pve)
+  const hasOtherLines = printed?.status === 0 && !isWritable
+  return { members, quorate, version, file, foreign, alone, hasOtherLines, ...(restart && { restart }) }
+}
+
+export function corosyncEditSteps(input: Wanted, readings: CorosyncEditReadings): Step[] {
+  return readings.alone
+    ? directEditSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
+    : [
+        writeStep(input, readings),
+        ...(readings.restart ? corosyncRestartSteps(input.members, readings.restart) : [onlineStep(readings)]),
+      ]
+}
 
 /**
  * Finds requested addresses that a node does not have, which would take it out of the cluster. Host names are left for
@@ -139,9 +144,9 @@ async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: 
 
 const totalOf = (members: readonly { votes: number }[]) => members.reduce((sum, { votes }) => sum + votes, 0)
 
-function checksFor(
+export function corosyncEditChecks(
   { members: wanted }: Wanted,
-  { members, quorate, file, foreign, alone, restart, hasOtherLines }: Readings,
+  { members, quorate, file, foreign, alone, restart, hasOtherLines }: CorosyncEditReadings,
 ): RunCheck[] {
   if (!members) return [block('member', say('corosync.single'))]
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name).toSorted()
@@ -192,12 +197,12 @@ function changesIn(wanted: readonly LinkedMember[], members: readonly MemberNow[
   })
 }
 
-const changeOf = ({ members: wanted }: Wanted, { members, version }: Readings, next: number): Change => [
+const changeOf = ({ members: wanted }: Wanted, { members, version }: CorosyncEditReadings, next: number): Change => [
   ...changesIn(wanted, members ?? []),
   ...(version === null ? [] : [{ what: 'config_version', from: String(version), to: String(next) }]),
 ]
 
-function writeStep(input: Wanted, readings: Readings): Step {
+function writeStep(input: Wanted, readings: CorosyncEditReadings): Step {
   const { members: wanted } = input
   const { version, file, restart } = readings
   const next = restart?.version ?? (version ?? 0) + 1
@@ -214,7 +219,7 @@ function writeStep(input: Wanted, readings: Readings): Step {
     act: actFor(wanted, file, next),
     change: changeOf(input, readings, next),
     isAlreadyDone: isAsRequested,
-    guard: (pve) => unchanged(pve, file),
+    guard: async (pve) => (await unchanged(pve, file)) ?? (restart ? armedWatchdogReason(pve) : null),
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('corosync.not-yet')),
     undo: { notPossible: say('corosync.undo') },
   }
@@ -254,8 +259,13 @@ async function unchanged(pve: PveReader, file: File | null): Promise<Translatabl
   return now?.digest === file.digest ? null : say('corosync.changed')
 }
 
+async function armedWatchdogReason(pve: PveReader): Promise<TranslatableMessage | null> {
+  const { watched = [] } = (await pve.safety.ha()) ?? {}
+  return watched.length === 0 ? null : say('corosync.ha-resets', { nodes: watched.join(', ') })
+}
+
 /** Checks that the members stay online. A wrong address takes its node offline within seconds. */
-function onlineStep({ members }: Readings): Step {
+function onlineStep({ members }: CorosyncEditReadings): Step {
   const before = (members ?? []).filter(({ online }) => online).map(({ name }) => name)
   return {
     id: 'heard',

@@ -27,6 +27,8 @@ type EngineEvent =
   | { kind: 'defer-stop'; state: StopState }
   | { kind: 'stop'; state: StopState; at: number }
   | { kind: 'parent-cancelled' }
+  /** What a stopped run was meant to achieve has come about without it, so its remaining steps are skipped. */
+  | { kind: 'goal-reached'; at: number }
   /** Another run takes over the subject. */
   | { kind: 'replace'; problem: TranslatableMessage; at: number }
 
@@ -77,6 +79,7 @@ function statusAfter(run: RunRecord, event: RunEvent): Partial<RunStatus> {
       return {}
     case 'cancel':
       return { cancelling: true }
+    case 'goal-reached':
     case 'retry':
       return { ...running, problem: null, cancelling: false, undoing: false, leftOut: false }
     case 'undo': {
@@ -102,6 +105,9 @@ const stopped = (state: StopState, endedAt: number | null): Partial<RunStatus> =
 
 function updateSteps(run: RunRecord, event: RunEvent): void {
   if (event.kind === 'retry') resetForRetry(run)
+  if (event.kind === 'goal-reached')
+    for (const step of run.steps)
+      if (!isStepFinished(step)) updateStep(step, { state: 'skipped', endedAt: event.at, problem: null })
   if (event.kind === 'confirm') {
     const step = stepAwaitingConfirmation(run)
     if (step) step.confirmed = true

@@ -9,17 +9,20 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { abbreviateNames } from './change.ts'
+import { corosyncAddressChecks } from './corosync-addresses.ts'
 import {
   findInterface,
   networkPermission,
   nodeOnlineCheck,
   readNetwork,
+  reloadNetwork,
   connectionInterfaces,
   type NetworkReadings,
 } from './readings.ts'
 import { revertCommands } from './revert-commands.ts'
 import {
   rollbackAfterSec,
+  rollbackBeforeResetSec,
   armRollbackStep,
   keepNetworkStep,
   rollbackTimerMembers,
@@ -35,6 +38,8 @@ type Readings = NetworkReadings & {
   timer: RollbackTimer
   /** The cluster has HA resources and other nodes. */
   hasHa: boolean | null
+  /** The time of the rollback timer. */
+  seconds: number
 }
 
 const changesOf = ({ changes }: NetworkReadings): InterfaceChange[] => parseNetworkDiff(changes ?? '')
@@ -119,15 +124,22 @@ export const networkApply = defineRunbook<Input, Readings>({
     const timer = network.online && network.changes !== null ? await readRollbackTimer(node, pve) : null
     const side = network.online && changesExisting(network) ? await pve.node.side(node) : null
     const hasHa = side !== null && side.ha.length > 0 && side.members.length > 1
-    return { ...network, self: pve.self.node === node, timer, hasHa }
+    // A watchdog stays armed for a while after the last resource is gone.
+    const isArmed =
+      side !== null &&
+      side.members.length > 1 &&
+      (side.ha.some((resource) => resource.node === node) || (await pve.safety.ha())?.watched.includes(node) === true)
+    const seconds = isArmed ? rollbackBeforeResetSec : rollbackAfterSec
+    return { ...network, self: pve.self.node === node, timer, hasHa: hasHa || isArmed, seconds }
   },
-  stored: upgradeWithDefaults(2, { timer: null, hasHa: null }),
+  stored: upgradeWithDefaults(3, { timer: null, hasHa: null, seconds: rollbackAfterSec }),
   title: ({ node }) => say('network.apply-title', { node }),
   checks({ node }, readings) {
     if (!readings.online) return [nodeOnlineCheck(node, readings)]
     if (readings.changes === null) return [block('changes', say('network.nothing', { node }))]
     return [
       nodeOnlineCheck(node, readings),
+      ...lostAddressChecks(node, readings),
       ...timerChecks(node, readings),
       ...riskChecks(node, readings),
       ...autostartChecks(readings),
@@ -136,7 +148,12 @@ export const networkApply = defineRunbook<Input, Readings>({
   steps({ node }, readings) {
     const digest = formerOf(readings)
     if (digest === null) return [applyStep(node, readings)]
-    const held = { node, digest, isApplied: (pve: PveReader) => isApplied(node, readings, pve) }
+    const held = {
+      node,
+      digest,
+      seconds: readings.seconds,
+      isApplied: (pve: PveReader) => isApplied(node, readings, pve),
+    }
     const { guard, ...rest } = rollbackTimerMembers(held)
     const step = applyStep(node, readings)
     return [
@@ -159,13 +176,20 @@ export const networkApply = defineRunbook<Input, Readings>({
   permissions: [networkPermission],
 })
 
-function timerChecks(node: string, { timer }: Readings): RunCheck[] {
+const lostAddressChecks = (node: string, readings: Readings): RunCheck[] =>
+  changesOf(readings).flatMap(({ name, before }) => {
+    const had = before.map((line) => /^address\s+(\S+)/.exec(line)?.[1])
+    const to = findInterface(name ?? '', readings)?.settings ?? {}
+    return corosyncAddressChecks({ node, name: name ?? '', had, to }, readings)
+  })
+
+function timerChecks(node: string, { timer, seconds }: Readings): RunCheck[] {
   if (timer === 'old') return [warn('timer', say('network.timer-old', { node }))]
   if (!timer) return []
   return [
     timer.waits
       ? block('timer', say('network.timer-waits', { node }))
-      : ok('timer', say('network.timer', { node, seconds: rollbackAfterSec })),
+      : ok('timer', say('network.timer', { node, seconds })),
   ]
 }
 
@@ -190,7 +214,16 @@ function riskChecks(node: string, readings: Readings): RunCheck[] {
       ? [warn('self', say(isHeld ? 'network.apply-self-held' : 'network.apply-self', { node }))]
       : []),
     // Not only nodes with HA guests have an armed watchdog: so has the HA manager, which may be any node.
-    ...(readings.hasHa ? [warn('watchdog', say('network.apply-ha', { node }))] : []),
+    ...(readings.hasHa
+      ? [
+          warn(
+            'watchdog',
+            isHeld && readings.seconds < rollbackAfterSec
+              ? say('network.apply-ha-held', { node, seconds: readings.seconds })
+              : say('network.apply-ha', { node }),
+          ),
+        ]
+      : []),
     ...(guests.length > 0
       ? [warn('guests', say('network.apply-guests', { count: guests.length, names: abbreviateNames(guests) }))]
       : []),
@@ -201,7 +234,7 @@ function applyStep(node: string, readings: Readings): Step {
   return {
     id: 'apply',
     title: say('network.apply-step'),
-    act: pveshAct('PUT /nodes/{node}/network', { node }, { node, task: { types: ['srvreload'], id: 'networking' } }),
+    act: reloadNetwork(node),
     change: shown(readings),
     staged: readings.changes,
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.

@@ -5,6 +5,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type FormContext } from '../form/fields.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { corosyncAddressChecks } from './corosync-addresses.ts'
 import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
 import {
   suggestNetworkApply,
@@ -56,7 +57,8 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-export const isEditableInterfaceType = (type: string): boolean => ['bridge', 'bond', 'vlan', 'eth'].includes(type)
+export const isEditableInterfaceType = (type: string): boolean =>
+  ['bridge', 'bond', 'vlan', 'eth', 'alias'].includes(type)
 
 /** The interface after the change; settings that are left out are kept. */
 function wantedOf(
@@ -97,6 +99,7 @@ export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
       ...(now.automatic && to['cidr'] === undefined ? [block('dhcp', say('network.dhcp', { name }))] : []),
       ...(now.automatic6 && to['cidr6'] === undefined ? [warn('auto6', say('network.automatic6', { name }))] : []),
       ...interfaceSettingsChecks({ name, type: now.type, to }, readings),
+      ...corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to }, readings),
       ...connectionCheck(node, [name], readings),
     ]
   },
@@ -135,13 +138,14 @@ export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   next: ({ node }) => suggestNetworkApply(node),
 })
 
-export function removeInterfaceChecks({ name }: Removing, readings: NetworkReadings): RunCheck[] {
+export function removeInterfaceChecks({ node, name }: Removing, readings: NetworkReadings): RunCheck[] {
   const now = findInterface(name, readings)
   if (now === null) return [block('name', say('network.missing', { name }))]
   if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
   const users = dependentInterfaces(name, readings.interfaces).map((one) => one.name)
   const guests = getOwnProperty(readings.guests, name) ?? []
   return [
+    ...corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to: {} }, readings),
     ...(users.length > 0 ? [block('users', say('network.in-use', { name, users: users.join(', ') }))] : []),
     ...(now.type === 'bridge'
       ? [

@@ -12,15 +12,20 @@ import { nodeAclPath } from '../permissions.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { readCorosyncAddresses } from './corosync-addresses.ts'
 
-export type NetworkReadings = NetworkNow & { online: boolean }
+export type NetworkReadings = NetworkNow & {
+  online: boolean
+  /** The node's addresses in corosync.conf; null if they are not known. */
+  corosync?: readonly string[] | null
+}
 export type InterfaceSettings = Readonly<Record<string, string>>
 
 export async function readNetwork(node: string, pve: PveReader): Promise<NetworkReadings> {
   const online = (await pve.cluster.nodes()).some((one) => one.name === node && one.online)
-  return online
-    ? { ...(await pve.node.network(node)), online }
-    : { online, interfaces: [], changes: null, address: null, guests: {} }
+  if (!online) return { online, interfaces: [], changes: null, address: null, guests: {} }
+  const network = await pve.node.network(node)
+  return { ...network, online, corosync: await readCorosyncAddresses(node, network.address, pve) }
 }
 
 export const findInterface = (name: string, { interfaces }: Pick<NetworkNow, 'interfaces'>): NodeInterface | null =>
@@ -91,6 +96,9 @@ export function writeInterface({ node, name, type, from, to }: InterfaceWrite): 
 
 export const removeInterface = (node: string, name: string): PveAct =>
   pveshAct('DELETE /nodes/{node}/network/{iface}', { node, iface: name }, { node })
+
+export const reloadNetwork = (node: string): PveAct =>
+  pveshAct('PUT /nodes/{node}/network', { node }, { node, task: { types: ['srvreload'], id: 'networking' } })
 
 /** PVE sorts lists of ports. */
 const sameText = (a: string | undefined, b: string | undefined) =>

@@ -13,7 +13,9 @@ const changes = '--- a\n+++ b\n@@ -1 +1,3 @@\n+auto vmbr1\n+iface vmbr1 inet man
 type Prints = Partial<Record<ShellCommand['name'], string>>
 
 const readerOf = (prints: Prints, diff = changes): ReaderOverrides => ({
+  safety: { ha: async () => ({ resources: [], watched: [] }) },
   cluster: {
+    membership: async () => null,
     nodes: async () => [
       { name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
     ],
@@ -58,7 +60,7 @@ test('without SSH access it is applied as before', async () => {
 })
 
 test('a change that the node has kept counts as kept, although another one is pending by now', async () => {
-  const step = keepNetworkStep({ node, digest, isApplied: async () => false })
+  const step = keepNetworkStep({ node, digest, seconds: 90, isApplied: async () => false })
   const isKept = (state: string) => {
     const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
     return step.isAlreadyDone?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))

@@ -8,8 +8,8 @@ import type { Step } from '../step.ts'
 
 /** Reloading the network takes up to half a minute; a user then has a minute to confirm it. */
 export const rollbackAfterSec = 90
-/** How many seconds must be left on the rollback timer for the change to be applied. */
-const enoughSec = 60
+/** HA's watchdog fires 50 to 60 s after the loss of quorum, and the node needs some seconds to join again. */
+export const rollbackBeforeResetSec = 40
 /** After this many seconds, the node has restored its former settings if it can. */
 export const rollbackDoneSec = 240
 
@@ -34,6 +34,7 @@ type Held = {
   node: string
   /** The digest of the former file. */
   digest: string
+  seconds: number
   /** The settings of the plan are in use, as PVE shows them. */
   isApplied: (pve: PveReader) => Promise<boolean>
 }
@@ -41,15 +42,15 @@ type Held = {
 const shell = (node: string, command: ShellCommand): ShellAct => ({ kind: 'shell', node, command })
 
 /** Starts the timer on the node. If nothing was applied, it is ended again. */
-export function armRollbackStep({ node, digest }: Held): Step {
+export function armRollbackStep({ node, digest, seconds }: Held): Step {
   const waits = async (pve: PveReader) => {
     const held = await readNetworkRollbackState(node, pve)
     return held?.state === 'waiting' && held.digest === digest
   }
   return {
     id: 'hold',
-    title: say('network.hold-step', { node, seconds: rollbackAfterSec }),
-    act: shell(node, { name: 'interfaces-hold', digest, seconds: rollbackAfterSec }),
+    title: say('network.hold-step', { node, seconds }),
+    act: shell(node, { name: 'interfaces-hold', digest, seconds }),
     guard: async (pve) =>
       (await readNetworkRollbackState(node, pve))?.file === digest ? null : say('network.file-changed', { node }),
     verify: async (pve) => ((await waits(pve)) ? null : say('network.not-held', { node })),
@@ -71,7 +72,7 @@ export function rollbackTimerMembers(
   return {
     guard: async (pve) => {
       const now = await readNetworkRollbackState(node, pve)
-      const isEnough = now?.state === 'waiting' && now.digest === digest && now.leftSec >= enoughSec
+      const isEnough = now?.state === 'waiting' && now.digest === digest && now.leftSec >= (held.seconds * 2) / 3
       return isEnough ? null : say('network.hold-over', { node })
     },
     abortReason: async (pve) => hasReturned(node, await readNetworkRollbackState(node, pve)),
@@ -96,7 +97,7 @@ const hasReturned = (node: string, held: NetworkRollbackState | null): Translata
   held?.state !== 'returned' ? null : say(held.reloaded ? 'network.returned' : 'network.returned-errors', { node })
 
 /** Ends the timer after a user has confirmed that the network works. */
-export function keepNetworkStep({ node, digest, isApplied }: Held): Step {
+export function keepNetworkStep({ node, digest, seconds, isApplied }: Held): Step {
   const isKept = async (pve: PveReader) => {
     const held = await readNetworkRollbackState(node, pve)
     // The node's own record is enough: another user may have saved a further change in PVE meanwhile.
@@ -109,7 +110,7 @@ export function keepNetworkStep({ node, digest, isApplied }: Held): Step {
     act: shell(node, { name: 'interfaces-keep', digest }),
     confirmation: {
       says: say('network.keep-ask', { node }),
-      withinSec: rollbackAfterSec,
+      withinSec: seconds,
       since: 'hold',
       unreachable: say('network.keep-unreachable', { node }),
       async over(pve, late) {

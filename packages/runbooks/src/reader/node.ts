@@ -114,6 +114,12 @@ export type NodeReader = {
   rebootNeeded(node: string): Promise<boolean | null>
 
   network(node: string): Promise<NetworkNow>
+  /** The node's /etc/hosts. */
+  hosts(node: string): Promise<{ text: string; digest: string }>
+  /** The hosts at which Steward calls this node, or a node that it cannot name. */
+  endpoints(node: string): Promise<readonly string[]>
+  /** Whether Steward finds the node's pinned certificate at this address. */
+  answersAt(node: string, address: string): Promise<boolean>
   /** A node's IPv4 and IPv6 addresses, the one with the gateway first. */
   addresses(node: string): Promise<readonly AddressNow[]>
   /** A node's DNS servers; null when the user may not read them. */

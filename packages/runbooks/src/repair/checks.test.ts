@@ -2,7 +2,7 @@ import { editCorosync } from '../cluster/corosync-text.ts'
 import { guestLeft, isTemplate, noGuest, noQuorum } from '../testing/rows.ts'
 import { corosyncText, disk, file, managed, printed, stopped } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
 
 const failed = (input: object): Situation => ({ input: { ...input }, alder: { online: false } })
 
@@ -39,6 +39,10 @@ testChecks('guest-start-elsewhere', elsewhere, [
 ])
 
 testGuard('guest-start-elsewhere', 'move', elsewhere, [...returns, ...guestLeft])
+
+testUndoGuard('guest-start-elsewhere', 'move', { ...elsewhere, atStep: { guest: { ...stopped, node: 'beech' } } }, [
+  ['the guest is started', { guest: { status: 'running' } }, 'elsewhere.undo'],
+])
 
 testGuard('guest-start-elsewhere', 'start', { ...elsewhere, atStep: { guest: { node: 'beech' } } }, [
   ...returns,

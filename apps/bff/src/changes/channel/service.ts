@@ -33,6 +33,8 @@ export type SshAccessService = {
   confirm(cluster: Cluster, node: string, fingerprint: string, actor: Requester): Promise<SshAccessStatus>
   prove(cluster: Cluster, node: string, actor: Requester): Promise<SshAccessStatus>
   remove(cluster: Cluster, node: string, actor: Requester): Promise<SshAccessStatus>
+  /** Follows a node to its new address, where it must present the same host key. */
+  moveHost(cluster: Cluster, node: string, hosts: { from: string; to: string }, actor: Requester): Promise<void>
   /** Forgets a node that has left the cluster. It can only rejoin with a new host key and without the dispatcher. */
   forgetNode(cluster: string, node: string): Promise<void>
   /** The nodes on which allowed commands can be run over SSH. */
@@ -162,6 +164,12 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       }
       await note(cluster, actor, { action: 'channel-set-up', detail: `${node} ${host}:${port}` })
       return read(cluster)
+    },
+    async moveHost(cluster, node, { from, to }, actor) {
+      const before = await find(cluster.record.id, node)
+      if (before?.host !== from) return
+      await store.save({ ...before, host: to })
+      await note(cluster, actor, { action: 'channel-set-up', detail: `${node} ${to}:${before.port}` })
     },
     async confirm(cluster, node, fingerprint, actor) {
       const channel = await get(cluster, node)

@@ -118,3 +118,7 @@ test('a lasting problem that pages show at once is only reported after half a mi
   expect(due(rows, { now: noon + 29 }).problems).toEqual([])
   expect(due(rows, { now: noon + 30 }).problems).toEqual(['a'])
 })
+
+test('a node’s orderly shutdown is not reported', () => {
+  expect(due([row('a', { rule: 'node-stopped-by-change' })]).problems).toEqual([])
+})

@@ -143,6 +143,13 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
       await announce('certificate', cluster, [trusted], actor)
       return cluster.connection()
     },
+    async moveHost(id, { from, to }, actor) {
+      const { endpoints } = registry.get(id).record
+      const isMoved = ({ host, fingerprint }: StoredEndpoint) => host === from && fingerprint !== null
+      if (!endpoints.some(isMoved)) return
+      await registry.change(id, { endpoints: endpoints.map((item) => (isMoved(item) ? { ...item, host: to } : item)) })
+      await note({ cluster: id, action: 'connection-changed', outcome: 'done', detail: `${from} → ${to}` }, actor)
+    },
     async takeIn(id, { node, host, port }, actor) {
       const cluster = registry.get(id)
       const isThere = (item: StoredEndpoint) => item.host === host && item.port === port

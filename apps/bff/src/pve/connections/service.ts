@@ -36,6 +36,8 @@ export type AddressService = {
   ): Promise<Connection>
   /** Merges a node that has joined this cluster: adds its address here, and removes its standalone connection. */
   takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Requester): Promise<void>
+  /** Follows a node to its new address. Its certificate stays pinned, so no other machine can answer there. */
+  moveHost(id: string, hosts: { from: string; to: string }, actor: Requester): Promise<void>
 }
 
 export type ReadingAccountService = {

@@ -194,10 +194,10 @@ function Guests({ guests }: { guests: BridgeGuests[string] }) {
 
 type OfProps = { one: NodeInterface; node: string }
 
-const editable = new Set(['bridge', 'bond', 'vlan', 'eth'])
-const removable = new Set(['bridge', 'bond', 'vlan'])
+const editable = new Set(['alias', 'bridge', 'bond', 'vlan', 'eth'])
+const removable = new Set(['alias', 'bridge', 'bond', 'vlan'])
 
-function Acts({ one: { name, type }, node }: OfProps) {
+function Acts({ one: { name, type, settings }, node }: OfProps) {
   const t = useT()
   const cluster = useClusterId()
   if (!editable.has(type)) return null
@@ -210,6 +210,15 @@ function Acts({ one: { name, type }, node }: OfProps) {
       >
         {t('node:netEdit')}
       </ButtonLink>
+      {settings['cidr'] !== undefined && type !== 'alias' && (
+        <ButtonLink
+          size="small"
+          aria-label={t('node:netAddressOf', { name: sanitizeInlineName(name) })}
+          {...paths.askRun(cluster, { runbook: 'node-address', given: { node, name } })}
+        >
+          {t('node:netAddress')}
+        </ButtonLink>
+      )}
       {removable.has(type) && (
         <ButtonLink
           size="small"

@@ -64,11 +64,16 @@ function Check({ line }: { line: CheckLine }) {
   )
 }
 
-const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice'>([
+const acts = new Map<
+  string,
+  'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice' | 'change-address' | 'discard-network'
+>([
   ['guest-restore', 'restore-beside'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],
   ['network-put-back', 'put-back'],
+  ['node-address', 'change-address'],
+  ['network-discard', 'discard-network'],
   ['qdevice-remove', 'remove-qdevice'],
 ])
 

@@ -54,7 +54,7 @@ export const node = {
   'node-stopped-by-change.detail_pve': '{{node}} stopped its guests in order before it left',
   'node-stopped-by-change.says_guests': '{{node}} is shutting down its guests',
   'node-stopped-by-change.detail_guests':
-    'A reboot or shutdown of {{node}} begins this way, and so does a bulk shutdown',
+    'This is either a bulk shutdown, or the first step of a reboot or shutdown of {{node}}',
   'node-stopped-by-change.cost_guests': 'These guests are unavailable meanwhile',
   'node-stopped-by-change.says': '{{node}} is rebooting (R-{{run}})',
   'node-stopped-by-change.says_off': '{{node}} is shutting down (R-{{run}})',

@@ -11,6 +11,7 @@ export const haManagerOfNodeDead = defineRule({
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha', 'nodes'],
   confirmSec: 60,
+  onlyInTests: 'in the scenarios, HA managers only die together with their nodes',
   fix: 'restart-lrm',
   check: ({ ha, nodes }, { passed }) => {
     const members = new Set(

@@ -19,6 +19,7 @@ export const nodeApiDown = defineRule({
   severity: 'critical',
   needs: ['quorum'],
   atOnce: true,
+  impact: 'outage',
   fix: 'repair-service',
   check: ({ quorum }) =>
     quorum.value.views.flatMap(({ node, notAsked }) => {

@@ -127,6 +127,11 @@ export const callEffects = {
   'PUT /nodes/{node}/apt/repositories': packageSources,
   'POST /nodes/{node}/apt/update': packageSources,
   'POST /nodes/{node}/services/{service}/start': withoutEffects('leaves a running service alone', changesNode),
+  'POST /nodes/{node}/services/{service}/restart': withEffects(
+    [(write) => (write.values['service'] === 'corosync' ? risksVote(write) : [])],
+    changesNode,
+  ),
+  'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode),
   'POST /nodes/{node}/wakeonlan': withoutEffects('can only switch a node on', changesNode),
   'PUT /nodes/{node}/config': withoutEffects('sets notes, on which nothing depends'),
   'DELETE /nodes/{node}/tasks/{upid}': withoutEffects('the task cleans up after itself', needsNode),

@@ -105,6 +105,46 @@ export const network = {
     'Only if {{node}} does not come back by itself: sign in as root at its console and restore the previous settings',
   'network.apply-ha':
     'HA is in use. If the change cuts {{node}} off from the cluster, HA can reset it after a minute, with all its guests, before the network is restored.',
+  'network.apply-ha-held':
+    'HA resets {{node}} after a minute without quorum, so you have only {{seconds}} s to keep the change. If restoring the network is slow, HA can still reset it.',
+  'address.form': 'Change this node’s address',
+  'address.title': 'Change the address of {{node}} to {{address}}',
+  'address.new': 'New address',
+  'address.new-why':
+    'With its prefix length, such as 192.168.1.20/24. Steward and the other nodes must be able to reach it.',
+  'address.gateway-why': 'Leave it empty to keep the current gateway',
+  'address.costs': 'Guests keep running. Open connections to the old address end, also those to network storages.',
+  'address.corosync': 'Corosync uses {{address}}. Without it, {{node}} loses this link to the cluster.',
+  'address.corosync-unknown': 'Could not check whether corosync uses {{address}}',
+  'address.members-offline': 'All nodes must be online, or they would not learn the new address',
+  'address.pending': '{{node}} has pending network changes. Apply or discard them first.',
+  'address.unsupported':
+    '{{name}} must be a Linux interface with a static IPv4 address and no dot in its name. Otherwise add the new address on another interface, and edit the corosync links.',
+  'address.same': '{{name}} already has the address {{address}}',
+  'address.link-name':
+    'corosync.conf has the name {{link}} for this node. First edit the links and enter its current address.',
+  'address.taken': '{{address}} is in use or reserved',
+  'address.ceph':
+    'Ceph is installed, or could not be checked. It has addresses of its own, which Steward does not change.',
+  'address.gateway-outside': 'The gateway {{gateway}} is not in the network of {{address}}',
+  'address.free': 'Make sure that no other device has {{address}}, and that it is outside the DHCP range',
+  'address.storages':
+    'The servers of these storages must allow {{address}}, for example in their NFS exports: {{names}}',
+  'address.others':
+    'These may still have {{address}}: DNS, firewall rules and IP sets, the migration network, monitoring, bookmarks and STEWARD_PVE_URL',
+  'address.last-apply':
+    'Routes change, or Steward uses a DNS name, so the removal of {{address}} stays pending. Check both, then apply the network changes.',
+  'address.certificate': 'The certificate and its fingerprint stay. It names the old address until it is renewed.',
+  'address.undo': 'Finish this change, then change the address back',
+  'address.add-step': 'Add {{address}} beside the old address',
+  'address.remove-step': 'Remove the old address {{address}}',
+  'address.reach-step': 'Check that {{node}} answers at {{address}}',
+  'address.unreached': '{{from}} cannot reach {{node}} at {{address}}',
+  'address.hosts-step': 'Update /etc/hosts on {{node}}',
+  'address.restart-step': 'Restart {{service}} on {{node}}',
+  'address.stopped': '{{service}} is not running',
+  'address.still-used': '{{by}} still uses {{address}}',
+  'address.connection-step': 'Move Steward’s connection and SSH access',
   'network.timer':
     'Unless the change is confirmed within {{seconds}} s, {{node}} restores its current network settings by itself, even without a connection',
   'network.timer-old':

@@ -30,6 +30,7 @@ import type { RunSecrets } from '../secrets.ts'
 import { createNetworkChanges } from '../network-change.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
 import { createPorts, type PortDeps } from './ports.ts'
+import { hasMigrationArrived } from './reached-goal.ts'
 import type { RootTickets } from './root-tickets.ts'
 import type { DirectConnections } from './target-connections.ts'
 import { createTaskWatch } from './task-watch.ts'
@@ -308,8 +309,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       return false
     },
     wake() {
-      for (const { record, plan } of held.values())
+      for (const { record, plan } of held.values()) {
+        if (
+          hasMigrationArrived(record, (vmid) => deps.findCluster(record.cluster)?.guest(vmid)) &&
+          !othersAtWork({ record, plan })
+        )
+          transition(record, { kind: 'goal-reached', at: unixSeconds(clock) })
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')
+      }
     },
     onBegin: (listen) => void beginListeners.push(listen),
     onSettled: (listen) => void listeners.push(listen),

@@ -1,6 +1,7 @@
-import { PveError, type PveApi } from '@steward/pve-client'
+import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
 import { listPassthroughDevices, compareKernels, parseNodeInterface } from '@steward/pve-format'
 import { PveUnreachable, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
+import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
 import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
 import { toEngineError } from '../execute/errors.ts'
 import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'
@@ -25,6 +26,7 @@ export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sour
   return {
     ...guestsOfNode(look, onGuest),
     ...networkReads(look),
+    ...addressReads(look),
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
@@ -114,6 +116,26 @@ const networkReads = ({
     }).catch(nullIfUnreadable),
   reaches: (node, address, service) => asked(() => canNodeConnect(api(), node, { address, service })),
 })
+
+function addressReads({ api, asked, cluster }: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
+  const endpointsOf = (node: string) =>
+    cluster.record?.endpoints.filter((endpoint) => (endpoint.node ?? node) === node) ?? []
+  return {
+    hosts: (node) =>
+      asked(async () => {
+        const { data: text, digest = '' } = (await api().call('nodeHosts', { node })).data
+        return { text, digest }
+      }),
+    endpoints: async (node) => endpointsOf(node).map(({ host }) => host),
+    async answersAt(node, host) {
+      for (const { port, fingerprint } of endpointsOf(node)) {
+        const seen = await probeCertificate({ host, port, isAllowedAddress }).catch(() => null)
+        if (seen?.fingerprint === fingerprint) return true
+      }
+      return false
+    },
+  }
+}
 
 async function readAwayForMaintenance(api: PveApi, node: string): Promise<number[]> {
   const { data } = await api.call('clusterHaManager', {})

@@ -110,8 +110,11 @@ async function readHa(api: PveApi): Promise<HaNow> {
   const { data } = await api.call('clusterHaStatus', {})
   if (data.some((row) => row['armed-state'] === 'disarmed')) return { resources: [], watched: [] }
   return {
+    // HA leaves a frozen resource alone. If its node's watchdog still runs, `watched` has it.
     resources: data.flatMap(({ type, sid, node, state }) =>
-      type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' ? [{ sid, node }] : [],
+      type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' && state !== 'freeze'
+        ? [{ sid, node }]
+        : [],
     ),
     watched: data.flatMap((row) => (hasArmedWatchdog(row) ? (row.node ?? []) : [])),
   }

@@ -173,6 +173,8 @@ export const node = {
   netGuests_other: '{{count}} guests:',
   netEdit: 'Edit',
   netEditOf: 'Edit {{name}}',
+  netAddress: 'Change address',
+  netAddressOf: 'Change address of {{name}}',
   netRemove: 'Remove',
   netRemoveOf: 'Remove {{name}}',
   netBridge: 'Create bridge',

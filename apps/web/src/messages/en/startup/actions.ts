@@ -38,6 +38,8 @@ export const actions = {
   'off-was-running': 'state unknown, was running',
   'off-signed-out': 'sign in first',
   'remove-qdevice': 'Remove QDevice',
+  'change-address': 'Change this node’s address',
+  'discard-network': 'Discard network changes',
   'put-back': 'Put back',
   console: 'Console',
   shell: 'Shell',

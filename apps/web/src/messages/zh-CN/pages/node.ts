@@ -165,6 +165,8 @@ export const node = translationOf<typeof english>()({
   netGuests_other: '{{count}} 台客户机：',
   netEdit: '编辑',
   netEditOf: '编辑 {{name}}',
+  netAddress: '更改地址',
+  netAddressOf: '更改地址：{{name}}',
   netRemove: '删除',
   netRemoveOf: '删除 {{name}}',
   netBridge: '创建网桥',

@@ -40,6 +40,8 @@ export const actions = translationOf<typeof english>()({
   'off-was-running': '状态未知，之前运行中',
   'off-signed-out': '请先登录',
   'remove-qdevice': '移除 QDevice',
+  'change-address': '更改节点地址',
+  'discard-network': '取消网络更改',
   'put-back': '还原',
   console: '控制台',
   shell: 'Shell',

@@ -56,6 +56,12 @@ export const nodeCases: readonly HarnessCase[] = [
     prepare: [{ type: 'network-stage', node: 'ash', iface: 'vmbr1', set: { type: 'bridge', autostart: 1 } }],
   },
   {
+    runbook: 'node-address',
+    scenario: 'single-node',
+    input: { node: 'attic', name: 'vmbr0', cidr: '192.168.1.99/24' },
+    refusesTwice: 'network.changed',
+  },
+  {
     runbook: 'network-discard',
     scenario: 'healthy',
     input: { node: 'ash' },
