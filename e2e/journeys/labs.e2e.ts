@@ -44,12 +44,18 @@ test.describe('a user of Active Directory', () => {
 
 test.describe('a node with hard disks', () => {
   test.use({ scenario: 'first-installation' })
-  test('is asked for SMART values only on request', async ({ page, openSignedIn }) => {
+  test('shows the known SMART values, and is only asked for new ones on request', async ({ page, openSignedIn }) => {
+    const smartRequests: string[] = []
+    page.on('request', (request) => {
+      if (/disks\/list(?!.*skipsmart)/.test(request.url())) smartRequests.push(request.url())
+    })
     await openSignedIn(page, '/c/first-installation/nodes/pve/disks')
     const read = page.getByRole('button', { name: 'Read SMART values' })
     await expect(read).toBeVisible()
-    await expect(page.getByText('PASSED')).toHaveCount(0)
+    await expect(page.getByText('PASSED')).toHaveCount(3)
+    expect(smartRequests).toEqual([])
     await read.click()
+    await expect.poll(() => smartRequests).toHaveLength(1)
     await expect(page.getByText('PASSED')).toHaveCount(3)
   })
 })

@@ -171,7 +171,7 @@ function toGuest(
     // A guest that was off when its node failed does not count as lost.
     offOnPurpose:
       seen.state === 'stopped'
-        ? purposeOf(identity.id, template, context)
+        ? purposeOf(identity.id, { template, ha: raw.hastate }, context)
         : seen.unknown === 'node-offline' || seen.unknown === 'node-silent'
           ? (before?.offOnPurpose ?? null)
           : null,
@@ -256,10 +256,17 @@ function numbersOf(raw: PveResource, moved: UsageSample | undefined, before: Gue
 /** 0 means that PVE could not read the value, because every guest uses some memory and space (PVE/LXC.pm vmstatus). */
 const known = (bytes: number | undefined) => (bytes === 0 ? undefined : bytes)
 
-function purposeOf(id: string, template: boolean, context: GuestContext): OffOnPurpose | null {
+/** HA starts its guests whether or not they start at boot. */
+const wantedByHa = new Set<string | undefined>(['started', 'fence', 'recovery', 'error'])
+
+function purposeOf(
+  id: string,
+  { template, ha }: { template: boolean; ha: string | undefined },
+  context: GuestContext,
+): OffOnPurpose | null {
   if (template) return 'template'
   if (context.stoppedByPerson.has(id)) return 'stopped-by-person'
-  if (context.lostWithNode.has(id) || context.failedToStart.has(id)) return null
+  if (context.lostWithNode.has(id) || context.failedToStart.has(id) || wantedByHa.has(ha)) return null
   const config = context.configs.get(id)
   return config && !config.startsAtBoot && !hasLeftUsers(id, context) ? 'not-started-at-boot' : null
 }

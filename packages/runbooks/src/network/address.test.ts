@@ -82,6 +82,8 @@ testChecks('node-address', move, [
   ['a watchdog is armed', armed, 'corosync.ha-resets'],
 ])
 
+testGuard('node-address', 'add', move, [['the address has changed', network('192.0.2.9/24'), 'network.changed']])
+
 testGuard('node-address', 'add-apply', { ...move, atStep: network(oldCidr, null, alias) }, [
   ['another interface is added', network(oldCidr, null, alias, nic('vmbr1', 'bridge')), 'network.changed-since'],
   ['the old address is edited', network(cidr, readdressed, alias), 'network.changed-since'],

@@ -71,6 +71,7 @@ test('an interface with DHCP has not changed since a save point of the release b
         nodes: async () => [
           { name: 'alder', online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
         ],
+        membership: async () => null,
       },
       node: {
         network: async () => ({

@@ -5,10 +5,10 @@ import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import {
   disksOfConfig,
   createWasRunningLookup,
-  readGuestConfigSummaries,
   readNodeLiveness,
   readReplicas,
 } from '../../changes/runs/reader/offline-nodes.ts'
+import { readGuestConfigSummaries } from '../readers/sources/job-volumes.ts'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { ClusterView } from '../clusters/views.ts'

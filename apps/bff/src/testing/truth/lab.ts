@@ -45,9 +45,11 @@ const nightSec = 1800
 export async function openLab(): Promise<Lab> {
   const world = await openWorld('healthy', 1)
   const messages: Lab['messages'] = []
-  const receiver = createServer(async (request, response) => {
-    messages.push(JSON.parse(await text(request)))
-    response.end('ok')
+  const receiver = createServer((request, response) => {
+    void text(request).then((body) => {
+      messages.push(JSON.parse(body))
+      return response.end('ok')
+    })
   })
   const now = () => Math.floor(world.steward.clock.now() / 1000)
   const nightAt = Math.floor(now() / 60) * 60 + 8 * 3600

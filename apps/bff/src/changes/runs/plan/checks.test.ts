@@ -56,3 +56,9 @@ test.each([
   const fields = unknownFields(schema, input, ['input'])
   expectBlock(ignoredFieldChecks(fields, { subject: 'cluster', inputNames: inputNamesOf(schema) }), key)
 })
+
+test('a restore test is blocked if PVE denies on the guest what the user has on its parent path', async () => {
+  const { plan } = await planner(fakeActor({}), { runbook: 'restore-test', input: { vmid: 101 } })
+  expectBlock(plan.checks, 'schedule.permission-lost')
+  expect(plan.blocked).toBe(true)
+})

@@ -1,4 +1,4 @@
-import { isCloudInitVolume, isSettingEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isSettingEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import { guestsStoppedByTasks } from '@steward/cluster-state'
 import type { GuestRow, QuorumView } from '@steward/contracts'
@@ -11,6 +11,7 @@ import type {
   ReplicaNow,
 } from '@steward/runbooks'
 import { lastKnownConfig } from '../../../pve/readers/round-results.ts'
+import { readGuestConfigSummaries } from '../../../pve/readers/sources/job-volumes.ts'
 import type { ReaderView } from './reader-context.ts'
 import { isReinstalled, type Address } from './reinstalled.ts'
 
@@ -83,38 +84,6 @@ export async function readClusterPartition(api: PveApi, node: string): Promise<C
     }
   } catch (error) {
     if (error instanceof PveError && error.status === null) return null
-    throw error
-  }
-}
-
-export type GuestConfigSummary = { name: string | null; disks: ConfiguredDisk[] }
-
-/**
- * Names and disks of guests by VMID. Every node can read them from the cluster file system through backup jobs, even if
- * the guest's own node does not answer. Empty without permission to read the jobs.
- */
-export async function readGuestConfigSummaries(api: PveApi): Promise<Map<number, GuestConfigSummary>> {
-  try {
-    const jobs = (await api.call('clusterBackup', {})).data
-    const found = await Promise.all(jobs.map(async ({ id }) => (await api.call('clusterBackupVolumes', { id })).data))
-    return new Map(
-      found
-        .flatMap(({ children }) => children)
-        .filter(({ type }) => type !== 'unknown')
-        .map(({ id, name = null, children = [] }) => [
-          id,
-          {
-            name,
-            disks: children.flatMap((disk) =>
-              disk.name === undefined || isCloudInitVolume(disk.name)
-                ? []
-                : [{ key: disk.id, volid: disk.name, cdrom: false }],
-            ),
-          },
-        ]),
-    )
-  } catch (error) {
-    if (error instanceof PveError && error.kind !== 'unauthorized') return new Map()
     throw error
   }
 }
