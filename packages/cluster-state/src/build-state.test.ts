@@ -187,6 +187,8 @@ describe('guests', () => {
     expect(
       buildTestState({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose,
     ).toBeNull()
+    const underHa = resources.map((row) => ({ ...row, hastate: 'started' }))
+    expect(buildTestState({ resources: underHa, guestConfigs }, swept).guests.get('100')?.offOnPurpose).toBeNull()
   })
 
   test('are off while their process only exists for a backup', () => {

@@ -2,7 +2,15 @@
 export const releaseNotes = [
   {
     version: '0.8.0',
-    keys: ['newPageChecks', 'newOutagesFirst', 'newJobResults', 'newPlanProblems', 'newUpdateChecks', 'newKeep'],
+    keys: [
+      'newPageChecks',
+      'newOutagesFirst',
+      'newJobResults',
+      'newPlanProblems',
+      'newUpdateChecks',
+      'newKeep',
+      'newNodeAddress',
+    ],
   },
   { version: '0.7.1', keys: ['newFreshQuorum', 'newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'] },
   { version: '0.7.0', keys: ['newDamagedBackups', 'newFormerBackups', 'newIgnoredFields', 'newGuards'] },

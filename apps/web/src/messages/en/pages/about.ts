@@ -21,8 +21,9 @@ export const about = {
     'Each backup job is checked for each guest. A failed backup that you ignored may be reported once more.',
   newPlanProblems: 'A plan shows the open problems of everything that it depends on',
   newUpdateChecks:
-    'Guest updates also check addresses and web servers. Their snapshots, and scheduled ones, need 15 % free space.',
+    'Guest updates also check addresses, web servers and replaced libraries; for containers, set up SSH access again. Their snapshots, and scheduled ones, need 15 % free space.',
   newKeep: 'Schedules wait for busy guests, and “Keep” saves a snapshot or backup from expiring',
+  newNodeAddress: 'An address that corosync uses cannot be removed by mistake, and an orderly reboot sends no alarm',
   newFreshQuorum: 'A guest’s disks are not deleted if the cluster lost quorum seconds before',
   newPrivileges:
     'Auditors and API tokens only see addresses from guest agents, and the history of users, if PVE permits it',

@@ -21,8 +21,10 @@ export const about = translationOf<typeof english>()({
   newOutagesFirst: '服务中断在总览中排在最前，免打扰时段也会发送',
   newJobResults: '按客户机检查每个备份作业。已忽略的备份失败可能会再报告一次。',
   newPlanProblems: '计划会显示所依赖对象的未解决问题',
-  newUpdateChecks: '客户机更新还会检查地址和 Web 服务器。更新前的快照和定时快照需要 15% 的可用空间。',
+  newUpdateChecks:
+    '客户机更新还会检查地址、Web 服务器和被替换的库；容器需要重新设置 SSH 访问。更新前的快照和定时快照需要 15% 的可用空间。',
   newKeep: '定时任务会等待忙碌的客户机，“保留”可防止快照或备份过期',
+  newNodeAddress: '不会再误删 corosync 使用的地址，正常重启也不再发送通知',
   newFreshQuorum: '即使集群几秒前才失去仲裁，也不会删除客户机的磁盘',
   newPrivileges: '只有在 PVE 允许时，审计员和 API 令牌才能看到 Guest Agent 报告的地址以及用户的历史记录',
   newTakenVmid: '如果其他用户正在用相同的 VMID 创建客户机，变更会停止',
