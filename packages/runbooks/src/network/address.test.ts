@@ -82,7 +82,14 @@ testChecks('node-address', move, [
   ['a watchdog is armed', armed, 'corosync.ha-resets'],
 ])
 
-testGuard('node-address', 'add', move, [['the address has changed', network('192.0.2.9/24'), 'network.changed']])
+testGuard('node-address', 'add', move, [
+  ['the address has changed', network('192.0.2.9/24'), 'network.changed'],
+  [
+    'somebody has added the alias',
+    network(oldCidr, null, nic('vmbr0:0', 'alias', { cidr: '192.0.2.9/24' })),
+    'network.changed',
+  ],
+])
 
 testGuard('node-address', 'add-apply', { ...move, atStep: network(oldCidr, null, alias) }, [
   ['another interface is added', network(oldCidr, null, alias, nic('vmbr1', 'bridge')), 'network.changed-since'],

@@ -104,14 +104,13 @@ test('users start, stop, move, back up and reboot for an hour without a single f
     }
   }
   expect([...alarms]).toEqual([])
-  // A node is rebooted properly. It is really offline meanwhile, and the problem ends when it is back.
+  // A node is rebooted properly. That is shown until it is back, and it is never called offline.
   await post('/nodes/chestnut/status', { command: 'reboot' })
   for (let step = 0; step < 60; step += 1) {
     await pass(20)
     for (const id of await reported()) alarms.add(id)
   }
-  alarms.delete('node-offline:node/chestnut')
-  expect([...alarms]).toEqual([])
+  expect([...alarms]).toEqual(['node-stopped-by-change:node/chestnut/change'])
   expect(await reported()).toEqual([])
   expect((await clusterStatusOf(root, cluster)).judgement.unchecked).toEqual([])
 }, 400_000)
