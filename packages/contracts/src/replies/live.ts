@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { ClusterStatus, GuestRow, NodeRow, StorageRow, TaskRow } from './cluster.ts'
+import { ClusterStatus } from './cluster.ts'
+import { GuestRow, NodeRow, StorageRow, TaskRow } from './resources.ts'
 import { FindingRow } from './findings.ts'
 
 export const CollectionName = z

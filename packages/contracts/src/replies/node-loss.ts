@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { GuestKind } from './cluster.ts'
+import { GuestKind } from './resources.ts'
 
 export const BridgeGuests = z
   .record(z.string(), z.array(z.object({ id: z.string(), name: z.string().nullable() })))

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { GuestKind } from './cluster.ts'
+import { GuestKind } from './resources.ts'
 import { TranslatableMessage } from './runs.ts'
 
 export const TemplateOrigin = z
