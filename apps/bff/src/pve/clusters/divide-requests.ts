@@ -70,7 +70,7 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
 const within = (limitMs: number, request: TransportRequest): TransportRequest =>
   request.reading && !request.slow && request.answerMs === undefined ? { ...request, answerMs: limitMs } : request
 
-/** Reports every error that a node returns, whoever has sent the call. */
+/** Reports every error that a node returns, for any caller. */
 export const withFailureReports = (transport: PveTransport, report: (failure: NodeFailure) => void): PveTransport => ({
   ...transport,
   async send(request) {

@@ -24,7 +24,7 @@ const deriveKey = (password: string, salt: Buffer) =>
     scrypt(password, salt, 32, (error, key) => (error ? reject(error) : resolve(key))),
   )
 
-/** A no-op pipeline callback: errors reach whoever reads the pipeline's last stream. */
+/** A no-op pipeline callback: errors reach the reader of the pipeline's last stream. */
 const thrownByReading = () => {}
 
 export type BufferChunks = AsyncIterable<Buffer> | Iterable<Buffer>
