@@ -23,10 +23,20 @@ test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }
 })
 
 test.describe('a hung shutdown', () => {
-  test.use({ scenario: 'hung-shutdown', viewport: { width: 360, height: 740 } })
+  test.use({ scenario: 'hung-shutdown', serviceWorkers: 'block', viewport: { width: 360, height: 740 } })
 
   test('from opening the app to a rescued guest in two taps', async ({ page, signIn }) => {
+    const details = Promise.withResolvers<void>()
+    await page.route('**/assets/*.js', async (route) => {
+      const response = await route.fetch()
+      if (/ as HeadlineProblemDetails\b/.test(await response.text())) await details.promise
+      await route.fulfill({ response })
+    })
     await signIn(page)
+    // On a slow connection, no button appears in a place that it will have to leave.
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('hangs')
+    await expect(page.getByRole('button', { name: /^Force stop/ })).toHaveCount(1)
+    details.resolve()
     await page
       .getByRole('button', { name: /^Force stop.* web\b/ })
       .first()

@@ -24,7 +24,13 @@ export { FormBar } from './FormBar.tsx'
 export { Icon, type IconName } from './graphics/Icon.tsx'
 export { KeyValues } from './KeyValues.tsx'
 export { HatchPattern } from './graphics/HatchPattern.tsx'
-export { WithHelpStrings, WithLazyStrings, WithRuleStrings, WithRunStrings } from './page/WithLazyStrings.tsx'
+export {
+  AwaitStrings,
+  WithHelpStrings,
+  WithLazyStrings,
+  WithRuleStrings,
+  WithRunStrings,
+} from './page/WithLazyStrings.tsx'
 export { SpiritLevel } from './graphics/SpiritLevel.tsx'
 export { Loading } from './page/Loading.tsx'
 export { Logo } from './graphics/Logo.tsx'

@@ -1,8 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
+import { Suspense } from 'react'
 import { useNow } from '../../api/index.ts'
 import { problemsOf, useFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Section } from '../../ui/index.ts'
+import { Loading, Section } from '../../ui/index.ts'
 import { ProblemList } from './ProblemList.tsx'
 
 /** The findings about one guest, node or storage, for its page. Includes those caused by another problem. */
@@ -18,7 +19,9 @@ export function ObjectProblems({ rows }: { rows: readonly FindingRow[] }) {
   )
   return (
     <Section label={t('findings:title')} bare>
-      <ProblemList problems={problems} all={all} />
+      <Suspense fallback={<Loading rows={problems.length} />}>
+        <ProblemList problems={problems} all={all} />
+      </Suspense>
     </Section>
   )
 }

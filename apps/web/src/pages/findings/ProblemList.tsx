@@ -1,7 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
-import { lazy, Suspense } from 'react'
+import { lazy } from 'react'
 import type { Problem } from '../../cluster/index.ts'
-import { Loading, WithRuleStrings } from '../../ui/index.ts'
+import { loadRuleStrings } from '../../messages/index.ts'
+import { AwaitStrings } from '../../ui/index.ts'
 
 const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ default: module.ProblemItem })))
 
@@ -10,15 +11,13 @@ export const LazyProblemFixButton = lazy(async () => ({
 }))
 export const ProblemMenu = lazy(async () => ({ default: (await import('./ProblemMenu.tsx')).ProblemMenu }))
 
-/** A list of problems for pages other than Problems. Its code and the rules' strings are loaded on first use. */
+/** A list of problems for pages other than Problems. Suspends while its code and the rules' strings load. */
 export function ProblemList({ problems, all }: { problems: readonly Problem[]; all: readonly FindingRow[] }) {
   return (
-    <WithRuleStrings rows={problems.length}>
-      <Suspense fallback={<Loading rows={problems.length} />}>
-        {problems.map((problem) => (
-          <ProblemItem key={problem.id} problem={problem} all={all} />
-        ))}
-      </Suspense>
-    </WithRuleStrings>
+    <AwaitStrings load={loadRuleStrings}>
+      {problems.map((problem) => (
+        <ProblemItem key={problem.id} problem={problem} all={all} />
+      ))}
+    </AwaitStrings>
   )
 }

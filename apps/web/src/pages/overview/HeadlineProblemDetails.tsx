@@ -13,9 +13,9 @@ import {
   compareFindingsByRank,
 } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
-import { loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
+import { loadRuleStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { cx, sanitizeInlineName, WithLazyStrings, StatusIcon, WithRuleStrings } from '../../ui/index.ts'
+import { AwaitStrings, cx, sanitizeInlineName, StatusIcon } from '../../ui/index.ts'
 import {
   ChangedLines,
   changesBefore,
@@ -42,11 +42,11 @@ export function HeadlineProblemDetails({ problem, clusterData }: { problem: Prob
   const [row] = problem.rows
   if (!row) return null
   return (
-    <WithRuleStrings rows={2}>
-      <WithLazyStrings load={loadVersionStrings} fallback={null}>
+    <AwaitStrings load={loadRuleStrings}>
+      <AwaitStrings load={loadVersionStrings}>
         <Columns row={row} clusterData={clusterData} />
-      </WithLazyStrings>
-    </WithRuleStrings>
+      </AwaitStrings>
+    </AwaitStrings>
   )
 }
 

@@ -48,11 +48,14 @@ function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { probl
     <>
       <p className="mb-1.5 flex flex-wrap items-center gap-x-2 text-xs text-ink-3">
         <Badge kind={badgeKindBySeverity[problem.severity]}>{t(`findings:severity-${problem.severity}`)}</Badge>
-        {[
-          t('overview:since', { time: formatDateTime(row.since, locale, now) }),
-          ...(problem.state === 'pending' ? [t('findings:state-pending')] : []),
-          ...(reading === null ? [] : [reading]),
-        ].join(' · ')}
+        {/* One line, so that the fix button stays in place when the first scan ends. */}
+        <span className="min-w-24 flex-1 truncate sm:flex-initial">
+          {[
+            t('overview:since', { time: formatDateTime(row.since, locale, now) }),
+            ...(problem.state === 'pending' ? [t('findings:state-pending')] : []),
+            ...(reading === null ? [] : [reading]),
+          ].join(' · ')}
+        </span>
         {isStale && readAt !== null && <StaleNote readAt={readAt} />}
       </p>
       <PageHead

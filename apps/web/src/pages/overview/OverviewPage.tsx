@@ -77,42 +77,45 @@ function Known({
       <SpiritLevel worst={worst} label={t(`overview:${levels[worst]}`)} />
       <ActiveRuns />
       <ConnectionProblem connection={cluster.connection} />
-      <div className={isOld ? 'text-ink-3' : undefined}>
-        {problem && (
-          <div className={cx('min-h-24 pt-2 pb-3', problem.rule in chartMetricByRule && 'md:min-h-44')}>
-            <Suspense>
+      {/* One boundary: parts that appeared one by one would move the buttons below them while the user taps. */}
+      <Suspense fallback={<Loading rows={6} />}>
+        <div className={isOld ? 'text-ink-3' : undefined}>
+          {problem && (
+            <div className={cx('min-h-24 pt-2 pb-3', problem.rule in chartMetricByRule && 'md:min-h-44')}>
               <Cause problem={problem} clusterData={clusterData} />
+            </div>
+          )}
+          <OtherProblems problems={others} followsOne={problem !== null} />
+          <UncheckedInputs unchecked={unchecked} />
+          {/* Old answers would look like present ones. */}
+          {!isOld && (
+            <OverviewSummaries clusterData={clusterData} now={minute} brief={brief} headline={problem?.rule} />
+          )}
+          {needsMap(clusterData.nodes, clusterData.guests) ? (
+            <Suspense fallback={<div className="min-h-96" />}>
+              <MapSection clusterData={clusterData} />
             </Suspense>
+          ) : (
+            <NodeColumns clusterData={clusterData} brief={brief} />
+          )}
+          <div className={cx(threeColumnsClass, 'border-t border-line-2 pt-3 md:min-h-41')}>
+            <Notices notices={notices} />
+            <OverviewColumn
+              label={t('overview:sinceYesterday')}
+              action={
+                <Link {...paths.history(cluster.id)} className="tap link-action">
+                  {t('shell:history')}
+                </Link>
+              }
+            >
+              <SinceYesterday now={minute} />
+            </OverviewColumn>
+            <OverviewColumn label={t('overview:comingUp')}>
+              <ComingUp now={minute} />
+            </OverviewColumn>
           </div>
-        )}
-        <OtherProblems problems={others} followsOne={problem !== null} />
-        <UncheckedInputs unchecked={unchecked} />
-        {/* Old answers would look like present ones. */}
-        {!isOld && <OverviewSummaries clusterData={clusterData} now={minute} brief={brief} headline={problem?.rule} />}
-        {needsMap(clusterData.nodes, clusterData.guests) ? (
-          <Suspense fallback={<div className="min-h-96" />}>
-            <MapSection clusterData={clusterData} />
-          </Suspense>
-        ) : (
-          <NodeColumns clusterData={clusterData} brief={brief} />
-        )}
-        <div className={cx(threeColumnsClass, 'border-t border-line-2 pt-3 md:min-h-41')}>
-          <Notices notices={notices} />
-          <OverviewColumn
-            label={t('overview:sinceYesterday')}
-            action={
-              <Link {...paths.history(cluster.id)} className="tap link-action">
-                {t('shell:history')}
-              </Link>
-            }
-          >
-            <SinceYesterday now={minute} />
-          </OverviewColumn>
-          <OverviewColumn label={t('overview:comingUp')}>
-            <ComingUp now={minute} />
-          </OverviewColumn>
         </div>
-      </div>
+      </Suspense>
     </>
   )
 }

@@ -9,12 +9,13 @@ type Props = { load: (locale: Locale) => Promise<void>; fallback: ReactNode; chi
 export function WithLazyStrings({ load, fallback, children }: Props) {
   return (
     <Suspense fallback={fallback}>
-      <Loaded load={load}>{children}</Loaded>
+      <AwaitStrings load={load}>{children}</AwaitStrings>
     </Suspense>
   )
 }
 
-function Loaded({ load, children }: Pick<Props, 'load' | 'children'>) {
+/** Suspends the enclosing boundary, for content that must appear together with its neighbours. */
+export function AwaitStrings({ load, children }: Pick<Props, 'load' | 'children'>) {
   use(load(useLocale().locale))
   return children
 }
