@@ -39,7 +39,7 @@ type NodeViews = Pick<QuorumStatus, 'views'>
 const plain = (state: GuestVerdict['state']): GuestVerdict => ({ state, reason: null, since: null })
 const [works, off, changing, unknown] = [plain('works'), plain('off'), plain('changing'), plain('unknown')]
 
-/** Whether a guest serves its users. `quorum` tells a node that is off from one that may only be cut off. */
+/** Whether a guest serves its users. `quorum` distinguishes a node that is off from one that may only be cut off. */
 export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdict {
   const down = (reason: GuestDownReason): GuestVerdict => ({ state: 'down', reason, since: guest.downSince })
   if (guest.template) return off

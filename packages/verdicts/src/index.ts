@@ -4,11 +4,12 @@ export { jobVerdict, type JobResult, type JobTarget, type JobVerdict } from './j
 export { guestStartVerdict, guestVerdict, type GuestDownReason, type GuestFacts, type GuestVerdict } from './guest.ts'
 export { decidingTest, isConclusive } from './restore-test.ts'
 export {
+  acceptsData,
   dependentStoragesOf,
   hasStorageFailed,
   storageVerdict,
   type DependentStorage,
   type StorageFacts,
 } from './storage.ts'
-export { expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
+export { acceptsGuests, expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
 export { armedNodes, hasArmedWatchdog, isHaDisarmed, nodesResetWithout, resetWithinSec } from './fencing.ts'

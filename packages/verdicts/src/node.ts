@@ -30,3 +30,7 @@ export function nodeVerdict({ state, unknown, ghost, downSince, shutdownAt }: No
 /** Whether a node that the cluster misses may still run: it answers Steward, or has not been asked again yet. */
 export const mayStillRun = (node: string, quorum: Pick<QuorumStatus, 'views'> | undefined): boolean =>
   quorum?.views.some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null)) ?? false
+
+/** Whether a node should be suggested for a new or moved guest. */
+export const acceptsGuests = (node: NodeFacts & Pick<NodeRow, 'maintenance'>): boolean =>
+  nodeVerdict(node).state === 'works' && !node.maintenance

@@ -28,6 +28,10 @@ export function hasStorageFailed(storage: StorageFacts): boolean {
   return state === 'unusable' && reason !== 'node-offline'
 }
 
+/** Whether a storage should be suggested for new data. PVE also calls a hanging or full one available. */
+export const acceptsData = (storage: StorageFacts): boolean =>
+  storage.state === 'available' && storageVerdict(storage).reason === null
+
 type StorageDefinition = { id: string; settings: Readonly<Record<string, string | undefined>> }
 export type DependentStorage = { id: string; through: 'base' | 'mount' }
 

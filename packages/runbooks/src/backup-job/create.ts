@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
@@ -35,7 +36,7 @@ const Input = z
       fits: ({ content }) => content.includes('backup'),
       suggest: ({ storages }) =>
         storages
-          .filter(({ content, state }) => state === 'available' && content.includes('backup'))
+          .filter((row) => acceptsData(row) && row.content.includes('backup'))
           .toSorted((a, b) => Number(b.shared) - Number(a.shared) || compareNames(a.storage, b.storage))[0]?.storage ??
         null,
     }),

@@ -1,5 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { bytesPerUnit, parseSizeInput, formatDisplaySize, type SizeUnit } from '@steward/pve-format'
+import { acceptsData, acceptsGuests } from '@steward/verdicts'
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { say, type RunMessageKey } from '../say.ts'
@@ -108,9 +109,8 @@ export function updateSuggestions(
 }
 
 function isStillThere({ kind }: Field, value: FieldValue, { nodes, storages }: FormContext): boolean {
-  if (kind === 'node')
-    return nodes.some(({ name, state, maintenance }) => name === value && state === 'online' && !maintenance)
-  return kind === 'storage' && storages.some(({ storage, state }) => storage === value && state === 'available')
+  if (kind === 'node') return nodes.some((node) => node.name === value && acceptsGuests(node))
+  return kind === 'storage' && storages.some((row) => row.storage === value && acceptsData(row))
 }
 
 /** A draft is saved without passwords, and only with public SSH keys: even a part of a private key is secret. */

@@ -80,3 +80,12 @@ test('a suggestion is kept while free space changes, and follows the choices bef
     storage: 'data',
   })
 })
+
+test('a storage that hangs and a node that is shutting down are not suggested, although PVE lists them as fine', () => {
+  const fault = { reason: 'hangs', since: 1, error: null } as const
+  const context = about({
+    nodes: [{ ...nodeRow('ash', 60 * gib), shutdownAt: 1 }, nodeRow('beech', gib)],
+    storages: [{ ...storageRow('large', 'ash', 90 * gib), fault }, storageRow('small', 'ash', gib)],
+  })
+  expect([bestNode(context), bestStorage(context, 'ash', 'images')]).toEqual(['beech', 'small'])
+})

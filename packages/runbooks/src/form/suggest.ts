@@ -1,4 +1,5 @@
 import { availableSpaceOf } from '@steward/pve-format'
+import { acceptsData, acceptsGuests } from '@steward/verdicts'
 import type { FormContext } from './fields.ts'
 
 /** The value that was typed into another field of the form. */
@@ -17,7 +18,7 @@ export function bestStorage(
   /** Storages to avoid, because their data must not be lost together with the new data. */
   others: readonly string[] = [],
 ): string | null {
-  const here = about.storages.filter((row) => row.node === node && row.state === 'available')
+  const here = about.storages.filter((row) => row.node === node && acceptsData(row))
   const fitting = here.filter((row) => row.content.includes(content) && !others.includes(row.storage))
   const best = fitting.toSorted(
     (a, b) => Number(b.shared) - Number(a.shared) || free(b) - free(a) || compareNames(a.storage, b.storage),
@@ -27,7 +28,7 @@ export function bestStorage(
 
 export const bestNode = ({ nodes }: FormContext): string | null =>
   nodes
-    .filter(({ state, maintenance }) => state === 'online' && !maintenance)
+    .filter(acceptsGuests)
     .toSorted(
       (a, b) =>
         free({ used: b.memory, max: b.memoryMax }) - free({ used: a.memory, max: a.memoryMax }) ||

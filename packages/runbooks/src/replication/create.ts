@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { acceptsGuests } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
@@ -32,8 +33,7 @@ const Input = z.object({
     label: 'replication.target',
     fits: ({ name }, about) => !about.guest || isTarget(name, about.guest, about),
     suggest: ({ guest, ...about }) =>
-      guest &&
-      (about.nodes.find(({ name, state }) => state === 'online' && isTarget(name, guest, about))?.name ?? null),
+      guest && (about.nodes.find((node) => acceptsGuests(node) && isTarget(node.name, guest, about))?.name ?? null),
   }),
   schedule: scheduleField({}).default(defaultSchedule),
   rate: rateField({ rare: true }).optional(),

@@ -2,6 +2,7 @@ import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contrac
 import type { PveApi } from '@steward/pve-client'
 import { isDamagedBackup } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
+import { hasStorageFailed } from '@steward/verdicts'
 import {
   disksOfConfig,
   createWasRunningLookup,
@@ -46,7 +47,9 @@ export async function readNodeRecoveryOptions({
   const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((one) => !one.maintenance))
     .toSorted((a, b) => free(b) - free(a))
     .map(({ name }) => name)
-  const storages = [...clusterState.storages.values()].filter(({ state }) => state === 'available')
+  const storages = [...clusterState.storages.values()].filter(
+    (row) => row.state === 'available' && !hasStorageFailed(row),
+  )
   const [life, filed, replicas, backups] = await Promise.all([
     readNodeLiveness(api, node, clusterState.quorum.views, endpoints),
     readGuestConfigSummaries(api),

@@ -27,7 +27,10 @@ function state(
   const seen = {
     guests: new Map(guests.map((row) => [row.id, row])),
     nodes: new Map([['ash', { state: 'offline' } as NodeRow]]),
-    storages: new Map([['ash/nas', { state: 'unknown' } as StorageRow]]),
+    storages: new Map([
+      ['ash/nas', { state: 'unknown' } as StorageRow],
+      ['ash/pool', { state: 'available', unknown: null, fault: { reason: 'hangs' } } as StorageRow],
+    ]),
     readAt,
   }
   return tileStateOf(
@@ -63,6 +66,7 @@ test('a tile shows the worst state of its objects', () => {
   expect(state([of('guest', '3')])).toBe('broken')
   expect(state([of('node', 'ash')])).toBe('broken')
   expect(state([of('guest', '1'), of('storage', 'ash/nas')])).toBe('unknown')
+  expect(state([of('guest', '1'), of('storage', 'ash/pool')])).toBe('broken')
 })
 
 test('an object that is being changed or was marked by an administrator is under maintenance', () => {

@@ -1,6 +1,7 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { type ConfigValues, availableSpaceOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
 import type { FormContext, Choice, FormField } from '@steward/runbooks/forms'
+import { hasStorageFailed } from '@steward/verdicts'
 import { formatSize } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
@@ -64,6 +65,7 @@ function ofNode({ name, state, memory, memoryMax }: NodeRow, t: T): Option {
 function ofStorage(row: StorageRow, t: T): Option {
   const { storage, state } = row
   const free = state === 'available' ? availableSpaceOf(row) : null
+  if (hasStorageFailed(row)) return { value: storage, label: `${sanitizeInlineName(storage)} · ${t('run:targetAway')}` }
   const room = free === null ? t('run:targetUnknown') : t('run:storageFree', { free: formatSize(free) })
   return { value: storage, label: `${sanitizeInlineName(storage)} · ${room}` }
 }

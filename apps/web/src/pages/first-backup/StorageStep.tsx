@@ -1,4 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
+import { acceptsData } from '@steward/verdicts'
 import { InlineRun, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useOfferedRunbooks } from '../../runs/index.ts'
@@ -63,7 +64,7 @@ export function StorageStep({ storages, chosen, onChoose }: Props) {
           {t('firstBackup:storageLocal', { storage: sanitizeInlineName(row.storage, 64) })}
         </StatusLabel>
       )}
-      {chosen !== undefined && row?.state !== 'available' && (
+      {chosen !== undefined && !(row && acceptsData(row)) && (
         <>
           <LatestRun runbook="storage-add" subject={chosen} />
           <StatusLabel mark="unknown" tone="unknown" wrap>

@@ -1,3 +1,4 @@
+import { acceptsData } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
@@ -12,16 +13,15 @@ export function useProgress() {
   const source = useStorages()
   const rows = source.rows.filter(({ content }) => content.includes('backup'))
   // An available row stands for its storage, if there is one.
-  const ordered = rows.toSorted((a, b) => Number(a.state === 'available') - Number(b.state === 'available'))
+  const ordered = rows.toSorted((a, b) => Number(acceptsData(a)) - Number(acceptsData(b)))
   const storages = [...new Map(ordered.map((row) => [row.storage, row])).values()].toSorted((a, b) =>
     a.storage.localeCompare(b.storage),
   )
   const jobs = useQuery(pveQuery(cluster, 'backupJobs', {}))
   const inUse = storages.find((row) => jobs.data?.data.some((job) => job.storage === row.storage && job.enabled !== 0))
   // A storage on the node itself is never suggested, but a job shows that the user has chosen it.
-  const chosen =
-    search.storage ?? inUse?.storage ?? storages.find(({ shared, state }) => shared && state === 'available')?.storage
-  const nodes = rows.filter((row) => row.storage === chosen && row.state === 'available').map(({ node }) => node)
+  const chosen = search.storage ?? inUse?.storage ?? storages.find((row) => row.shared && acceptsData(row))?.storage
+  const nodes = rows.filter((row) => row.storage === chosen && acceptsData(row)).map(({ node }) => node)
   const storage = nodes.length > 0 ? chosen : undefined
 
   const job = jobs.data?.data.find((one) => storage !== undefined && one.storage === storage && one.enabled !== 0)

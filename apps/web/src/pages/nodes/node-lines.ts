@@ -1,4 +1,5 @@
 import type { GuestRow, NodeLoadSeries, NodeRow } from '@steward/contracts'
+import { nodeVerdict } from '@steward/verdicts'
 import { usageFraction } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
@@ -7,9 +8,10 @@ export type NodeFilterState = (typeof nodeFilters)[number]
 
 /** Each node is counted once; what is not known is never counted as online. */
 export function nodeFilterStateOf(node: NodeRow): NodeFilterState {
-  if (node.ghost) return 'ghost'
-  if (node.state === 'offline') return 'away'
-  if (node.state === 'cut-off' || node.state === 'unknown') return node.state
+  const { reason, isOnline } = nodeVerdict(node)
+  if (reason === 'removed') return 'ghost'
+  if (isOnline === null) return 'unknown'
+  if (!isOnline) return reason === 'cut-off' ? 'cut-off' : 'away'
   if (node.stalledSince !== null || node.unknown === 'statistics-stalled') return 'stalled'
   return node.maintenance ? 'maintenance' : 'online'
 }
