@@ -1,6 +1,6 @@
 import type { RunbookId, TranslatableMessage } from '@steward/contracts'
 import { configFixesByRule } from './guest/config/fixes.ts'
-import { powerActions, type PowerAction } from './guest/power/power.ts'
+import { powerActions, type PowerAction } from './guest/power/actions.ts'
 import { say } from './say.ts'
 
 /** Builds the title of an offer. `textOf` returns a value of the offer's input as a string. */

@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveAct, type Act } from '../acts.ts'
-import { guestMovedReason } from '../guest/power/power.ts'
+import { guestMovedReason } from '../guest/power/step.ts'
 import type { PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'

@@ -1,5 +1,5 @@
 import type { Effect } from '../effects/effect.ts'
-import { powerStep } from '../guest/power/power.ts'
+import { powerStep } from '../guest/power/step.ts'
 import { rollbackSteps } from '../guest/snapshot/rollback.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'

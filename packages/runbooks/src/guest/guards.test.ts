@@ -7,7 +7,7 @@ import type { Step } from '../step.ts'
 import { restoreStep } from './backup/restore.ts'
 import { guestDelete } from './delete.ts'
 import { guestForceStop } from './power/force-stop.ts'
-import { powerStep } from './power/power.ts'
+import { powerStep } from './power/step.ts'
 import { guestExistsCheck } from './shared/checks.ts'
 import { guest } from './testing/guest.ts'
 

@@ -13,7 +13,7 @@ import {
   type BackupContents,
 } from '../guest/backup/backup-contents.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
-import { powerStep } from '../guest/power/power.ts'
+import { powerStep } from '../guest/power/step.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
 import type { BackupNow, ConfiguredGuest, GuestNow, NodeNow } from '../pve-reader.ts'

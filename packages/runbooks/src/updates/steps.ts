@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { parsePackagePreview, parseUpgradeState, type UpgradeState } from '../channel/output-parsers.ts'
 import { migrateStep } from '../guest/migrate/migrate.ts'
-import { powerStep } from '../guest/power/power.ts'
+import { powerStep } from '../guest/power/step.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import { awaitHaMovedAwayStep, maintenanceModeStep, awaitHaMovedBackStep } from '../node/maintenance.ts'
 import { nodePowerStep } from '../node/power.ts'

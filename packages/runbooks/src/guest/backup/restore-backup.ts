@@ -18,7 +18,7 @@ import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-b
 import { say } from '../../say.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { vmidReferenceChecks } from '../clone/vmid-references.ts'
-import { powerStep } from '../power/power.ts'
+import { powerStep } from '../power/step.ts'
 import { quorateCheck } from '../shared/checks.ts'
 import {
   restorePermissions,

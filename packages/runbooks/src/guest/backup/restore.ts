@@ -14,7 +14,7 @@ import type { Step } from '../../step.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { path, type ActText } from '../../text.ts'
 import { creationLocks } from '../power/clear-lock.ts'
-import { powerStep } from '../power/power.ts'
+import { powerStep } from '../power/step.ts'
 import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../shared/checks.ts'
 import { guestFingerprint, sharedIdentityProblem, type GuestFingerprint } from '../shared/identity.ts'
 import {

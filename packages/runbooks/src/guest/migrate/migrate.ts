@@ -12,7 +12,7 @@ import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
 import { stopTaskAct } from '../power/end-task.ts'
 import { readMissingDisks } from '../power/next-start.ts'
-import { guestMovedReason } from '../power/power.ts'
+import { guestMovedReason } from '../power/step.ts'
 import {
   guestExistsCheck,
   haStateChecks,

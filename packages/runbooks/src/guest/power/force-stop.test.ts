@@ -31,3 +31,7 @@ test('a QEMU process that no longer responds is ended, even if no shutdown waits
   expect(planned({})).toMatchObject({ blocked: true, steps: [] })
   expect(planned({ guest: { ...guest, status: 'stopped', qemuAnswers: false } })).toMatchObject({ blocked: true })
 })
+
+test.each(['guest-panicked', 'internal-error'])('a VM in the state %s is stopped without a waiting shutdown', (qmp) => {
+  expect(planned({ guest: { ...guest, qmp } })).toMatchObject({ blocked: false, steps: ['stop', 'stays-off'] })
+})

@@ -9,8 +9,9 @@ import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { guestExistsCheck, lockFileChecks } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { stopRequestFor } from './checks.ts'
 import { stopTaskAct } from './end-task.ts'
-import { powerStep, guestMovedReason, stopRequestFor } from './power.ts'
+import { powerStep, guestMovedReason } from './step.ts'
 
 const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
 
@@ -49,7 +50,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   steps: ({ after }, readings) => {
     const guest = requireGuest(readings)
     const { waiting } = readings
-    if (!waiting && !isFrozen(guest)) return []
+    if (!waiting && !isBeyondShutdown(guest)) return []
     return [
       ...(waiting ? [lookAgain(guest, waiting)] : []),
       ...(waiting && readings.overrule
@@ -117,7 +118,7 @@ async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): P
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   const { waiting, others, own, overrule: oneCall } = readings
-  if (!waiting && !isFrozen(guest))
+  if (!waiting && !isBeyondShutdown(guest))
     return [{ ...block('task', say('rescue.no-task')), instead: stopRequestFor(guest.vmid) }]
   return [
     ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
@@ -132,11 +133,9 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   ]
 }
 
-/**
- * Whether the guest's process exists but does not respond. It can then only be killed, whether or not a shutdown waits
- * for it.
- */
-const isFrozen = ({ status, qemuAnswers }: GuestNow): boolean => status === 'running' && !qemuAnswers
+/** A frozen or crashed VM can only be stopped, whether or not a shutdown waits for it. */
+const isBeyondShutdown = ({ status, qemuAnswers, qmp }: GuestNow): boolean =>
+  status === 'running' && (!qemuAnswers || qmp === 'guest-panicked' || qmp === 'internal-error')
 
 const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
   id: 'look-again',
