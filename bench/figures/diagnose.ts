@@ -1,5 +1,5 @@
 import { groupByCause, rules, runRules, type RuleInputs } from '@steward/diagnostics'
-import { createApi, createTransport } from '@steward/pve-client'
+import { createApi, createTransport, signIn } from '@steward/pve-client'
 import { emptyObservations, updateObservations } from '../../apps/bff/src/pve/diagnosis/observations.ts'
 import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
 import type { ReadingsSource } from '../../apps/bff/src/pve/readers/cluster-poller.ts'
@@ -19,7 +19,10 @@ export const rulesBenchmark: Benchmark = {
     withSimulator('large', async (simulator) => {
       const text = await fetchResourcesJson(simulator)
       const transport = createTransport({ endpoints: simulator.nodes })
-      const api = createApi(transport, { kind: 'token', token: simulator.readingToken })
+      // The reading token cannot list backups, which two rules need.
+      const root = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
+      if (root.kind !== 'ticket') throw new Error(`root@pam could not sign in: ${root.kind}`)
+      const api = createApi(transport, root.auth)
       const whole = await readClusterOnce({ api, transport, clock: systemClock, guests: Number.POSITIVE_INFINITY })
       await transport.close()
       const large = judging(whole)
