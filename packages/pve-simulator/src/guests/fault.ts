@@ -1,5 +1,6 @@
 import { brokenNames } from '../guest-system/state.ts'
 import { allocatedDrives, isRunning, type Guest } from '../world/guest.ts'
+import { liveInterfaces, portsOf } from '../world/interfaces.ts'
 import { availableBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -10,7 +11,16 @@ export function guestFaultOf(world: World, guest: Guest): string | null {
   if (guest.state !== 'running') return guest.state
   if (guest.behaviour === 'frozen-qemu') return 'frozen'
   if (brokenNames(guest).length > 0) return 'service'
+  if (hasLostUplink(world, guest)) return 'network'
   return hasUnusableDisk(world, guest) ? 'storage' : null
+}
+
+/** Whether a network change that cut off the node has also left the guest's bridge without ports. */
+function hasLostUplink(world: World, guest: Guest): boolean {
+  const node = world.nodes.get(guest.node)
+  if (!node?.cutOff) return false
+  const bridge = /(?:^|,)bridge=([^,]+)/.exec(String(guest.config['net0']))?.[1]
+  return liveInterfaces(node).some((row) => row.iface === bridge && portsOf(row).length === 0)
 }
 
 const hasUnusableDisk = (world: World, guest: Guest): boolean =>

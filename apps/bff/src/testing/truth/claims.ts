@@ -18,7 +18,7 @@ const delayOf = (fault: string) => delays[fault] ?? { shown: 60, problem: 120 }
 const lagSec = 90
 const recoverySec = 300
 
-/** Everything that Steward tells its users. */
+/** Everything that Steward reports to its users. */
 async function readClaims({ world: { root }, messages }: Lab) {
   const findings = (await root.call('listFindings', { params })).rows
   return {
@@ -75,11 +75,11 @@ function falseAllClears({ name, fault, views, isAbout, alarm }: Broken, { proble
   const { shown, problem } = delayOf(fault)
   const own = problems.filter(isAbout)
   // A consequence is notified through its cause.
-  const isTold = alarms.some((text) => alarm.test(text) || own.some(({ under }) => under !== null))
+  const isNotified = alarms.some((text) => alarm.test(text) || own.some(({ under }) => under !== null))
   return [
     ...Object.entries(views).map(([view, isFine]) => [isFine, `${view} calls it fine`, shown] as const),
     [own.length === 0, 'no problem is open', problem] as const,
-    [!isTold, 'no notification stands', problem + lagSec] as const,
+    [!isNotified, 'no notification stands', problem + lagSec] as const,
   ].flatMap(([applies, text, toleratedSec]) => (applies ? { text: `${name} (${fault}): ${text}`, toleratedSec } : []))
 }
 
@@ -141,7 +141,10 @@ function ofNode({ name, fault }: Truth['nodes'][number], claims: Claims): Mismat
 function ofStorage({ name, fault }: Truth['storages'][number], claims: Claims): Mismatch[] {
   if (fault === null) return []
   const usable = claims.storages.filter((row) => row.storage === name && storageVerdict(row).state === 'usable')
-  const views = { 'the list': usable.some(({ used, max }) => (used ?? 0) < (max ?? 0) * 0.99) }
+  const views = {
+    'the list': usable.some(({ used, max }) => (used ?? 0) < (max ?? 0) * 0.99),
+    'the metric': fault === 'offline' && isUp(claims, 'pve_up', `/${name}`),
+  }
   const isAbout = (problem: FindingRow) => names(problem, 'storage', name)
   return falseAllClears({ name, fault, views, isAbout, alarm: RegExp(name) }, claims)
 }

@@ -15,6 +15,11 @@ const choosing = (...choices: unknown[]): SeededRandom => ({
 test.each<[string, Move[], unknown[]]>([
   ['a damaged backup is not restored over its guest', [{ fault: 'backup is damaged' }, { change: 'restore' }], [102]],
   ['a dead storage takes down its guests', [{ fault: 'storage goes offline' }, 'restart'], ['local-lvm']],
+  [
+    'a frozen VM stays a problem until it is repaired',
+    [{ fault: 'QEMU freezes' }, { change: 'start' }, { change: 'offered repair' }],
+    [105, 102],
+  ],
   ['a job that succeeds does not hide one that fails', [{ fault: 'job fails' }], ['offsite']],
   [
     'a dead service is an outage everywhere',
