@@ -57,3 +57,7 @@ test('handles a missing start or ping, and a ping while the guest was shutting d
   expect(subjectsOf(rule, { ...facts(silent), agents: keyedTestReadings({ 999: silent }) })).toEqual([])
   expect(subjectsOf(rule, facts({ ...silent, message: 'VM 100 is not running' }))).toEqual([])
 })
+
+test('leaves a frozen VM to its own rule', () => {
+  expect(subjectsOf(rule, facts(silent, { frozen: true }))).toEqual([])
+})

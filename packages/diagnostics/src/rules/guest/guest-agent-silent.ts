@@ -34,7 +34,7 @@ export const guestAgentSilent = defineRule({
   impact: 'advice',
   fix: 'install-guest-agent',
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
-  whenAbsent: ({ guest }) => (guest?.state === 'running' ? 'gone' : 'obsolete'),
+  whenAbsent: ({ guest }) => (guest?.state === 'running' && !guest.frozen ? 'gone' : 'obsolete'),
   check: (facts, { now }) => {
     const silent = silentOf(facts.agents)
     if (silent.size === 0) return []
@@ -42,6 +42,8 @@ export const guestAgentSilent = defineRule({
       const agent = silent.get(item.guest.id)
       const { startedAt } = item.guest
       if (!agent || !isRunning(item) || now < held.installingUntil) return []
+      // A frozen QEMU passes nothing on to the agent, and has its own problem.
+      if (item.guest.frozen) return []
       if (startedAt === null || agent.readAt - startedAt <= startUpSec) return []
       // The guest was not running at the time of the ping, which says nothing about its agent.
       if (/VM \d+ (is )?not running/.test(agent.value.message ?? '')) return []
