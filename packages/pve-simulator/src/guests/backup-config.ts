@@ -7,3 +7,12 @@ export function configInBackup(world: World, volume: Volume): Config | undefined
   const owner = volume.vmid ?? Number(/vzdump-(?:qemu|lxc)-(\d+)-/.exec(volume.name)?.[1])
   return volume.archived ?? world.guests.get(owner)?.config
 }
+
+/** Keeps such backups from changing with a guest that is about to be replaced. */
+export function pinBackupConfigs(world: World, vmid: number): void {
+  const config = world.guests.get(vmid)?.config
+  if (!config) return
+  for (const { volumes } of world.storages.values())
+    for (const volume of volumes)
+      if (volume.content === 'backup' && volume.vmid === vmid) volume.archived ??= { ...config }
+}

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { seededRandom, type SeededRandom } from '../../changes/runs/testing/promises/draw.ts'
 import { drawMoves, runTrial, type Move } from './trial.ts'
 
-const only = process.env['STEWARD_TRUTH']
-const firstSeed = Number(only ?? process.env['STEWARD_FIRST_TRUTH'] ?? 1)
+const only = process.env['STEWARD_TRUTH']?.split(',').map(Number)
+const firstSeed = Number(process.env['STEWARD_FIRST_TRUTH'] ?? 1)
 const minutes = Number(process.env['STEWARD_TRUTH_MINUTES'] ?? 0)
 
 /** Makes these choices in turn, and then always the first. */
@@ -39,7 +39,8 @@ test.each<[string, Move[], unknown[]]>([
 test('random faults are reported, and random changes do no harm', { timeout: (minutes + 10) * 60_000 }, async () => {
   const endMs = Date.now() + minutes * 60_000
   const found = []
-  for (let seed = firstSeed; seed < firstSeed + (only ? 1 : 2) || Date.now() < endMs; seed += 1) {
+  for (let index = 0; index < (only?.length ?? 2) || Date.now() < endMs; index += 1) {
+    const seed = only?.[index] ?? firstSeed + index
     const random = seededRandom(seed)
     const { story, violations } = await runTrial(drawMoves(random), random)
     const line = `${seed}: ${[...story, ...violations.map((text) => `WRONG: ${text}`)].join(' → ')}`

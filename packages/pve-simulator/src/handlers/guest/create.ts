@@ -6,7 +6,7 @@ import {
   requireGuestPrivileges,
   requireVolumeAccess,
 } from '../../access/guest-permissions.ts'
-import { configInBackup } from '../../guests/backup-config.ts'
+import { configInBackup, pinBackupConfigs } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
@@ -130,6 +130,7 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   guest.system = backup?.system ?? world.guests.get(backup?.vmid ?? 0)?.system ?? guest.system
   if (sourceImageHasAgent(call, config) === false) guest.agent = 'dead'
   requireWritableConfig(world, guest)
+  pinBackupConfigs(world, vmid)
   world.guests.set(vmid, guest)
   world.touch()
   try {
