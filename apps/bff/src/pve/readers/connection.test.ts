@@ -1,0 +1,24 @@
+import { PveError } from '@steward/pve-client'
+import { expect, test } from 'vitest'
+import { unreadableClusterFinding } from '../../outbound/notifications/unreadable-cluster.ts'
+import { createConnectionTracker } from './connection.ts'
+
+const request = { call: 'clusterResources', path: '/cluster/resources', sent: true }
+
+function stateAfter(...errors: PveError[]) {
+  const tracker = createConnectionTracker({ endpoints: () => [] } as never, () => 100)
+  tracker.up()
+  for (const error of errors) tracker.down(error, 0)
+  return tracker.now()
+}
+
+test('one request that times out means a slow PVE, a second one an unreachable cluster', () => {
+  const timeout = new PveError({ ...request, kind: 'timeout', reason: 'no answer' })
+  expect(stateAfter(timeout)).toMatchObject({ state: 'away', cause: 'slow' })
+  expect(stateAfter(timeout, timeout)).not.toHaveProperty('cause')
+})
+
+test('a node that answers without pve-cluster is notified with that service', () => {
+  const state = stateAfter(new PveError({ ...request, kind: 'server', reason: 'RPCEnvironment init request failed' }))
+  expect(unreadableClusterFinding('home', 'home', state, 200)?.params).toMatchObject({ service: 'pve-cluster' })
+})
