@@ -80,5 +80,6 @@ export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
     return { mark: 'warn', tone: 'warn', word: t('facts:guestPageDown'), reason: locked }
   if (verdict.state === 'changing' && guest.state === 'running')
     return { mark: 'busy', tone, word, reason: locked ?? t('facts:guestPageStarting') }
-  return { mark, tone, word, reason: obstacle ?? locked }
+  // It implies that the guest is stopped, and a table's column has no room for both.
+  return { mark, tone, word: obstacle ?? word, reason: locked }
 }

@@ -12,6 +12,7 @@ type Own =
   | 'clearError'
   | 'regenerate'
   | 'setUpAgent'
+  | 'stopAndStart'
   | 'freeRepositories'
   | 'protectBackups'
 type Place =
@@ -55,6 +56,7 @@ const powerActions = ['start', 'resume', 'reboot'] as const
 
 function labelOf({ runbook, input }: OfferedRun, rule: string): Label {
   if (rule === 'container-mounted-long') return 'actions:unmount'
+  if (runbook === 'guest-rescue' && input.after === 'start') return 'findings:verb-stopAndStart'
   const action = typeof input === 'object' && input !== null && 'action' in input ? input['action'] : null
   const power = powerActions.find((one) => one === action)
   return power ? `actions:${power}` : offerLabels[runbook]

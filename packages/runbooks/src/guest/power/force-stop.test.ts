@@ -34,4 +34,7 @@ test('a QEMU process that no longer responds is ended, even if no shutdown waits
 
 test.each(['guest-panicked', 'internal-error'])('a VM in the state %s is stopped without a waiting shutdown', (qmp) => {
   expect(planned({ guest: { ...guest, qmp } })).toMatchObject({ blocked: false, steps: ['stop', 'stays-off'] })
+  expect(guestForceStop.checks(input, { ...readings, guest: { ...guest, qmp } })[0]?.says.key).toBe(
+    'check.guest-on-node',
+  )
 })

@@ -8,8 +8,11 @@ import type { GuestReadings } from './read-guest.ts'
 export function guestExistsCheck(readings: GuestReadings): RunCheck {
   const { guest } = readings
   if (!guest) return block('exists', say('check.guest-missing'))
+  // PVE also calls a paused, crashed or frozen VM running.
+  const isHalted = !guest.qemuAnswers || (guest.qmp ?? 'running') !== 'running'
+  const started = isHalted ? 'check.guest-on-node' : 'check.guest-running'
   // Only the process is left, after a backup of a guest that was off, or a failed start.
-  const running = guest.qmp === 'prelaunch' ? 'check.guest-process-only' : 'check.guest-running'
+  const running = guest.qmp === 'prelaunch' ? 'check.guest-process-only' : started
   const { name, node, template, status } = guest
   const off = template ? 'check.guest-template' : 'check.guest-off'
   return ok('exists', say(status === 'running' ? running : off, { name, node }))

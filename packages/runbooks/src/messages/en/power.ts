@@ -1,6 +1,7 @@
 /** Power actions including force stop, and checks that many runs share. */
 export const power = {
   'check.guest-missing': 'Guest not found or no permission',
+  'check.guest-on-node': '{{name}} is on {{node}}',
   'check.guest-running': '{{name}} is running on {{node}}',
   'check.guest-process-only': '{{name}} has not booted: its QEMU process on {{node}} is waiting',
   'check.guest-template': '{{name}} is a template on {{node}}',

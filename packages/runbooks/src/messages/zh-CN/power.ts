@@ -3,6 +3,7 @@ import type { power as english } from '../en/power.ts'
 
 export const power = translationOf<typeof english>()({
   'check.guest-missing': '客户机不存在或没有权限',
+  'check.guest-on-node': '{{name}} 位于 {{node}}',
   'check.guest-running': '{{name}} 正在 {{node}} 上运行',
   'check.guest-process-only': '{{name}} 尚未启动：其 QEMU 进程在 {{node}} 上等待',
   'check.guest-template': '{{name}} 是 {{node}} 上的模板',

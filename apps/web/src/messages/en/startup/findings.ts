@@ -126,6 +126,7 @@ export const findings = {
   'verb-apply': 'Apply',
   'verb-clearError': 'Clear error',
   'verb-regenerate': 'Regenerate',
+  'verb-stopAndStart': 'Stop and start',
   'verb-setUpAgent': 'Set up agent',
   'verb-freeRepositories': 'Use free repositories',
   'verb-wayOut': 'What to do',

@@ -122,6 +122,7 @@ export const findings = translationOf<typeof english>()({
   'verb-apply': '应用',
   'verb-clearError': '清除错误',
   'verb-regenerate': '重新生成',
+  'verb-stopAndStart': '停止并启动',
   'verb-setUpAgent': '设置 Agent',
   'verb-freeRepositories': '使用免费软件源',
   'verb-wayOut': '处理方法',
