@@ -6,7 +6,7 @@ import { join } from 'node:path'
 export const dispatcherScript = readFileSync(join(import.meta.dirname, 'steward-dispatch.sh'), 'utf8')
 
 /**
- * The dispatcher's checksum. A node that was tested with another checksum counts as outdated, and must be tested again.
+ * The dispatcher's checksum. A node that was tested with another checksum counts as outdated.
  */
 export const dispatcherDigest = createHash('sha256').update(dispatcherScript).digest('hex')
 

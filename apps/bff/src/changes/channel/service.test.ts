@@ -67,6 +67,17 @@ test.each([
   expect(await service.provenNodes('other')).toEqual(new Set())
 })
 
+test.each([
+  [{ digest: 'earlier' }, 'outdated'],
+  [{ digest: 'earlier', allows: 'id' }, 'not-proven'],
+  [{ digest: 'edited' }, 'not-proven'],
+  [{}, 'proven'],
+])('outdated access that is tested against %j is %s', async (server, state) => {
+  const { service } = await setUp({ ...server, stored: { provenDigest: 'earlier' } })
+  expect((await service.prove(cluster, 'ash', admin)).nodes[0]?.state).toBe(state)
+  expect((await service.provenNodes('lab')).has('ash')).toBe(state !== 'not-proven')
+})
+
 test.each([{ provenAt: null }, { seenHostKey: 'other' }, { hostKey: 'other' }, { cluster: 'other' }, { node: 'elm' }])(
   'no command is sent over access with %j',
   async (stored) => {

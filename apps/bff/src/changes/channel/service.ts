@@ -154,6 +154,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       const channel: StoredSshAccess = {
         ...fresh(cluster.record.id, node, { host, port }),
         hostKey: same ? before.hostKey : null,
+        provenDigest: same ? before.provenDigest : null,
       }
       try {
         await store.save({ ...channel, seenHostKey: await (await ssh()).fetchHostKey({ host, port }) })
@@ -186,9 +187,12 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       const channel = await get(cluster, node)
       const target = await targetOf(channel)
       try {
-        const probes = await (await ssh()).verifySshAccess(target)
+        const probes = await (await ssh()).verifySshAccess(target, channel.provenDigest)
         const ok = probes.every((probe) => probe.ok)
-        const proven = ok ? { provenAt: unixSeconds(clock), provenDigest: dispatcherDigest } : unproven
+        const isCurrent = probes.some(({ what, words }) => what === 'dispatcher' && words.startsWith(dispatcherDigest))
+        const proven = ok
+          ? { provenAt: unixSeconds(clock), ...(isCurrent && { provenDigest: dispatcherDigest }) }
+          : unproven
         await saveResult(channel, { ...proven, probes, problem: null, seenHostKey: channel.hostKey })
         await note(cluster, actor, { action: 'channel-proof', detail: node, ok })
       } catch (error) {
@@ -226,7 +230,8 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
   }
 }
 
-const unproven = { provenAt: null, provenDigest: null }
+/** The checksum stays, so that an outdated dispatcher can pass again after an outage. */
+const unproven = { provenAt: null }
 
 /** A failure is stored, so that the reason can be shown later. */
 const failureFields = ({ kind, message, seen }: SshFailure): Partial<StoredSshAccess> => ({
@@ -243,6 +248,7 @@ const fresh = (cluster: string, node: string, { host, port }: SshAddress): Store
   hostKey: null,
   seenHostKey: null,
   ...unproven,
+  provenDigest: null,
   probes: [],
   problem: null,
 })

@@ -94,9 +94,12 @@ function asked(ask: (done: (error?: Error | null) => void) => void): Promise<str
  * Verifies on the node that the allowed commands run and that everything else is refused: other commands, a shell, a
  * terminal, file transfer, forwarding of ports, agents and X11, and environment variables.
  *
+ * The dispatcher must be this release's, or the one with `earlierDigest` that has passed before.
+ *
  * @throws SshFailure when the connection cannot be opened.
  */
-export async function verifySshAccess(target: SshTarget): Promise<ChannelProbe[]> {
+export async function verifySshAccess(target: SshTarget, earlierDigest: string | null = null): Promise<ChannelProbe[]> {
+  const digests = [dispatcherDigest, earlierDigest ?? dispatcherDigest]
   const probes: ChannelProbe[] = []
   const holds = (probe: ChannelProbe) => {
     probes.push(probe)
@@ -104,11 +107,11 @@ export async function verifySshAccess(target: SshTarget): Promise<ChannelProbe[]
   }
   const session = await openSsh(target)
   try {
-    if (!holds(await sameDispatcher(session, 'dispatcher', {}))) return probes
+    if (!holds(await sameDispatcher(session, 'dispatcher', { digests, env: {} }))) return probes
     for (const command of [harmless, line({ name: 'pvecm-status' })]) holds(await works(session, command))
     for (const command of unlisted) if (!holds(await refuses(session, command))) return probes
     const env = { PATH: '/nonexistent', LC_ALL: 'C.UTF-8', LD_PRELOAD: '/nonexistent', STEWARD: '1' }
-    holds(await sameDispatcher(session, 'environment', env))
+    holds(await sameDispatcher(session, 'environment', { digests, env }))
   } finally {
     session.close()
   }
@@ -116,10 +119,19 @@ export async function verifySshAccess(target: SshTarget): Promise<ChannelProbe[]
   return probes
 }
 
-/** Checks that the file on the node is identical to this server's. */
-async function sameDispatcher(session: SshSession, what: string, env: Record<string, string>): Promise<ChannelProbe> {
+/** Checks that the file on the node has one of these checksums. */
+async function sameDispatcher(
+  session: SshSession,
+  what: string,
+  { digests, env }: { digests: readonly string[]; env: Record<string, string> },
+): Promise<ChannelProbe> {
   const { status, output } = await session.exec(line({ name: 'dispatcher-digest' }), { env })
-  return { what, expects: 'works', ok: status === 0 && output.startsWith(dispatcherDigest), words: shown(output) }
+  return {
+    what,
+    expects: 'works',
+    ok: status === 0 && digests.some((digest) => output.startsWith(digest)),
+    words: shown(output),
+  }
 }
 
 /** The exit statuses for refused, not found and timed out. */

@@ -61,7 +61,7 @@ export function NodeSshAccess({ cluster, node, commands }: Omit<StepProps, 'isNo
             {t(`channel:say-${variant}`)}
           </h3>
           <Proven at={node.provenAt} />
-          {(variant === 'host-key-changed' || variant === 'not-proven' || variant === 'outdated') && (
+          {(variant === 'host-key-changed' || variant === 'not-proven') && (
             <p className="text-sm text-ink-2">{t('channel:noneSent')}</p>
           )}
         </div>
