@@ -9,7 +9,7 @@ import { toPython } from './python.ts'
 import { toShell } from './shell.ts'
 import { toTerraform } from './terraform.ts'
 
-export { toStewardScript } from './through-steward.ts'
+export { toStewardScript } from './through-steward/export.ts'
 
 const forms: Readonly<Record<ExportForm, (plan: ExportInput) => ExportResult>> = {
   shell: toShell,

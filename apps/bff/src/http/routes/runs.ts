@@ -136,11 +136,15 @@ export function runHandlers({
       const { exportPlan, toStewardScript } = await import('@steward/runbooks/export')
       // A list of PVE calls would roll back every time.
       const hasBranches = steps.some(({ conditional }) => conditional)
-      if (hasBranches && form === 'curl') return { form, ...toStewardScript(params.cluster, plan) }
+      if (hasBranches && form !== 'shell') return { form, ...toStewardScript(form, params.cluster, plan) }
       if (hasBranches)
-        throw new AppError('bad-input', 'This change decides as it goes, so it can only be exported for curl.', {
-          reason: { key: 'export-conditional' },
-        })
+        throw new AppError(
+          'bad-input',
+          'This change decides as it goes, which a list of commands cannot. Export it for curl, Python or Ansible.',
+          {
+            reason: { key: 'export-conditional' },
+          },
+        )
       const api = actor.cluster.api(actor.auth)
       const concerned = [
         ...vmsClonedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })),

@@ -9,7 +9,7 @@ import { Button, CodeBlock } from '../../ui/index.ts'
 const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']
 
 /** Exports the plan as a script or playbook, to read, keep or run elsewhere. */
-export function ExportSection({ runRequest, hasBranches = false }: { runRequest: RunRequest; hasBranches?: boolean }) {
+export function ExportSection({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
   const cluster = useClusterId()
   const [asked, setAsked] = useState<ExportForm | null>(null)
@@ -21,22 +21,20 @@ export function ExportSection({ runRequest, hasBranches = false }: { runRequest:
   return (
     <div className="grid content-start gap-4">
       <div className="flex flex-wrap items-center gap-2 max-sm:gap-4">
-        {forms
-          .filter((form) => !hasBranches || form === 'curl')
-          .map((form) => (
-            <Button
-              key={form}
-              size="small"
-              busy={submit.busy && asked === form}
-              aria-pressed={reply?.form === form}
-              onClick={() => {
-                setAsked(form)
-                submit.run(form)
-              }}
-            >
-              {t(`run:form-${form}`)}
-            </Button>
-          ))}
+        {forms.map((form) => (
+          <Button
+            key={form}
+            size="small"
+            busy={submit.busy && asked === form}
+            aria-pressed={reply?.form === form}
+            onClick={() => {
+              setAsked(form)
+              submit.run(form)
+            }}
+          >
+            {t(`run:form-${form}`)}
+          </Button>
+        ))}
       </div>
       <FormError error={submit.error} />
       {reply && <Exported reply={reply} />}

@@ -152,7 +152,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
       {!showsValues && steps}
       {plan.steps.length > 0 && (
         <Section label={t('run:exportTitle')}>
-          <ExportSection runRequest={runRequest} hasBranches={plan.steps.some(({ conditional }) => conditional)} />
+          <ExportSection runRequest={runRequest} />
         </Section>
       )}
     </>

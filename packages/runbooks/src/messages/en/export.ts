@@ -24,10 +24,12 @@ export const exported = {
     'Install proxmoxer and requests. Set PVE_URL and PVE_TOKEN, and PVE_CA to a copy of /etc/pve/pve-root-ca.pem from any node.',
   'export.ansible-collection':
     'Requires the collection community.proxmox, ansible-core 2.17 and proxmoxer 2.3 or newer, and requests. A second run changes nothing.',
+  'export.through-steward':
+    'This change decides as it goes, so the script starts it in Steward and waits for the result',
+  'export.steward-token': 'Set STEWARD_URL and PVE_TOKEN',
+  'export.needs-jq': 'The script needs curl and jq',
+  'export.needs-ssh':
+    'Set STEWARD_URL and PVE_PASSWORD: the script signs in as root@pam, because API tokens cannot use SSH access. With a second factor, use a schedule instead.',
   'export.terraform-part':
     'Add these attributes to the resource that describes the VM. Applied alone, they may reset its other settings: run “terraform plan” first.',
-  'export.through-steward':
-    'This change decides as it goes, so the script starts it in Steward and waits for the result. The script needs curl and jq.',
-  'export.needs-ssh':
-    'Containers and nodes are updated over SSH access, which the API token of a script cannot use. Use a schedule instead.',
 } as const

@@ -23,9 +23,11 @@ export const exported = translationOf<typeof english>()({
     '请安装 proxmoxer 和 requests，设置 PVE_URL 和 PVE_TOKEN，并将 PVE_CA 设为任一节点上 /etc/pve/pve-root-ca.pem 的副本。',
   'export.ansible-collection':
     '需要 community.proxmox 集合、ansible-core 2.17 和 proxmoxer 2.3（或更高版本）以及 requests。再次运行不会产生更改。',
+  'export.through-steward': '此操作会根据执行情况作出决定，因此脚本会在 Steward 中启动它并等待结果',
+  'export.steward-token': '请设置 STEWARD_URL 和 PVE_TOKEN',
+  'export.needs-jq': '脚本需要 curl 和 jq',
+  'export.needs-ssh':
+    '请设置 STEWARD_URL 和 PVE_PASSWORD：API 令牌无法使用 SSH 访问，因此脚本以 root@pam 登录。如果启用了双因素认证，请改用计划任务。',
   'export.terraform-part':
     '请将这些属性添加到描述该虚拟机的资源中。单独应用可能会重置其他设置，请先运行 “terraform plan”。',
-  'export.through-steward':
-    '此操作会根据执行情况作出决定，因此脚本会在 Steward 中启动它并等待结果。脚本需要 curl 和 jq。',
-  'export.needs-ssh': '容器和节点通过 SSH 访问更新，而脚本的 API 令牌无法使用 SSH 访问。请改用计划任务。',
 })

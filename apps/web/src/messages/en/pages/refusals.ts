@@ -53,7 +53,8 @@ export const refusals = {
   'container-updates-root-only': 'Only root@pam can set up updates in containers',
   'vm-updates-forbidden': 'You need the permission to run commands in VM {{vmid}}',
   'update-setting-forbidden': 'This setting needs {{privilege}} on {{path}}',
-  'export-conditional': 'This change decides as it goes, so it can only be exported for curl',
+  'export-conditional':
+    'This change decides as it goes, which a list of commands cannot. Export it for curl, Python or Ansible.',
   'schedule-root-only': 'Only root@pam can edit or resume a schedule that uses SSH access',
   'schedule-time-zone': '{{name}} is not a time zone. Use a name such as Europe/Berlin.',
   'schedule-token': 'The API token could not be created: {{words}}',

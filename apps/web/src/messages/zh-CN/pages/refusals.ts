@@ -50,7 +50,7 @@ export const refusals = {
   'container-updates-root-only': '只有 root@pam 能设置容器更新',
   'vm-updates-forbidden': '你需要在虚拟机 {{vmid}} 中运行命令的权限',
   'update-setting-forbidden': '此设置需要 {{path}} 上的 {{privilege}} 权限',
-  'export-conditional': '此操作会根据执行情况作出决定，因此只能导出为 curl 脚本',
+  'export-conditional': '此操作会根据执行情况作出决定，命令列表无法做到。请导出为 curl、Python 或 Ansible。',
   'schedule-root-only': '只有 root@pam 能编辑或恢复使用 SSH 访问的计划任务',
   'schedule-time-zone': '{{name}} 不是时区。请使用 Asia/Shanghai 这样的名称。',
   'schedule-token': '无法创建 API 令牌：{{words}}',
