@@ -127,6 +127,7 @@ export async function createServices(deps: AppDeps) {
     ...deps,
     note,
     unpairDevices: () => devices.unpairAll(),
+    renumberSchedules: () => runs.renumberSchedules(),
     clusters: () => registry.all(),
   })
   const channel = createSshAccessService({
@@ -144,6 +145,7 @@ export async function createServices(deps: AppDeps) {
     pveMessages: notifications.pveMessages,
     registry: () => registry,
     boardTokens: () => boardTokens,
+    checkRollback: () => ownData.checkRollback(),
   })
   const freezes = freezeStore(database)
   const identities = guestIdentityStore(database)

@@ -59,6 +59,8 @@ type Deps = {
   /** The registry is passed as a function, because it is created after the runs. */
   registry: () => ClusterRegistry
   boardTokens: () => BoardTokens
+  /** Looks for a rollback of Steward's own guest. Returns false while it is too early to tell. */
+  checkRollback: () => Promise<boolean>
 }
 
 /** Creates the services that plan, start, schedule and follow changes. */
@@ -148,7 +150,13 @@ export async function createRuns(deps: Deps) {
     executor,
     store: scheduleStore(database),
     runs: store,
-    check: (schedule) => (isRecurring(schedule) ? checkRecurring(schedule) : checkOnce(schedule)),
+    async check(schedule) {
+      if (!isRecurring(schedule)) return checkOnce(schedule)
+      const decision = await checkRecurring(schedule)
+      // After a rollback a schedule is overdue at once, and must not fire before it has been renumbered.
+      const createsRun = decision.kind === 'start' || decision.kind === 'fail'
+      return createsRun && !(await deps.checkRollback()) ? { kind: 'wait', reason: 'pve' } : decision
+    },
     onChange(record) {
       findCluster(record.cluster)?.publishRun(record)
       checkScheduleProblems()
@@ -207,6 +215,7 @@ export async function createRuns(deps: Deps) {
     scheduleProblems,
     schedules,
     scheduleMonitor: monitor,
+    renumberSchedules: () => scheduler.renumber(),
     restoreTests,
     guestUpdates,
     recheckGuests: createRecheck({

@@ -2,11 +2,12 @@ import os from 'node:os'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { cluster, openWorld, params } from '../../changes/runs/testing/world.ts'
+import { nowOf, resultFrom, saveHourly } from '../../changes/schedules/testing.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
 import { seenTasksSettingKey } from '../store/backup/rollback-record.ts'
 import { databasePath } from '../store/files.ts'
 
-test('after PVE has rolled back its guest, Steward says so until an administrator dismisses it', async () => {
+test('after PVE has rolled back its guest, Steward uses new run numbers, and says so until an administrator dismisses it', async () => {
   const mac = 'bc:24:11:5e:1f:02'
   const card = { mac, internal: false, address: '192.0.2.9', netmask: '', family: 'IPv4', cidr: null } as const
   const spy = vi.spyOn(os, 'networkInterfaces').mockReturnValue({ eth0: [card] })
@@ -29,9 +30,19 @@ test('after PVE has rolled back its guest, Steward says so until an administrato
   )
   sqlite.close()
   await post('', { vmid: 900, net0: `virtio=${mac},bridge=vmbr0`, memory: 512 })
+  const { id, next } = await saveHourly(world, {
+    kind: 'snapshot',
+    guests: { tag: 'none' },
+    keepCount: 1,
+    keepDays: null,
+  })
   await post('/900/snapshot', { snapname: 'before' })
   await post('/900/snapshot/before/rollback')
   await post('/900/status/start')
+  // As after a real rollback, the schedule is due before Steward has noticed anything.
+  const dueAt = nowOf(world)
+  await world.root.call('decideRun', { params: { cluster, run: String(next?.run) }, body: { what: 'start-now' } })
+  expect((await resultFrom(world, id, dueAt)).run).toBeGreaterThan(1000)
 
   await later(async () => {
     const { rows } = await world.root.call('listFindings', { params })

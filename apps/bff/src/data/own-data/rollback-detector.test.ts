@@ -36,6 +36,7 @@ async function start(dataDir: string, at: number) {
     database,
     note,
     unpairDevices: () => devices.unpairAll(),
+    renumberSchedules: async () => {},
   })
   async function pair(name: string) {
     const { device, key } = await devices.open(undefined, '192.0.2.1')

@@ -35,10 +35,11 @@ type Deps = {
   note: SettingsAuditor
   /** Unpairs all board devices and returns their names. */
   unpairDevices: () => Promise<string[]>
+  renumberSchedules: () => Promise<void>
 }
 
 const shownSec = 7 * 86_400
-const taskTypes = new Set(['qmrollback', 'vzrollback', 'qmrestore', 'vzrestore'])
+export const rollbackTaskTypes: ReadonlySet<string> = new Set(['qmrollback', 'vzrollback', 'qmrestore', 'vzrestore'])
 
 /**
  * Removes the currently paired devices from a rollback notice. A rollback unpairs all devices, so these have been
@@ -56,6 +57,7 @@ export async function createRollbackDetector({
   database,
   note,
   unpairDevices,
+  renumberSchedules,
 }: Deps): Promise<RollbackDetector> {
   const stored = jsonSetting<DataRollback>(database, rollbackSettingKey)
   let last = await stored.read()
@@ -67,6 +69,7 @@ export async function createRollbackDetector({
   async function record(rollback: DataRollback) {
     last = rollback
     skipRunIds(sqliteConnectionOf(database))
+    await renumberSchedules()
     await stored.save(rollback)
     log.warn({ cause: rollback.cause, to: rollback.to }, 'the data was rolled back to an earlier time')
     await note('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))
@@ -98,7 +101,7 @@ export async function createRollbackDetector({
       // PVE's timestamps are only compared with each other, so Steward's clock does not matter.
       const seen = jsonSetting<number>(database, seenTasksSettingKey(cluster.id))
       const seenAt = await seen.read()
-      const tasks = cluster.tasks.filter(({ type }) => taskTypes.has(type))
+      const tasks = cluster.tasks.filter(({ type }) => rollbackTaskTypes.has(type))
       if (seenAt === null) return seen.save(Math.max(0, ...tasks.map((task) => task.startedAt)))
       const own = tasks.filter(
         (task) =>

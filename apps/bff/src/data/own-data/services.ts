@@ -1,5 +1,6 @@
 import type { OwnData, OwnDataNotices } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
+import PQueue from 'p-queue'
 import { findOwnLocation } from '../../changes/runs/reader/own-location.ts'
 import type { Config } from '../../config.ts'
 import { installationOf, restoreCommandLine } from '../../installation.ts'
@@ -17,7 +18,7 @@ import type { SettingsAuditor } from '../store/tables/settings-auditor.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
-import { createRollbackDetector, withoutPairedDevices } from './rollback-detector.ts'
+import { createRollbackDetector, rollbackTaskTypes, withoutPairedDevices } from './rollback-detector.ts'
 
 type Deps = {
   config: Config
@@ -27,9 +28,13 @@ type Deps = {
   seal: SecretCipher
   note: SettingsAuditor
   unpairDevices: () => Promise<string[]>
+  renumberSchedules: () => Promise<void>
   /** A function, because the cluster registry is created after this service. */
   clusters: () => readonly Cluster[]
 }
+
+/** How long after its start Steward waits for the readings that would show a rollback. */
+const firstReadingsMs = 120_000
 
 /**
  * Creates the services that protect Steward's own data: disk monitoring, backups, and detection of rollbacks and lost
@@ -55,20 +60,36 @@ export async function createOwnDataServices(deps: Deps) {
     return null
   }
 
-  async function checkTasks(cluster: Cluster) {
+  /** Returns whether all that would show a rollback has been read. */
+  async function checkTasks(cluster: Cluster): Promise<boolean> {
     const poller = cluster.sharedPoller()
-    if (!poller?.status().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
-    await rollbacks.checkTasks({
-      id: cluster.record.id,
-      tasks: [...poller.clusterState().tasks.values()],
-      ownVmid: findOwnLocation(poller).vmid,
-    })
+    if (!poller) return true
+    if (!poller.status().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return false
+    const state = poller.clusterState()
+    const tasks = [...state.tasks.values()]
+    // Steward recognises its own guest by the configuration.
+    const isUnread = (id: string) =>
+      state.guests.get(id)?.state === 'running' && !poller.gathered().inputs.guestConfigs.read.has(id)
+    const isComplete = !tasks.some(({ type, subject }) => rollbackTaskTypes.has(type) && isUnread(subject ?? ''))
+    await rollbacks.checkTasks({ id: cluster.record.id, tasks, ownVmid: findOwnLocation(poller).vmid })
+    return isComplete
   }
+
+  const startedMs = clock.monotonic()
+  /** Two checks at once would record the same rollback twice. */
+  const rollbackChecks = new PQueue({ concurrency: 1 })
+  const checkRollback = (): Promise<boolean> =>
+    rollbackChecks.add(async () => {
+      let isComplete = true
+      for (const cluster of clusters()) isComplete = (await checkTasks(cluster)) && isComplete
+      return isComplete || clock.monotonic() - startedMs > firstReadingsMs
+    })
 
   return {
     disk,
     nightly,
     rollbacks,
+    checkRollback,
     async read(): Promise<OwnData> {
       const status = await nightly.read()
       const { kind } = installationOf(false, config)
@@ -109,7 +130,7 @@ export async function createOwnDataServices(deps: Deps) {
       await disk.check()
       isDiskFull = disk.isFull()
       if (isDiskFull) return
-      for (const cluster of clusters()) await checkTasks(cluster)
+      await checkRollback()
       // A secret that is removed on purpose later must not count as lost again.
       if ((await lostSetting.read()) !== null && missingSecrets().length === 0) await lostSetting.save(null)
     },

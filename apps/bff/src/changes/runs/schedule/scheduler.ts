@@ -29,6 +29,8 @@ export type Scheduler = {
   skip(schedule: Schedule, skip: SkipReason): Promise<boolean>
   /** Removes a recurring schedule. The id of its next run is never used. */
   remove(schedule: Schedule): Promise<boolean>
+  /** Gives the next run of each recurring schedule a new id, because lost data may have used the reserved one. */
+  renumber(): Promise<void>
   /** Starts a check of every waiting schedule. */
   wake(): void
   forget(cluster: string): Promise<void>
@@ -204,6 +206,11 @@ export async function createScheduler({
         await store.remove(schedule.id)
         schedules.delete(schedule.id)
         onChange(previewRunOf(schedule).record)
+      }),
+    renumber: () =>
+      writes.add(async () => {
+        for (const schedule of scheduler.all().filter(isRecurring))
+          await update({ ...schedule, run: await runs.reserveId() }, {})
       }),
     wake() {
       if (isStopped) return
