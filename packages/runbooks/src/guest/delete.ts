@@ -6,7 +6,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
-import { findStrayDisks } from '../restore-test/stray-disks.ts'
+import { findStrayDisks, noStrayDisks, type StrayDisks } from '../restore-test/stray-disks.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
@@ -22,14 +22,14 @@ const Input = z.object({
   /** Only deletes the guest if it is incomplete, because a complete guest may have that VMID by now. */
   halfMade: z.literal(true).optional(),
 })
-type Readings = LockReadings & {
-  protectedNow: boolean
-  tasks: readonly LiveTask[]
-  doomed: GuestFingerprint | null
-  /** Linked clones that depend on this template's disks. */
-  neededBy: readonly string[]
-  strayDisks: readonly string[]
-}
+type Readings = LockReadings &
+  StrayDisks & {
+    protectedNow: boolean
+    tasks: readonly LiveTask[]
+    doomed: GuestFingerprint | null
+    /** Linked clones that depend on this template's disks. */
+    neededBy: readonly string[]
+  }
 
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
@@ -39,7 +39,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   async read({ vmid }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings
-    if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [], strayDisks: [] }
+    if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [], ...noStrayDisks }
     const config = await pve.guest.config(guest)
     const { values } = config
     const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
@@ -49,11 +49,11 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
       doomed: guestFingerprint(config),
       protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
-      strayDisks: await findStrayDisks(guest, values, pve),
+      ...(await findStrayDisks(guest, values, pve)),
       neededBy: guest.template ? await findLinkedClones(guest, storages, pve) : [],
     }
   },
-  stored: upgradeWithDefaults(3, { ...lockReadingDefaults, doomed: null, strayDisks: [] }),
+  stored: upgradeWithDefaults(4, { ...lockReadingDefaults, doomed: null, ...noStrayDisks }),
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
   checks: (input, readings) => [
     guestExistsCheck(readings),
@@ -79,7 +79,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
 })
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
-  const { protectedNow, tasks, neededBy, strayDisks } = readings
+  const { protectedNow, tasks, neededBy, strayDisks, uncertainDisks } = readings
   return [
     guest.status === 'stopped' ? ok('off', say('delete.off')) : block('off', say('delete.runs')),
     ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
@@ -87,6 +87,9 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
     ...lockChecks(readings, guest),
     ...(strayDisks.length > 0
       ? [warn('stray-disks', say('restore-test.stray-disks', { names: strayDisks.join(', ') }))]
+      : []),
+    ...(uncertainDisks.length > 0
+      ? [warn('uncertain-disks', say('restore-test.uncertain-disks', { names: uncertainDisks.join(', ') }))]
       : []),
     ...(guest.ha.managed ? [warn('ha', say('delete.ha'))] : []),
     ...(neededBy.length > 0

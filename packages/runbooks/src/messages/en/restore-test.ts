@@ -45,6 +45,8 @@ export const restoreTest = {
   'restore-test.unexplained': 'The restore failed for an unknown reason: {{words}}',
   'restore-test.old-token':
     'Before PVE 9.1, the token of restore tests needs one more permission. Create the token again.',
+  'restore-test.uncertain-disks':
+    'These disks stay, because they may belong to a test of another cluster: {{names}}. If no other cluster uses the storage, delete them on its page.',
   'restore-test.stray-disks': 'Also deletes the disks that the interrupted restore has left: {{names}}',
   'restore-test.not-restored': 'The restore failed for a reason outside the backup: {{words}}',
   'restore-test.storage-full': 'Storage {{storage}} has filled up during the test',

@@ -45,6 +45,8 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.no-key': '存储缺少加密该备份所用的密钥：{{words}}',
   'restore-test.unexplained': '还原失败，原因不明：{{words}}',
   'restore-test.old-token': '在 PVE 9.1 之前，还原测试的令牌还需要一项权限。请重新创建令牌。',
+  'restore-test.uncertain-disks':
+    '以下磁盘可能属于其他集群的测试，因此会保留：{{names}}。如果没有其他集群使用该存储，请在存储页面中删除它们。',
   'restore-test.stray-disks': '同时删除中断的还原所遗留的磁盘：{{names}}',
   'restore-test.not-restored': '还原因备份以外的原因失败：{{words}}',
   'restore-test.storage-full': '存储 {{storage}} 在测试期间已写满',
