@@ -11,7 +11,7 @@ const gibibyte = 1024 ** 3
 /** Every disk has at least a header. */
 const leastBytes = 1024 ** 2
 /** A busy guest can overwrite this share of a storage within days, and guests on a full thin pool stop. */
-export const reservedShare = 0.15
+const reservedShare = 0.15
 const criticalPart = 0.05
 
 const dataRules = ['thin-pool-data-filling', 'storage-filling', 'zfs-pool-filling']

@@ -115,10 +115,10 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
       : ('vmids' in selector ? block : warn)('guests', say('schedule.no-guests')),
     ...(own ? [warn('own-guest', say('schedule.own-guest', { name: own.name ?? own.id }))] : []),
     ...('tag' in selector ? [ok('tag', say('schedule.by-tag'))] : []),
-    ...(action.kind === 'snapshot'
-      ? [...(await snapshotChecks(actor, guests)), ...(await spaceChecks(actor, guests, deps))]
+    ...(action.kind === 'snapshot' ? await snapshotChecks(actor, guests) : []),
+    ...(action.kind === 'snapshot' || action.kind === 'guest-updates'
+      ? await snapshotStorageChecks(actor, guests, deps.makePlan)
       : []),
-    ...(action.kind === 'guest-updates' ? snapshotStorageChecks(actor, guests) : []),
     ...(isGuestUpdateAction(action) ? guestUpdateChecks(actor, { action, guests }, deps.updateRecords) : []),
     ...(action.kind === 'restore-test'
       ? [(await isTestReady()) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck]
@@ -153,26 +153,6 @@ async function snapshotChecks({ cluster, auth, clusterView: { poller } }: Actor,
     ok('retention', say('schedule.retention')),
     ...(guests.some(isOnZfs) ? [warn('zfs', say('schedule.zfs'))] : []),
   ]
-}
-
-const mostPlanned = 5
-
-/** Warns of the storages that would stop the first run. One guest stands for all with the same node and storages. */
-async function spaceChecks(actor: Actor, guests: readonly GuestRow[], { makePlan }: PlanDeps): Promise<RunCheck[]> {
-  const configs = actor.clusterView.poller.gathered().inputs.guestConfigs.read
-  const placeOf = ({ id, node }: GuestRow) =>
-    [node, ...new Set(parseDisks(configs.get(id)?.value.values ?? {}).map(({ storage }) => storage))].join()
-  const samples = new Map(
-    guests.filter(({ state }) => state !== 'unknown').map((guest) => [placeOf(guest), guest.vmid]),
-  )
-  const found = new Map<string, RunCheck>()
-  for (const vmid of [...samples.values()].slice(0, mostPlanned)) {
-    const input = { vmid, series: 'plan', label: '0', keepCount: 1 }
-    const made = await makePlan(actor, { runbook: 'guest-snapshot-rotate', input }).catch(() => null)
-    for (const { id, says, problem } of made?.plan.checks.filter(isBlock) ?? [])
-      if (/^(?:room|metadata|problem)-/.test(id)) found.set(id, { ...warn(id, says), ...(problem && { problem }) })
-  }
-  return [...found.values()]
 }
 
 async function nodeUpdateChecks(actor: Actor, nodes: readonly string[], { channel }: PlanDeps): Promise<RunCheck[]> {

@@ -33,8 +33,6 @@ export const schedule = {
   'schedule.own-guest': '{{name}} is left out, because Steward runs in it',
   'schedule.no-snapshots': 'PVE cannot take snapshots of {{names}}, for example because of a bind mount or a raw disk',
   'schedule.retention': 'Only this schedule’s own snapshots expire, and only after the new one exists',
-  'schedule.low-space':
-    'Storage {{storage}} has only {{free}} % free. Its guests get no snapshot while it has less than {{least}} %.',
   'schedule.zfs': 'On ZFS, you can only roll back to a snapshot after deleting all newer ones',
   'schedule.in-turn': 'Each time tests one guest: the one whose last test is oldest',
   'schedule.root-only': 'Node updates use SSH access, so only root@pam can schedule them',

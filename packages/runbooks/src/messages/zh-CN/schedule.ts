@@ -35,7 +35,6 @@ export const schedule = translationOf<typeof english>()({
   'schedule.own-guest': '已排除 {{name}}，因为 Steward 运行在其中',
   'schedule.no-snapshots': 'PVE 无法为 {{names}} 创建快照，例如因为绑定挂载或 raw 磁盘',
   'schedule.retention': '只有此计划任务自己的快照会过期，且仅在新快照创建之后',
-  'schedule.low-space': '存储 {{storage}} 仅剩 {{free}} % 空间。低于 {{least}} % 时，不会为其上的客户机创建快照。',
   'schedule.zfs': '在 ZFS 上，必须先删除所有较新的快照，才能回滚到某个快照',
   'schedule.in-turn': '每次测试一台客户机：上次测试时间最早的那台',
   'schedule.root-only': '节点更新使用 SSH 访问，因此只有 root@pam 能创建此计划任务',
