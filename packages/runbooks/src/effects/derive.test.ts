@@ -6,8 +6,11 @@ import type { ProblemNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { expectBlock } from '../testing/assertions.ts'
+import { managed, stopped } from '../testing/samples.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
 import { planIn } from '../testing/tables.ts'
+import { checkEffects } from './check.ts'
+import { readOtherEffects } from './derive.ts'
 import { withSafetyChecks } from './guards.ts'
 
 const says = say('delete.step')
@@ -49,6 +52,35 @@ test.each<[string, Step, Situation, Parameters<typeof expectBlock>[1]]>([
   ['restarts corosync on a node that is cut off', stepOf(restart), { ...ha, beech: { online: false } }, null],
 ])('a step that %s gets the checks of its call', async (_, step, situation, key) => {
   expectBlock((await planOf(step, situation)).checks, key)
+})
+
+const sid = 'vm:101'
+const addToHa = pveAct('POST /cluster/ha/resources', {}, { parameters: { sid } })
+const request = (state: 'started' | 'stopped') =>
+  pveAct('PUT /cluster/ha/resources/{sid}', { sid }, { parameters: { state } })
+
+test.each<[string, Act, Situation, string[]]>([
+  ['adds a stopped guest', addToHa, { guest: stopped }, ['power.no-volume']],
+  ['adds a running guest', addToHa, {}, []],
+  ['starts a guest', request('started'), { guest: stopped }, ['power.no-volume']],
+  ['starts a guest after an error', request('started'), { guest: managed('error') }, ['power.no-volume']],
+  [
+    'starts a guest with a hidden disk',
+    request('started'),
+    { guest: stopped, 'storage.findVolume': 'hidden' },
+    ['power.item-unchecked'],
+  ],
+  [
+    'starts a guest of an offline node',
+    request('started'),
+    { alder: { online: false }, 'guest.filed': guest as never },
+    ['power.start-unchecked'],
+  ],
+  ['keeps a guest off', request('stopped'), { guest: stopped }, []],
+])('an HA call that %s only warns about the start', async (_, act, situation, keys) => {
+  const pve = readerFor({ 'storage.findVolume': 'missing', ...situation })
+  const { checks } = await checkEffects(await readOtherEffects(act, [], pve), pve)
+  expect(checks).toMatchObject(keys.map((key) => ({ level: 'warning', says: { key } })))
 })
 
 test('an undo gets the checks of its call', async () => {

@@ -22,6 +22,16 @@ const lacksStorage = (effect: Effect): boolean => effect.kind === 'takes-space' 
 export const otherEffectsOf = (act: Act | null, details: readonly Effect[]): Effect[] =>
   without(details, consequencesOf(act).effects).filter((effect) => !lacksStorage(effect))
 
+const isHaRequest = (effect: Effect): boolean => effect.kind === 'starts-guest' && effect.isHaRequest === true
+
+/** A call for an HA resource names no node, and leaves a running guest alone unless it has to clear an error. */
+async function readHaEffects(act: Act | null, vmid: number, pve: PveReader): Promise<Effect[]> {
+  const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const filed = offline.length === 0 ? null : await pve.guest.filed(vmid)
+  const guest = offline.some(({ name }) => name === filed?.node) ? null : await pve.guest.find(vmid)
+  return guest?.status === 'running' && guest.ha.state !== 'error' ? [] : consequencesOf(act, guest).effects
+}
+
 /** The same, with the state and the storages of the guest, which the safety checks need. */
 export async function readOtherEffects(act: Act | null, details: readonly Effect[], own: PveReader): Promise<Effect[]> {
   const named = consequencesOf(act)
@@ -29,6 +39,7 @@ export async function readOtherEffects(act: Act | null, details: readonly Effect
   if (!named.guest || !needsGuest) return otherEffectsOf(act, details)
   const target = callTargetOf(act)
   const pve = target && 'cluster' in target ? await own.at(target) : own
+  if (named.effects.some(isHaRequest)) return readHaEffects(act, named.guest.vmid, pve)
   const found = await pve.guest.find(named.guest.vmid)
   // An earlier step may still have to create the guest, or to bring it to this node.
   const guest = found?.node === named.guest.node ? found : null

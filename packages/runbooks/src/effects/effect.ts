@@ -34,6 +34,8 @@ export type StartsGuest = {
   config?: 'present' | { snapshot: string } | { values: ConfigValues }
   /** The rest of the run is useful even if the start fails, so obstacles only warn. */
   optional?: true
+  /** The call sets the state of an HA resource, which is also the way out of its error state. */
+  isHaRequest?: true
 }
 
 export type TakesSnapshot = {

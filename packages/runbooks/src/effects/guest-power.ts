@@ -21,7 +21,12 @@ export const checkGuestStop = ({ guest }: StopsGuest): EffectResult => ({ checks
 export async function checkGuestStart(effect: StartsGuest, context: SafetyContext): Promise<EffectResult> {
   const { pve } = context
   const { guest, node, config, optional } = effect
-  const ha = guest ? haChecks(guest) : []
+  if (effect.isHaRequest && !guest)
+    return {
+      checks: [{ ...warn('start', say('power.start-unchecked')), unchecked: true }],
+      replaces: ['ha-service-error', 'vcpus-over-node', ...readAgain],
+    }
+  const ha = guest && !effect.isHaRequest ? haChecks(guest) : []
   if (config === undefined) return { checks: ha, replaces: ['ha-service-error'] }
   const values = await configOf(effect, pve)
   const known = values ?? (guest && (await pve.safety.config(guest))) ?? {}

@@ -7,6 +7,7 @@ import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { uncheckedJobChecks } from '../storage/config/users.ts'
 import { settingsLists, type SettingsList } from './lists.ts'
 import { shorterRetention } from './retention.ts'
 import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './revert-input.ts'
@@ -74,7 +75,7 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
       ...(unrecorded.length > 0 && { unrecorded }),
       ...(!isUsable && { unusable: storage }),
       ...(shorter !== undefined && { shorter }),
-      ...(excluded && storageUserKinds.some((users) => excluded[users]?.length) && { excluded }),
+      ...(excluded && Object.values(excluded).some((users) => users.length > 0) && { excluded }),
     }
   },
   title: (input) =>
@@ -193,6 +194,7 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
     // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
     ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
     ...(newId === undefined ? [] : [warn('id', say('put-back.new-id', { id, newId }))]),
+    ...uncheckedJobChecks(excluded?.uncheckedJobs),
     ...storageUserKinds.flatMap((users) =>
       excluded?.[users]?.length
         ? [warn(users, say(`put-back.${users}-excluded`, { id, names: excluded[users].join(', ') }))]

@@ -7,7 +7,13 @@ import { findJobsWritingTo } from '../storage/config/users.ts'
  * Names of the guests, and IDs of the jobs and storages, that use a storage now and could not with its former
  * settings. Earlier releases stored only the first two.
  */
-export type ExcludedStorageUsers = { guests: string[]; jobs: string[]; storages?: string[]; replications?: string[] }
+export type ExcludedStorageUsers = {
+  guests: string[]
+  jobs: string[]
+  storages?: string[]
+  replications?: string[]
+  uncheckedJobs?: string[]
+}
 export const storageUserKinds = ['storages', 'guests', 'jobs', 'replications'] as const
 
 const isOn = (settings: StoredSettings, node: string): boolean =>
@@ -52,9 +58,11 @@ export async function findExcludedStorageUsers(
     }
   }
   const jobs = await findJobsWritingTo((node) => lostOn(node, 'backup'), pve)
+  const uncheckedJobs = jobs.unchecked.filter(({ enabled }) => enabled).map(({ id }) => id)
   return {
     guests,
-    jobs: jobs.filter(({ enabled }) => enabled).map(({ id }) => id),
+    ...(uncheckedJobs.length > 0 && { uncheckedJobs }),
+    jobs: jobs.writing.filter(({ enabled }) => enabled).map(({ id }) => id),
     storages: [...new Set(nodes.flatMap(({ name }) => dependentsLostOn(name)))],
     replications,
   }

@@ -14,6 +14,22 @@ export const stops =
 export const starts: Effects = ({ node, guest }) => [
   { kind: 'starts-guest', node, guest, ...(guest && { config: 'present' as const }) },
 ]
+/** `enabled` is an alias of `started`. HA may choose another node, so obstacles on this one only warn. */
+export const startsByHa =
+  (defaultState?: string): Effects =>
+  ({ node, guest, values: { state = defaultState } }) =>
+    state === 'started' || state === 'enabled'
+      ? [
+          {
+            kind: 'starts-guest',
+            node: guest?.node ?? node,
+            guest,
+            config: 'present',
+            optional: true,
+            isHaRequest: true,
+          },
+        ]
+      : []
 /** The guest goes on with a configuration that cannot be read now: that of its process, a snapshot or a backup. */
 export const resumes: Effects = ({ node, guest }) => [{ kind: 'starts-guest', node, guest }]
 export const suspends: Effects = (write) => stops(isPveTrue(write.values['todisk']) ? undefined : 'paused')(write)

@@ -42,7 +42,12 @@ function match(act: Act | null): Match | null {
 }
 
 /** A call names only the VMID and the place. The rest is assumed until the guest has been read. */
-function namedGuest({ vmid = '', kind, node = '' }: Write['values']): EffectGuest | null {
+function namedGuest({
+  sid = '',
+  vmid = sid.replace(/^\w+:/, ''),
+  kind,
+  node = '',
+}: Write['values']): EffectGuest | null {
   if (!/^\d+$/.test(vmid)) return null
   const ha = { managed: false, state: null }
   return { vmid: Number(vmid), kind: kind === 'lxc' ? kind : 'qemu', node, name: vmid, status: 'running', ha }

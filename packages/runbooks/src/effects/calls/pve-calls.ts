@@ -21,6 +21,7 @@ import {
   ifSet,
   stops,
   starts,
+  startsByHa,
   resumes,
   suspends,
   takesSnapshot,
@@ -49,11 +50,6 @@ const replication = withoutEffects('affects only the replica', changesJob, chang
 const storageEntry = withoutEffects('the data on the storage stays', changesStorage)
 const stagedNetwork = withoutEffects('nothing happens until the changes are applied', changesNode)
 const packageSources = withoutEffects('installs nothing', needsNode)
-const haResource = withoutEffects(
-  'HA decides what follows, and this is the way out of its error state',
-  changesGuestInId,
-  needsHa,
-)
 const haPlacement = withoutEffects('only takes a removed node off the list', needsHa)
 const notifications = withoutEffects('changes only where messages go')
 
@@ -143,9 +139,9 @@ export const callEffects = {
     changesCluster,
   ),
   'PUT /cluster/ceph/flags/{flag}': withoutEffects('stops no daemon', needsCluster),
-  'POST /cluster/ha/resources': haResource,
-  'PUT /cluster/ha/resources/{sid}': haResource,
-  'DELETE /cluster/ha/resources/{sid}': haResource,
+  'POST /cluster/ha/resources': withEffects([startsByHa('started')], changesGuestInId, needsHa),
+  'PUT /cluster/ha/resources/{sid}': withEffects([startsByHa()], changesGuestInId, needsHa),
+  'DELETE /cluster/ha/resources/{sid}': withoutEffects('the guest stays as it is', changesGuestInId, needsHa),
   'PUT /cluster/ha/rules/{rule}': haPlacement,
   'DELETE /cluster/ha/rules/{rule}': haPlacement,
   'PUT /cluster/ha/groups/{group}': haPlacement,

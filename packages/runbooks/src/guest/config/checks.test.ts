@@ -71,5 +71,6 @@ testWarnings('guest-config', request({ memory: 8192 }), [
 ])
 
 testWarnings('guest-put-back', request({ lines: { ide2: 'local:iso/a.iso,media=cdrom' } }), [
+  ['the former image is hidden', { 'storage.findVolume': 'hidden' }, 'power.item-unchecked'],
   ['the former image cannot be checked', { 'storage.findVolume': null }, 'power.item-unchecked'],
 ])

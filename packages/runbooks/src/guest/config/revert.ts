@@ -154,7 +154,7 @@ async function missingVolumes(
     if (parseDisk(key, now[key] ?? '').volume === volume) continue
     const found = await pve.storage.findVolume({ node: guest.node, storage, volid: volume })
     if (found === 'missing' || found === 'no-storage') missing.push(key)
-    if (found === null) unchecked.push(volume)
+    if (found === null || found === 'hidden') unchecked.push(volume)
   }
   return { missing, unchecked }
 }

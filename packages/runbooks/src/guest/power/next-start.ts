@@ -56,7 +56,7 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
     // Images are deleted far more often than disks, and by other users.
     if (state === 'hidden' && role === 'cdrom')
       return { part: key, isSure: false, says: say('power.media-unseen', { volid }) }
-    if (state === null) return uncheckedDevice(key, volid, node)
+    if (state === null || state === 'hidden') return uncheckedDevice(key, volid, node)
     if (state !== 'missing') return null
     return {
       part: key,

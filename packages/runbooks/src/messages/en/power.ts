@@ -61,6 +61,7 @@ export const power = {
   'power.not-a-directory': '{{path}} ({{key}}) is not a directory on {{node}}',
   'power.not-a-device': '{{path}} ({{key}}) is not a device on {{node}}',
   'power.path-hangs': '{{path}} does not respond on {{node}}, so the start may hang. Check its mount.',
+  'power.start-unchecked': 'Could not check whether the guest can start on the node that HA chooses',
   'power.batch-unchecked': 'For this many guests, disks and devices are not checked before the start',
   'power.item-unchecked': 'Could not check whether {{item}} is available on {{node}}',
   'power.paths-unchecked':

@@ -122,6 +122,7 @@ export const storageConfig = {
   'storage-remove.local': 'PVE does not allow removing the storage “local”. Disable the storage instead.',
   'storage-remove.guests': 'These guests use {{storage}} and can no longer start: {{names}}',
   'storage-remove.no-guests': 'No guest uses {{storage}}',
+  'storage-config.jobs-unchecked': 'Could not check which storage these backup jobs take from vzdump.conf: {{names}}',
   'storage-remove.jobs': 'These backup jobs will fail: {{names}}',
   'storage-remove.no-jobs': 'No backup job writes to {{storage}}',
   'storage-remove.jobs-unread': 'Backup jobs could not be checked: Sys.Audit is missing',

@@ -58,6 +58,7 @@ export const power = translationOf<typeof english>()({
   'power.not-a-directory': '{{node}} 上的 {{path}}（{{key}}）不是目录',
   'power.not-a-device': '{{node}} 上的 {{path}}（{{key}}）不是设备',
   'power.path-hangs': '{{node}} 上的 {{path}} 没有响应，启动可能会卡住。请检查其挂载。',
+  'power.start-unchecked': '无法检查客户机能否在 HA 选择的节点上启动',
   'power.batch-unchecked': '客户机数量较多，启动前不检查磁盘和设备',
   'power.item-unchecked': '无法检查 {{item}} 在 {{node}} 上是否可用',
   'power.paths-unchecked':

@@ -118,6 +118,7 @@ export const storageConfig = translationOf<typeof english>()({
   'storage-remove.local': 'PVE 不允许删除存储“local”。请改为禁用。',
   'storage-remove.guests': '以下客户机使用 {{storage}}，将无法再启动：{{names}}',
   'storage-remove.no-guests': '没有客户机使用 {{storage}}',
+  'storage-config.jobs-unchecked': '无法检查以下备份作业从 vzdump.conf 中获取的存储：{{names}}',
   'storage-remove.jobs': '以下备份作业将会失败：{{names}}',
   'storage-remove.no-jobs': '没有备份作业写入 {{storage}}',
   'storage-remove.jobs-unread': '无法检查备份作业：缺少 Sys.Audit',

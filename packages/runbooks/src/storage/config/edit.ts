@@ -20,7 +20,7 @@ import {
   storageConfigPermissions,
   type NodeState,
 } from './node-checks.ts'
-import { listNames } from './users.ts'
+import { listNames, uncheckedJobChecks } from './users.ts'
 
 const periods = {
   keepLast: 'last',
@@ -204,6 +204,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...(listed.length > 0 ? nodeListChecks(nodes, listed) : []),
     ...(shorter === null ? [] : [warn('retention', say('storage-edit.keeps-less', { rules: shorter }))]),
     ...('options' in edits ? [warn('remount', say('storage-edit.remount'))] : []),
+    ...uncheckedJobChecks(excluded?.uncheckedJobs),
     ...storageUserKinds.flatMap((users) =>
       excluded?.[users]?.length
         ? [warn(users, say(`storage-edit.${users}-excluded`, { storage, names: listNames(excluded[users]) }))]

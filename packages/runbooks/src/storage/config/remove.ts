@@ -10,7 +10,7 @@ import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { nodeListOf, nodesServed, readNodeStates, storageConfigPermissions } from './node-checks.ts'
-import { listNames, readStorageUsers, type StorageUsers } from './users.ts'
+import { listNames, readStorageUsers, uncheckedJobChecks, type StorageUsers } from './users.ts'
 
 const Input = z.object({ storage: storageField() })
 type Readings = StorageUsers & {
@@ -33,11 +33,11 @@ export const storageRemove = defineRunbook<z.infer<typeof Input>, Readings>({
     return {
       quorate: await pve.cluster.quorate(),
       config,
-      ...(config ? await readStorageUsers(storage, pve) : { dependents: [], guests: [], jobs: [] }),
+      ...(config ? await readStorageUsers(storage, pve) : { dependents: [], guests: [], jobs: [], uncheckedJobs: [] }),
       backupOwners: config && (await readBackupOwners(config, pve)),
     }
   },
-  stored: upgradeWithDefaults(2, { dependents: [] }),
+  stored: upgradeWithDefaults(3, { dependents: [], uncheckedJobs: [] }),
   title: ({ storage }) => say('storage-remove.title', { storage }),
   checks: ({ storage }, readings) => checksOf(storage, readings),
   confirm: ({ storage }) => storage,
@@ -103,7 +103,7 @@ async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveRead
 }
 
 function checksOf(storage: string, readings: Readings): RunCheck[] {
-  const { config, dependents, guests, jobs, backupOwners } = readings
+  const { config, dependents, guests, backupOwners } = readings
   if (!config) return [block('storage', say('storage-config.missing', { storage }))]
   return [
     quorateCheck(readings),
@@ -118,14 +118,19 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
     guests.length > 0
       ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
       : ok('guests', say('storage-remove.no-guests', { storage })),
-    jobs === null
-      ? warn('jobs', say('storage-remove.jobs-unread'))
-      : jobs.length > 0
-        ? warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) }))
-        : ok('jobs', say('storage-remove.no-jobs', { storage })),
+    ...jobChecks(storage, readings),
     ...backupChecks(storage, backupOwners),
     ...(config.key ? [warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) }))] : []),
   ]
+}
+
+function jobChecks(storage: string, { jobs, uncheckedJobs }: StorageUsers): RunCheck[] {
+  if (jobs === null) return [warn('jobs', say('storage-remove.jobs-unread'))]
+  const warnings = [
+    ...(jobs.length > 0 ? [warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) }))] : []),
+    ...uncheckedJobChecks(uncheckedJobs),
+  ]
+  return warnings.length > 0 ? warnings : [ok('jobs', say('storage-remove.no-jobs', { storage }))]
 }
 
 function backupChecks(storage: string, owners: Readings['backupOwners']): RunCheck[] {

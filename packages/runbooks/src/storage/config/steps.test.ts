@@ -86,6 +86,7 @@ const jobWithDefaultStorage: Situation = {
   'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: null, schedule: null, all: true, vmids: [] }],
   'backup.defaults': { storage: 'vault' },
 }
+const unreadDefaults: Situation = { ...jobWithDefaultStorage, 'backup.defaults': null }
 const replicated: Situation = {
   ...configured({ type: 'zfspool', content: 'images' }),
   'guest.disks': [{ key: 'scsi0', volid: 'vault:vm-101-disk-0' } as never],
@@ -93,6 +94,7 @@ const replicated: Situation = {
 }
 testWarnings('storage-remove', existing, [
   ['another storage lies in it', withDependent, 'storage-remove.dependents'],
+  ['vzdump.conf cannot be read', unreadDefaults, 'storage-config.jobs-unchecked'],
   ['vzdump.conf sends a job there', jobWithDefaultStorage, 'storage-remove.jobs'],
 ])
 testWarnings('storage-edit', combine(existing, { input: { nodes: ['alder'] } }), [
@@ -101,6 +103,11 @@ testWarnings('storage-edit', combine(existing, { input: { nodes: ['alder'] } }),
     'vzdump.conf sends a job there',
     { ...configured({ content: 'backup' }), ...jobWithDefaultStorage },
     'storage-edit.jobs-excluded',
+  ],
+  [
+    'vzdump.conf cannot be read',
+    { ...configured({ content: 'backup' }), ...unreadDefaults },
+    'storage-config.jobs-unchecked',
   ],
   ['the target of a replication loses it', replicated, 'storage-edit.replications-excluded'],
 ])

@@ -1,5 +1,8 @@
+import type { RunCheck } from '@steward/contracts'
 import { dependentStoragesOf, type DependentStorage } from '@steward/verdicts'
+import { warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
 
 /** The guests and jobs include those of the dependent storages. */
 export type StorageUsers = {
@@ -7,6 +10,8 @@ export type StorageUsers = {
   guests: readonly string[]
   /** IDs of backup jobs; null if the user may not read them. */
   jobs: readonly string[] | null
+  /** Jobs whose storage could not be read. */
+  uncheckedJobs: readonly string[]
 }
 
 export async function readStorageUsers(storage: string, pve: PveReader): Promise<StorageUsers> {
@@ -14,30 +19,42 @@ export async function readStorageUsers(storage: string, pve: PveReader): Promise
   const affected = [storage, ...dependents.map(({ id }) => id)]
   const jobs = pve.may('/', 'Sys.Audit') ? await findJobsWritingTo(() => affected, pve) : null
   const guests = await Promise.all(affected.map((id) => pve.storage.guestsOn(id)))
-  return { dependents, guests: [...new Set(guests.flat())], jobs: jobs?.map(({ id }) => id) ?? null }
+  return {
+    dependents,
+    guests: [...new Set(guests.flat())],
+    jobs: jobs?.writing.map(({ id }) => id) ?? null,
+    uncheckedJobs: jobs?.unchecked.map(({ id }) => id) ?? [],
+  }
 }
 
 /** The backup jobs that write to one of these storages on some node. A job without a storage follows vzdump.conf. */
 export async function findJobsWritingTo(
   storagesOn: (node: string) => readonly string[],
   pve: PveReader,
-): Promise<{ id: string; enabled: boolean }[]> {
+): Promise<Record<'writing' | 'unchecked', { id: string; enabled: boolean }[]>> {
   const nodes = (await pve.cluster.nodes()).filter(({ name }) => storagesOn(name).length > 0)
   const jobs = (nodes.length > 0 ? await pve.cluster.backupJobs() : []).filter(({ settings }) => !settings?.['dumpdir'])
   const defaults = new Map<string, string | undefined>()
   if (jobs.some(({ storage }) => !storage))
     for (const { name: node, online } of nodes) {
       const options = online ? await pve.backup.defaults({ node }) : null
-      // Where the file cannot be read, PVE's own default is the most likely target.
-      if (!options?.['dumpdir']) defaults.set(node, options?.['storage'] ?? 'local')
+      if (options) defaults.set(node, options['storage'])
     }
-  return jobs.filter(({ storage, settings }) =>
-    nodes.some(
-      ({ name }) =>
-        (settings?.['node'] ?? name) === name && storagesOn(name).includes(storage ?? defaults.get(name) ?? ''),
-    ),
+  const nodesOf = ({ settings }: (typeof jobs)[number]) =>
+    nodes.map(({ name }) => name).filter((name) => (settings?.['node'] ?? name) === name)
+  const writing = jobs.filter((job) =>
+    nodesOf(job).some((node) => storagesOn(node).includes(job.storage ?? defaults.get(node) ?? '')),
   )
+  const unchecked = jobs.filter(
+    (job) => !job.storage && !writing.includes(job) && nodesOf(job).some((node) => !defaults.has(node)),
+  )
+  return { writing, unchecked }
 }
+
+export const uncheckedJobChecks = (jobs: readonly string[] = []): RunCheck[] =>
+  jobs.length === 0
+    ? []
+    : [{ ...warn('jobs-unchecked', say('storage-config.jobs-unchecked', { names: listNames(jobs) })), unchecked: true }]
 
 const mostNamed = 20
 
