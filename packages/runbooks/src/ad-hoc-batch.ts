@@ -6,7 +6,7 @@ import { say } from './say.ts'
 /** The input of a batch: each entry becomes a child run, with a limit for each node. */
 const BatchInput = z.object({
   runs: z
-    .array(z.object({ runbook: z.string().max(60), input: z.unknown() }))
+    .array(z.object({ runbook: z.string().max(60), input: z.unknown(), stage: z.number().int().min(0).optional() }))
     .min(1)
     .max(1000),
   /** How many child runs may run at a time on one node; the others wait. */
@@ -28,7 +28,11 @@ export const adHocBatch = defineRunbook<BatchInput, null>({
   steps: () => [],
   // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
   batch: ({ runs, perNode }) => ({
-    runs: runs.map((run) => ({ ...uncheckedRequest(run), ...(isTest(run) && { lanes: ['restore-test'] }) })),
+    runs: runs.map((run) => ({
+      ...uncheckedRequest(run),
+      ...(run.stage !== undefined && { stage: run.stage }),
+      ...(isTest(run) && { lanes: ['restore-test'] }),
+    })),
     atOnce: runs.every(isBackup) || runs.some(isTest) ? 1 : perNode,
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),

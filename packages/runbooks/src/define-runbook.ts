@@ -171,6 +171,8 @@ export type ChildRun = DeferredRunRequest & {
   lanes?: readonly string[]
   /** Starts only when all child runs before it have ended, whatever their result. */
   alone?: true
+  /** Starts only when all child runs of lower stages have ended, whatever their result. */
+  stage?: number
 }
 
 export type Batch = {

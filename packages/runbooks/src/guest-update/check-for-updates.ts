@@ -7,17 +7,26 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
 import { say } from '../say.ts'
 import { execPermissions, execPrivilege } from './access.ts'
+import { createCheckQueue } from './check-queue.ts'
 import { countUpdates, resolveIfRepaired } from './count.ts'
 
 export const GuestList = z.array(Vmid).min(1).max(1000)
-const Input = z.object({ vmids: GuestList })
+const Input = z.object({ vmids: GuestList, by: z.literal('schedule').optional() })
 type Readings = { guests: readonly Pick<GuestNow, 'vmid' | 'kind' | 'name'>[]; leftOut: readonly SkippedGuest[] }
+
+const hashOf = (vmids: readonly number[]): number => vmids.reduce((hash, vmid) => (hash * 1009 + vmid) % 2 ** 31, 0)
+
+/** Schedules for different guests run side by side. */
+export const subjectOfList = (
+  runbook: string,
+  { vmids, by }: { vmids: readonly number[]; by?: string | undefined },
+): { kind: 'bulk'; id: string } => ({ kind: 'bulk', id: by === 'schedule' ? `${runbook}-${hashOf(vmids)}` : runbook })
 
 /** Checks guests for updates, one after another. It installs nothing, and starts no guest. */
 export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-update-check',
   input: Input,
-  subject: () => ({ kind: 'bulk', id: 'guest-update-check' }),
+  subject: (input) => subjectOfList('guest-update-check', input),
   async read({ vmids }, pve) {
     const judged = await checkEachGuest(vmids, pve, async (vmid) => {
       const [guest, stored] = await Promise.all([pve.guest.find(vmid), pve.guestUpdate.stored(vmid)])
@@ -42,16 +51,22 @@ export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
     guests.length > 0 ? ok('guests', say('guest-update.check-only')) : block('guests', say('many.none-can')),
     ...skippedGuestChecks(leftOut),
   ],
-  steps: (_, { guests }) =>
-    guests.map(({ vmid, name }) => ({
+  steps({ by }, { guests }) {
+    const check = (vmid: number, pve: PveReader) =>
+      checkGuest(vmid, pve).catch((error: unknown) => whenOutOfReach(vmid, error, pve))
+    const waitingFor = createCheckQueue(
+      guests.map(({ vmid }) => vmid),
+      check,
+    )
+    return guests.map(({ vmid, name }) => ({
       id: String(vmid),
       title: say('guest-update.title-check', { count: 1, name }),
       act: null,
-      verify: (pve) => checkGuest(vmid, pve).catch((error: unknown) => whenOutOfReach(vmid, error, pve)),
-      waitSec: 0,
+      ...(by === 'schedule' ? waitingFor(vmid) : { verify: (pve: PveReader) => check(vmid, pve), waitSec: 0 }),
       optional: true,
       undo: 'nothing-to-undo',
-    })),
+    }))
+  },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [execPrivilege, (_, { guests }) => guests.flatMap(execPermissions)],
 })

@@ -37,6 +37,10 @@ const unsupportedKeys: ReadonlySet<string> = new Set(
 /** Whether an obstacle lies in the kind of system, so that checking again is pointless. */
 export const isUnsupported = ({ key }: TranslatableMessage): boolean => unsupportedKeys.has(key)
 
+/** The guest's own daily update holds the package manager's lock for a few minutes, and a backup the guest's. */
+export const isPassing = (obstacle: TranslatableMessage | null): boolean =>
+  obstacle?.key === 'guest-update.count-locked' || obstacle?.key === 'guest-update.waits-for-lock'
+
 /** Removals and a new release are only accepted by a user who has seen them in the guest's own plan. */
 export const needsReview = ({ removals, newRelease }: StoredCount): boolean =>
   removals.length > 0 || newRelease !== null

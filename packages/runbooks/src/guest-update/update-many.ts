@@ -6,7 +6,7 @@ import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
 import { say, type RunMessageKey } from '../say.ts'
-import { GuestList } from './check-for-updates.ts'
+import { GuestList, subjectOfList } from './check-for-updates.ts'
 import { compareUpdateOrder, estimateUpdate, updatesAtOnce, type QueuedGuest } from './order.ts'
 import { breakageKeys } from './report.ts'
 import { guestUpdate } from './update.ts'
@@ -18,19 +18,13 @@ type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
 
 const mostBroken = 2
 
-const hashOf = (vmids: readonly number[]): number => vmids.reduce((hash, vmid) => (hash * 1009 + vmid) % 2 ** 31, 0)
-
 const isAlone = ({ isCritical, isOwn }: QueuedGuest): boolean => isCritical || isOwn
 
 /** Updates several guests, a few at a time. Those that cannot be updated now are named and left out. */
 export const guestsUpdate = defineRunbook<Input, Readings>({
   id: 'guests-update',
   input: Input,
-  // Schedules for different guests run side by side.
-  subject: ({ vmids, by }) => ({
-    kind: 'bulk',
-    id: by === 'schedule' ? `guests-update-${hashOf(vmids)}` : 'guests-update',
-  }),
+  subject: (input) => subjectOfList('guests-update', input),
   async read({ vmids, by }, pve) {
     const judged = await checkEachGuest(vmids, pve, (vmid) => readGuest({ vmid, by }, pve))
     return {

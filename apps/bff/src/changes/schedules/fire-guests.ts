@@ -43,12 +43,16 @@ export async function fireForGuests(
       : say('schedule.broken-by-update', { names: joinNames(broken) })
   if (guests.length === 0)
     return mayWait && unknown.length > 0 ? { kind: 'wait' } : { kind: 'failed', says: skippedSays }
-  // No guest may overtake a busy one in the start order. Otherwise the run waits for each guest by itself.
   const isOrdered = action.kind !== 'snapshot' && guests.some((guest) => startOrderOf(guest, firing) !== null)
-  const holdsUpAll = (busy: readonly unknown[]) => mayWait && busy.length >= (isOrdered ? 1 : guests.length)
+  // While any guest is free, the run starts, and waits for each busy one by itself.
+  const holdsUpAll = (busy: readonly unknown[]) => mayWait && busy.length >= guests.length
   if (holdsUpAll(guests.filter(({ lock }) => lock !== null && lock !== 'suspended'))) return { kind: 'wait' }
 
-  const runs = guests.map(({ vmid }) => requestFor(vmid, action, firing))
+  const orders = [...new Set(guests.map((guest) => startOrderOf(guest, firing)))]
+  const runs = guests.map((guest) => ({
+    ...requestFor(guest.vmid, action, firing),
+    ...(isOrdered && { stage: orders.indexOf(startOrderOf(guest, firing)) }),
+  }))
   const [only] = runs
   const perNode = action.kind === 'snapshot' || isOrdered ? 1 : 4
   const made = await makePlan(

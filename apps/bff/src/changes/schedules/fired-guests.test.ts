@@ -84,3 +84,57 @@ test.each<[Case, boolean]>([
 ])('updates must be turned on, and in a container confirmed by root@pam: %j', async (given, expected) => {
   expect(await isPlanned('guest-updates', given)).toBe(expected)
 })
+
+/** Three VMs with the start orders 1, 2 and 2. A backup has locked the second. */
+function firingForThree() {
+  const rows = [1, 2, 3].map((vmid) => ({
+    id: `${vmid}`,
+    vmid,
+    kind: 'qemu',
+    state: 'running',
+    lock: vmid === 2 ? 'backup' : null,
+  }))
+  const read = new Map(
+    rows.map(({ id, vmid }) => [id, { value: { values: { startup: `order=${Math.min(vmid, 2)}` } } }]),
+  )
+  const poller = {
+    clusterState: () => ({ guests: new Map(rows.map((row) => [row.id, row])) }),
+    gathered: () => ({ inputs: { guestConfigs: { read } } }),
+  }
+  const plan = { checks: [], steps: [], missing: [], busyWith: null }
+  return {
+    schedule: { recurring: { results: [], definition: { recurrence: { timeZone: 'UTC' } } } },
+    actor: { clusterView: { poller, view: { access: { row: { guests: (row: object) => row } } } } },
+    dueAt: 200,
+    mayWait: true,
+    makePlan: async (_: unknown, { input }: { input: object }) => ({ plan, input }),
+  } as never
+}
+const all = { all: true } as const
+
+test('a shutdown with a busy guest starts, with a stage for each start order', async () => {
+  const runs = [
+    [2, 0],
+    [3, 0],
+    [1, 1],
+  ].map(([vmid, stage]) => ({ input: { vmid }, stage }))
+  expect(await fireForGuests(firingForThree(), { kind: 'shutdown', guests: all }, [])).toMatchObject({
+    kind: 'start',
+    made: { input: { runs } },
+  })
+})
+
+test('the daily check starts although a guest is busy', async () => {
+  const fired = fireGuestUpdates(firingForThree(), { kind: 'guest-update-check', guests: all }, {
+    guest: () => true,
+  } as never)
+  expect(await fired).toMatchObject({ kind: 'start', made: { input: { vmids: [1, 2, 3], by: 'schedule' } } })
+})
+
+test('a guest that an update has left broken gets no scheduled snapshot, and is named', async () => {
+  const action = { kind: 'snapshot', guests: all, keepCount: 1, keepDays: null } as const
+  expect(await fireForGuests(firingForThree(), action, [], ({ vmid }) => vmid === 3)).toMatchObject({
+    made: { input: { runs: [{ input: { vmid: 1 } }, { input: { vmid: 2 } }] } },
+    omitted: { key: 'schedule.broken-by-update', params: { names: '3' } },
+  })
+})

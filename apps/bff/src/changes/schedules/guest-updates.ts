@@ -82,14 +82,14 @@ export async function fireGuestUpdates(
   if (guests.length === 0) return notConfirmed ? { kind: 'failed', says: notConfirmed } : nothingToDo
   // A backup keeps a guest from having a snapshot, and may freeze a VM's agent.
   const isBusy = (guest: GuestRow) => guest.lock !== null && (kind === 'guest-updates' || !isContainer(guest))
-  if (mayWait && (kind === 'guest-updates' ? guests.every(isBusy) : guests.some(isBusy))) return { kind: 'wait' }
+  if (mayWait && guests.every(isBusy)) return { kind: 'wait' }
 
   const vmids = guests.map(({ vmid }) => vmid)
   const made = await makePlan(
     actor,
     kind === 'guest-updates'
       ? { runbook: 'guests-update', input: { vmids, by: 'schedule' }, keepsBusy: true }
-      : { runbook: 'guest-update-check', input: { vmids } },
+      : { runbook: 'guest-update-check', input: { vmids, by: 'schedule' } },
   )
   if (mayWait && isHeldUp(made)) return { kind: 'wait' }
   const included = new Set(made.children?.map(({ plan }) => plan.subject.id) ?? made.plan.steps.map(({ id }) => id))

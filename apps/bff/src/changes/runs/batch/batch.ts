@@ -53,7 +53,7 @@ export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchD
     heldUpBy =
       (await startSome({ record, batch, children, waiting, working, cluster, failedToStart, busyChildren }, deps)) ??
       commonPause(working)
-    const isIdle = working.length === 0 && waiting.every((at) => busyChildren?.isWaiting(at))
+    const isIdle = working.length === 0 && inCurrentStage(runs, waiting, []).every((at) => busyChildren?.isWaiting(at))
     if (isIdle) heldUpBy ??= 'busy'
     await clock.sleep(runs.length > smallBatchSize || isIdle ? turnMs : quickTurnMs)
   }
@@ -104,7 +104,7 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
   // Active child runs still have to send requests, which come before new child runs.
   let room =
     cluster.room() - sum(working.map(({ record: child }) => requestsPerChild - Number(child.steps.some(wasSent))))
-  for (const at of waiting) {
+  for (const at of inCurrentStage(runs, waiting, busyNow)) {
     const run = runs[at]
     if (!run || turn.busyChildren?.isWaiting(at)) continue
     const until = record.planned?.until ?? null
@@ -130,6 +130,12 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
     else if (result !== 'refused' && result !== 'postponed') return result === 'cancelled' ? null : result
   }
   return null
+}
+
+/** The waiting child runs that no lower stage holds back. */
+function inCurrentStage(runs: readonly ChildRun[], waiting: readonly number[], active: readonly StoredRun[]): number[] {
+  const lowest = Math.min(...[...waiting, ...active.map(childIndexOf)].map((at) => runs[at]?.stage ?? Infinity))
+  return waiting.filter((at) => (runs[at]?.stage ?? lowest) === lowest)
 }
 
 const hasTooManyFailed = ({ stopsAfter }: Batch, children: readonly StoredRun[]): boolean =>

@@ -66,7 +66,11 @@ export function planBatch(
     runbook: book.id,
     input: isLoose
       ? {
-          runs: children.map(({ child, plan: { input: given } }) => ({ runbook: child.runbook, input: given })),
+          runs: children.map(({ child, plan: { input: given } }) => ({
+            runbook: child.runbook,
+            input: given,
+            ...stageOf(child),
+          })),
           perNode: atOnce,
         }
       : input,
@@ -105,8 +109,10 @@ function uncheckedStarts(children: readonly ChildPlan[]): RunCheck[] {
 /** An ad-hoc batch omits the child runs for which this is false. */
 export const canStart = ({ plan }: Pick<ChildPlan, 'plan'>): boolean => !plan.blocked && plan.busyWith === null
 
+const stageOf = ({ stage }: ChildRun): { stage?: number } => (stage === undefined ? {} : { stage })
+
 const asRuns = (children: readonly ChildPlan[], perNode: number) => ({
-  runs: children.map(({ child, plan }) => ({ runbook: child.runbook, input: toJson(plan.input) })),
+  runs: children.map(({ child, plan }) => ({ runbook: child.runbook, input: toJson(plan.input), ...stageOf(child) })),
   perNode,
 })
 

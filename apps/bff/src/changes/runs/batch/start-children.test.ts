@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { AppError } from '../../../http/app-error.ts'
 import { executeBatch } from './batch.ts'
 
 type Case = { first: string; second?: object; batch?: object; record?: object }
@@ -9,6 +10,9 @@ test.each<[Case, boolean]>([
   [{ first: 'running', batch: { atOnce: 1 } }, false],
   [{ first: 'running', second: { alone: true } }, false],
   [{ first: 'succeeded', second: { alone: true } }, true],
+  [{ first: 'running', second: { stage: 0 } }, true],
+  [{ first: 'running', second: { stage: 1 } }, false],
+  [{ first: 'failed', second: { stage: 1 } }, true],
   [{ first: 'succeeded', second: after }, true],
   ...['running', 'needs-attention', 'failed', 'cancelled', 'undone'].map((first): [Case, boolean] => [
     { first, second: after },
@@ -33,10 +37,28 @@ test.each<[Case, boolean]>([
     stopping: () => rounds++ > 0,
   }
   const runs = [
-    { id: 'first', input: {} },
+    { id: 'first', input: {}, stage: 0 },
     { id: 'second', input: {}, ...second },
   ]
   const parent = { id: 1, state: 'running', pausedFor: null, startedAt: 0, ...record }
   await executeBatch(parent as never, { runs, atOnce: 2, ...batch } as never, deps as never)
   expect(started).toEqual(expected ? ['part:1-1'] : [])
+})
+
+test('a busy guest holds back the later stages, but not its own', async () => {
+  const started: string[] = []
+  let rounds = 0
+  const deps = {
+    clock: { monotonic: () => 0, sleep: async () => {} },
+    store: { childrenOf: async () => [] },
+    findCluster: () => ({ clusterView: () => null, room: () => 100 }),
+    async startChild(_: unknown, { key }: { key: string }) {
+      if (key === 'part:1-0') throw new AppError('run-busy', 'busy')
+      started.push(key)
+    },
+    stopping: () => rounds++ > 0,
+  }
+  const batch = { runs: [0, 0, 1].map((stage) => ({ input: {}, stage })), atOnce: 4, waitsForGuests: true }
+  await executeBatch({ id: 1, state: 'running', pausedFor: null } as never, batch as never, deps as never)
+  expect(started).toEqual(['part:1-1'])
 })
