@@ -26,7 +26,7 @@ export const guestUpdates = {
       guests: z
         .array(z.object({ vmid, settings: GuestUpdateSettings.nullable().describe('null turns updates off.') }))
         .min(1)
-        .max(200),
+        .max(1000),
     }),
     response: emptyResponse,
   },

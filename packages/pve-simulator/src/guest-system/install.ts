@@ -12,7 +12,7 @@ const agentAwaySec = 10
 export function startInstallation(world: World, guest: Guest, id: string, digest: string): void {
   if (guest.system.installations[id]) return
   const boot = guest.startedAt
-  let installation: Installation = { boot, log: [] }
+  let installation: Installation = { boot, digest, log: [] }
   const save = (change: Partial<Installation>) => {
     installation = { ...installation, ...change }
     guest.system = { ...guest.system, installations: { ...guest.system.installations, [id]: installation } }
@@ -30,7 +30,7 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
       if (waitedSec === 0) log('Waiting for another process that holds the lock of the package manager.', lockWords)
       if (waitedSec >= lockWaitSec) end('locked')
       else later(lockRetrySec, () => begin(waitedSec + lockRetrySec))
-    } else if (planDigest(guest) === digest) install()
+    } else if (takeOverUnfinished(guest, digest) || planDigest(guest) === digest) install()
     else {
       log('The waiting updates are no longer the ones that were counted.')
       end('changed')
@@ -59,6 +59,19 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
 
   save({})
   later(1, () => begin(0))
+}
+
+/** Repairs what an interrupted installation with this digest has left. Returns whether there was one. */
+function takeOverUnfinished(guest: Guest, digest: string): boolean {
+  const { installations } = guest.system
+  const found = Object.entries(installations).find(
+    ([, earlier]) =>
+      earlier.digest === digest && earlier.isUnpacking && !earlier.result && earlier.boot !== guest.startedAt,
+  )
+  if (!found) return false
+  const [id, earlier] = found
+  guest.system = { ...guest.system, installations: { ...installations, [id]: { ...earlier, isUnpacking: false } } }
+  return true
 }
 
 function setUpPackage(world: World, guest: Guest, one: GuestPackageDescription): void {

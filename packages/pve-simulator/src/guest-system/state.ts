@@ -5,6 +5,7 @@ type Breakage = NonNullable<GuestPackageDescription['breaksBy']>
 export interface Installation {
   /** The start time of the guest when it began. Its process does not survive another start. */
   readonly boot: number
+  readonly digest: string
   readonly log: readonly string[]
   /** It has the package manager's lock, and has begun to change packages. */
   readonly isUnpacking?: boolean

@@ -93,11 +93,12 @@ test.each([
   },
 )
 
-testGuard('guest-update', 'install', { ...update('user'), atStep: { 'guest.snapshots': [saved] } }, [
-  ...guestLeft,
-  ['all snapshots are deleted', { 'guest.snapshots': [] }, 'snapshot.missing'],
-  ['its snapshot is deleted', { 'guest.snapshots': [snapshot('other')] }, 'snapshot.missing'],
-])
+for (const step of ['install', 'resume'])
+  testGuard('guest-update', step, { ...update('user'), atStep: { 'guest.snapshots': [saved] } }, [
+    ...guestLeft,
+    ['all snapshots are deleted', { 'guest.snapshots': [] }, 'snapshot.missing'],
+    ['its snapshot is deleted', { 'guest.snapshots': [snapshot('other')] }, 'snapshot.missing'],
+  ])
 
 testGuard('guest-update', 'reboot', update('user'), [
   ...guestLeft,

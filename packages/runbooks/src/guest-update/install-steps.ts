@@ -1,21 +1,23 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveAct, type Act } from '../acts.ts'
 import { guestMovedReason } from '../guest/power/step.ts'
-import type { PveReader, StoredCount } from '../pve-reader.ts'
+import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
-import { countUpdates, resolveIfRepaired } from './count.ts'
+import { countUpdates, isPassing, resolveIfRepaired } from './count.ts'
 import { followGuest, interruptionRemark, nodeOutput, waitingForNode } from './interruptions.ts'
-import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport } from './report.ts'
+import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport, wasCutOff } from './report.ts'
 import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
+import type { InstallState } from './script/reports.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
 const digest = output('count', 'digest')
 
 /** The script installs once for each ID, however often it is asked. */
-const installIdOf = (label: string): string => label.replace('-', '').padEnd(16, '0')
+const installIdOf = (label: string, isResumed = false): string =>
+  label.replace('-', '').padEnd(16, isResumed ? '1' : '0')
 
 export function countStep(update: Update): Step {
   const { guest, input, label } = update
@@ -39,8 +41,7 @@ export function countStep(update: Update): Step {
     title: say('guest-update.step-count'),
     act: null,
     verify: polled(async (pve) => (obstacle = await count(pve))),
-    // The guest's own daily update holds the package manager's lock for a few minutes, and a backup the guest's.
-    abortReason: async () => (/\.(?:count-locked|waits-for-lock)$/.test(obstacle?.key ?? '') ? null : obstacle),
+    abortReason: async () => (isPassing(obstacle) ? null : obstacle),
     waitSec: 600,
     outputs: { digest: async (pve) => (await reportOf(update, pve)).digest },
     undo: 'nothing-to-undo',
@@ -58,8 +59,8 @@ function unseenChange({ input, readings }: Update, fresh: StoredCount): Translat
     : null
 }
 
-function startAct({ guest: { kind, node, vmid }, label }: Update): Act {
-  const id = installIdOf(label)
+function startAct({ guest: { kind, node, vmid }, label }: Update, isResumed = false): Act {
+  const id = installIdOf(label, isResumed)
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
   return pveAct(
     'POST /nodes/{node}/qemu/{vmid}/agent/exec',
@@ -74,14 +75,19 @@ function startAct({ guest: { kind, node, vmid }, label }: Update): Act {
 
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */
 async function watchInstall(update: Update, pve: PveReader) {
-  const install = await pve.guestUpdate.installState(update.guest, installIdOf(update.label))
+  const { packages, wasResumed } = await reportOf(update, pve)
+  const install = await pve.guestUpdate.installState(update.guest, installIdOf(update.label, wasResumed))
   if (!install) return null
   // The lock may have been taken between two packages.
-  const isPartial =
-    install.state === 'locked' && (install.remaining ?? Infinity) < (await reportOf(update, pve)).packages.length
-  await addToReport(update, pve, { install: isPartial ? { ...install, state: 'failed' } : install })
+  const isPartial = install.state === 'locked' && (install.remaining ?? Infinity) < packages.length
+  // A second attempt that installs nothing leaves the guest as the first one has.
+  const isStillCutOff = wasResumed && ['none', 'locked', 'changed'].includes(install.state)
+  const state = isStillCutOff ? 'cut-off' : isPartial ? 'failed' : install.state
+  await addToReport(update, pve, { install: { ...install, state } })
   return install
 }
+
+const running: InstallState = { state: 'running', remaining: null, needsReboot: null, log: '' }
 
 export function startStep(update: Update): Step {
   const { guest, input, readings } = update
@@ -98,7 +104,7 @@ export function startStep(update: Update): Step {
     guard: async (pve) => (await guestMovedReason(pve, guest)) ?? missingSnapshotReason(update, pve),
     // Until the guest says otherwise, the installation may be running.
     async capture(pve) {
-      await addToReport(update, pve, { install: { state: 'running', remaining: null, needsReboot: null, log: '' } })
+      await addToReport(update, pve, { install: running })
       return null
     },
     // Without this, the engine would ask before the write, and the answer would replace that assumption.
@@ -116,6 +122,13 @@ export function startStep(update: Update): Step {
 
 /** The agent is away while its own package is updated, and while a backup freezes the guest. */
 const longestSilenceSec = 900
+/** A container that reboots itself is off for a moment, without any task. */
+const longestOffSec = 30
+const longestBootSec = 180
+
+/** The rest of an installation may need the network, and starts services. */
+const isBooting = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
+  guest.uptime < longestBootSec && (await pve.guestUpdate.health(guest))?.isBooting !== false
 
 export function waitStep(update: Update): Step {
   let answeredAt: number | null = null
@@ -129,7 +142,9 @@ export function waitStep(update: Update): Step {
       return say('guest-update.still-installing')
     }
     answeredAt ??= pve.now()
-    const isOver = install || guest.status !== 'running' || pve.now() - answeredAt > longestSilenceSec
+    const isOver = install
+      ? !(wasCutOff(await reportOf(update, pve)) && (await isBooting(guest, pve)))
+      : pve.now() - answeredAt > (guest.status === 'running' ? longestSilenceSec : longestOffSec)
     return isOver ? null : say('guest-update.still-installing')
   }
   return {
@@ -150,6 +165,29 @@ export function waitStep(update: Update): Step {
   }
 }
 
+/** With the digest of an unfinished installation, the script completes it, and installs nothing else. */
+export const resumeSteps = (update: Update): Step[] => [
+  {
+    ...startStep(update),
+    id: 'resume',
+    title: say('guest-update.step-resume'),
+    act: startAct(update, true),
+    deletes: [],
+    // A restart of Steward may come between `capture` and the write.
+    isNeeded: when(update, (report) => report.wasResumed === true || wasCutOff(report)),
+    async capture(pve) {
+      await addToReport(update, pve, { install: running, wasResumed: true })
+      return null
+    },
+  },
+  {
+    ...waitStep(update),
+    id: 'wait-resume',
+    title: say('guest-update.step-wait-resume'),
+    isNeeded: when(update, ({ wasResumed }) => wasResumed === true),
+  },
+]
+
 /** Brings the Updates page up to date. A failure is stored like that of any other check. */
 export const recountStep = (update: Update): Step => ({
   id: 'recount',
@@ -159,7 +197,8 @@ export const recountStep = (update: Update): Step => ({
   async verify(pve) {
     const now = await pve.guest.find(update.guest.vmid)
     const found = now && (await countUpdates(now, pve))
-    const { install, interruption } = await reportOf(update, pve)
+    const { install, interruption, wasResumed } = await reportOf(update, pve)
+    if (wasResumed && install?.state === 'failed') return null
     // The interruption may have come after the last package.
     if (interruption && install && found && 'count' in found && found.count.packages.length === 0)
       await addToReport(update, pve, { install: { ...install, state: 'succeeded', remaining: 0 } })

@@ -39,6 +39,8 @@ export type UpdateReadings = RollbackReadings & {
   /** Settings that wait for the guest's next start. */
   pending: readonly string[]
   webPage: string | null
+  /** False for runs of earlier releases, which lack the steps that finish an interrupted installation. */
+  canResume: boolean
 }
 
 const labelAt = (now: number): string =>
@@ -67,6 +69,7 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     outsideSnapshot: [],
     pending: [],
     webPage: null,
+    canResume: true,
   }
   if (!guest || !stored) return known
   const { values, pending } = await pve.guest.config(guest)

@@ -32,6 +32,8 @@ export type UpdateReport = {
   /** A later check has seen everything work again. */
   isResolved: boolean
   interruption?: Interruption
+  /** The installation was interrupted, and started a second time. */
+  wasResumed?: true
   /** When the guest was last seen being stopped, started or moved by something else than this update. */
   disturbedAt?: number
   /** Since when the guest's node has not answered. */
@@ -61,6 +63,10 @@ export const mayHaveInstalled = ({ install }: UpdateReport): boolean =>
 
 export const hasInstallEnded = (report: UpdateReport): boolean =>
   mayHaveInstalled(report) && report.install?.state !== 'running'
+
+/** A shutdown may end the package manager before the script, which then records a failure. */
+export const wasCutOff = ({ install, disturbedAt }: UpdateReport): boolean =>
+  install?.state === 'cut-off' || (install?.state === 'failed' && disturbedAt !== undefined)
 
 export function joinSome(names: readonly string[], most = 8): string {
   const some = names.slice(0, most).join(', ')

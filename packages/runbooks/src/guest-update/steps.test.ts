@@ -1,8 +1,17 @@
 import { expect, test } from 'vitest'
+import { upgradeReadings } from '../stored-readings.ts'
 import { archive, managed, snapshot } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
-import { testCalls, testChildRuns, testLocks, testSkipping, testSteps, testVerify } from '../testing/step-tables.ts'
-import { plannedStep } from '../testing/tables.ts'
+import { readerFor, type Situation } from '../testing/situation.ts'
+import {
+  testCalls,
+  testChildRuns,
+  testLocks,
+  testSkipping,
+  testSteps,
+  testVerify,
+  testWarnings,
+} from '../testing/step-tables.ts'
+import { planIn, plannedStep } from '../testing/tables.ts'
 import {
   backedUp,
   broken,
@@ -23,7 +32,7 @@ const configured = (changes: Partial<typeof settings>): Situation => ({
 const byUser = update('user')
 const own: Situation = { self: { vmid: 101, node: 'alder' } }
 const byBackup: Situation = { 'guest.canSnapshot': false }
-const first = 'count record take install wait'
+const first = 'count record take install wait resume wait-resume'
 const check = 'check restart restart-off check-restart'
 const rollback = 'rollback start check-rollback'
 const last = 'recount result discard-snapshot'
@@ -34,8 +43,33 @@ testSteps('guest-update', byUser, [
   ['rollback is off', configured({ rollBack: false }), `${first} reboot ${check} ${last}`],
   ['HA manages the guest', { guest: managed('started') }, `${first} reboot ${check} stop ${rollback} ${last}`],
   ['Steward runs in the guest', own, `${first} check ${last}`],
-  ['no snapshot is possible', byBackup, `count record backup install wait reboot ${check} recount result`],
+  [
+    'no snapshot is possible',
+    byBackup,
+    `count record backup install wait resume wait-resume reboot ${check} recount result`,
+  ],
 ])
+
+testWarnings('guest-update', byUser, [
+  [
+    'its disk is on ZFS',
+    { 'safety.storageTraits': new Map([['fast', { kind: 'zfspool' } as never]]) },
+    'guest-update.newest-only',
+  ],
+])
+
+test('a full storage is named with its free space before the backup, and as the cause of its failure', async () => {
+  const situation = { ...byUser, ...byBackup, nas: { free: 8 * 1024 ** 2 } }
+  const { checks } = (await planIn('guest-update', situation)).plan
+  expect(checks.find(({ id }) => id === 'room')?.says).toMatchObject({
+    key: 'backup.full',
+    params: { context: 'little', size: expect.stringMatching(/^8(?:\.0)?\sMiB$/) },
+  })
+  const step = await plannedStep('guest-update', 'backup', situation)
+  expect(step.explainLog?.(['zstd: error 70 : Write error : No space left on device'])).toMatchObject({
+    key: 'storage.ran-full',
+  })
+})
 
 testLocks('guest-update', byUser, [['the guest is on alder', {}, ['node alder shared']]])
 
@@ -67,6 +101,34 @@ testSkipping('guest-update', 'reboot', byUser, [
   ['the need is unknown', reported({ install: { ...install, needsReboot: null } }), 'is skipped'],
   ['the installation failed', reported({ install: { ...install, state: 'failed', needsReboot: true } }), 'is skipped'],
 ])
+
+testSkipping('guest-update', 'resume', byUser, [
+  ['the installation has succeeded', reported({ disturbedAt: 1 }), 'is skipped'],
+  ['it has failed by itself', reported({ install: { ...install, state: 'failed' } }), 'is skipped'],
+  ['it has failed during a shutdown', reported({ install: { ...install, state: 'failed' }, disturbedAt: 1 }), 'runs'],
+  ['it was cut off', reported({ install: { ...install, state: 'cut-off' } }), 'runs'],
+])
+
+test.each(['none', 'locked', 'changed'] as const)(
+  'a second attempt that ends as %s still counts as cut off',
+  async (state) => {
+    const states: unknown[] = []
+    const pve = readerFor({
+      ...reported({ wasResumed: true }),
+      'guestUpdate.installState': { ...install, state },
+      'guestUpdate.saveReport': (_, report) => void states.push(report.install?.state),
+    })
+    await (await plannedStep('guest-update', 'wait-resume', byUser)).verify(pve, null)
+    expect(states).toEqual(['cut-off'])
+  },
+)
+
+test('a run of an earlier release keeps its steps', async () => {
+  const { book, input, plan } = await planIn('guest-update', byUser)
+  const { canResume: _, ...stored } = Object(plan.readings)
+  const steps = book.steps(input, upgradeReadings(book, stored, { version: 1, input }), (() => 'alder') as never)
+  expect(steps.map(({ id }) => id).join(' ')).toContain('install wait reboot')
+})
 
 const firstCheckFailed = reported({ verdicts: { check: { kind: 'broken', lost: ['nginx'] } } })
 

@@ -5,12 +5,13 @@ import { guestSubject } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { output, type OutputLookup } from '../text.ts'
 import { execPermissions } from './access.ts'
 import { checkStep, recordStep } from './check-steps.ts'
 import { updateChecks } from './checks.ts'
 import { keepDays } from './clean-up.ts'
-import { countStep, recountStep, startStep, waitStep } from './install-steps.ts'
+import { countStep, recountStep, resumeSteps, startStep, waitStep } from './install-steps.ts'
 import { readForUpdate, rollsBackByItself, UpdateInput, type UpdateReadings } from './readings.ts'
 import { automaticRollbackSteps, rebootStep, restartSteps } from './recovery-steps.ts'
 import { hasInstallEnded, isUpdateFailure, resultOfUpdate } from './report.ts'
@@ -24,6 +25,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   subject: guestSubject,
   keepsSignIn: true,
   read: readForUpdate,
+  stored: upgradeWithDefaults(2, { canResume: false }),
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
   checks: updateChecks,
   locks: ({ by }, readings) => [
@@ -43,7 +45,8 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   steps(input, readings, known) {
     const { self, settings, save, today: label } = readings
     const update: Update = { input, readings, label, guest: requireGuest(readings) }
-    const installed = relocated(update, 'wait', known)
+    const interrupted = relocated(update, 'wait', known)
+    const installed = readings.canResume ? relocated(interrupted, 'wait-resume', known) : interrupted
     const checked = relocated(installed, 'check', known)
     const restarted = relocated(checked, 'check-restart', known)
     return [
@@ -52,6 +55,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       saveStep(update),
       startStep(update),
       waitStep(update),
+      ...(readings.canResume ? resumeSteps(interrupted) : []),
       ...(settings?.reboot && !self ? [rebootStep(installed)] : []),
       checkStep(update, 'check', hasInstallEnded),
       ...(self ? [] : restartSteps(checked)),

@@ -865,7 +865,8 @@ http_status() {
     if has curl; then curl -q -gksi -m 5 --noproxy '*' -A Steward -H 'Host: localhost' "$scheme://$target/"
     elif [ "$scheme" = https ]; then timeout 5 openssl s_client -quiet -connect "$target"
     elif has bash; then timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && exec cat <&3' "$1" "$2"
-    else { cat; sleep 2; } | timeout 5 nc "$1" "$2"
+    # Some servers drop a request when its sender closes, as BusyBox's nc does at the end of its input.
+    else { cat; sleep 4; } | timeout 5 nc "$1" "$2"
     fi | head -c 16 | sed -n '1s/^HTTP[^ ]* \([0-9][0-9][0-9]\).*/\1/p'
 }
 # The address at which a socket of /proc/net/tcp is reached from inside the guest.
@@ -932,8 +933,10 @@ recent_errors() {
       ask journalctl -q -b -n 8 -o cat "_SYSTEMD_UNIT=$unit" && lines "$out" | from "$unit"
     done
   elif has rc-status; then
-    for unit in $(rc-status --crashed | head -n 8); do
-      tail -n 500 "$top/var/log/messages" | grep -F "$unit" | from "$unit"
+    # A service that cannot start is "stopped", and one that its supervisor has given up is "failed".
+    ask rc-status --nocolor
+    for unit in $(lines "$out" | sed -En 's/^ *([^ ]+) +\[ *(crashed|failed|stopped).*/\1/p' | sort -u | head -n 8); do
+      tail -n 500 "$top/var/log/messages" | grep -F "$unit" | grep -vF "ERROR: $unit failed to start" | from "$unit"
     done
   fi
   if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm &&
@@ -986,18 +989,47 @@ start() {
   fi
 }
 
+# The changes of an earlier installation with this digest that has begun, and has not succeeded.
+unfinished_plan() {
+  for saved in "$home"/????????????????/plan; do
+    plan=$(cat "$saved") && [ "$(digest)" = "$wanted" ] && lines "$plan" && return
+  done
+}
+# Without the installed version, which apt also shows for a new package once that is half unpacked.
+targets() { lines "$1" | sed 's/^\(Inst [^ ]*\) \[[^]]*\]/\1/; /^$/d'; }
+is_counted() {
+  [ -n "$unfinished" ] || { [ "$(digest)" = "$wanted" ]; return; }
+  targets "$unfinished" >"$run/counted" && ! targets "$plan" | grep -qvxFf "$run/counted"
+}
+make_ready() {
+  case ${unfinished:+$manager} in
+    apt)
+      # This fails if a dependency has not been unpacked yet, which -f then installs.
+      dpkg --force-confdef --force-confold --configure -a 2>&1
+      apt_upgrade="-f $apt_upgrade"
+      deadline=$(($(now) + 300))
+      ;;
+    # rpm may have been stopped with both versions of a package installed.
+    dnf) ask dnf -C check --duplicates ;;
+    *) "${manager}_ready" ;;
+  esac
+}
+save_plan() { lines "$plan" >"$run/plan" && sync -f "$run"; }
+
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
   deadline=$(($(now) + 300))
   logged=$(wc -c <"$run/log")
-  if ! "${manager}_ready" || ! "${manager}_plan"; then
+  if ! make_ready || ! "${manager}_plan"; then
     is_locked && return 1
     lines "$out"
     result=failed
-  elif [ "$(digest)" != "$wanted" ]; then
+  elif ! is_counted; then
     echo 'The waiting updates are no longer the ones that were counted.'
     result=${tried:-changed}
-  elif "${manager}_install" 2>&1; then result=succeeded
+  elif save_plan; "${manager}_install" 2>&1; then
+    result=succeeded
+    rm -f "$home"/????????????????/plan
   else
     # From here on, something may have been installed.
     tried=failed
@@ -1012,6 +1044,7 @@ install_now() {
   exec >>"$run/log"
   cd /
   result=failed
+  unfinished=$(unfinished_plan)
   tried=
   wait_until=$(($(now) + 600))
   if find_manager && ! try_install; then

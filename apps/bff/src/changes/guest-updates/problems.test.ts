@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { notificationTranslator } from '../../outbound/notifications/compose.ts'
-import { endOfLog } from './problems.ts'
+import { accessFilterOf } from '../../users/access/visibility.ts'
+import { endOfLog, isBrokenByUpdate } from './problems.ts'
 
 test('a notification ends with the last lines of the log', async () => {
   const log = endOfLog(`Get:1 http://deb.debian.org/debian trixie/main amd64 nginx amd64 1.26.3-3 [609 kB]
@@ -18,4 +19,34 @@ E: Sub-process /usr/bin/dpkg returned an error code (1)
 
 test('a last line that is too long keeps its start', () => {
   expect(endOfLog(`Unpacking\nE: ${'x'.repeat(500)}`)).toBe(`E: ${'x'.repeat(117)}`)
+})
+
+test.each([
+  [['VM.Audit'], false],
+  [['VM.Audit', 'Sys.Audit', 'Datastore.Audit'], false],
+  [['VM.Audit', 'VM.Console'], true],
+])('with %j, a problem names packages: %s', (privileges, isNamed) => {
+  const held = Object.fromEntries(privileges.map((name) => [name, 1]))
+  const access = accessFilterOf('ann@pve', { '/': held, '/vms': held, '/nodes': held, '/storage': held }, new Set())
+  const subject = { kind: 'guest', id: '101' }
+  const row = { rule: 'guest-update-failed', subject, params: { packages: 'nginx', log: 'nginx' }, evidence: ['nginx'] }
+  const seen = access.row.findings(row as never)
+  expect(seen).toMatchObject({ subject })
+  expect(JSON.stringify(seen).includes('nginx')).toBe(isNamed)
+})
+
+test.each([
+  [{}, true],
+  [{ isResolved: true }, false],
+  [{ verdicts: { check: { kind: 'unknown' } } }, false],
+  [{ rollback: 'done', verdicts: { 'check-rollback': { kind: 'works' } } }, false],
+])('after a breaking update with %j, the guest counts as broken: %s', (changes, expected) => {
+  const report = {
+    packages: [{}],
+    install: { state: 'succeeded' },
+    verdicts: { check: { kind: 'broken', lost: [] } },
+    ...changes,
+  }
+  const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => false }
+  expect(isBrokenByUpdate({} as never, 101, records as never)).toBe(expected)
 })

@@ -1,3 +1,4 @@
+import { contract } from '@steward/contracts/schemas'
 import { expect, test, vi } from 'vitest'
 import { fakeActor } from '../runs/testing/fake-actor.ts'
 import { createGuestUpdateService } from './service.ts'
@@ -11,4 +12,10 @@ test.each([
   const service = createGuestUpdateService({ clock: { now: () => 0 }, records } as never)
   await expect(service.saveSettings(fakeActor({ lacks }), [{ vmid: 101, settings }] as never)).rejects.toThrow(lacks)
   expect(records.saveSettings).not.toHaveBeenCalled()
+})
+
+test('updates can be turned on for as many guests as the daily check can list', () => {
+  const settings = { rollBack: true, reboot: true, isCritical: false, backupStorage: null }
+  const guests = Array.from({ length: 1000 }, (_, at) => ({ vmid: 100 + at, settings }))
+  expect(contract.saveGuestUpdateSettings.body.safeParse({ guests }).error).toBeUndefined()
 })

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
+import { setUpSsh } from '../runs/testing/outages/lab.ts'
 import { expectEventually } from '../../testing/expect-eventually.ts'
 import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
@@ -85,6 +86,21 @@ test('a guest that is migrated during its update is checked and rolled back on i
     key: 'guest-update.result-rolled-back',
     params: { context: 'migration', node: 'other' },
   })
+})
+
+test('an installation that a migration has cut off is finished and checked on the new node', async () => {
+  world = await openLab({ nodes: ['pve', 'other'], storage: { type: 'rbd', shared: true } })
+  await setUpSsh(world, 'other')
+  await setSystem(world, container, { installSeconds: 60 })
+  await turnOn(world, [container])
+  const { id } = await world.start('guest-update', { vmid: container })
+  await untilRun(world, id, isAt('wait'))
+  const args = { target: 'other', restart: 1 }
+  await callAsRoot(world.simulator, { method: 'POST', path: `/nodes/pve/lxc/${container}/migrate`, args })
+  const run = await ended(world, id)
+  expect(ranSteps(run)).toEqual(['take', 'install', 'resume'])
+  expect(run.told).toMatchObject({ key: 'guest-update.result-updated', params: { context: 'migration' } })
+  expect(await setSystem(world, container)).toMatchObject({ packages: [] })
 })
 
 test('after a restart of Steward an update goes on without a sign-in, and a cancel says that it is unchecked', async () => {

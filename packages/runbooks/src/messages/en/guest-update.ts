@@ -89,6 +89,8 @@ export const guestUpdate = {
   'guest-update.step-backup': 'Back up to {{storage}}',
   'guest-update.step-install': 'Start the installation',
   'guest-update.step-wait': 'Wait for the installation',
+  'guest-update.step-resume': 'If it was interrupted: finish the installation',
+  'guest-update.step-wait-resume': 'Wait for the rest of the installation',
   'guest-update.step-reboot': 'If the update needs it: reboot',
   'guest-update.step-check': 'Compare with what worked before',
   'guest-update.checks-need-dispatcher':

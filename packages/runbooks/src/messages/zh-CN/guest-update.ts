@@ -73,6 +73,8 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.step-backup': '备份到 {{storage}}',
   'guest-update.step-install': '开始安装',
   'guest-update.step-wait': '等待安装完成',
+  'guest-update.step-resume': '如果安装被中断：继续完成安装',
+  'guest-update.step-wait-resume': '等待剩余的安装完成',
   'guest-update.step-reboot': '如更新需要：重启',
   'guest-update.step-check': '与更新前的状态比较',
   'guest-update.checks-need-dispatcher':

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -99,6 +100,22 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     write('install', 'kill -9 $PPID')
     run(['start', id, digest()])
     expect((await ended())?.state).toBe('cut-off')
+    expect(read(`${home}/${id}/plan`)).toContain('Inst nginx')
+  })
+
+  test.each([
+    ['nothing', '', 'succeeded'],
+    ['a half-unpacked package', 'Inst libnew [2] (2 Debian:13/stable [amd64])\n', 'succeeded'],
+    ['another version', 'Inst nginx [1.0] (1.2 Debian:13/stable [amd64])\n', 'changed'],
+    ['a new removal', 'Remv postgresql [17]\n', 'changed'],
+  ])('an unfinished installation with %s left only installs what was counted', async (_, left, expected) => {
+    const counted = 'Inst libnew (2 Debian:13/stable [amd64])\nInst nginx [1.0] (1.1 Debian:13/stable [amd64])\n'
+    write(`${home}/${'a'.repeat(16)}/plan`, counted)
+    write('plan', left)
+    program('dpkg', 'echo "$3" >>calls')
+    run(['start', id, createHash('sha256').update(counted).digest('hex')])
+    expect((await ended())?.state).toBe(expected)
+    expect(read('calls')).toBe(expected === 'succeeded' ? '--configure\ninstall\n' : '--configure\n')
   })
 
   test('old installations are removed', async () => {
@@ -138,6 +155,18 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     expect(read('calls')).toBe('')
     write('proc/812/comm', 'dockerd\n')
     expect(parseGuestHealth(run(['health']).stdout)?.containers).toEqual([{ name: 'db', isHealthy: true }])
+  })
+
+  test('the logs of failed OpenRC services and Docker containers are reported', () => {
+    program('rc-status', `printf ' %s   [  %s  ]\\n' cron started nginx stopped redis failed`)
+    write('var/log/messages', 'cron: ok\nnginx: bad line\nERROR: nginx failed to start\nredis: no memory\n')
+    program('docker', 'case $* in *exited*) echo db ;; logs*) echo FATAL >&2 ;; esac')
+    write('proc/812/comm', 'dockerd\n')
+    expect(parseGuestHealth(run(['health']).stdout)?.errors).toEqual([
+      { source: 'nginx', text: 'nginx: bad line' },
+      { source: 'redis', text: 'redis: no memory' },
+      { source: 'db', text: 'FATAL' },
+    ])
   })
 
   test('wrong arguments, and a script that was cut off, do nothing', () => {

@@ -254,6 +254,9 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
  * by hand.
  */
 async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<WriteResult> {
+  // The plan of an update names a container, which may have been migrated since.
+  if (act.command.name === 'guest-updates-start' && run.viaSsh.length > 0)
+    run.viaSsh = [...new Set([...run.viaSsh, act.node])]
   // Another user may have taken over the run since it was planned.
   if (!run.viaSsh.includes(act.node) || !mayUseSshOn(run, act.node)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))

@@ -24,7 +24,8 @@ http_status() {
     if has curl; then curl -q -gksi -m 5 --noproxy '*' -A Steward -H 'Host: localhost' "$scheme://$target/"
     elif [ "$scheme" = https ]; then timeout 5 openssl s_client -quiet -connect "$target"
     elif has bash; then timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && exec cat <&3' "$1" "$2"
-    else { cat; sleep 2; } | timeout 5 nc "$1" "$2"
+    # Some servers drop a request when its sender closes, as BusyBox's nc does at the end of its input.
+    else { cat; sleep 4; } | timeout 5 nc "$1" "$2"
     fi | head -c 16 | sed -n '1s/^HTTP[^ ]* \([0-9][0-9][0-9]\).*/\1/p'
 }
 # The address at which a socket of /proc/net/tcp is reached from inside the guest.

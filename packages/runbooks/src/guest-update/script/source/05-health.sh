@@ -34,8 +34,10 @@ recent_errors() {
       ask journalctl -q -b -n 8 -o cat "_SYSTEMD_UNIT=$unit" && lines "$out" | from "$unit"
     done
   elif has rc-status; then
-    for unit in $(rc-status --crashed | head -n 8); do
-      tail -n 500 "$top/var/log/messages" | grep -F "$unit" | from "$unit"
+    # A service that cannot start is "stopped", and one that its supervisor has given up is "failed".
+    ask rc-status --nocolor
+    for unit in $(lines "$out" | sed -En 's/^ *([^ ]+) +\[ *(crashed|failed|stopped).*/\1/p' | sort -u | head -n 8); do
+      tail -n 500 "$top/var/log/messages" | grep -F "$unit" | grep -vF "ERROR: $unit failed to start" | from "$unit"
     done
   fi
   if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm &&

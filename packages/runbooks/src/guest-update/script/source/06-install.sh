@@ -15,18 +15,47 @@ start() {
   fi
 }
 
+# The changes of an earlier installation with this digest that has begun, and has not succeeded.
+unfinished_plan() {
+  for saved in "$home"/????????????????/plan; do
+    plan=$(cat "$saved") && [ "$(digest)" = "$wanted" ] && lines "$plan" && return
+  done
+}
+# Without the installed version, which apt also shows for a new package once that is half unpacked.
+targets() { lines "$1" | sed 's/^\(Inst [^ ]*\) \[[^]]*\]/\1/; /^$/d'; }
+is_counted() {
+  [ -n "$unfinished" ] || { [ "$(digest)" = "$wanted" ]; return; }
+  targets "$unfinished" >"$run/counted" && ! targets "$plan" | grep -qvxFf "$run/counted"
+}
+make_ready() {
+  case ${unfinished:+$manager} in
+    apt)
+      # This fails if a dependency has not been unpacked yet, which -f then installs.
+      dpkg --force-confdef --force-confold --configure -a 2>&1
+      apt_upgrade="-f $apt_upgrade"
+      deadline=$(($(now) + 300))
+      ;;
+    # rpm may have been stopped with both versions of a package installed.
+    dnf) ask dnf -C check --duplicates ;;
+    *) "${manager}_ready" ;;
+  esac
+}
+save_plan() { lines "$plan" >"$run/plan" && sync -f "$run"; }
+
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
   deadline=$(($(now) + 300))
   logged=$(wc -c <"$run/log")
-  if ! "${manager}_ready" || ! "${manager}_plan"; then
+  if ! make_ready || ! "${manager}_plan"; then
     is_locked && return 1
     lines "$out"
     result=failed
-  elif [ "$(digest)" != "$wanted" ]; then
+  elif ! is_counted; then
     echo 'The waiting updates are no longer the ones that were counted.'
     result=${tried:-changed}
-  elif "${manager}_install" 2>&1; then result=succeeded
+  elif save_plan; "${manager}_install" 2>&1; then
+    result=succeeded
+    rm -f "$home"/????????????????/plan
   else
     # From here on, something may have been installed.
     tried=failed
@@ -41,6 +70,7 @@ install_now() {
   exec >>"$run/log"
   cd /
   result=failed
+  unfinished=$(unfinished_plan)
   tried=
   wait_until=$(($(now) + 600))
   if find_manager && ! try_install; then
