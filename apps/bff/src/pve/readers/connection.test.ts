@@ -19,6 +19,6 @@ test('one request that times out means a slow PVE, a second one an unreachable c
 })
 
 test('a node that answers without pve-cluster is notified with that service', () => {
-  const state = stateAfter(new PveError({ ...request, kind: 'server', reason: 'RPCEnvironment init request failed' }))
+  const state = stateAfter(new PveError({ ...request, kind: 'failed', reason: 'RPCEnvironment init request failed' }))
   expect(unreadableClusterFinding('home', 'home', state, 200)?.params).toMatchObject({ service: 'pve-cluster' })
 })

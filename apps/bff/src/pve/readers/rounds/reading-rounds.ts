@@ -258,8 +258,7 @@ async function readQemuAnswers(id: string, { api, signal, clusterState }: RoundC
   const guest = clusterState.guests.get(id)
   if (!guest) return true
   const { data, ms } = await api.call('qemuStatus', { node: guest.node, vmid: guest.vmid }, { signal })
-  // pvestatd got no answer either. Unless a task explains the missing fields, a quick reply is no sign of life.
-  return interpretGuestStatus(data, guest.beingChanged ? ms : Infinity).qemuAnswers
+  return interpretGuestStatus(data, ms).qemuAnswers
 }
 
 /**
