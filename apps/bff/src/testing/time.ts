@@ -13,7 +13,8 @@ const stepMs = 50
 let steps = 0
 let stepsInProgress = 0
 
-async function advanceAll(ms: number): Promise<void> {
+/** Advances all clocks at once, so that a call at which PVE waits takes as long on Steward's clock. */
+export async function advanceAll(ms: number): Promise<void> {
   steps += 1
   await advanceClocks(ms, askSimulators('/time/advance', { seconds: ms / 1000 }))
 }

@@ -8,6 +8,7 @@ import { testBoardId, testTile } from '../../users/boards/testing/helpers.ts'
 import { finishWork } from '../idle.ts'
 import { listenOnFreePort } from '../listen.ts'
 import { callAsRoot, waitUntilIdle } from '../steward.ts'
+import { advanceAll } from '../time.ts'
 import type { Truth } from './truth.ts'
 
 export const vms = [101, 103, 105]
@@ -59,10 +60,6 @@ export async function openLab(): Promise<Lab> {
     await world.root.signIn(cluster)
     signedInAt = now()
   }
-  async function advance(seconds: number) {
-    await world.simulator.advance(seconds)
-    world.steward.clock.jump(seconds)
-  }
   const lab: Lab = {
     world,
     messages,
@@ -70,7 +67,7 @@ export async function openLab(): Promise<Lab> {
     now,
     truth: () => world.simulator.ask<Truth>('/truth'),
     async step(seconds) {
-      await advance(seconds)
+      await advanceAll(seconds * 1000)
       await waitUntilIdle()
       if (now() - signedInAt > 3600) await signIn()
     },
@@ -90,7 +87,7 @@ export async function openLab(): Promise<Lab> {
         await finishWork()
         const run = await world.read(id)
         if (hasStopped(run) || run.pausedFor === 'person') return run
-        await advance(5)
+        await advanceAll(5000)
       }
       throw new Error(`${runbook} ${JSON.stringify(input)} neither ends nor asks`)
     },
