@@ -100,13 +100,23 @@ export function buildGuestRows(resources: readonly PveResource[], context: Guest
     const kept = moved ?? (raw.status === 'stopped' ? undefined : held)
     if (kept) motion.set(id, kept)
     else motion.delete(id)
-    const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, raw, moved, context)
+    const reported = last && isStillHalted(raw, last, held) ? { ...raw, status: last.rawState } : raw
+    const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, reported, moved, context)
     row.lostWithNode = isLost(row, context) || endedWithBoot(row, held, context)
     if (row.lostWithNode && row.state === 'stopped' && !row.template) row.offOnPurpose = null
     rows.set(id, row)
     if (row.lostWithNode) lost.add(id)
   }
   return { rows, motion, lost }
+}
+
+const haltedStates = new Set<GuestState>(['io-error', 'internal-error', 'guest-panicked'])
+
+/** PVE lists a VM whose QEMU it could not ask as running, without disk metrics (docs/dev/pve-behaviour.md §7.7). */
+function isStillHalted(raw: PveResource, last: GuestRow, held: UsageSample | undefined): boolean {
+  if (raw.status !== 'running' || !haltedStates.has(last.state)) return false
+  const isSameProcess = held !== undefined && (raw.uptime ?? 0) >= held.uptime
+  return isSameProcess && Boolean(raw.maxdisk) && !raw.diskread && !raw.diskwrite
 }
 
 /** Whether the guest was running just before its node failed. This is cleared when a user starts or stops it. */
