@@ -44,7 +44,7 @@ function describeOutage({ guests, minutes }: GuestOutage, t: T): string {
 
 function nodeCount({ node, count, isUnread, isOld, isUnrefreshed }: NodeLine, t: T): ReactNode {
   if (count === 0 && (isOld || isUnrefreshed))
-    return <UnknownValue why={t(isOld ? 'updates:old' : 'updates:unrefreshed')} />
+    return <UnknownValue why={t(isOld ? 'updates:oldShort' : 'updates:unrefreshedShort')} />
   if (count !== null) return count === 0 ? t('updates:upToDate') : t('updates:count', { count })
   if (node.state !== 'online') return <NodeStateText node={node} />
   return isUnread ? <UnknownValue why={t('updates:unread')} /> : '…'

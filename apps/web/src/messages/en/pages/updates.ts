@@ -7,6 +7,8 @@ export const updates = {
   upToDate: 'up to date',
   unread: 'Could not read the updates',
   old: 'Updates unknown: the package lists are old',
+  oldShort: 'old lists',
+  unrefreshedShort: 'not refreshed',
   unrefreshed: 'Updates unknown: no refresh of the package lists found',
   notFetched: '{{node}} could not fetch {{repository}}',
   all: 'Update all nodes',

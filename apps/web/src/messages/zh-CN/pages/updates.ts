@@ -8,6 +8,8 @@ export const updates = translationOf<typeof english>()({
   upToDate: '已是最新',
   unread: '无法读取更新',
   old: '更新未知：软件包列表是旧的',
+  oldShort: '列表过旧',
+  unrefreshedShort: '未刷新',
   unrefreshed: '更新未知：没有找到软件包列表的刷新记录',
   notFetched: '{{node}} 无法获取 {{repository}}',
   all: '更新所有节点',
