@@ -41,3 +41,13 @@ test.each([
   expect(explain([line])).toBe(key)
   expect(blamesBackup({ key })).toBe(true)
 })
+
+test('a disk that cannot be formatted does not blame the backup', () => {
+  const words = 'Warning: could not erase sector 2: No space left on device'
+  const error = "TASK ERROR: unable to restore CT 999000002 - command 'mkfs.ext4 -O mmp disk.raw' failed: exit code 1"
+  expect(explainRestoreLog([words, error], { isAltered: false })).toEqual({
+    key: 'restore-test.not-restored',
+    params: { words },
+  })
+  expect(explain([error])).toBe('restore-test.not-restored')
+})

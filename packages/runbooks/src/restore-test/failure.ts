@@ -10,10 +10,14 @@ const environment =
 const damage =
   /checksum|corrupt|decoding error|premature end|unexpected (?:eof|end of)|truncated|unsupported format|unknown header|not in \w+ format|crc error|wrong (?:vma|magic|signature|digest)|short vma|vma.*(?:header|missing clusters)|does not look like a tar|skipping to next header|(?:missing|load|read) chunk|blob too small|(?:wrong|unexpected) (?:chunk )?(?:size|length)|contains no configuration/i
 
+/** The copy's empty disks are made before any data is read from the backup. */
+const diskNotCreated =
+  /command '[^']*\bmkfs\b.*failed|unable to create image|lvcreate .*error|zfs error: cannot create/i
+
 const lostKey = /missing key|wrong key/i
 
-/** LVM warns of "running out of space" in every restore to an overcommitted pool. */
-const warning = /^\s*WARN(?:ING)?:/i
+/** LVM warns of "running out of space" in every restore to an overcommitted pool. mkfs only warns of a full one. */
+const warning = /^\s*WARN(?:ING)?:(?!.*(?:no space left on device|quota exceeded))/i
 
 /** The Backup Server cannot read its own chunk, whatever reason it gives. */
 const unreadableChunk = /reading file .*\.chunks.* failed/i
@@ -27,7 +31,7 @@ export function explainRestoreLog(
   const quote = (pattern: RegExp) => lines.find((line) => pattern.test(line))?.slice(-300)
   const chunk = quote(unreadableChunk)
   if (chunk !== undefined) return say('restore-test.damaged', { words: chunk })
-  const outside = quote(environment)
+  const outside = quote(environment) ?? quote(diskNotCreated)
   if (outside !== undefined) {
     const needsPrivileges = isAltered && /cannot mknod|cannot change ownership/i.test(outside)
     return say(needsPrivileges ? 'restore-test.needs-privileges' : 'restore-test.not-restored', { words: outside })
