@@ -12,6 +12,7 @@ import {
   backupTitleParams,
   findBackup,
   locate,
+  protectionLock,
   readBackup,
   type BackupReadings,
 } from './backup-file.ts'
@@ -42,6 +43,7 @@ export const backupProtect = defineRunbook<z.infer<typeof ProtectInput>, BackupR
       backupTitleParams(input, readings),
     ),
   checks: backupExistsChecks,
+  locks: ({ volid }) => [protectionLock(volid)],
   steps: (input, { file }) => [
     attributeStep(input, 'protected', file?.protected ? '1' : '0', input.protected ? '1' : '0'),
   ],

@@ -1,4 +1,4 @@
-import type { RunCheck, RunSubject } from '@steward/contracts'
+import type { RunCheck, RunLock, RunSubject } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, type Permission } from '../define-runbook.ts'
@@ -34,6 +34,9 @@ export const locate = ({ node: at, volid }: BackupPlace) => ({
 })
 
 export const backupSubject = (place: BackupPlace): RunSubject => ({ kind: 'storage', id: locate(place).storage })
+
+/** A restore test ends by removing the protection that it has set, so no other run may rely on it meanwhile. */
+export const protectionLock = (volid: string): RunLock => ({ kind: 'bulk', id: `protection:${volid}` })
 
 export const findBackup = async (pve: PveReader, place: BackupPlace): Promise<BackupFile | null> =>
   (await pve.backup.files(locate(place))).find(({ volid }) => volid === place.volid) ?? null

@@ -140,6 +140,7 @@ test('a backup that the user has protected stays protected', async () => {
 test('the clean-up also runs after a failure, and reverts only what the test has done', async () => {
   expect((await plannedSteps('restore-test', request)).filter(({ always }) => always)).toMatchObject([
     { id: 'stop' },
+    { id: 'wait-for-job' },
     { id: 'remove', reverts: 'restore' },
     { id: 'unprotect', reverts: 'protect' },
     { id: 'result' },

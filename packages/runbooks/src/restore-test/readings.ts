@@ -28,6 +28,8 @@ export type CopyPlan = {
   isAltered: boolean
   /** The token was created before it got the permission that this version of PVE asks for. */
   isTokenOutdated?: true
+  /** Missing in the runs of releases without that step. */
+  waitsForJobs?: true
 }
 
 export type TestReadings = {
@@ -87,6 +89,7 @@ async function planCopy(
   const needsBridge = hasCards && /^(?:[78]\.|9\.0|$)/.test((await pve.node.version(node)) ?? '')
   return {
     ...(needsBridge && !(await pve.restoreTest.mayUseEmptyBridge()) && { isTokenOutdated: true }),
+    waitsForJobs: true,
     isFromBackup,
     diskBytes,
     memoryBytes: memoryMib * 1024 ** 2,

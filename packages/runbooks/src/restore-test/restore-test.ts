@@ -1,6 +1,7 @@
 import type { RunCheck, RunLock } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
 import * as z from 'zod'
+import { protectionLock } from '../backup-file/backup-file.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
@@ -52,6 +53,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
       ...(copy.isAltered ? [ok('altered', say('restore-test.altered'))] : []),
     ]
   },
+  locks: (_, { backup }) => (backup ? [protectionLock(backup.volid)] : []),
   steps: testSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [

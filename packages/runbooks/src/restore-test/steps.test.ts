@@ -1,6 +1,6 @@
 import { testPermissions, testWrite } from '../testing/writes.ts'
 import { plannedStep, testChecks } from '../testing/tables.ts'
-import { testSkipping, testVerify } from '../testing/step-tables.ts'
+import { testLocks, testSkipping, testVerify } from '../testing/step-tables.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { archive, backup, stopped, vmConfig } from '../testing/samples.ts'
 import { expect, test } from 'vitest'
@@ -86,3 +86,22 @@ test.each([
     expect(outcomeOfTest({ facts: { guest: { vmid: 101 }, backup: backup(19) }, steps } as never)?.result).toBe(result)
   }
 })
+
+testLocks('restore-test', request, [['it protects the backup', {}, [`bulk protection:${archive}`]]])
+testLocks('backup-protect', { input: { node: 'alder', volid: archive } }, [
+  ['a test could undo it', {}, [`bulk protection:${archive}`]],
+])
+
+const backingUp = (id: string): Situation => ({
+  tasks: [{ upid: '', type: 'vzdump', id, user: 'root@pam', startedAt: 1 }],
+})
+
+testSkipping('restore-test', 'wait-for-job', { ...request, ...copy }, [
+  ['several guests are being backed up', backingUp(''), 'runs'],
+  ['only the original is', backingUp('101'), 'is skipped'],
+  ['there is no copy', { ...backingUp(''), other: null }, 'is skipped'],
+])
+testVerify('restore-test', 'wait-for-job', { ...request, ...copy }, [
+  ['the job still runs', backingUp(''), 'fails'],
+  ['it has ended', {}, 'succeeds'],
+])

@@ -2,6 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
 import { pveshAct } from '../acts.ts'
 import { takesSpace } from '../effects/effect.ts'
+import { polled } from '../guest-update/update-context.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -38,6 +39,7 @@ export function testSteps(
     ...(plan.deleted.length > 0 ? [disconnectStep(test)] : []),
     readBackStep(test),
     ...(isStartable(plan) ? [startStep(test), watchStep(test), stopStep(test)] : []),
+    ...(plan.waitsForJobs ? [waitForJobStep(test)] : []),
     removeStep(test),
     ...(backup.protected ? [] : [unprotectStep(test)]),
     resultStep(test),
@@ -239,6 +241,28 @@ function stopStep(test: Test): Step {
     guard: unlessOurs(test),
     verify: async (pve) => ((await isOff(pve)) ? null : stillThere(test)),
     retry: retryWhileLocked,
+    undo: 'nothing-to-undo',
+  }
+}
+
+/**
+ * A job for all guests lists them when it begins, comes to the copy last, and fails if it is gone by then (pve-manager:
+ * PVE/VZDump.pm, get_included_guests). Only a task for a single guest names what it backs up.
+ */
+function waitForJobStep(test: Test): Step {
+  const mayIncludeCopy = async (pve: PveReader) =>
+    (await pve.node.activeTasks(test.original.node)).some(
+      ({ type, id }) => type === 'vzdump' && (id === '' || id === String(test.known(copyVmid))),
+    )
+  return {
+    id: 'wait-for-job',
+    title: say('restore-test.step-wait-for-job'),
+    act: null,
+    always: true,
+    isNeeded: async (pve) => (await mayIncludeCopy(pve)) && (await test.findCopy(pve)) !== null,
+    verify: polled(async (pve) => ((await mayIncludeCopy(pve)) ? say('restore-test.job-still-running') : null)),
+    waitSec: 12 * 3600,
+    optional: true,
     undo: 'nothing-to-undo',
   }
 }

@@ -28,6 +28,8 @@ export const restoreTest = {
   'restore-test.step-screenshot': 'Let the copy boot, and save a screenshot',
   'restore-test.step-services': 'Look for running services',
   'restore-test.step-stop': 'Stop the copy',
+  'restore-test.step-wait-for-job': 'Wait for a backup job that may include the copy',
+  'restore-test.job-still-running': 'The backup job is still running',
   'restore-test.step-remove': 'Remove the copy',
   'restore-test.step-unprotect': 'Remove the protection from the backup',
   'restore-test.step-result': 'Record the result',

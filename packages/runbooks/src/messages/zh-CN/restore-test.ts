@@ -29,6 +29,8 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.step-screenshot': '等待副本启动并保存屏幕截图',
   'restore-test.step-services': '查找正在运行的服务',
   'restore-test.step-stop': '停止副本',
+  'restore-test.step-wait-for-job': '等待可能包含副本的备份作业',
+  'restore-test.job-still-running': '备份作业仍在运行',
   'restore-test.step-remove': '删除副本',
   'restore-test.step-unprotect': '取消备份的保护',
   'restore-test.step-result': '记录结果',
