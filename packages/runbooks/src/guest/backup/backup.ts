@@ -103,6 +103,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const { values } = await pve.guest.config(guest)
     const own = diskStoragesOf(values)
     const used = guest.kind === 'lxc' ? own : []
+    const suspends = mode === 'snapshot' && (await fallsBackToSuspend(guest, values, pve))
     const isReady = found?.active === true && found.content.includes('backup')
     return {
       ...readings,
@@ -111,8 +112,11 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
       running: running ?? null,
       isSame: own.includes(storage),
       ...excludedDisksIn(guest, values),
-      suspends: mode === 'snapshot' && (await fallsBackToSuspend(guest, values, pve)),
-      gone: await readBackupProblems(guest, mode, pve),
+      suspends,
+      gone: [
+        ...(await readBackupProblems(guest, mode, pve)),
+        ...(mode === 'snapshot' && !suspends ? unmountableSnapshots(guest, values, pve) : []),
+      ],
       // PVE mounts all volumes as for a start, including those that the backup leaves out.
       refused: used.filter((id) => storages.some((one) => one.storage === id && !one.content.includes('rootdir'))),
     }
@@ -202,6 +206,15 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
   const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
   const { unable } = await readSnapshotObstacles(guest, saved, pve)
   return unable.length > 0
+}
+
+/** PVE takes the snapshot of a btrfs subvolume, but cannot mount it (pve-container: src/PVE/LXC.pm, mountpoint_mount). */
+function unmountableSnapshots({ kind, status, node }: GuestNow, values: ConfigValues, pve: PveReader): DeviceProblem[] {
+  if (kind !== 'lxc' || status !== 'running') return []
+  return parseDisks(values)
+    .filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
+    .filter(({ volume, storage }) => volume.endsWith('.subvol') && pve.storage.kind(node, storage ?? '') === 'btrfs')
+    .map(({ key }) => ({ part: key, isSure: true, says: say('backup.btrfs-subvolume', { disk: key }) }))
 }
 
 async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: PveReader): Promise<Retention> {

@@ -18,6 +18,25 @@ testChecks('guest-backup', { ...backUp, guest: { kind: 'lxc' } }, [
   ['its storage no longer takes containers', { fast: { content: ['images'] } }, 'backup.refused'],
 ])
 
+testChecks(
+  'guest-backup',
+  {
+    ...backUp,
+    guest: { kind: 'lxc' },
+    fast: { kind: 'btrfs' },
+    config: { rootfs: 'fast:101/subvol-101-disk-0.subvol,size=0T' },
+  },
+  [
+    ['a subvolume needs a snapshot', { input: { mode: 'snapshot' } }, 'backup.btrfs-subvolume'],
+    ['a stopped container needs none', { input: { mode: 'snapshot' }, guest: stopped }, null],
+    [
+      'the disk is an image',
+      { input: { mode: 'snapshot' }, config: { rootfs: 'fast:101/vm-101-disk-0.raw,size=8G' } },
+      null,
+    ],
+  ],
+)
+
 const archiveRows: Row[] = [
   ['the backup’s storage is inactive', { nas: { active: false } }, 'restore.not-in-reach'],
   ['only another backup exists', { files: [backup(18)] }, 'restore.gone'],

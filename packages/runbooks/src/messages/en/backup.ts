@@ -33,6 +33,8 @@ export const backup = {
   'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} is damaged',
   'backup.left-out': 'Not in the backup: {{disks}}',
   'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
+  'backup.btrfs-subvolume':
+    '{{disk}} is a btrfs subvolume, which PVE cannot back up in snapshot mode. Choose another mode.',
   'backup.suspends':
     'This container cannot have snapshots. PVE pauses it briefly instead, and needs space for an uncompressed copy.',
 

@@ -29,6 +29,7 @@ export const backup = translationOf<typeof english>()({
   'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份已损坏',
   'backup.left-out': '不在备份中：{{disks}}',
   'backup.left-out-bind': '不在备份中，因为是节点上的目录（绑定挂载）：{{disks}}',
+  'backup.btrfs-subvolume': '{{disk}} 是 btrfs 子卷，PVE 无法以快照模式备份。请选择其他模式。',
   'backup.suspends': '该容器无法创建快照。PVE 会改为短暂暂停容器，并需要空间存放一份未压缩的副本。',
 
   'job.form': '创建备份作业',
