@@ -48,7 +48,7 @@ test('a successor with the MAC address of the removed guest is another one', () 
   expect(isAnotherGuest(dns, container('web', '01'), 'removed')).toBe(true)
 })
 
-test('a replacement is noticed although the new configuration was read before the task that removed the old guest', async () => {
+async function watchGuests() {
   const clock = { now: () => 1_000_000, monotonic: () => 0 }
   const store = { list: async () => [], save: async () => 0 }
   const identities = await createGuestIdentities({ cluster: 'home', clock, store, onReused() {} } as never)
@@ -61,6 +61,24 @@ test('a replacement is noticed although the new configuration was read before th
     configs.version += 1
     identities.unconfirmed(poller)
   }
+  return { identities, state, poller, readConfig }
+}
+
+test('a guest that gets its name and pool at the end of its creation has replaced no other', async () => {
+  const { identities, state, poller, readConfig } = await watchGuests()
+  for (const row of [
+    { name: 'VM 101', pool: null, lock: 'create' },
+    { name: 'web', pool: 'family', lock: null },
+  ]) {
+    state.guests = new Map([['101', { id: '101', kind: 'qemu', ...row }]])
+    identities.unconfirmed(poller)
+  }
+  readConfig('web')
+  expect(identities.originOf('101').since).toBe(0)
+})
+
+test('a replacement is noticed although the new configuration was read before the task that removed the old guest', async () => {
+  const { identities, state, poller, readConfig } = await watchGuests()
   for (const name of ['web', 'payroll']) {
     state.guests = new Map([['101', { id: '101', kind: 'qemu', name, pool: null }]])
     identities.unconfirmed(poller)

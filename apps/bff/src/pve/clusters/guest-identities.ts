@@ -105,6 +105,8 @@ export async function createGuestIdentities<Source extends Poller>(
   function suspect(poller: Source, watch: Watch, row: GuestRow, removedAt: number) {
     const { id, kind, name, pool } = row
     const last = known.get(id)
+    // A guest gets its name and pool at the end of its creation, which would look like a replacement.
+    if (!last && (row.lock === 'create' || row.lock === 'clone')) return
     if (!last) return keep({ vmid: id, kind, name, pool, config: null, removedAt, since: 0, lastRun: 0 })
     const open = watch.doubts.get(id)
     const isChanged = last.kind !== kind || (name !== null && last.name !== name) || last.pool !== pool
