@@ -10,6 +10,8 @@ export type JobTarget<Result extends JobResult = JobResult> = {
   results: readonly Result[]
   /** Since when the job includes the target. Nothing was due for it earlier. */
   includedSince: number
+  /** Times before `includedSince` that other evidence shows to have been due, oldest first. */
+  earlierDueTimes?: readonly number[]
   /** The period of which all results are known. It ends where a run that is still going began. */
   known: { from: number; until: number } | null
 }
@@ -49,7 +51,7 @@ export function jobVerdict<Result extends JobResult>(job: JobFacts<Result>): Job
 
 function targetVerdict<Result extends JobResult>(
   { isEnabled, dueTimes, graceSec }: JobFacts<Result>,
-  { results, includedSince, known }: JobTarget<Result>,
+  { results, includedSince, known, earlierDueTimes = [] }: JobTarget<Result>,
 ): JobTargetVerdict<Result> {
   // A run can fail in the second in which it has written its result.
   const newestFirst = results.toSorted((a, b) => b.at - a.at || Number(a.isOk) - Number(b.isOk))
@@ -67,7 +69,9 @@ function targetVerdict<Result extends JobResult>(
   if (last && !last.isOk)
     return verdict('failed', newestFirst.findLast(({ at, isOk }) => !isOk && at >= (deliveredAt ?? 0))?.at ?? null)
   if (!known) return verdict('unknown', null, 'results-unread')
-  const unmet = dueTimes.filter((time) => time >= includedSince && time > (deliveredAt ?? 0))
+  const unmet = [...earlierDueTimes, ...dueTimes.filter((time) => time >= includedSince)].filter(
+    (time) => time > (deliveredAt ?? 0),
+  )
   const missed = unmet.find((time) => time >= known.from && time + graceSec <= known.until)
   if (missed !== undefined) return verdict('missing', missed)
   const [due] = unmet

@@ -105,3 +105,25 @@ test('a damaged archive takes back the success of its task', () => {
   lab.gathered.backups.setListing('pbs', [archive as never])
   expect(lab.failuresAt(later)).toEqual(['101 pbs damaged'])
 })
+
+test.each([
+  ['00:00', 'two days ago', 8 * day + 2, true],
+  ['00:00', 'before the clocks changed', 8 * day - hour, true],
+  ['00:00', 'today', 10 * day + 2, false],
+  ['00:00', 'at another time of day', 8.5 * day, false],
+  ['mon..fri 00:00', 'two days ago', 8 * day, false],
+  ['sun 00:00', 'nine days ago', day, true],
+  ['monthly', 'nine days ago', day, false],
+])('a job at %s whose last backup began %s is judged when it is first seen', (schedule, _, at, isMissing) => {
+  const lab = createLab()
+  lab.jobs = [{ id: 'nas', all: 1, storage: 'nas', schedule }]
+  lab.backUp(at, 'nas')
+  expect(lab.failuresAt(10.5 * day)).toEqual(isMissing ? ['101 nas missing'] : [])
+})
+
+test('a resumed job has not missed the times of its pause', () => {
+  const lab = createLab({ id: 'nas', schedule: '00:00', enabled: 0 })
+  lab.backUp(day, 'nas')
+  lab.jobs = [{ id: 'nas', all: 1, storage: 'nas', schedule: '00:00' }]
+  expect(lab.failuresAt(10.5 * day)).toEqual([])
+})

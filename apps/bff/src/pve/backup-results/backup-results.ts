@@ -50,10 +50,11 @@ export function backupResultsOf(gathered: RoundResults, { guests, nodes }: State
 function judge(gathered: RoundResults, state: State, before: BackupResults | undefined): BackupResults {
   const guests = [...state.guests.values()]
   const jobReading = gathered.inputs.backupJobs.read.get(clusterWideKey)
+  const isFirstReading = gathered.observedJobs.length === 0
   const jobs = (jobReading?.value ?? []).map((job) => {
     const last = gathered.observedJobs.find(({ id }) => id === job.id)
     const isMissing = (vmid: string) => before?.jobs.get(job.id)?.targets.get(vmid)?.state === 'missing'
-    return { job, observed: observeJob(job, last, { guests, now: gathered.nowSec(), isMissing }) }
+    return { job, observed: observeJob(job, last, { guests, now: gathered.nowSec(), isMissing, isFirstReading }) }
   })
   if (jobReading && guests.length > 0) gathered.observedJobs = jobs.map(({ observed }) => observed)
   const tasks = collectTaskResults(gathered)

@@ -9,6 +9,8 @@ export type ObservedJob = {
   id: string
   settings: string
   since: number
+  /** The job has had these settings since Steward first read the jobs. */
+  predatesSteward?: boolean
   nextRun: number | null
   /** Oldest first. */
   dueTimes: readonly number[]
@@ -24,13 +26,14 @@ const dueTimesKept = 70
 type Context = {
   guests: readonly Pick<GuestRow, 'id' | 'vmid' | 'node' | 'pool'>[]
   now: number
+  isFirstReading: boolean
   isMissing: (vmid: string) => boolean
 }
 
 export function observeJob(
   job: BackupJob,
   last: ObservedJob | undefined,
-  { guests, now, isMissing }: Context,
+  { guests, now, isMissing, isFirstReading }: Context,
 ): ObservedJob {
   const settings = JSON.stringify([job.enabled !== 0, job.schedule, job.storage])
   const before = last?.settings === settings ? last : undefined
@@ -47,8 +50,44 @@ export function observeJob(
     id: job.id,
     settings,
     since: before?.since ?? now,
+    predatesSteward: before?.predatesSteward ?? isFirstReading,
     nextRun,
     dueTimes: [...(before?.dueTimes ?? []), ...(hasPassed ? [announced] : [])].slice(-dueTimesKept),
     guests: Object.fromEntries(included),
   }
+}
+
+/** PVE's scheduler looks for due jobs once a minute. */
+export const startsWithinSec = 300
+const hourSec = 3600
+const daySec = 24 * hourSec
+
+/** After how long a schedule certainly repeats; null if it names dates. */
+function periodOf(schedule: string): number | null {
+  if (/^(?:hourly|daily|[\d*][\d*:,./]*)$/.test(schedule)) return daySec
+  return /^(?:weekly|(?:(?:mon|tue|wed|thu|fri|sat|sun)[,.]*)+(?: [\d*:,./]+)?)$/i.test(schedule) ? 7 * daySec : null
+}
+
+/**
+ * When a job was due before Steward first saw it. A backup that began at the job's time of day shows that the job
+ * existed then. Daylight saving may have moved that time by an hour.
+ */
+export function earlierDueTimes(
+  { schedule = '' }: BackupJob,
+  { predatesSteward, nextRun, since }: ObservedJob,
+  starts: readonly number[],
+): number[] {
+  const period = predatesSteward ? periodOf(schedule) : null
+  if (period === null || nextRun === null) return []
+  const lastRun = Math.max(
+    ...starts.flatMap((start) =>
+      [-hourSec, 0, hourSec].flatMap((shift) => {
+        const lateSec = (((start + shift - nextRun) % daySec) + daySec) % daySec
+        return lateSec < startsWithinSec ? [start - lateSec] : []
+      }),
+    ),
+  )
+  if (lastRun === -Infinity) return []
+  const length = Math.floor((since - hourSec - lastRun) / period)
+  return Array.from({ length }, (_, index) => lastRun + (index + 1) * period)
 }

@@ -2,7 +2,7 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupFailure } from '@steward/diagnostics'
 import type { BackupJob } from '@steward/pve-format'
 import { jobVerdict, type JobResult, type JobVerdict } from '@steward/verdicts'
-import { jobGraceSec, type ObservedJob } from './due-times.ts'
+import { earlierDueTimes, jobGraceSec, startsWithinSec, type ObservedJob } from './due-times.ts'
 
 /** A task's result for one guest, or an archive. `storage` is null if it is not known. */
 export type BackupResult = JobResult & {
@@ -31,9 +31,6 @@ export type JudgedBackups = {
   /** The aborted tasks that belong to no job. */
   unassigned: readonly BackupResult[]
 }
-
-/** PVE's scheduler looks for due jobs once a minute. */
-const startsWithinSec = 300
 
 /** A task does not name its job, so any backup of a guest to the job's storage counts for the job. */
 export function judgeBackups(facts: BackupFacts): JudgedBackups {
@@ -76,6 +73,14 @@ export function judgeBackups(facts: BackupFacts): JudgedBackups {
           id,
           results: [...results, ...unreached],
           includedSince: Math.max(since, addedAt),
+          earlierDueTimes:
+            addedAt > 0
+              ? []
+              : earlierDueTimes(
+                  job,
+                  observed,
+                  results.map(({ startedAt }) => startedAt),
+                ),
           known: facts.knownOn(node),
         }
       })
