@@ -8,6 +8,7 @@ import { output, text } from '../text.ts'
 import { countUpdates, isPassing, resolveIfRepaired } from './count.ts'
 import { followGuest, interruptionRemark, nodeOutput, waitingForNode } from './interruptions.ts'
 import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport, wasCutOff } from './report.ts'
+import { findInheritedDamage, wasReverted } from './review.ts'
 import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
 import type { InstallState } from './script/reports.ts'
@@ -202,6 +203,11 @@ export const recountStep = (update: Update): Step => ({
     // The interruption may have come after the last package.
     if (interruption && install && found && 'count' in found && found.count.packages.length === 0)
       await addToReport(update, pve, { install: { ...install, state: 'succeeded', remaining: 0 } })
+    const report = await reportOf(update, pve)
+    if (found && 'count' in found && wasReverted(report, found.count.packages))
+      await addToReport(update, pve, { wasReverted: true })
+    const inherited = now && (await findInheritedDamage(now, report, pve))
+    if (inherited) await addToReport(update, pve, inherited)
     return null
   },
   undo: 'nothing-to-undo',

@@ -8,6 +8,7 @@ import { excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-vo
 import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { accessObstacle, execPrivilege } from './access.ts'
+import { isPassing } from './count.ts'
 import { holdsBack, lastInstalling } from './report.ts'
 
 export const UpdateInput = z.object({
@@ -31,6 +32,8 @@ export type UpdateReadings = RollbackReadings & {
   obstacle: TranslatableMessage | null
   /** The last check, with the names of its packages only. */
   count: (Omit<StoredCount, 'packages'> & { packages: readonly string[] }) | null
+  /** The package manager's error in the last check. */
+  countError?: string
   /** The last update went wrong, and nothing has changed since. */
   brokeBefore: boolean
   save: SaveMethod
@@ -57,8 +60,10 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
   const mayEnter = guest?.kind === 'lxc' ? pve.guestUpdate.mayEnterContainers : mayExecute
   // Outdated packages show how a guest can be attacked.
   const count = mayEnter ? (stored?.count ?? null) : null
+  const countError = mayEnter && stored && !isPassing(stored.obstacle) && stored.obstacle?.params?.['words']
   const known: UpdateReadings = {
     ...readings,
+    ...(typeof countError === 'string' && { countError }),
     today: labelAt(pve.now()),
     readAt: pve.now(),
     settings: stored?.settings ?? null,

@@ -31,6 +31,10 @@ export type UpdateReport = {
   verdicts: { [Id in CheckId]?: Verdict }
   /** A later check has seen everything work again. */
   isResolved: boolean
+  /** What the previous update broke, and this one has not repaired. */
+  stillLost?: string[]
+  /** Something else has taken the guest back to its old packages. */
+  wasReverted?: true
   interruption?: Interruption
   /** The installation was interrupted, and started a second time. */
   wasResumed?: true
@@ -74,7 +78,8 @@ export function joinSome(names: readonly string[], most = 8): string {
 }
 
 /** What the update broke, as last seen before any rollback. */
-export function brokenBy({ verdicts }: UpdateReport): string[] {
+export function brokenBy({ verdicts, stillLost }: UpdateReport): string[] {
+  if (stillLost) return stillLost
   const verdict = [verdicts['check-restart'], verdicts.check].find((one) => one?.kind === 'broken')
   return verdict?.kind === 'broken' ? verdict.lost : []
 }
@@ -111,8 +116,9 @@ export function resultOfUpdate(report: UpdateReport): UpdateResult {
     const why = install?.state === 'locked' || install?.state === 'changed' ? install.state : 'not-installed'
     return result('not-installed', `guest-update.result-${why}`)
   }
+  if (report.stillLost && rollback === null) return result('broken', 'guest-update.result-not-repaired')
   if (rollback === 'done') {
-    const after = verdicts['check-rollback']?.kind
+    const after = report.stillLost ? 'broken' : verdicts['check-rollback']?.kind
     if (after === 'works') return result('rolled-back', 'guest-update.result-rolled-back')
     return after === 'broken'
       ? result('broken', 'guest-update.result-still-broken')
@@ -124,6 +130,7 @@ export function resultOfUpdate(report: UpdateReport): UpdateResult {
   const undecided = joinSome(undecidedIn(report))
   if (undecided) return result('check-failed', 'guest-update.result-undecided', { names: undecided })
   if (kind === 'unknown') return result('check-failed', 'guest-update.result-check-failed')
+  if (report.wasReverted) return result('not-installed', 'guest-update.result-reverted')
   if (install.state !== 'succeeded' || (install.remaining ?? 0) > 0)
     return result('install-failed', 'guest-update.result-install-failed')
   if (kind === 'nothing-recorded') return result('updated-unchecked', 'guest-update.result-unchecked')
@@ -171,4 +178,4 @@ export const breakageKeys: readonly RunMessageKey[] = [
 
 /** Whether a run's result is also reported as a problem of its guest. */
 export const isUpdateFailure = ({ key }: TranslatableMessage): boolean =>
-  [...breakageKeys, 'guest-update.result-install-failed'].includes(key)
+  [...breakageKeys, 'guest-update.result-not-repaired', 'guest-update.result-install-failed'].includes(key)

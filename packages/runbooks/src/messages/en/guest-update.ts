@@ -37,6 +37,7 @@ export const guestUpdate = {
   'guest-update.is-updating': 'The guest is being updated',
   'guest-update.check-only':
     'Package lists are refreshed in one guest after another. Nothing is installed, and no guest is started.',
+  'guest-update.last-check-failed': 'The last check for updates failed, so the update may fail too: {{words}}',
   'guest-update.will-count': 'The package lists are refreshed first. If nothing is waiting, nothing else happens.',
   'guest-update.packages_one':
     '{{count}} package was waiting at the last check: {{names}}. Newer updates are installed too.',
@@ -149,6 +150,9 @@ export const guestUpdate = {
     'Node {{node}} rebooted during the update. The guest has not answered since, so it is not checked.',
   'guest-update.result-check-failed_migration':
     'The guest was migrated to {{node}} during the update. The guest has not answered since, so it is not checked.',
+  'guest-update.result-not-repaired': 'Updated, but still broken since an earlier update: {{names}}',
+  'guest-update.result-reverted':
+    'The guest has its old packages again. It may have been rolled back or restored in PVE.',
   'guest-update.result-install-failed': 'Not all packages were installed. No broken service was found. See the log.',
   'guest-update.result-install-failed_reboot':
     'Node {{node}} rebooted during the update, and the installation did not finish. No broken service was found. Finish it in the guest, or roll back.',

@@ -33,6 +33,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.count-unreadable': '无法读取响应：{{words}}',
   'guest-update.is-updating': '客户机正在更新',
   'guest-update.check-only': '逐个刷新客户机中的软件包列表。不安装任何内容，也不启动任何客户机。',
+  'guest-update.last-check-failed': '上次检查更新失败，本次更新也可能失败：{{words}}',
   'guest-update.will-count': '先刷新软件包列表。如果没有待更新内容，则不做其他操作。',
   'guest-update.packages': '上次检查时有 {{count}} 个软件包待更新：{{names}}。之后出现的更新也会一并安装。',
   'guest-update.removes': '此更新会移除 {{name}}',
@@ -126,6 +127,8 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.result-check-failed': '更新后无法检查客户机。请查看它，并决定是否恢复到之前的状态。',
   'guest-update.result-check-failed_reboot': '更新期间节点 {{node}} 重启了。此后客户机一直无响应，因此未检查。',
   'guest-update.result-check-failed_migration': '更新期间客户机被迁移到了 {{node}}。此后客户机一直无响应，因此未检查。',
+  'guest-update.result-not-repaired': '已更新，但先前更新造成的故障仍未恢复：{{names}}',
+  'guest-update.result-reverted': '客户机的软件包又回到了旧版本，可能已在 PVE 中被回滚或还原。',
   'guest-update.result-install-failed': '部分软件包未安装。未发现损坏的服务。请查看日志。',
   'guest-update.result-install-failed_reboot':
     '更新期间节点 {{node}} 重启了，安装未完成。未发现损坏的服务。请在客户机中完成安装，或回滚。',
