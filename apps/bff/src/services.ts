@@ -172,6 +172,7 @@ export async function createServices(deps: AppDeps) {
     webPages,
     pages,
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
+    isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs, pages }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),

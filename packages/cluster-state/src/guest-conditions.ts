@@ -8,6 +8,7 @@ export type GuestObservations = {
   frozenAt(id: string): number | null
   /** Whether a run that may interrupt the guest is working on it or on its node. */
   isInRun(guest: Pick<GuestRow, 'id' | 'node'>): boolean
+  isBrokenByUpdate?(vmid: number): boolean
 }
 
 type Context = {
@@ -40,8 +41,13 @@ export function applyGuestConditions(
       row.unknown === 'node-offline'
         ? Boolean(nodes?.get(row.node)?.shutdownAt)
         : isInTask(row) || movedByHa.has(row.ha ?? '') || observations?.isInRun(row) === true
-    const isSame = pageCheck === row.pageCheck && frozen === row.frozen && beingChanged === row.beingChanged
-    const updated = isSame ? row : { ...row, pageCheck, frozen, beingChanged }
+    const brokenByUpdate = observations?.isBrokenByUpdate?.(row.vmid) ?? false
+    const isSame =
+      brokenByUpdate === row.brokenByUpdate &&
+      pageCheck === row.pageCheck &&
+      frozen === row.frozen &&
+      beingChanged === row.beingChanged
+    const updated = isSame ? row : { ...row, pageCheck, frozen, beingChanged, brokenByUpdate }
     const downSince = downSinceOf(updated, before.get(id), now)
     if (!isSame || downSince !== row.downSince) rows.set(id, { ...updated, downSince })
   }

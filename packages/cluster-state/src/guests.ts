@@ -210,6 +210,7 @@ function toGuest(
     lostWithNode: false,
     pageCheck: null,
     frozen: false,
+    brokenByUpdate: false,
     beingChanged: false,
     obstacle: null,
     downSince: null,

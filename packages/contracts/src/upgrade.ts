@@ -6,6 +6,7 @@ export const upgradeGuestRow = (guest: GuestRow): GuestRow => ({
   addresses: guest.addresses ?? (guest.address ? [guest.address] : []),
   pageCheck: guest.pageCheck ?? null,
   frozen: guest.frozen ?? false,
+  brokenByUpdate: guest.brokenByUpdate ?? false,
   beingChanged: guest.beingChanged ?? false,
   obstacle: guest.obstacle ?? null,
   downSince: guest.downSince ?? null,

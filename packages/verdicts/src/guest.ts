@@ -14,6 +14,7 @@ export type GuestDownReason =
   | 'frozen'
   | 'web-page'
   | 'storage'
+  | 'update'
 
 /** `off`: on purpose. `changing`: it does not work because a task or run is working on it, or it is still booting. */
 export type GuestVerdict = Verdict<'works' | 'down' | 'off' | 'changing' | 'unknown', GuestDownReason>
@@ -29,6 +30,7 @@ export type GuestFacts = Pick<
   | 'lock'
   | 'ha'
   | 'frozen'
+  | 'brokenByUpdate'
   | 'beingChanged'
   | 'pageCheck'
   | 'downSince'
@@ -53,6 +55,7 @@ export function guestVerdict(guest: GuestFacts, quorum?: NodeViews): GuestVerdic
       if (guest.frozen) return down('frozen')
       if (guest.pageCheck?.state === 'down') return guest.beingChanged ? changing : down('web-page')
       if (guest.obstacle === 'storage-unusable' && guest.pageCheck?.state !== 'up') return down('storage')
+      if (guest.brokenByUpdate && guest.pageCheck?.state !== 'up') return guest.beingChanged ? changing : down('update')
       return guest.pageCheck?.state === 'starting' ? changing : works
     case 'stopped':
       if (isOffOnPurpose(guest)) return off

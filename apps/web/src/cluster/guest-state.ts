@@ -34,7 +34,7 @@ export const isInError = (guest: GuestRow): boolean =>
   !guest.template &&
   (drawn[guest.state].tone === 'critical' ||
     guest.frozen ||
-    guestVerdict(guest).reason === 'storage' ||
+    ['storage', 'update'].includes(guestVerdict(guest).reason ?? '') ||
     guest.ha === 'error' ||
     guest.ha === 'fence')
 
@@ -76,10 +76,11 @@ export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
   const verdict = guestVerdict(guest)
   if (verdict.reason === 'frozen') return { ...drawn['io-error'], word: t('facts:guestFrozen'), reason: locked }
   if (verdict.reason === 'storage') return { ...drawn['io-error'], word: t('facts:guestStorageDown'), reason: locked }
+  if (verdict.reason === 'update') return { ...drawn['io-error'], word: t('facts:guestUpdateFailed'), reason: locked }
   if (verdict.reason === 'web-page')
     return { mark: 'warn', tone: 'warn', word: t('facts:guestPageDown'), reason: locked }
   if (verdict.state === 'changing' && guest.state === 'running')
-    return { mark: 'busy', tone, word, reason: locked ?? t('facts:guestPageStarting') }
+    return { mark: 'busy', tone, word, reason: locked ?? (guest.pageCheck ? t('facts:guestPageStarting') : null) }
   // It implies that the guest is stopped, and a table's column has no room for both.
   return { mark, tone, word: obstacle ?? word, reason: locked }
 }

@@ -25,6 +25,7 @@ const guest = {
   node: 'alder',
   ha: null,
   frozen: false,
+  brokenByUpdate: false,
   beingChanged: false,
   pageCheck: null,
   obstacle: null,

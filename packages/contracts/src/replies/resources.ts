@@ -107,6 +107,7 @@ export const GuestRow = z
       ),
     pageCheck: PageCheck.nullable().describe('null without a `webPage`.'),
     frozen: z.boolean().describe('PVE reports the VM as running, but its QEMU process does not answer.'),
+    brokenByUpdate: z.boolean().describe('An update has broken the guest, and no check has found it working since.'),
     beingChanged: z.boolean().describe('A task or run that may interrupt the guest is working on it.'),
     obstacle: z
       .enum(['storage-unusable', 'storage-gone', 'bridge-missing', 'no-quorum', 'start-failed'])

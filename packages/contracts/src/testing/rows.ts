@@ -20,6 +20,7 @@ export const guestRow = (vmid: number, values: Partial<GuestRow> = {}): GuestRow
   proposedWebPage: null,
   pageCheck: null,
   frozen: false,
+  brokenByUpdate: false,
   beingChanged: false,
   obstacle: null,
   downSince: null,

@@ -1,11 +1,13 @@
 import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, passTime } from '../../testing/steward.ts'
+import { testTile } from '../../users/boards/testing/helpers.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import {
   breaking,
   check,
   container,
   detailsOf,
+  dns,
   ended,
   harmless,
   isAt,
@@ -13,6 +15,7 @@ import {
   ranSteps,
   setSystem,
   skipDays,
+  turnOn,
   untilRun,
   update,
   updateProblems,
@@ -21,6 +24,12 @@ import {
 
 let world: RunWorld
 afterEach(() => world.end())
+
+async function tileOf(vmid: number) {
+  const tiles = [testTile('a', 'Films', String(vmid))]
+  return (await world.root.call('previewBoard', { body: { name: 'Home', locale: 'en', notices: [], tiles } })).tiles[0]
+    ?.state
+}
 
 test.each([
   ['VM', vm],
@@ -48,11 +57,26 @@ test('without automatic rollback the guest stays broken, its snapshot stays, and
   expect(run).toMatchObject({ state: 'partly', problem: { key: 'guest-update.result-broken' } })
   expect(await updateProblems(world)).toMatchObject([{ severity: 'critical' }])
   expect((await world.root.call('listRuns', { params })).map(({ runbook }) => runbook)).toEqual(['guest-update'])
+  expect(await tileOf(vm)).toBe('broken')
   const [offer] = run.next
   expect(await world.run(offer?.runbook ?? '', offer?.input, { confirm: 'web' })).toMatchObject({ state: 'succeeded' })
   await passTime(world, 120)
   await check(world, vm)
   expect(await updateProblems(world)).toEqual([])
+  expect(await tileOf(vm)).toBe('works')
+})
+
+test('a broken guest stays broken during another guest’s update, and after one that does not repair it', async () => {
+  world = await openLabFor(vm, { packages: [breaking] }, { rollBack: false })
+  await update(world, vm)
+  await turnOn(world, [dns])
+  await untilRun(world, (await world.start('guest-update', { vmid: dns })).id, isAt('check'))
+  expect(await tileOf(vm)).toBe('broken')
+  await setSystem(world, vm, { packages: [harmless] })
+  expect(await update(world, vm)).toMatchObject({
+    state: 'partly',
+    problem: { key: 'guest-update.result-not-repaired', params: { names: 'nginx.service, TCP 80' } },
+  })
 })
 
 test('a guest that a user stops after its reboot is not started or rolled back', async () => {

@@ -15,7 +15,7 @@ import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../runs/actor.ts'
 import { selectedGuests } from '../schedules/guests.ts'
 import { createStableInputs } from '../stable-inputs.ts'
-import { noUpdateProblems, updateProblemsOf } from './problems.ts'
+import { isBrokenByUpdate, noUpdateProblems, updateProblemsOf } from './problems.ts'
 import type { UpdateRecords } from './records.ts'
 import { mayConfigure, toUpdateDetails, toUpdateRow } from './rows.ts'
 
@@ -25,6 +25,7 @@ export type GuestUpdateService = {
   summary(viewer: Viewer): GuestUpdatesSummary
   read(viewer: Viewer, vmid: number): GuestUpdateDetails
   saveSettings(actor: Actor, guests: readonly { vmid: number; settings: GuestUpdateSettings | null }[]): Promise<void>
+  isBroken(cluster: string, vmid: number): boolean
   /** Updates the rule input. */
   check(): void
   ruleInput(cluster: string): InternalRuleInput['guestUpdates']
@@ -62,6 +63,10 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
   }
 
   const service: GuestUpdateService = {
+    isBroken(id, vmid) {
+      const cluster = clusters().find(({ record }) => record.id === id)
+      return cluster !== undefined && isBrokenByUpdate(cluster, vmid, records)
+    },
     list(viewer) {
       const queued = selectedGuests(viewer, { all: true }, Infinity).map((guest) => {
         const row = toUpdateRow(guest, viewer, records)

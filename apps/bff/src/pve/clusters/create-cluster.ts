@@ -49,6 +49,7 @@ export type ClusterDeps = {
   webPages: WebPageStore
   pages: PageMonitor
   isInRun(cluster: string, guest: Pick<GuestRow, 'id' | 'node'>): boolean
+  isBrokenByUpdate(cluster: string, vmid: number): boolean
   backupHistory: StoredBackups
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
@@ -121,6 +122,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     isOnBoard: (vmid) => deps.pages.isOnBoard(id, vmid),
     observations: {
       isInRun: (guest) => deps.isInRun(id, guest),
+      isBrokenByUpdate: (vmid) => deps.isBrokenByUpdate(id, vmid),
       pageCheck(vmid) {
         const page = webPages.find(vmid)
         return page && deps.pages.resultOf(guestPageId(id, page))

@@ -61,7 +61,8 @@ export function createBoardServices(deps: Deps) {
     }),
     isStopping: (cluster, node) => runs.executor.stoppingNodes(cluster).value.some((one) => one.node === node),
     async downtimeOf({ cluster, kind, id }) {
-      const run = await runs.store.busy(cluster, [{ kind, id }])
+      // A run with a shared lock only relies on the object, as a guest's update does on its node.
+      const run = await runs.store.busy(cluster, [{ kind, id, shared: true }])
       return run === null ? null : ((await runs.store.find(cluster, run))?.plan.impact.downtime ?? null)
     },
   })

@@ -15,6 +15,7 @@ const guestBase: Omit<GuestRow, 'id' | 'vmid' | 'name'> = {
   proposedWebPage: null,
   pageCheck: null,
   frozen: false,
+  brokenByUpdate: false,
   beingChanged: false,
   obstacle: null,
   downSince: null,

@@ -25,6 +25,7 @@ export const facts = translationOf<typeof english>()({
   'obstacle-bridge-missing': '无法启动：缺少网桥',
   'obstacle-no-quorum': '无法启动：无仲裁',
   'obstacle-start-failed': '上次启动失败',
+  guestUpdateFailed: '更新失败',
   guestStorageDown: '存储故障',
   guestPageDown: '网页不可用',
   guestPageStarting: '等待网页响应',

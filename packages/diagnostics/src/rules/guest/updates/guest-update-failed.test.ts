@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { classifyAbsence } from '../../../engine/absence.ts'
 import { guest, subjectsOf, testReading } from '../../../testing/inputs.ts'
 import { guestUpdateFailed } from './guest-update-failed.ts'
 
@@ -7,4 +8,13 @@ test('a failed update is reported for as long as its guest exists', () => {
   const failed = [101, 102].map((vmid) => ({ vmid, run: 7, outcome: 'rolled-back' as const, ...texts }))
   const inputs = { guests: testReading([guest(101)]), guestUpdates: testReading({ failed, securityFixes: [] }) }
   expect(subjectsOf(guestUpdateFailed, inputs)).toEqual(['guest/101'])
+})
+
+test.each([
+  [{}, 'gone'],
+  [{ brokenByUpdate: true }, 'unchecked'],
+  [{ pageCheck: { state: 'down', status: 500, since: 1 } }, 'obsolete'],
+] as const)('a failure that is no longer reported for a guest with %j is %s', (values, absence) => {
+  const inputs = { guests: testReading([guest(101, values)]) }
+  expect(classifyAbsence(guestUpdateFailed, { subject: { kind: 'guest', id: '101' } }, inputs as never)).toBe(absence)
 })

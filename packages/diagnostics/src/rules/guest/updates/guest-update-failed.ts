@@ -1,3 +1,4 @@
+import { endOfOutage } from '../../../engine/absence.ts'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
@@ -12,6 +13,11 @@ export const guestUpdateFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'review-guest-update',
+  whenAbsent({ guest }) {
+    if (!guest) return 'obsolete'
+    // The guest's row learns of a repair with the next poll.
+    return guest.brokenByUpdate ? 'unchecked' : endOfOutage(guest)
+  },
   check: ({ guests, guestUpdates }) =>
     guestUpdates.value.failed.flatMap(({ vmid, outcome, cause, reason, ...params }) => {
       const guest = guests.value.find((one) => one.vmid === vmid)
