@@ -22,6 +22,7 @@ export type AddressMove = InterfaceWrite & {
   newAddress: string
   /** The interface that has the new address while both are in use. */
   alias: string
+  aliasCidr: string
   isAdded: boolean
   /** All interfaces at the time of the plan. */
   interfaces: readonly NodeInterface[]
@@ -49,7 +50,7 @@ export function addressSteps(move: AddressMove): Step[] {
     name: alias,
     type: 'alias',
     from: null,
-    to: { cidr: move.to['cidr'] ?? '', autostart: '1' },
+    to: { cidr: move.aliasCidr, autostart: '1' },
   })
   return [
     ...(move.isAdded
@@ -85,10 +86,12 @@ export function addressSteps(move: AddressMove): Step[] {
 
 /** Applies this run's pending changes, after which `holder` has the new address. */
 function reloadStep(
-  { node, name, alias, from, to, interfaces }: AddressMove,
+  { node, name, alias, from, to, interfaces, aliasCidr }: AddressMove,
   holder: string,
   named: Pick<Step, 'id' | 'title'>,
 ): Step {
+  // Earlier releases gave the alias the final prefix.
+  const accepted = holder === name ? [to['cidr']] : [aliasCidr, to['cidr']]
   // PVE's diff would not do: it also has the lines that PVE spells differently.
   const othersIn = (all: readonly NodeInterface[]) =>
     all
@@ -105,14 +108,14 @@ function reloadStep(
       const now = await pve.node.network(node)
       const expected = Object.entries(holder === name ? to : from)
       const isOwn =
-        findInterface(holder, now)?.settings['cidr'] === to['cidr'] &&
+        accepted.includes(findInterface(holder, now)?.settings['cidr']) &&
         expected.every(([key, value]) => findInterface(name, now)?.settings[key] === value) &&
         othersIn(now.interfaces) === othersIn(interfaces)
       return isOwn ? null : say('network.changed-since', { node })
     },
     async verify(pve) {
       const now = await pve.node.network(node)
-      return now.changes === null && findInterface(holder, now)?.settings['cidr'] === to['cidr']
+      return now.changes === null && accepted.includes(findInterface(holder, now)?.settings['cidr'])
         ? null
         : say('network.not-applied', { node })
     },

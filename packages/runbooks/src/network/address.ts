@@ -116,13 +116,16 @@ function moveOf({ node, name, ...wanted }: Input, readings: Readings): AddressMo
   const to = { ...from, cidr: wanted.cidr, ...(wanted.gateway && { gateway: wanted.gateway }) }
   const [oldAddress, newAddress] = [addressOf(from['cidr']), addressOf(wanted.cidr)]
   const aliases = Array.from({ length: interfaces.length + 1 }, (_, index) => `${name}:${index}`)
+  const keepsSubnet =
+    from['cidr']?.split('/')[1] === wanted.cidr.split('/')[1] && isOnLink(oldAddress, wanted.cidr) === true
+  // Linux deletes a subnet's second address with its first, and ifupdown2 may miss that and leave the node without any.
+  const aliasCidr = keepsSubnet ? `${newAddress}/32` : wanted.cidr
   // An earlier attempt may have added the address already.
-  const added = aliases.find((alias) => findInterface(alias, readings)?.settings['cidr'] === wanted.cidr)
+  const added = aliases.find((alias) =>
+    [aliasCidr, wanted.cidr].includes(findInterface(alias, readings)?.settings['cidr'] ?? ''),
+  )
   const endpoints = surroundings?.endpoints ?? []
-  const keepsRoutes =
-    from['cidr']?.split('/')[1] === wanted.cidr.split('/')[1] &&
-    isOnLink(oldAddress, wanted.cidr) === true &&
-    to.gateway === from['gateway']
+  const keepsRoutes = keepsSubnet && to.gateway === from['gateway']
   return {
     node,
     name,
@@ -132,6 +135,7 @@ function moveOf({ node, name, ...wanted }: Input, readings: Readings): AddressMo
     oldAddress,
     newAddress,
     alias: added ?? aliases.find((alias) => findInterface(alias, readings) === null) ?? '',
+    aliasCidr,
     interfaces,
     isAdded: added !== undefined,
     peers: members.flatMap((member) => (member.name === node ? [] : [member.name])),
