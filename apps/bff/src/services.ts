@@ -318,6 +318,7 @@ const ownInput =
     guestUpdates: runs.guestUpdates.ruleInput(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     networkChange: runs.executor.networkChange(cluster),
+    corosyncRestart: runs.executor.corosyncRestart(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),
   })

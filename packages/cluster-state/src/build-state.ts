@@ -47,6 +47,8 @@ export type ClusterReadings = {
    * By node: the tasks that failed in the last day and those that followed them, which PVE's own list may have dropped.
    */
   failures?: ReadonlyMap<string, readonly PveTask[]>
+  /** By node, the start of a `stopall` task that is known not to belong to a shutdown of the node. */
+  bulkStops?: ReadonlyMap<string, number>
 }
 export const emptyClusterState: ClusterState = {
   guests: new Map(),
@@ -125,7 +127,12 @@ export function buildClusterState(
     readings.tasks === null
       ? before.tasks
       : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows })
-  applyNodeConditions(nodes.rows, { now: readings.now, before: before.nodes, tasks: listed.values() })
+  applyNodeConditions(nodes.rows, {
+    now: readings.now,
+    before: before.nodes,
+    tasks: listed.values(),
+    bulkStops: readings.bulkStops,
+  })
   const managed = new Set(
     resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),
   )

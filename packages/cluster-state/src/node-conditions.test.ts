@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { nodeRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { applyNodeConditions } from './node-conditions.ts'
+import { applyNodeConditions, findStoppingNodes } from './node-conditions.ts'
 import { buildTaskRows } from './tasks.ts'
 
 const now = 10_000
@@ -33,4 +33,17 @@ test.each<[string, boolean, Partial<NodeRow>, ReturnType<typeof task>[]]>([
   applyNodeConditions(rows, { now, before, tasks: buildTaskRows(tasks, rows).values() })
   expect(rows.get('a')?.shutdownAt !== null).toBe(expected)
   expect(rows.get('a')?.downSince).toBe(values.downSince ?? null)
+})
+
+test.each([
+  [20, false],
+  [900, true],
+])('with a known bulk shutdown %i s ago, a stopall 20 s ago is orderly: %s', (ageSec, expected) => {
+  const context = { now, bulkStops: new Map([['a', now - ageSec]]) }
+  const tasks = [task('stopall', 20)]
+  const before = new Map([['a', nodeRow('a', { startedAt: 1 })]])
+  expect(findStoppingNodes(before, tasks, context)).toEqual(expected ? ['a'] : [])
+  const rows = new Map([['a', nodeRow('a', awayFor(0))]])
+  applyNodeConditions(rows, { ...context, before, tasks: buildTaskRows(tasks, rows).values() })
+  expect(rows.get('a')?.shutdownAt !== null).toBe(expected)
 })

@@ -1,13 +1,20 @@
 import type { NodeRow, TaskRow } from '@steward/contracts'
-import { expectedAbsenceSec } from '@steward/verdicts'
+import type { PveTask } from '@steward/pve-format'
+import { expectedAbsenceSec, nodeVerdict } from '@steward/verdicts'
+import { buildTaskRows } from './tasks.ts'
 
 /** A node that is still there this long after its guests were stopped is not shutting down: it was a bulk action. */
 const leavesWithinSec = 120
 
-type Context = { now: number; before: ReadonlyMap<string, NodeRow>; tasks: Iterable<TaskRow> }
+type Context = {
+  now: number
+  before: ReadonlyMap<string, NodeRow>
+  tasks: Iterable<TaskRow>
+  bulkStops?: ReadonlyMap<string, number> | undefined
+}
 
 /** Sets the inputs of `nodeVerdict` that come from the sequence of events. */
-export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, tasks }: Context): void {
+export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, tasks, bulkStops }: Context): void {
   const newest = new Map<string, TaskRow>()
   for (const task of tasks) {
     const isBulk = task.type === 'stopall' || task.type === 'startall'
@@ -17,8 +24,20 @@ export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, t
     const last = before.get(name)
     const downSince = row.state === 'offline' || row.state === 'cut-off' ? Math.min(last?.downSince ?? now, now) : null
     const dated = { ...row, downSince, shutdownAt: last?.shutdownAt ?? null }
-    rows.set(name, { ...dated, shutdownAt: shutdownStartOf(dated, newest.get(name), now) })
+    const shutdownAt = shutdownStartOf(dated, newest.get(name), now)
+    rows.set(name, { ...dated, shutdownAt: shutdownAt === bulkStops?.get(name) ? null : shutdownAt })
   }
+}
+
+/** The nodes that have begun to shut down, according to a task list that is newer than their rows. */
+export function findStoppingNodes(
+  before: Context['before'],
+  tasks: readonly PveTask[],
+  context: Pick<Context, 'now' | 'bulkStops'>,
+): string[] {
+  const rows = new Map(before)
+  applyNodeConditions(rows, { ...context, before, tasks: buildTaskRows(tasks, rows).values() })
+  return [...rows.values()].flatMap((row) => (nodeVerdict(row).reason === 'stopping' ? [row.name] : []))
 }
 
 /** A node that shuts down first stops its guests as root@pam, even if it has none (docs/dev/pve-behaviour.md §6.15). */

@@ -57,6 +57,7 @@ export {
   ReadFailed,
   ReadRefused,
   RunReplaced,
+  nullIfUnreadable,
   PveUnreachable,
   TicketExpired,
   type LogLine,

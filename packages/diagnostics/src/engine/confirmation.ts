@@ -37,11 +37,13 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   notBackedUp: 'lasting',
   snapshots: 'lasting',
   storageConfig: 'lasting',
+  storedDisks: 'lasting',
   users: 'lasting',
   vnets: 'lasting',
 
   agents: 'passing',
   ceph: 'passing',
+  corosyncRestart: 'passing',
   failingTargets: 'passing',
   guestUpdates: 'passing',
   guestUsage: 'passing',

@@ -275,6 +275,10 @@ export type RuleInput = {
    * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
    */
   stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]>
+  /** By VMID, the stored disk settings of guests on offline nodes, which PVE cannot read. */
+  storedDisks: InputReading<ReadonlyMap<string, GuestConfig['values']>>
+  /** A running change that restarts corosync on all nodes, and the time of its last restart. */
+  corosyncRestart: InputReading<{ run: number; at: number } | null>
   /** Steward's last write to a node's network or to corosync. */
   networkChange: InputReading<{ run: number; node: string | null; at: number } | null>
   /** Notifications that PVE has sent to Steward, without those about problems that Steward finds itself. */
@@ -297,6 +301,7 @@ export type InternalRuleInput = Pick<
   | 'guestUpdates'
   | 'removedGuests'
   | 'stoppingNodes'
+  | 'corosyncRestart'
   | 'networkChange'
   | 'pveMessages'
 >

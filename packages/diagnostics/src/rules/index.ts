@@ -44,6 +44,7 @@ import { containerMemoryFull } from './guest/container-memory-full.ts'
 import { containerMountedLong } from './lock/container-mounted-long.ts'
 import { containerPrivileged } from './guest/container-privileged.ts'
 import { corosyncAddressForeign } from './quorum/corosync-address-foreign.ts'
+import { corosyncRestarting } from './quorum/corosync-restarting.ts'
 import { cpuHostInMixedCluster } from './guest/cpu-host-in-mixed-cluster.ts'
 import { cpuKvm64 } from './guest/cpu-kvm64.ts'
 import { defaultGatewayTwice } from './network/default-gateway-twice.ts'
@@ -243,6 +244,7 @@ export const rules: readonly AnyRule[] = [
   containerMountedLong,
   containerPrivileged,
   corosyncAddressForeign,
+  corosyncRestarting,
   cpuHostInMixedCluster,
   cpuKvm64,
   defaultGatewayTwice,

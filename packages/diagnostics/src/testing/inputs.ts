@@ -136,6 +136,8 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'removedGuests',
     'stoppingNodes',
     'networkChange',
+    'corosyncRestart',
+    'storedDisks',
     'pveMessages',
   ]
   const blank = Object.fromEntries(names.map((name) => [name, notRead]))

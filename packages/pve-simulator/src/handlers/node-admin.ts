@@ -97,9 +97,13 @@ function power(call: ApiCall): null {
   const { world, node } = call
   const restarts = call.text('command') === 'reboot'
   world.record(node.name, { user: call.authid, msg: `${restarts ? 'reboot' : 'shutdown'} requested` })
+  // systemd stops pvescheduler before the guests (pve-manager: services/pvescheduler.service).
+  const hadScheduler = (node.services.get('pvescheduler') ?? 'running') === 'running'
+  if (hadScheduler) node.services.set('pvescheduler', 'dead')
   stopGuestsForShutdown(world, node)
   const { powerCuts } = node
   world.scheduler.after(5, () => {
+    if (hadScheduler) node.services.set('pvescheduler', 'running')
     if (node.powerCuts !== powerCuts) return
     powerOff(world, node)
     if (restarts) world.scheduler.after(20, () => node.powerCuts === powerCuts && powerOn(world, node))

@@ -1,4 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
+import { nodesResetWithout } from '@steward/verdicts'
+import { pveshAct } from '../acts.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -24,6 +26,8 @@ export type CorosyncRestartReadings = DirectEditReadings & {
   cutOff: readonly string[]
   /** Nodes that HA resets after a minute without quorum; null if that could not be read. */
   watched: readonly string[] | null
+  /** Connected nodes that get another address. Missing in the runs of earlier releases. */
+  moved?: readonly string[]
 }
 
 export const changesLinkAddress = (wanted: readonly LinkedMember[], members: readonly MemberNow[]): boolean =>
@@ -41,7 +45,13 @@ export async function readCorosyncRestart(
   const inOrder = members.toSorted((a, b) => Number(b.online) - Number(a.online))
   const [alone, ha] = await Promise.all([readDirectEdit(wanted, inOrder, pve), pve.safety.ha()])
   const cutOff = alone.reached.filter((node) => !members.some(({ name, online }) => name === node && online))
-  return { ...alone, cutOff, watched: ha && ha.watched }
+  const moved = wanted
+    .filter((member) => changesLinkAddress([member], members))
+    .map(({ name }) => name)
+    .filter((node) => alone.reached.includes(node) && !cutOff.includes(node))
+  // The guard of each restart asks the same, and must not be the first to refuse.
+  const reset = ha ? alone.reached.flatMap((node) => nodesResetWithout(node, alone.reached, ha)) : []
+  return { ...alone, cutOff, moved, watched: ha && (ha.watched.length > 0 ? ha.watched : [...new Set(reset)]) }
 }
 
 export const corosyncRestartChecks = ({ reached, watched }: CorosyncRestartReadings): RunCheck[] => [
@@ -52,7 +62,7 @@ export const corosyncRestartChecks = ({ reached, watched }: CorosyncRestartReadi
 
 /** The steps after the cluster's file has been written. */
 export function corosyncRestartSteps(wanted: readonly LinkedMember[], restart: CorosyncRestartReadings): Step[] {
-  const { files, cutOff } = restart
+  const { files, cutOff, moved = [] } = restart
   if (!files) return [byHandStep(wanted, restart), awaitQuorumStep(restart)]
   const { own, text } = files
   return [
@@ -68,13 +78,40 @@ export function corosyncRestartSteps(wanted: readonly LinkedMember[], restart: C
       },
       undo: 'nothing-to-undo',
     },
-    ...own.map(({ node }) => restartCorosyncStep(node, restart)),
+    ...moved.map((node) => stopStep(node, restart)),
+    ...restartOrder(
+      own.map(({ node }) => node),
+      moved,
+    ).map((node) => restartCorosyncStep(node, restart)),
     awaitQuorumStep(restart),
   ]
 }
 
+const restartOrder = (nodes: readonly string[], moved: readonly string[]): string[] => [
+  ...nodes.filter((node) => !moved.includes(node)),
+  ...moved,
+]
+
+/** While only some of the others can reach a node, corosync finds no stable membership and pmxcfs hangs. */
+function stopStep(node: string, restart: CorosyncRestartReadings): Step {
+  const service = 'corosync'
+  const isStopped = async (pve: PveReader) => (await pve.node.service(node, service)) === 'stopped'
+  return {
+    id: `stop-${node}`,
+    title: say('corosync.stop', { node }),
+    act: pveshAct(
+      'POST /nodes/{node}/services/{service}/stop',
+      { node, service },
+      { node, task: { types: ['srvstop'], id: service } },
+    ),
+    isAlreadyDone: async (pve) => (await isStopped(pve)) || runsCorosyncVersion(pve, node, restart),
+    verify: async (pve) => ((await isStopped(pve)) ? null : say('service.runs', { node, service })),
+    undo: 'nothing-to-undo',
+  }
+}
+
 function byHandStep(wanted: readonly LinkedMember[], restart: CorosyncRestartReadings): Step {
-  const { reached, cutOff } = restart
+  const { reached, cutOff, moved = [] } = restart
   const edit = `sed -i.bak ${corosyncEditCommands(wanted, restart)} /etc/corosync/corosync.conf`
   return {
     id: 'restart',
@@ -84,7 +121,8 @@ function byHandStep(wanted: readonly LinkedMember[], restart: CorosyncRestartRea
       says: say('corosync.restart-by-hand'),
       commands: [
         ...(cutOff.length > 0 ? [{ on: cutOff.join(', '), lines: [edit] }] : []),
-        { on: reached.join(', '), lines: ['systemctl restart corosync'] },
+        ...(moved.length > 0 ? [{ on: moved.join(', '), lines: ['systemctl stop corosync'] }] : []),
+        { on: restartOrder(reached, moved).join(', '), lines: ['systemctl restart corosync'] },
       ],
     },
     async verify(pve) {

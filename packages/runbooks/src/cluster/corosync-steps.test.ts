@@ -49,11 +49,32 @@ testVerify('corosync-edit', 'heard', edit, [
 
 const moved = withCedar({ links: { 0: 'cedar.example' } })
 const move: Situation = { input: { members: moved }, ...files() }
-const restarts = 'copied restart-alder restart-beech restart-cedar quorate'
+const restarts = 'restart-alder restart-beech restart-cedar quorate'
 testSteps('corosync-edit', move, [
-  ['an address changes', {}, `write ${restarts}`],
-  ['its node is cut off', { ...cedarOff, 'node.life': 'online' }, `write write-cedar ${restarts}`],
+  ['an address changes', {}, `write copied stop-cedar ${restarts}`],
+  [
+    'the first node moves',
+    {
+      input: {
+        members: members.map((member) =>
+          member.name === 'alder' ? { ...member, links: { 0: 'alder.example' } } : member,
+        ),
+      },
+    },
+    'write copied stop-alder restart-beech restart-cedar restart-alder quorate',
+  ],
+  ['its node is cut off', { ...cedarOff, 'node.life': 'online' }, `write write-cedar copied ${restarts}`],
 ])
+testWrite(
+  'corosync-edit',
+  'stop-cedar',
+  { ...move, 'node.service': 'running' },
+  {
+    sends: 'POST /nodes/cedar/services/corosync/stop',
+    done: { 'node.service': 'stopped' },
+    notDone: { 'the node does not answer': { 'node.service': 'unknown' } },
+  },
+)
 const copied = textOf(4, moved)
 testWrite('corosync-edit', 'copied', move, {
   sends: null,
@@ -127,3 +148,7 @@ testWrite('qdevice-remove', 'remove', qdevice(), {
 })
 testPermissions('qdevice-setup', setUp, ['Sys.Modify /'])
 testPermissions('qdevice-remove', qdevice(), ['Sys.Modify /'])
+
+testWarnings('corosync-repair', repair, [
+  ['the node’s addresses are not known', { 'node.addresses': [] }, 'corosync-repair.address-unknown'],
+])

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { PveUnreachable } from '../engine/ports.ts'
+import { readerFor } from '../testing/situation.ts'
 import type { Json } from '../text.ts'
 import { clusterJoin } from './join.ts'
 import { lostSettings, lostStorages } from './join-readings.ts'
@@ -204,4 +206,19 @@ test('two other members are called both', () => {
     return steps.find(({ id }) => id === 'seen-pve2')?.title.key
   }
   expect([1, 2, 3].map(titleWith)).toEqual(['join.seen-step', 'join.seen-step-both', 'join.seen-step'])
+})
+
+test('a join is not done until the node answers within the cluster', async () => {
+  const step = clusterJoin
+    .steps(input, readings({ joining: joining({ name: 'cedar' }) }), () => {
+      throw new Error('not known yet')
+    })
+    .at(-1)
+  const early = readerFor({
+    'node.version': () => {
+      throw new PveUnreachable('certificate verify failed')
+    },
+  })
+  expect(await step?.verify(early, null)).toMatchObject({ key: 'join.no-certificate' })
+  expect(await step?.verify(readerFor({}), null)).toBeNull()
 })

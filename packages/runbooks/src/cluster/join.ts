@@ -2,7 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { defineRunbook, type NextRun } from '../define-runbook.ts'
-import { PveUnreachable } from '../engine/ports.ts'
+import { nullIfUnreadable, PveUnreachable } from '../engine/ports.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -224,5 +224,6 @@ async function checkAllMembers(
     })
     if (against) return say('join.not-seen', { node, member: name })
   }
-  return null
+  // The node is a member before its API has restarted with the cluster's certificate.
+  return (await pve.node.version(node).catch(nullIfUnreadable)) === null ? say('join.no-certificate', { node }) : null
 }

@@ -6,6 +6,7 @@ import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, RisksVote, StopsNode } from './effect.ts'
+import { checkNextBoot } from './next-boot.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
@@ -15,7 +16,11 @@ export async function checkNodeStop(
   { node, ownGuestMoves = false }: StopsNode,
   { pve }: SafetyContext,
 ): Promise<EffectResult> {
-  const [quorum, ceph] = await Promise.all([checkQuorum(node, pve), checkCeph(node, pve)])
+  const [quorum, ceph, boot] = await Promise.all([
+    checkQuorum(node, pve),
+    checkCeph(node, pve),
+    checkNextBoot(node, pve),
+  ])
   const stopsSteward = pve.self.node === node && !(ownGuestMoves && pve.self.vmid !== null)
   return {
     ...quorum,
@@ -23,6 +28,7 @@ export async function checkNodeStop(
     checks: [
       ...quorum.checks,
       ...ceph.checks,
+      ...boot,
       ...(stopsSteward ? [warn('self', say('node-power.self', { node }))] : []),
     ],
     replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? [])],
@@ -43,15 +49,24 @@ async function checkQuorum(node: string, pve: PveReader, risk?: 'safety.vote-at-
   if (votes === null) return { checks: [warn('quorum', say('check.quorum-unknown'))] }
   const replaces = quorumRules
   if (votes.needed === null) return { checks: [ok('quorum', say('node-power.single'))], replaces }
-  const params = { count: votes.present - votesOf(node, votes), needed: votes.needed }
+  const stopping = votes.stopping?.filter((name) => name !== node) ?? []
+  const count = [node, ...stopping].reduce((rest, name) => rest - votesOf(name, votes), votes.present)
+  const params = { count, needed: votes.needed }
   if (params.count >= votes.needed) return { checks: [ok('quorum', say('node-power.quorum-stays', params))], replaces }
-  const loss = risk ? say(risk, { node }) : say('node-power.quorum-goes', params)
+  const loss =
+    stopping.length > 0
+      ? say('safety.others-stopping', { node, nodes: stopping.join(', ') })
+      : risk
+        ? say(risk, { node })
+        : say('node-power.quorum-goes', params)
   const lost = { ...warn('quorum', loss), rules: quorumRules }
   // If quorum is lost already, stopping this node does not cause the reset.
   if (votes.present < votes.needed) return { checks: risk ? [] : [lost], replaces }
   const ha = await pve.safety.ha()
   if (ha === null) return { checks: [lost, warn('ha-reset', say('safety.ha-unknown'))], replaces }
-  const online = (await pve.cluster.nodes()).flatMap((row) => (row.online ? [row.name] : []))
+  const online = (await pve.cluster.nodes()).flatMap((row) =>
+    row.online && !stopping.includes(row.name) ? [row.name] : [],
+  )
   const nodes = nodesResetWithout(node, online, ha)
   if (nodes.length === 0) return { checks: [lost], replaces }
   const running = (await Promise.all(nodes.map((name) => pve.node.guests(name))))

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { destroyStep } from '../guest/delete.ts'
+import { guest } from '../guest/testing/guest.ts'
 import { explainPveError } from './plain-reason.ts'
 
 test.each([
@@ -18,4 +20,10 @@ test('an unknown text is shown as PVE wrote it', () => {
     params: { words: 'snapshot feature is not available' },
   })
   expect(explainPveError('', 'engine.task-failed')).toMatchObject({ key: 'engine.task-failed' })
+})
+
+test('a read-only /etc/pve means lost quorum, which leaves a removal half done', () => {
+  const words = "unable to open file '/etc/pve/nodes/alder/lxc/202.conf.tmp.1332' - Permission denied"
+  expect(explainPveError(words, 'engine.task-failed').key).toBe('engine.no-quorum')
+  expect(destroyStep(guest).explainFailure?.({ outcome: 'failed', words, warnings: 0 })?.key).toBe('delete.lost-quorum')
 })

@@ -1,6 +1,9 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
 
+/** Without quorum, /etc/pve is read-only. */
+export const noQuorum = /no quorum|'\/etc\/pve\/[^']+' - Permission denied/i
+
 /** Error messages of PVE and QEMU that any task can produce, each with an explanation of how to fix it. */
 const known: readonly (readonly [RegExp, (found: RegExpExecArray) => TranslatableMessage])[] = [
   [/can't lock file/, () => say('engine.lock-file')],
@@ -18,7 +21,7 @@ const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Translatabl
     ([, path = '']) => say('engine.no-path', { path }),
   ],
   [/no such (?:serial|parallel) device/, () => say('engine.no-port')],
-  [/cluster not ready - no quorum|no quorum/i, () => say('engine.no-quorum')],
+  [noQuorum, () => say('engine.no-quorum')],
 ]
 
 /**

@@ -79,3 +79,9 @@ export type EnginePorts = {
   findTask(intent: WriteIntent): Promise<string | null>
   waitTask(upid: string, cancelled: () => boolean, at: CallTarget | null): Promise<TaskEndNow | 'cancelled'>
 }
+
+/** Turns the error of a read into null, for a reading that is useful but not required. */
+export function nullIfUnreadable(error: unknown): null {
+  if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
+  throw error
+}

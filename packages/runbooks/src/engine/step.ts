@@ -246,8 +246,12 @@ async function settleDoubt(
     await ports.save(run)
     return null
   }
-  if (once || record.tries >= maxTries)
-    return failStep(doing, { says: once ?? say('engine.doubt'), words: record.words, doubtful: true })
+  if (once || record.tries >= maxTries) {
+    // A failed command may have had an effect, but its output can still say why it failed.
+    const end: TaskEndNow = { outcome: 'failed', words: record.words ?? '', warnings: 0 }
+    const reason = act.kind === 'shell' ? step.explainFailure?.(end) : null
+    return failStep(doing, { says: once ?? reason ?? say('engine.doubt'), words: record.words, doubtful: true })
+  }
   const against = (await targetChangedReason(doing)) ?? (await step.guard?.(ports.pve))
   if (against) return failStep(doing, { says: against, words: record.words, doubtful: true })
   const held = checkBeforeSending(doing, act)

@@ -132,3 +132,19 @@ test('only whole addresses in /etc/hosts are replaced', () => {
 })
 
 testGuard('node-address', 'add', move, [['the address is changed', network(cidr), 'network.changed']])
+
+test.each([
+  [cidr, '192.0.2.50/32'],
+  ['192.0.2.50/23', '192.0.2.50/23'],
+])('%s is first added as %s, so that it is no secondary address of the old one', async (wanted, added) => {
+  const step = await plannedStep('node-address', 'add', combine(move, { input: { cidr: wanted } }))
+  expect(step.act).toMatchObject({ parameters: { cidr: added } })
+})
+
+testChecks('node-address', move, [
+  [
+    'HA has a resource that is not frozen',
+    { 'safety.ha': { resources: [{ sid: 'ct:200', node: 'beech' }], watched: [] } },
+    'corosync.ha-resets',
+  ],
+])

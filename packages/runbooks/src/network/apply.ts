@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { abbreviateNames } from './change.ts'
-import { corosyncAddressChecks } from './corosync-addresses.ts'
+import { pendingAddressChecks } from './corosync-addresses.ts'
 import {
   findInterface,
   networkPermission,
@@ -139,7 +139,7 @@ export const networkApply = defineRunbook<Input, Readings>({
     if (readings.changes === null) return [block('changes', say('network.nothing', { node }))]
     return [
       nodeOnlineCheck(node, readings),
-      ...lostAddressChecks(node, readings),
+      ...pendingAddressChecks(node, readings),
       ...timerChecks(node, readings),
       ...riskChecks(node, readings),
       ...autostartChecks(readings),
@@ -175,13 +175,6 @@ export const networkApply = defineRunbook<Input, Readings>({
   confirm: ({ node }, readings) => (cutAt(readings).length > 0 ? node : null),
   permissions: [networkPermission],
 })
-
-const lostAddressChecks = (node: string, readings: Readings): RunCheck[] =>
-  changesOf(readings).flatMap(({ name, before }) => {
-    const had = before.map((line) => /^address\s+(\S+)/.exec(line)?.[1])
-    const to = findInterface(name ?? '', readings)?.settings ?? {}
-    return corosyncAddressChecks({ node, name: name ?? '', had, to }, readings)
-  })
 
 function timerChecks(node: string, { timer, seconds }: Readings): RunCheck[] {
   if (timer === 'old') return [warn('timer', say('network.timer-old', { node }))]

@@ -90,8 +90,14 @@ test.each(['network-discard', 'network-apply'] as const)(
 )
 
 const lastVote = { cedar: { online: false }, 'safety.ha': { resources: [], watched: ['beech'] } }
+const stopping = (node: string): Situation => ({
+  'safety.ha': lastVote['safety.ha'],
+  'safety.votes': { present: 3, needed: 2, ofNode: {}, stopping: [node] },
+})
 
 testChecks('network-apply', apply, [
+  ['another node has begun to shut down', stopping('cedar'), 'safety.ha-resets-empty'],
+  ['only the node itself has', stopping('alder'), null],
   ['HA would reset another node without its vote', lastVote, 'safety.ha-resets-empty'],
   ['quorum needs its vote, but there is no HA', { cedar: { online: false } }, null],
   ...pendingRows,

@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { parseNetworkDiff } from '@steward/pve-format'
 import { block, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
@@ -47,3 +48,11 @@ export function corosyncAddressChecks(
     ]
   })
 }
+
+/** The same checks for all pending changes of a node. */
+export const pendingAddressChecks = (node: string, network: Network): RunCheck[] =>
+  parseNetworkDiff(network.changes ?? '').flatMap(({ name, before }) => {
+    const had = before.map((line) => /^address\s+(\S+)/.exec(line)?.[1])
+    const to = network.interfaces.find((other) => other.name === name)?.settings ?? {}
+    return corosyncAddressChecks({ node, name: name ?? '', had, to }, network)
+  })

@@ -34,6 +34,9 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
   checks: (input, readings) => [
     stateCheck(input, readings),
     ...(readings.log === null ? [] : [ok('log', say('service.log', { line: readings.log }))]),
+    ...(/resolve node name/.test(readings.log ?? '')
+      ? [warn('hosts', say('service.hosts', { node: input.node }))]
+      : []),
     ...(memberServices.has(input.service) ? [haCheck(input)] : []),
   ],
   steps: (input, readings) => [startStep(input, readings)],
@@ -73,6 +76,7 @@ function startStep(input: Wanted, { state }: Readings): Step {
       const now = await pve.node.service(node, service)
       return now === 'running' ? null : say(now === 'stopped' ? 'service.still-stopped' : 'service.still-unread', input)
     },
+    explainFailure: ({ words }) => (/^Job for \S+ failed/.test(words) ? say('service.failed', input) : null),
     waitSec: 60,
     undo: 'nothing-to-undo',
   }

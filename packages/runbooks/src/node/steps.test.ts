@@ -1,5 +1,7 @@
+import { expect, test } from 'vitest'
 import { managed, task } from '../testing/samples.ts'
 import { testChildRuns, testVerify, testWarnings } from '../testing/step-tables.ts'
+import { plannedSteps } from '../testing/tables.ts'
 
 const node = 'alder'
 
@@ -48,3 +50,24 @@ testChildRuns('node-retire', { input: { node } }, [
     ],
   ],
 ])
+
+const service = {
+  input: { node, service: 'pve-cluster' },
+  'node.service': 'unknown',
+  'node.lastLogLine': null,
+} as const
+testWarnings('node-start-service', service, [
+  [
+    'the node could not resolve its name',
+    { 'node.lastLogLine': "crit: Unable to resolve node name 'alder'" },
+    'service.hosts',
+  ],
+])
+
+test.each([
+  ['Job for pve-cluster.service failed because of an error', 'service.failed'],
+  ['connection reset', undefined],
+])('a service start that ends with "%s" is explained as %s', async (words, key) => {
+  const [step] = await plannedSteps('node-start-service', service)
+  expect(step?.explainFailure?.({ outcome: 'failed', words, warnings: 0 })?.key).toBe(key)
+})

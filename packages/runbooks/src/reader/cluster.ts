@@ -23,7 +23,13 @@ export type MatcherNow = { name: string; targets: readonly string[] }
 export type ShutdownPolicy = 'conditional' | 'freeze' | 'failover' | 'migrate'
 
 /** The cluster's votes, from the answers of all nodes. `needed`: null on a node without a cluster. */
-export type VotesNow = { present: number; needed: number | null; ofNode: Readonly<Record<string, number>> }
+export type VotesNow = {
+  present: number
+  needed: number | null
+  ofNode: Readonly<Record<string, number>>
+  /** Nodes whose votes are still present, but that have begun to shut down. */
+  stopping?: readonly string[]
+}
 
 /** A cluster member according to corosync.conf. `links` are its addresses by link number. */
 export type MemberNow = {

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
+import { nullIfUnreadable } from '../engine/ports.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -19,8 +19,8 @@ type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
   files: Files | null
-  /** Addresses that the cluster's file gives the node, and that it does not have. */
-  foreign: readonly string[]
+  /** Addresses that the cluster's file gives the node, and that it does not have; null if that is not known. */
+  foreign: readonly string[] | null
 }
 
 /**
@@ -66,16 +66,15 @@ async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
 }
 
 /**
- * The configured addresses that the node does not have. Empty if it cannot be queried, which is usual here: only its
+ * The configured addresses that the node does not have; null if it cannot be queried, which is usual here: only its
  * own address still reaches it.
  */
-async function findForeign({ name, links }: MemberNow, pve: PveReader): Promise<string[]> {
-  const own = await pve.node.addresses(name).catch((error: unknown) => {
-    if (error instanceof PveUnreachable || error instanceof ReadRefused) return []
-    throw error
-  })
+async function findForeign({ name, links }: MemberNow, pve: PveReader): Promise<string[] | null> {
+  const own = await pve.node.addresses(name).catch(nullIfUnreadable)
   const addresses = Object.values(links).filter((link) => /^[\d.]+$|:/.test(link))
-  return own.length === 0 ? [] : addresses.filter((link) => !own.some(({ address }) => address === link))
+  return !own?.length || addresses.length === 0
+    ? null
+    : addresses.filter((link) => !own.some(({ address }) => address === link))
 }
 
 /** A node that has lost the others still counts itself as online: only a node with quorum can tell. */
@@ -94,9 +93,20 @@ function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readi
       ? ok('others', say('corosync-repair.from', { nodes: others(members ?? []).join(', ') }))
       : block('others', say('corosync-repair.nobody')),
     ...(files && editCorosync(files.text, members ?? []) === null ? [block('file', say('corosync.unread'))] : []),
+    ...(foreign === null
+      ? [
+          {
+            ...warn(
+              'address',
+              say('corosync-repair.address-unknown', { node, addresses: Object.values(member.links).join(', ') }),
+            ),
+            unchecked: true as const,
+          },
+        ]
+      : []),
     // One link is enough for corosync to start.
-    ...foreign.map((address) =>
-      (foreign.length === Object.keys(member.links).length ? block : warn)(
+    ...(foreign ?? []).map((address) =>
+      (foreign?.length === Object.keys(member.links).length ? block : warn)(
         `address-${address}`,
         say('corosync-repair.foreign', { node, address }),
       ),

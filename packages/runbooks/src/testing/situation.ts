@@ -155,6 +155,8 @@ function nodeAnswers(situation: Situation): Answers {
       { address: find(node)?.address ?? '', prefix: 24, on: 'vmbr0', gateway: true, changes: false },
     ],
     'node.bridges': { all: [nic('vmbr0', 'bridge')], isFresh: true },
+    'node.network': { interfaces: [], changes: null, address: null, guests: {} },
+    'node.hosts': (node) => ({ text: `${find(node)?.address} ${node}`, digest: 'd1' }),
     'node.uptime': 9000,
     'node.printed': null,
     'node.cpuFlags': null,

@@ -121,4 +121,5 @@ test('a lasting problem that pages show at once is only reported after half a mi
 
 test('a node’s orderly shutdown is not reported', () => {
   expect(due([row('a', { rule: 'node-stopped-by-change' })]).problems).toEqual([])
+  expect(due([row('a', { rule: 'corosync-restarting' })]).problems).toEqual([])
 })

@@ -6,7 +6,7 @@ import {
   type QuietHours,
   type TargetSettings,
 } from '@steward/contracts'
-import { isOrderlyShutdown } from '../../pve/diagnosis/expected-problems.ts'
+import { isIntended } from '../../pve/diagnosis/expected-problems.ts'
 import { flapWindowSec, isProvisional } from '../../pve/diagnosis/finding-lifecycle.ts'
 import type { ProblemFilter } from './problem-filter.ts'
 
@@ -98,7 +98,7 @@ export function deliveryStatusResolver({
     if (row.onPurpose !== null) return { fate: 'ignored', at: null }
     if (row.snooze !== null && row.snooze.until > now) return { fate: 'snoozed', at: row.snooze.until }
     if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
-    if (isOrderlyShutdown(row)) return { fate: 'expected', at: null }
+    if (isIntended(row)) return { fate: 'expected', at: null }
     if (isFolded(row)) return { fate: 'folded', at: null }
     if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.

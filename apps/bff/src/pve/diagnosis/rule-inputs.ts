@@ -2,6 +2,7 @@ import { backupResultsOf } from '../backup-results/backup-results.ts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import { readingNames, readingDefinitions as factTable, type ReadingName } from '../readers/reading-definitions.ts'
 import { clusterWideKey, type ReadingSet } from '../readers/reading-store.ts'
+import { lastKnownGuest } from '../readers/round-results.ts'
 import type {
   KeyedReadings,
   RuleInput,
@@ -42,6 +43,7 @@ export const emptyInternalInput: InternalRuleInput = {
   restoreTests: { value: { failed: [], leftovers: [] }, readAt: 0, call: 'seen by Steward' },
   guestUpdates: { value: { failed: [], securityFixes: [] }, readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
+  corosyncRestart: { value: null, readAt: 0, call: 'sent by Steward' },
   networkChange: { value: null, readAt: 0, call: 'sent by Steward' },
   stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },
@@ -160,6 +162,7 @@ export function ruleInputsOf(
           })),
     observed: keep('observed', observed, () => ({ value: observed, readAt: readAt ?? 0, call: 'seen by Steward' })),
     backupResults: backupResultsOf(gathered, clusterState).ruleInput,
+    storedDisks: keep('storedDisks', guests, () => storedDisksOf(poller)),
     ...own,
     ...gatheredInputs,
   }
@@ -174,6 +177,14 @@ const withoutTimes = (rows: readonly PveHaRow[]) =>
     key === 'timestamp' ? undefined : typeof value === 'string' ? value.replace(clockText, '') : value,
   )
 const clockText = /\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}/
+
+function storedDisksOf(poller: ReadingsSource): RuleInput['storedDisks'] {
+  const entries = [...poller.clusterState().guests.values()].flatMap(({ id, unknown }) => {
+    const values = unknown === null ? undefined : lastKnownGuest(poller.gathered(), id)?.values
+    return values ? [[id, values] as const] : []
+  })
+  return { value: new Map(entries), readAt: poller.readAt() ?? 0, call: 'seen by Steward' }
+}
 
 function quorumInput(
   poller: ReadingsSource,

@@ -18,6 +18,7 @@ export type ReadingName = Exclude<
   | 'ha'
   | 'clusterNodes'
   | 'observed'
+  | 'storedDisks'
   | 'backupResults'
   | keyof InternalRuleInput
 >

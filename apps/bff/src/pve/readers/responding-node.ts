@@ -27,6 +27,7 @@ export const emptyReadings = (
   storageEvidenceOf: (storage) => storageEvidenceOf(storage, gathered),
   dependenciesOf: (guest) => dependenciesOf(guest, gathered.inputs),
   failures: gathered.failures,
+  bulkStops: gathered.bulkStops,
   observations: {
     ...(observations ?? { pageCheck: () => null, isInRun: () => false }),
     frozenAt(vmid) {

@@ -79,6 +79,8 @@ export type RoundResults = {
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
   failures: Map<string, readonly PveTask[]>
+  /** By node, the start of a `stopall` task that is known not to belong to a shutdown of the node. */
+  bulkStops: Map<string, number>
   /** The nodes' own views of the cluster, where they were asked directly. */
   answers: Map<string, NodeClusterView>
   /** When a node that had answered before stopped accepting connections (Unix seconds). */
@@ -126,6 +128,7 @@ export const emptyRoundResults = (
   storageChecks: createStorageChecks(sources.nowSec ?? (() => 0)),
   reserved: new Map(),
   failures: new Map(),
+  bulkStops: new Map(),
   answers: new Map(),
   unreached: new Map(),
   hung: new Map(),

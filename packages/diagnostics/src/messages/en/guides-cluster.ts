@@ -30,6 +30,9 @@ export const guidesCluster = {
   'correct-corosync-address.title': 'Correct the address',
   'correct-corosync-address.steps':
     'Show the addresses of {{node}} in its shell:\n$ ip -brief address\nOn the Quorum page, choose Edit links and votes, and enter the right one. This also works without quorum.',
+  'wait-for-corosync.title': 'Wait for the change',
+  'wait-for-corosync.steps':
+    'If the change stops, or a restart takes more than 2 minutes, the remaining problems are reported.',
   'wait-for-node.title': 'Wait for the node',
   'wait-for-node.steps': 'If {{node}} is still missing after 10 minutes, it is reported as offline.',
   'add-corosync-link.title': 'Add a second corosync link',
@@ -70,7 +73,7 @@ export const guidesCluster = {
     'On {{node}}, check what takes up space:\n$ df -h /\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\nCommon causes are backups and ISO images on storage local, old logs and old packages:\n$ journalctl --vacuum-size=500M\n$ apt clean\nAlso check the directories in /mnt/pve: data can be written there while a network storage is not mounted.',
   'repair-service.title': 'Start the service',
   'repair-service.steps':
-    'On {{node}}, check why the service stopped:\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\nThen start it:\n$ systemctl restart {{service}}\nRestart corosync on one node at a time only. With HA, a node without corosync is fenced after about one minute.',
+    'On {{node}}, check why the service stopped:\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\npve-cluster only starts if the node can resolve its own name, usually through /etc/hosts.\nThen start the service:\n$ systemctl restart {{service}}\nRestart corosync on one node at a time only. With HA, a node without corosync is fenced after about one minute.',
   'find-reboot-cause.title': 'Find the cause of the reboot',
   'find-reboot-cause.steps':
     'On {{node}}, check the end of the log before the reboot:\n$ journalctl -b -1 -n 100\n$ last -x -n 10 reboot shutdown\nA log that ends abruptly points to a power failure, hardware fault or crash. Lines with watchdog mean that the node lost quorum while HA was active.\nAfter a power failure, check the file systems and guests.',

@@ -16,9 +16,9 @@ export const node = {
   'node-offline.detail_unread_one':
     '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
-  'node-offline.says_back': '{{node}} is back, but its guests do not all run yet',
-  'node-offline.detail_back': 'Stopped with {{node}} and not running yet: {{names}}',
-  'node-offline.cost_back': 'These guests are unavailable until PVE has started them',
+  'node-offline.says_back': '{{node}} is back, but not all of its guests are seen running yet',
+  'node-offline.detail_back': 'Not seen running since {{node}} went offline: {{names}}',
+  'node-offline.cost_back': 'If they were stopped, they are unavailable until PVE has started them',
   'node-statistics-stalled.title': 'pvestatd not updating',
   'node-statistics-stalled.says': '{{node}}: pvestatd is not updating',
   'node-statistics-stalled.detail':

@@ -13,6 +13,10 @@ export const quorum = {
   'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
   'quorum-lost.cost':
     'Nothing can be started, changed or backed up, and after a boot all guests wait. Those that run are not stopped, but nodes with HA guests reset themselves after a minute (fencing).',
+  'corosync-restarting.title': 'Corosync restarted by a change',
+  'corosync-restarting.says': 'Corosync is restarting on all nodes (R-{{run}})',
+  'corosync-restarting.detail': 'The nodes lose contact until all of them use the new address',
+  'corosync-restarting.cost': 'Guests keep running, but nothing can be started or changed without quorum',
   'corosync-address-foreign.title': 'Wrong address in corosync.conf',
   'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
   'corosync-address-foreign.detail': 'The address {{address}} in corosync.conf is on no interface of {{node}}',

@@ -31,6 +31,8 @@ export const guidesCluster = translationOf<typeof english>()({
   'correct-corosync-address.title': '更正地址',
   'correct-corosync-address.steps':
     '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在仲裁页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
+  'wait-for-corosync.title': '等待操作完成',
+  'wait-for-corosync.steps': '如果操作停止，或某次重启超过 2 分钟，将报告仍然存在的问题。',
   'wait-for-node.title': '等待节点恢复',
   'wait-for-node.steps': '如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',
@@ -71,7 +73,7 @@ export const guidesCluster = translationOf<typeof english>()({
     '在 {{node}} 上检查空间占用：\n$ df -h /\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\n常见原因是 local 存储上的备份和 ISO 镜像、旧日志和旧软件包：\n$ journalctl --vacuum-size=500M\n$ apt clean\n还需检查 /mnt/pve 中的目录：网络存储未挂载时，数据可能写入此处。',
   'repair-service.title': '启动服务',
   'repair-service.steps':
-    '在 {{node}} 上检查服务停止的原因：\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\n然后启动服务：\n$ systemctl restart {{service}}\n一次只能在一个节点上重启 corosync。启用 HA 时，没有 corosync 的节点约一分钟后会被隔离。',
+    '在 {{node}} 上检查服务停止的原因：\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\n节点必须能解析自己的名称（通常通过 /etc/hosts），pve-cluster 才能启动。\n然后启动服务：\n$ systemctl restart {{service}}\n一次只能在一个节点上重启 corosync。启用 HA 时，没有 corosync 的节点约一分钟后会被隔离。',
   'find-reboot-cause.title': '查找重启原因',
   'find-reboot-cause.steps':
     '在 {{node}} 上检查重启前日志的结尾：\n$ journalctl -b -1 -n 100\n$ last -x -n 10 reboot shutdown\n日志突然中断表示断电、硬件故障或崩溃。包含 watchdog 的行表示节点在 HA 启用时失去仲裁。\n断电后，请检查文件系统和客户机。',

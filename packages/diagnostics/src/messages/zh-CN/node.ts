@@ -12,9 +12,9 @@ export const node = translationOf<typeof english>()({
   'node-offline.detail_unread':
     '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。Steward 启动后尚未能读取其磁盘信息。',
   'node-offline.cost': '该节点上的客户机已停止或无法连接，集群可承受的故障少一次',
-  'node-offline.says_back': '{{node}} 已恢复，但仍有客户机未运行',
-  'node-offline.detail_back': '随 {{node}} 停止且尚未运行：{{names}}',
-  'node-offline.cost_back': '在 PVE 启动之前，这些客户机不可用',
+  'node-offline.says_back': '{{node}} 已恢复，但仍有客户机未确认在运行',
+  'node-offline.detail_back': '自 {{node}} 离线后尚未确认在运行：{{names}}',
+  'node-offline.cost_back': '如果这些客户机已停止，则在 PVE 启动它们之前不可用',
   'node-statistics-stalled.title': 'pvestatd 停止更新',
   'node-statistics-stalled.says': '{{node}} 的 pvestatd 停止更新',
   'node-statistics-stalled.detail': '{{node}} 已 {{minutes}} 分钟未更新。pvestatd 已停止，或在等待不可用的存储。',

@@ -10,6 +10,10 @@ export const quorum = translationOf<typeof english>()({
   'quorum-lost.detail': '需要 {{needed}} 票。票数恢复之前，配置为只读。',
   'quorum-lost.cost':
     '无法启动、修改或备份，节点开机后所有客户机都会等待。运行中的客户机不会停止，但有 HA 客户机的节点会在一分钟后自行重置（隔离）。',
+  'corosync-restarting.title': '操作正在重启 corosync',
+  'corosync-restarting.says': '正在所有节点上重启 corosync（R-{{run}}）',
+  'corosync-restarting.detail': '在所有节点都使用新地址之前，节点之间会失去联系',
+  'corosync-restarting.cost': '客户机继续运行，但没有仲裁时无法启动或修改任何内容',
   'corosync-address-foreign.title': 'corosync.conf 中的地址有误',
   'corosync-address-foreign.says': 'corosync.conf 中 {{node}} 的地址有误',
   'corosync-address-foreign.detail': 'corosync.conf 为 {{node}} 指定的地址是 {{address}}，但 {{node}} 没有该地址',

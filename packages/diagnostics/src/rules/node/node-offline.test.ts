@@ -100,3 +100,12 @@ test('lasts while the node is back and its guests wait for their start', () => {
   expect(found('1', 30)).toMatchObject([{ impact: 'outage', params: { context: 'back', names: 'guest-100' } }])
   expect([...found('0', 30), ...found('1', 600)]).toEqual([])
 })
+
+test.each([
+  ['nas', { movable: 'guest-100' }],
+  ['local', { context: 'none' }],
+])('uses a stored disk on %s if the configuration cannot be read', (name, params) => {
+  const storages = testReading([storage('alder', 'local'), storage('alder', 'nas', { shared: true })])
+  const storedDisks = testReading(new Map([['100', { scsi0: `${name}:vm-100-disk-0,size=8G` }]]))
+  expect(findingsOf(nodeOffline, { ...facts('offline'), storages, storedDisks })).toMatchObject([{ params }])
+})

@@ -1,6 +1,6 @@
 import type { GuestWithoutMetrics, NodeWithoutMetrics } from '@steward/contracts'
 import { expectedAbsenceSec, mayStillRun } from '@steward/verdicts'
-import { isPveTrue } from '@steward/pve-format'
+import { isDataDisk, isPveTrue, parseDisks, type Disk } from '@steward/pve-format'
 import { defineRule, type ProblemSubject, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { type RuleInput, isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -23,10 +23,10 @@ export const nodeOffline = defineRule({
   area: 'node',
   severity: 'warning',
   needs: ['nodes', 'guests', 'storages', 'tasks'],
-  wants: ['quorum', 'guestConfigs'],
+  wants: ['quorum', 'guestConfigs', 'storedDisks'],
   atOnce: true,
   fix: 'bring-node-back',
-  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs }, { passed }) => [
+  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs, storedDisks }, { passed }) => [
     ...nodes.value
       .filter(
         (node) =>
@@ -39,7 +39,8 @@ export const nodeOffline = defineRule({
         // Templates are never started.
         const here = guests.value.filter((guest) => guest.node === name && !guest.template)
         const wanted = here.filter((guest) => guest.offOnPurpose === null && guest.state !== 'stopped')
-        const movable = here.filter((guest) => isOnShared(guest, { storages, guestConfigs }))
+        const disksOf = ({ id }: GuestWithoutMetrics) => lastKnownDisks(id, { guestConfigs, storedDisks })
+        const movable = here.filter((guest) => disksOf(guest)?.every((disk) => isShared(disk, name, storages)))
         const running = tasks.value.filter((task) => task.node === name && task.unconfirmed)
         return {
           subject: nodeSubject(name),
@@ -53,7 +54,7 @@ export const nodeOffline = defineRule({
             movable: joinSorted(movable.map((guest) => guest.name ?? guest.id)),
             ...(here.length === 0
               ? { context: 'empty' }
-              : movable.length === 0 && { context: isRead(here, guestConfigs) ? 'none' : 'unread' }),
+              : movable.length === 0 && { context: here.every(disksOf) ? 'none' : 'unread' }),
           },
           evidence: [
             evidenceFrom(nodes, 'state', 'offline'),
@@ -101,22 +102,19 @@ function awaitedGuests(
   ]
 }
 
-type Disks = { storages: RuleInput['storages']; guestConfigs: RuleInputs['guestConfigs'] }
-
-/**
- * Whether all of a guest's disks are on shared storage, so that it can be started elsewhere once its node is known to
- * be off.
- */
-function isOnShared({ id, node }: GuestWithoutMetrics, { storages, guestConfigs }: Disks): boolean {
+/** null if Steward has never read the guest's configuration. */
+function lastKnownDisks(
+  id: string,
+  { guestConfigs, storedDisks }: Pick<RuleInputs, 'guestConfigs' | 'storedDisks'>,
+): readonly Disk[] | null {
   const config = isMissingInput(guestConfigs) ? undefined : guestConfigs.read.get(id)
-  const isShared = (name: string | null) =>
-    storages.value.some((row) => row.node === node && row.storage === name && row.shared)
-  return config !== undefined && dataDisksOf(config.value).every(({ storage }) => isShared(storage))
+  if (config) return dataDisksOf(config.value)
+  const stored = isMissingInput(storedDisks) ? undefined : storedDisks.value.get(id)
+  return stored ? parseDisks(stored).filter(isDataDisk) : null
 }
 
-/** For a node that was off when Steward started, the guests' disks are not known. */
-const isRead = (guests: readonly GuestWithoutMetrics[], configs: RuleInputs['guestConfigs']): boolean =>
-  guests.every(({ id }) => !isMissingInput(configs) && configs.read.has(id))
+const isShared = ({ storage }: Disk, node: string, storages: RuleInput['storages']): boolean =>
+  storages.value.some((row) => row.node === node && row.storage === storage && row.shared)
 
 const viewOf = (name: string, quorum: RuleInputs['quorum']) =>
   isMissingInput(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)

@@ -3,6 +3,8 @@ export const removal = {
   'delete.left-over': 'Remove the remains of {{name}}, then retry',
   'delete.whole': '{{name}} is a complete guest and is not removed here',
   'delete.step': 'Remove guest and its disks',
+  'delete.lost-quorum':
+    '{{node}} lost quorum during the removal. The disks may be gone already, while the configuration remains. Retry when quorum is back.',
   'delete.no-quorum':
     'Quorum could not be confirmed. Without quorum PVE destroys the disks but leaves the configuration.',
   'delete.off': 'Guest is stopped',

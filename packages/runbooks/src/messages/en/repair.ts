@@ -244,6 +244,7 @@ export const repair = {
   'corosync.not-yet': 'The cluster does not use the new file yet',
   'corosync.undo': 'The former settings need a higher config_version. Steward offers that change afterwards.',
   'corosync.changed': 'corosync.conf was changed since the plan was made, so nothing was done',
+  'corosync.stop': 'Stop corosync on {{node}}',
   'corosync.restarts':
     'Corosync only applies a new address when it starts. It is restarted on {{nodes}}, and the cluster has no quorum for up to a few minutes. Guests keep running.',
   'corosync.ha-resets':
@@ -274,8 +275,13 @@ export const repair = {
   'corosync-alone.share': 'Write the same file to /etc/pve/corosync.conf',
   'corosync-alone.share-by-hand':
     'In a root shell on any node. Otherwise the next change of the cluster uses the old file.',
+  'service.hosts':
+    'The last start failed because {{node}} could not resolve its own name. First make sure that its /etc/hosts lists that name with the node’s address.',
+  'service.failed': '{{service}} failed to start on {{node}}. For the reason, run there: journalctl -u {{service}}',
   'service.log': 'Journal: {{line}}',
   'corosync-repair.title': 'Repair corosync.conf on {{node}}',
+  'corosync-repair.address-unknown':
+    'Could not check whether {{node}} has the addresses in the cluster’s corosync.conf: {{addresses}}. Without them, this repair does not help.',
   'corosync-repair.foreign':
     'The cluster’s own corosync.conf has {{address}} for {{node}}, which that node does not have. Edit links and votes instead.',
   'corosync-repair.nobody': 'No quorate member of the cluster responds, so the valid file cannot be read',

@@ -28,6 +28,15 @@ export const safety = {
   'safety.damaged': 'This backup failed verification or a restore test. The restore may fail, or restore damaged data.',
   'safety.damaged-replaces':
     'This backup failed verification or a restore test. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
+  'safety.boot-applies-network':
+    'The next boot of {{node}} will apply the pending network changes to {{names}}, without a rollback. Apply or discard them first.',
+  'safety.boot-loses-address':
+    'The next boot of {{node}} will apply pending network changes that remove an address that corosync uses. Discard them first.',
+  'safety.boot-hosts':
+    '/etc/hosts on {{node}} has no network address for the node’s name. Unless DNS resolves it, pve-cluster and the guests do not start at the next boot.',
+  'safety.boot-unknown': 'The pending network changes or /etc/hosts of {{node}} could not be checked',
+  'safety.others-stopping':
+    'A shutdown has begun on {{nodes}}. Without the vote of {{node}} as well, the cluster loses quorum.',
   'safety.vote-at-risk': 'This change can disconnect {{node}}, and without its vote the cluster loses quorum',
   'safety.ha-unknown':
     'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',

@@ -6,6 +6,7 @@ export const removal = translationOf<typeof english>()({
   'delete.left-over': '删除 {{name}} 的残留，然后重试',
   'delete.whole': '{{name}} 是完整的客户机，不会在此删除',
   'delete.step': '删除客户机及其磁盘',
+  'delete.lost-quorum': '{{node}} 在删除过程中失去了仲裁。磁盘可能已被销毁，但配置仍然残留。请在仲裁恢复后重试。',
   'delete.no-quorum': '无法确认仲裁状态。没有仲裁时，PVE 会销毁磁盘，但残留配置。',
   'delete.off': '客户机已停止',
   'delete.runs': '客户机正在运行，请先关机。',

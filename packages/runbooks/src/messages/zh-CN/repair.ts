@@ -204,6 +204,7 @@ export const repair = translationOf<typeof english>()({
   'corosync.not-yet': '集群尚未采用新文件',
   'corosync.undo': '改回之前的设置需要更高的 config_version。完成后 Steward 会提供该操作。',
   'corosync.changed': '制定执行计划后 corosync.conf 已被更改，因此未执行任何操作',
+  'corosync.stop': '停止 {{node}} 上的 corosync',
   'corosync.restarts':
     'Corosync 只在启动时采用新地址。将在 {{nodes}} 上重启它，集群最多会有几分钟失去仲裁，客户机继续运行。',
   'corosync.ha-resets':
@@ -230,8 +231,12 @@ export const repair = translationOf<typeof english>()({
   'corosync-alone.unheard': '对其他节点而言仍离线：{{nodes}}',
   'corosync-alone.share': '将相同文件写入 /etc/pve/corosync.conf',
   'corosync-alone.share-by-hand': '在任一节点的 root Shell 中执行。否则集群的下一次更改仍会使用旧文件。',
+  'service.hosts': '上次启动失败，因为 {{node}} 无法解析自己的名称。请先确认其 /etc/hosts 中列有该名称和节点的地址。',
+  'service.failed': '{{node}} 上的 {{service}} 启动失败。如需查看原因，请在该节点上执行：journalctl -u {{service}}',
   'service.log': '日志：{{line}}',
   'corosync-repair.title': '修复 {{node}} 上的 corosync.conf',
+  'corosync-repair.address-unknown':
+    '无法检查 {{node}} 是否具有集群 corosync.conf 中的地址：{{addresses}}。如果没有，此修复无效。',
   'corosync-repair.foreign':
     '集群自身的 corosync.conf 为 {{node}} 指定了地址 {{address}}，但该节点没有此地址。请改为编辑链路和票数。',
   'corosync-repair.nobody': '没有具备仲裁的集群成员响应，无法读取有效的配置文件',

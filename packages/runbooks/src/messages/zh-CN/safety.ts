@@ -27,6 +27,14 @@ export const safety = translationOf<typeof english>()({
   'safety.damaged': '该备份未通过校验或还原测试，还原可能失败或得到损坏的数据。',
   'safety.damaged-replaces':
     '该备份未通过校验或还原测试。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为还原为新客户机。',
+  'safety.boot-applies-network':
+    '{{node}} 下次启动时会应用 {{names}} 待应用的网络更改，且不会回滚。请先应用或撤销这些更改。',
+  'safety.boot-loses-address':
+    '{{node}} 下次启动时会应用待应用的网络更改，从而移除 corosync 使用的地址。请先撤销这些更改。',
+  'safety.boot-hosts':
+    '{{node}} 的 /etc/hosts 中没有该节点名称对应的网络地址。除非 DNS 能解析该名称，否则下次启动时 pve-cluster 和客户机都无法启动。',
+  'safety.boot-unknown': '无法检查 {{node}} 待应用的网络更改或 /etc/hosts',
+  'safety.others-stopping': '{{nodes}} 已开始关机。如果再缺少 {{node}} 的一票，集群将失去仲裁。',
   'safety.vote-at-risk': '此操作可能使 {{node}} 断开连接，缺少它的一票，集群将失去仲裁',
   'safety.ha-unknown': '无法检查 HA。失去仲裁约 60 秒后，有 HA 客户机的节点会自行重置。',
   'safety.ha-resets_other':

@@ -20,12 +20,15 @@ type Deps = {
 const mostReadings = 24
 const Named = z.object({ node: z.string().optional(), name: z.string().optional() })
 
-/** Refreshes the cluster state after a run has ended or stopped. */
+/** Refreshes the cluster state after a run has ended, stopped or added a node's address. */
 export async function refreshAfterRun(
   run: RunRecord,
   cluster: Cluster,
   { store, channel, service }: Deps,
 ): Promise<void> {
+  // Without the added address, corosync.conf would look wrong while corosync restarts.
+  if (run.runbook === 'node-address' && run.steps.findLast(({ state }) => state === 'done')?.id === 'reach')
+    await cluster.clusterView(run.user)?.poller.readNow(readingsOutdatedBy([run]))
   if (!hasRunEnded(run) && run.state !== 'needs-attention') return
   const { node, name } = (changesMembership(run) && Named.safeParse(run.input).data) || {}
   const { id, name: shown, endpoints } = cluster.record

@@ -27,6 +27,7 @@ import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { RunSecrets } from '../secrets.ts'
+import { createCorosyncRestarts } from '../corosync-restart.ts'
 import { createNetworkChanges } from '../network-change.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
 import { createPorts, type PortDeps } from './ports.ts'
@@ -79,6 +80,7 @@ export type RunExecutor = {
   /** The records of all unfinished runs in this process. */
   all(): RunRecord[]
   networkChange: ReturnType<typeof createNetworkChanges>
+  corosyncRestart: ReturnType<typeof createCorosyncRestarts>
   /** The nodes of a cluster that runs are rebooting or shutting down. */
   stoppingNodes: ReturnType<typeof createStoppingNodes>
   /** Whether a run that may interrupt this guest is working on it or on its node. */
@@ -299,6 +301,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     live: (id) => held.get(id)?.record ?? null,
     all,
     networkChange: createNetworkChanges(all),
+    corosyncRestart: createCorosyncRestarts(all),
     stoppingNodes: createStoppingNodes(all),
     interrupts(cluster, guest) {
       for (const { record, plan } of held.values()) {

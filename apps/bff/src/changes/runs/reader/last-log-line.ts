@@ -5,6 +5,8 @@ import type { ShellReads } from './shell-reads.ts'
 const troubled = /error|fail|fatal|parse|cannot|unable|refused/i
 const entries = 500
 
+const processOf = (service: PveService): string => (service === 'pve-cluster' ? 'pmxcfs' : service)
+
 type Asked = { api: PveApi; shell: ShellReads; node: string; service: PveService }
 
 /**
@@ -14,15 +16,16 @@ type Asked = { api: PveApi; shell: ShellReads; node: string; service: PveService
 export async function readLastLogLine({ api, shell, node, service }: Asked): Promise<string | null> {
   const printed = await shell({ name: 'service-log', service }, node)
   const lines = printed?.status === 0 ? printed.output.split('\n') : await readJournal(api, { node, service })
-  const said = lines.filter((line) => line.includes(`${service}[`))
+  const prefix = `${processOf(service)}[`
+  const said = lines.filter((line) => line.includes(prefix))
   const line = said.findLast((one) => troubled.test(one)) ?? said.at(-1) ?? null
-  return line && line.slice(line.indexOf(`${service}[`)).replace(/^\S+\]: /, '')
+  return line && line.slice(line.indexOf(prefix)).replace(/^\S+\]: /, '')
 }
 
 async function readJournal(api: PveApi, { node, service }: Pick<Asked, 'node' | 'service'>): Promise<string[]> {
   try {
     const { data } = await api.call('nodeJournal', { node, lastentries: entries })
-    return data.filter((line) => line.includes(service))
+    return data.filter((line) => line.includes(processOf(service)))
   } catch (error) {
     // The entries are only a hint, so a run does not wait for them.
     if (error instanceof PveError && error.kind !== 'unauthorized') return []

@@ -1,12 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import {
-  PveUnreachable,
-  ReadRefused,
-  type GuestNow,
-  type ExternalClient,
-  type PveReader,
-  type CallTarget,
-} from '@steward/runbooks'
+import type { GuestNow, ExternalClient, PveReader, CallTarget } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
@@ -73,11 +66,7 @@ export const auditorApi = ({ api, cluster, may }: Pick<ReaderContext, 'api' | 'c
 /** Whether this is a child run of a very large batch, which must not send requests of its own. */
 export const isLargeBatchChild = ({ shared }: ReaderContext): boolean => shared !== undefined && !shared.isHandful
 
-/** Turns the error of a read into null, for a reading that is useful but not required. */
-export function nullIfUnreadable(error: unknown): null {
-  if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
-  throw error
-}
+export { nullIfUnreadable } from '@steward/runbooks'
 
 /** Treats what the user may not see as missing. */
 export function nullIfForbidden(error: unknown): null {

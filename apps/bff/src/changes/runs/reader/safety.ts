@@ -1,8 +1,10 @@
+import { findStoppingNodes } from '@steward/cluster-state'
 import { hasArmedWatchdog } from '@steward/verdicts'
 import type { PveApi } from '@steward/pve-client'
-import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
+import type { ClusterReader, HaNow, SafetyReader, StorageTraits, VotesNow } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { probeStorage } from '../../../pve/readers/storages/probe.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
@@ -52,9 +54,9 @@ export function safetyReader(
     async votes(options) {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last
-      const counting = asked(() => countVotes(auditorApi(look), look.picture().quorum).catch(nullIfForbidden))
-      const present = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
-      return { ...last, present: present ?? last.present }
+      const counting = asked(() => countVotes(look).catch(nullIfForbidden))
+      const counted = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
+      return { ...last, ...counted }
     },
     async entryNodes() {
       const named =
@@ -95,15 +97,20 @@ async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, 
 }
 
 /** Counts the cluster's votes; null if those of the members are not known. */
-async function countVotes(
-  api: PveApi,
-  { votes, qdevice }: ReturnType<ReaderView['status']>['quorum'],
-): Promise<number | null> {
+async function countVotes(look: ReaderContext): Promise<Pick<VotesNow, 'present' | 'stopping'> | null> {
+  const { nodes, quorum } = look.picture()
+  const { votes, qdevice } = quorum
   if (votes.length === 0) return null
-  const { data } = await api.call('clusterStatus', {})
+  const api = auditorApi(look)
+  const [{ data }, tasks] = await Promise.all([api.call('clusterStatus', {}), api.call('clusterTasks', {})])
   const online = new Set(data.flatMap((row) => (row.type === 'node' && row.online ? [row.name] : [])))
   const device = qdevice && (await readQdevice(api))?.state === 'Connected' ? qdevice.votes : 0
-  return votes.reduce((sum, vote) => sum + (online.has(vote.node) ? vote.votes : 0), device)
+  const { bulkStops } = look.clusterView().poller.gathered()
+  const stopping = findStoppingNodes(nodes, tasks.data, { now: unixSeconds(look.clock), bulkStops })
+  return {
+    present: votes.reduce((sum, vote) => sum + (online.has(vote.node) ? vote.votes : 0), device),
+    stopping: stopping.filter((node) => online.has(node)),
+  }
 }
 
 async function readHa(api: PveApi): Promise<HaNow> {

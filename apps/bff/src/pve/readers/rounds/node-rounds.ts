@@ -1,5 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { latestTasksAfterFailures, lastFailureActivityByNode } from '@steward/cluster-state'
+import { nodeVerdict } from '@steward/verdicts'
 import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
 import { recordMissingReading, recordReading } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
@@ -31,6 +32,26 @@ export const failedTasksRound: PollingRound = {
     return nodesThere(context).map((node) => ({ id: node, due: String(troubles.get(node) ?? 0) }))
   },
   read: readFailures,
+}
+
+/** Tells root's bulk shutdown of the guests from a node's shutdown, which stops pvescheduler first (docs/dev/pve-behaviour.md §6.15). */
+export const bulkStopRound: PollingRound = {
+  id: 'bulkStops',
+  section: null,
+  everySec: { watched: 60, idle: 60 },
+  urgent: true,
+  refusedRetryMs: forbiddenRetryMs,
+  targets: ({ clusterState }) =>
+    [...clusterState.nodes.values()].flatMap((row) =>
+      nodeVerdict(row).reason === 'stopping' ? [{ id: row.name, due: String(row.shutdownAt) }] : [],
+    ),
+  async read({ id: node }, { api, signal, clusterState, gathered, showNow }) {
+    const startedAt = clusterState.nodes.get(node)?.shutdownAt
+    const { data } = await api.call('nodeServiceState', { node, service: 'pvescheduler' }, { signal })
+    if (!startedAt || data.state !== 'running') return
+    gathered.bulkStops.set(node, startedAt)
+    showNow?.()
+  },
 }
 
 export const nodeLoadHistoryRound: PollingRound = {

@@ -1,10 +1,13 @@
+import { nodeRow } from '@steward/contracts/testing'
 import { PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test, vi } from 'vitest'
 import { RetrySoonError } from '../reading-store.ts'
 import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
+import { bulkStopRound } from './node-rounds.ts'
 import { pollingRounds } from './rounds.ts'
+import { lostNodeViewRound } from './view-rounds.ts'
 
 const refusal = (kind: 'timeout' | 'forbidden') =>
   new PveError({ kind, reason: kind, call: 'nodeStatus', path: '/nodes/alder/status', retryable: false })
@@ -204,4 +207,38 @@ test('a stopped service stays the reason while the node takes seconds to say so 
   await vi.advanceTimersByTimeAsync(10_000)
   vi.useRealTimers()
   expect(gathered.answers.get('alder')).toBe(answer)
+})
+
+test.each([
+  ['running', true],
+  ['dead', false],
+])('a stopall while pvescheduler is %s is a bulk action: %s', async (state, expected) => {
+  const nodes = new Map([
+    ['alder', nodeRow('alder', { shutdownAt: 900 })],
+    ['beech', nodeRow('beech')],
+  ])
+  const context = roundContext(async () => ({ data: { state } }), { clusterState: { ...emptyClusterState, nodes } })
+  expect(bulkStopRound.targets(context)).toEqual([{ id: 'alder', due: '900' }])
+  await bulkStopRound.read({ id: 'alder' }, context)
+  expect(context.gathered.bulkStops.get('alder') === 900).toBe(expected)
+})
+
+test('a node that had no quorum is asked at once when a node with quorum sees it', () => {
+  const urgentIf = (quorate: boolean) => {
+    const view = { online: ['alder', 'beech'], readAt: 1, notAsked: null }
+    const views = [
+      { ...view, node: 'alder', quorate: false },
+      { ...view, node: 'beech', quorate },
+    ]
+    const clusterState = {
+      ...emptyClusterState,
+      nodes: new Map([['alder', nodeRow('alder')]]),
+      quorum: { ...emptyClusterState.quorum, views },
+    }
+    const context = roundContext(async () => ({}), { clusterState, endpoints: new Set(['alder']) })
+    context.gathered.answers.set('alder', { ...view, node: 'alder', status: [], ha: null })
+    return lostNodeViewRound.targets(context).map(({ id }) => id)
+  }
+  expect(urgentIf(true)).toEqual(['alder'])
+  expect(urgentIf(false)).toEqual([])
 })

@@ -5,7 +5,7 @@ import { doubtedStorageRound, quietStorageRound } from '../storages/rounds.ts'
 import { addressRound } from './address-round.ts'
 import { backupDefaultsRound, backupTasksRound } from './backup-tasks.ts'
 import { configRound } from './config-round.ts'
-import { nodeDetailsRound, failedTasksRound, nodeLoadHistoryRound } from './node-rounds.ts'
+import { bulkStopRound, nodeDetailsRound, failedTasksRound, nodeLoadHistoryRound } from './node-rounds.ts'
 import { readingRounds } from './reading-rounds.ts'
 import { versionRounds } from './version-rounds.ts'
 import { connectionRound, lostNodeViewRound, nodeViewRound } from './view-rounds.ts'
@@ -18,6 +18,7 @@ export const pollingRounds: readonly PollingRound[] = [
   nodeDetailsRound,
   connectionRound,
   lostNodeViewRound,
+  bulkStopRound,
   doubtedStorageRound,
   failedTasksRound,
   nodeLoadHistoryRound,

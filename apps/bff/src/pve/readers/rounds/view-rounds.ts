@@ -32,6 +32,14 @@ const fellSilent = ({ name }: NodeRow, { gathered, answeredBefore }: RoundContex
 /** Nodes without any view yet are asked at the same time: one after the other, 32 of them would take 12 s. */
 const isNew = ({ name }: NodeRow, { gathered }: RoundContext) => !gathered.answers.has(name)
 
+/** A node that had no quorum is seen by one that has it now. Its outdated view would look like a split. */
+const mayHaveRegainedQuorum = ({ name }: NodeRow, { clusterState: { quorum } }: RoundContext) =>
+  quorum.views.some(({ node, quorate }) => node === name && quorate === false) &&
+  quorum.views.some(({ quorate, online }) => quorate && online?.includes(name))
+
+const cannotWait = (node: NodeRow, context: RoundContext) =>
+  isNodeLost(node) || fellSilent(node, context) || isNew(node, context) || mayHaveRegainedQuorum(node, context)
+
 /** The nodes to ask for their own view. `isUrgent` selects those that must be asked at once, or else the others. */
 function viewTargets(context: RoundContext, isUrgent: boolean): PollTarget[] {
   const { clusterState, endpoints, mainEndpoint } = context
@@ -39,7 +47,7 @@ function viewTargets(context: RoundContext, isUrgent: boolean): PollTarget[] {
   const alone = clusterState.quorum.views.some(({ node, quorate }) => node === mainEndpoint && quorate === false)
   return [...clusterState.nodes.values()]
     .filter((node) => endpoints.has(node.name) && node.name !== mainEndpoint)
-    .filter((node) => (isNodeLost(node) || fellSilent(node, context) || isNew(node, context)) === isUrgent)
+    .filter((node) => cannotWait(node, context) === isUrgent)
     .map((node) => {
       // A node that has just left or returned is asked at once.
       const since = clusterState.memory.presence.get(node.name)?.since ?? 0

@@ -189,6 +189,8 @@ export const findings = {
   'part-ceph': 'Ceph status',
   'part-observed': 'History',
   'part-stoppingNodes': 'Nodes that a change reboots or shuts down',
+  'part-storedDisks': 'Stored disks of guests',
+  'part-corosyncRestart': 'Steward’s restart of corosync',
   'part-networkChange': 'Steward’s last network change',
   'part-removedGuests': 'Guests removed for a restore',
   'part-schedules': 'Schedules',

@@ -184,6 +184,8 @@ export const findings = translationOf<typeof english>()({
   'part-ceph': 'Ceph 状态',
   'part-observed': '历史',
   'part-stoppingNodes': '正由操作重启或关闭的节点',
+  'part-storedDisks': '已保存的客户机磁盘',
+  'part-corosyncRestart': 'Steward 对 corosync 的重启',
   'part-networkChange': 'Steward 最近一次网络变更',
   'part-removedGuests': '为还原而删除的客户机',
   'part-schedules': '计划任务',

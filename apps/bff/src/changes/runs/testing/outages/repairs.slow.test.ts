@@ -273,7 +273,9 @@ test('another address for a link restarts corosync everywhere, but not while HA 
   const run = await lab.carryOut({ runbook: 'corosync-edit', input: { members } })
   expect([run.state, run.steps.map(({ id, state }) => `${id} ${state}`)]).toEqual([
     'succeeded',
-    ['write', 'copied', 'restart-ash', 'restart-beech', 'restart-chestnut', 'quorate'].map((id) => `${id} done`),
+    ['write', 'copied', 'stop-beech', 'restart-ash', 'restart-chestnut', 'restart-beech', 'quorate'].map(
+      (id) => `${id} done`,
+    ),
   ])
   await addToHa('ct:104', 104)
   await lab.until('the way back to be refused', async () =>
