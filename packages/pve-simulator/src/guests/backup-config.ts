@@ -12,7 +12,8 @@ export function configInBackup(world: World, volume: Volume): Config | undefined
 export function pinBackupConfigs(world: World, vmid: number): void {
   const config = world.guests.get(vmid)?.config
   if (!config) return
-  for (const { volumes } of world.storages.values())
-    for (const volume of volumes)
-      if (volume.content === 'backup' && volume.vmid === vmid) volume.archived ??= { ...config }
+  for (const storage of world.storages.values())
+    storage.volumes = storage.volumes.map((volume) =>
+      volume.content === 'backup' && volume.vmid === vmid ? { archived: { ...config }, ...volume } : volume,
+    )
 }
