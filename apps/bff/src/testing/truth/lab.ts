@@ -8,7 +8,7 @@ import { testBoardId, testTile } from '../../users/boards/testing/helpers.ts'
 import { finishWork } from '../idle.ts'
 import { listenOnFreePort } from '../listen.ts'
 import { callAsRoot, waitUntilIdle } from '../steward.ts'
-import { advanceAll } from '../time.ts'
+import { advanceAll, passTime } from '../time.ts'
 import type { Truth } from './truth.ts'
 
 export const vms = [101, 103, 105]
@@ -32,6 +32,8 @@ export type Lab = {
   truth(): Promise<Truth>
   /** Lets time pass in one step, and waits for Steward's readings. */
   step(seconds: number): Promise<void>
+  /** The same for a short time, in which a call at which PVE waits also takes its time on Steward's clock. */
+  stepInSync(seconds: number): Promise<void>
   /** Skips to the next turn of both backup jobs, and waits for their end. */
   passNight(): Promise<void>
   restart(): Promise<void>
@@ -67,6 +69,11 @@ export async function openLab(): Promise<Lab> {
     now,
     truth: () => world.simulator.ask<Truth>('/truth'),
     async step(seconds) {
+      // PVE goes first, because it needs a while to catch up with hours.
+      await passTime(world, seconds)
+      if (now() - signedInAt > 3600) await signIn()
+    },
+    async stepInSync(seconds) {
       await advanceAll(seconds * 1000)
       await waitUntilIdle()
       if (now() - signedInAt > 3600) await signIn()

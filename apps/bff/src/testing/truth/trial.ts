@@ -68,7 +68,7 @@ function unlessUnreachable(error: unknown): null {
 /** Lets time pass until the cluster has settled and Steward is right. Returns the mismatches that last too long. */
 async function observe(lab: Lab): Promise<string[]> {
   let firstSeen = new Map<string, number>()
-  for (const settledAt = lab.now() + settleSec; ; await lab.step(stepSec)) {
+  for (const settledAt = lab.now() + settleSec; ; await lab.stepInSync(stepSec)) {
     const mismatches = await findMismatches(lab)
     const [now, seen] = [lab.now(), firstSeen]
     const overdue = mismatches.filter(({ text, toleratedSec }) => now - (seen.get(text) ?? now) > toleratedSec)
