@@ -1,6 +1,10 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
   {
+    version: '0.8.1',
+    keys: ['newFinishedUpdates', 'newBrokenByUpdate', 'newTestSafety', 'newCrashRepair', 'newSaferAddress'],
+  },
+  {
     version: '0.8.0',
     keys: [
       'newPageChecks',

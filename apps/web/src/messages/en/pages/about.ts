@@ -14,6 +14,11 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newFinishedUpdates: 'An interrupted guest update is finished. For containers, install SSH access on each node again.',
+  newBrokenByUpdate: 'A guest that an update has broken is shown as down, also on boards',
+  newTestSafety: 'A restore test no longer calls a backup damaged because a storage is full',
+  newCrashRepair: 'The fix for a crashed or frozen VM starts it again',
+  newSaferAddress: 'Changing a node’s address causes no false quorum alarms',
   newPageChecks:
     'The web pages of guests are checked every minute. Some existing links need an administrator’s approval first.',
   newOutagesFirst: 'Outages come first in the overview, and are also sent during quiet hours',
