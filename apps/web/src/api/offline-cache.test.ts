@@ -72,6 +72,7 @@ test('guests that an earlier release has kept get the fields that it did not hav
         lastBackup: null,
         pageCheck: null,
         frozen: false,
+        brokenByUpdate: false,
         beingChanged: false,
         downSince: null,
         obstacle: null,

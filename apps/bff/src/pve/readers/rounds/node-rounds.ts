@@ -34,7 +34,10 @@ export const failedTasksRound: PollingRound = {
   read: readFailures,
 }
 
-/** Tells root's bulk shutdown of the guests from a node's shutdown, which stops pvescheduler first (docs/dev/pve-behaviour.md §6.15). */
+/**
+ * Distinguishes root's bulk shutdown of the guests from a node's shutdown, which stops pvescheduler first
+ * (docs/dev/pve-behaviour.md §6.15).
+ */
 export const bulkStopRound: PollingRound = {
   id: 'bulkStops',
   section: null,
