@@ -57,7 +57,7 @@ export const degradedClusterScenario: Scenario = () => ({
     describeVm([101, 'mail', 'pine'], { memory: 8192, storage: 'nas' }, { memoryUse: 1.2 }),
     describeVm([102, 'waits-for-ha', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
     describeVm([103, 'in-recovery', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
-    describeVm([104, 'never-copied', 'yew'], { storage: 'tank' }),
+    describeVm([104, 'never-copied', 'yew'], { storage: 'tank' }, { agent: 'dead' }),
     describeVm([105, 'copied-late', 'yew'], { storage: 'tank' }),
     describeVm([106, 'copied-to-nowhere', 'yew'], { storage: 'tank' }),
   ],
