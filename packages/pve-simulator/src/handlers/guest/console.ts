@@ -16,8 +16,12 @@ function vncProxy(call: ApiCall, screen: ConsoleScreen): Row {
   const id = screen.vmid === undefined ? '' : String(screen.vmid)
   const type = screen.vmid === undefined ? 'vncshell' : 'vncproxy'
   const upid = call.world.tasks.start({ node: call.node.name, type, id, authid: call.authid }, async (worker) => {
-    await worker.sleep(10)
-    if (claimConsole(call.world, port)) throw new Error('connection timed out')
+    // The client does not connect any faster in a world that is sped up.
+    await worker.sleep(10 * call.world.scheduler.speed)
+    // By now, another console may be waiting on the same port.
+    if (!isConsoleWaiting(call.world, port, ticket)) return
+    claimConsole(call.world, port)
+    throw new Error('connection timed out')
   })
   const reply = { upid, user: call.authid, port: String(port), ticket }
   if (screen.terminal) return reply
