@@ -57,6 +57,8 @@ export type Diagnosis = {
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
   outcomeForPlans(rule: AnyRule): RuleOutcome | undefined
+  /** The nodes that runs have told to reboot or shut down. PVE only shows that some seconds later. */
+  stoppingNodes(): string[]
   rules(): RulesReply
   judgement(): DiagnosisStatus
   settings(): RuleSettings
@@ -272,6 +274,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       lastAllMs = -Infinity
     },
     outcomeForPlans: (rule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
+    stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed, meters }),
     settings: () => settings,

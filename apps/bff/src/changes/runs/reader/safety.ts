@@ -105,11 +105,15 @@ async function countVotes(look: ReaderContext): Promise<Pick<VotesNow, 'present'
   const [{ data }, tasks] = await Promise.all([api.call('clusterStatus', {}), api.call('clusterTasks', {})])
   const online = new Set(data.flatMap((row) => (row.type === 'node' && row.online ? [row.name] : [])))
   const device = qdevice && (await readQdevice(api))?.state === 'Connected' ? qdevice.votes : 0
-  const { bulkStops } = look.clusterView().poller.gathered()
-  const stopping = findStoppingNodes(nodes, tasks.data, { now: unixSeconds(look.clock), bulkStops })
+  const { poller, diagnosis } = look.clusterView()
+  const { bulkStops } = poller.gathered()
+  const stopping = new Set([
+    ...findStoppingNodes(nodes, tasks.data, { now: unixSeconds(look.clock), bulkStops }),
+    ...(diagnosis.stoppingNodes?.() ?? []),
+  ])
   return {
     present: votes.reduce((sum, vote) => sum + (online.has(vote.node) ? vote.votes : 0), device),
-    stopping: stopping.filter((node) => online.has(node)),
+    stopping: [...stopping].filter((node) => online.has(node)),
   }
 }
 
