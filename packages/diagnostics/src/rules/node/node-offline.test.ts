@@ -109,3 +109,15 @@ test.each([
   const storedDisks = testReading(new Map([['100', { scsi0: `${name}:vm-100-disk-0,size=8G` }]]))
   expect(findingsOf(nodeOffline, { ...facts('offline'), storages, storedDisks })).toMatchObject([{ params }])
 })
+
+test.each([
+  ['alder', 10, 14],
+  ['alder', 600, undefined],
+  ['alder', -10, undefined],
+  ['birch', 10, undefined],
+])('after a network change on %s, %i s before the outage, names the run %s', (changed, beforeSec, run) => {
+  const networkChange = testReading({ run: 14, node: changed, at: now - 20 - beforeSec })
+  const [finding] = findingsOf(nodeOffline, { ...facts('offline', undefined, { downSince: now - 20 }), networkChange })
+  expect(finding?.params['run']).toBe(run)
+  expect(finding?.params['context'] === 'changed').toBe(run !== undefined)
+})

@@ -23,10 +23,10 @@ export const nodeOffline = defineRule({
   area: 'node',
   severity: 'warning',
   needs: ['nodes', 'guests', 'storages', 'tasks'],
-  wants: ['quorum', 'guestConfigs', 'storedDisks'],
+  wants: ['quorum', 'guestConfigs', 'storedDisks', 'networkChange'],
   atOnce: true,
   fix: 'bring-node-back',
-  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs, storedDisks }, { passed }) => [
+  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs, storedDisks, networkChange }, { passed }) => [
     ...nodes.value
       .filter(
         (node) =>
@@ -35,7 +35,7 @@ export const nodeOffline = defineRule({
       .flatMap((node) => awaitedGuests(node, { guests, tasks, guestConfigs })),
     ...nodes.value
       .filter((node) => node.state === 'offline' && !node.ghost && !isToldOtherwise(node.name, quorum))
-      .map(({ name, address }) => {
+      .map(({ name, address, downSince }) => {
         // Templates are never started.
         const here = guests.value.filter((guest) => guest.node === name && !guest.template)
         const wanted = here.filter((guest) => guest.offOnPurpose === null && guest.state !== 'stopped')
@@ -55,6 +55,7 @@ export const nodeOffline = defineRule({
             ...(here.length === 0
               ? { context: 'empty' }
               : movable.length === 0 && { context: here.every(disksOf) ? 'none' : 'unread' }),
+            ...precedingChange(name, downSince, networkChange),
           },
           evidence: [
             evidenceFrom(nodes, 'state', 'offline'),
@@ -75,6 +76,17 @@ export const nodeOffline = defineRule({
       }),
   ],
 })
+
+/** Steward's own network change, if the node was lost within two minutes of it. */
+function precedingChange(
+  node: string,
+  downSince: NodeWithoutMetrics['downSince'],
+  input: RuleInputs['networkChange'],
+): { run: number; context: 'changed' } | null {
+  const change = isMissingInput(input) ? null : input.value
+  if (change?.node !== node || !downSince) return null
+  return downSince >= change.at && downSince <= change.at + 120 ? { run: change.run, context: 'changed' } : null
+}
 
 /** A node's outage lasts until its guests run. Those that nothing will start, or that stay off, have their own rules. */
 function awaitedGuests(
