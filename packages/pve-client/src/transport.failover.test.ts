@@ -47,6 +47,18 @@ describe('fail-over', () => {
     expect((await api.call('userDelete', { userid: 'a@pve' })).via).toBe('pve1')
   })
 
+  it.each([
+    [null, 'pve1'],
+    ['pve1', 'pve2'],
+    ['pve2', 'pve2'],
+  ])('if %s is cut off, sends a write for pve2 to %s', async (cutOff, via) => {
+    const servers = [await startServer('pve1', respondOk(null)), await startServer('pve2', respondOk(null))]
+    const { api } = connect(servers, { lacksQuorum: (name) => name === cutOff })
+    // Only an endpoint that has answered before is preferred.
+    await api.callRaw({ method: 'GET', path: '/version' }, { via: 'pve2' })
+    expect((await api.callRaw({ method: 'POST', path: '/nodes/pve2/lxc/102/status/stop' })).via).toBe(via)
+  })
+
   it('may move a write if nothing was sent', async () => {
     const [one, two] = [await startServer('pve1'), await startServer('pve2', respondOk(null))]
     await one.stop()

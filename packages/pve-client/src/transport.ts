@@ -287,7 +287,9 @@ export function createTransport(options: TransportOptions): PveTransport {
       const rankOf = ({ endpoint }: Member) => Number(options.lacksQuorum?.(endpoint.name) ?? false)
       return inOrder.toSorted((a, b) => rankOf(a) - rankOf(b))
     }
-    const direct = request.reading && inOrder.find(({ endpoint }) => endpoint.name === request.node)
+    // In a split, one side may be unable to forward a write to the other.
+    const goesDirect = request.reading || open.some(({ endpoint }) => options.lacksQuorum?.(endpoint.name))
+    const direct = goesDirect && inOrder.find(({ endpoint }) => endpoint.name === request.node)
     return direct && direct.breaker.state(monotonic()) === 'ok'
       ? [direct, ...inOrder.filter((member) => member !== direct)]
       : inOrder
