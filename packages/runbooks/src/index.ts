@@ -101,7 +101,14 @@ export { savePointOf, type SavePoint } from './save-point/naming.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'
-export { makePlan, planFromReadings, planMissingPermission, toPlannedSteps, type BuiltPlan } from './engine/plan.ts'
+export {
+  makePlan,
+  planFromReadings,
+  planMissingPermission,
+  planWithoutQuorum,
+  toPlannedSteps,
+  type BuiltPlan,
+} from './engine/plan.ts'
 export { guestsWrittenBy } from './export/config-guard.ts'
 export { linesAtNextStart } from './guest/config/config-change.ts'
 export { vmsClonedBy } from './export/desired-state.ts'

@@ -1,7 +1,7 @@
 import type { PlannedStep, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
-import type { Permission, Runbook } from '../define-runbook.ts'
+import { block, type Permission, type Runbook } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
@@ -11,6 +11,7 @@ import { isRepairOf } from '../effects/repairs.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
 import { outputLookupFor } from './record.ts'
@@ -175,6 +176,17 @@ export function planMissingPermission(
   input: unknown,
   { guest, need }: { guest: GuestNow | null; need: Permission },
 ): BuiltPlan {
+  const plan = blockedPlan(book, input, guest)
+  return { ...plan, needs: [...plan.needs, need], identity: serializePlanIdentity([book.id, input, need]) }
+}
+
+/** A plan for a subject that could not be read, because some of PVE's reads take a cluster-wide lock. */
+export const planWithoutQuorum = (book: Runbook, input: unknown, guest: GuestNow | null): BuiltPlan => ({
+  ...blockedPlan(book, input, guest),
+  checks: [block('quorum', say('check.quorum-lost'))],
+})
+
+function blockedPlan(book: Runbook, input: unknown, guest: GuestNow | null): BuiltPlan {
   return {
     runbook: book.id,
     subject: book.subject(input),
@@ -188,9 +200,9 @@ export function planMissingPermission(
     blocked: true,
     readings: null,
     locks: [],
-    needs: [...permissionsBeforeReading(book, input), need],
+    needs: permissionsBeforeReading(book, input),
     settled: input,
-    identity: serializePlanIdentity([book.id, input, need]),
+    identity: serializePlanIdentity([book.id, input]),
   }
 }
 

@@ -3,11 +3,9 @@ import type { RunCheck, RunLock, RunPlan, VersionKind } from '@steward/contracts
 import {
   alwaysManual,
   findRunbook,
-  ReadRefused,
   makePlan,
   batchRunbookId,
   planFromReadings,
-  planMissingPermission,
   validationMessages,
   say,
   type Json,
@@ -42,8 +40,9 @@ import type { PveConnection } from '../reader/reader-context.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { storedSavePoints } from '../stored-save-points.ts'
-import { findMissingPermissions, permissionInRefusal } from './missing-permissions.ts'
+import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
+import { planUnread } from './unread.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -318,28 +317,6 @@ async function missingIn(
     }),
   )
   return found.flat()
-}
-
-/**
- * If the plan needs data that the user may not read, that permission is reported as missing, like any other. Temporary
- * errors are left to the caller.
- */
-async function planUnread(
-  book: Runbook,
-  input: Json,
-  { error, pve }: { error: unknown; pve: PveReader },
-): Promise<BuiltPlan> {
-  if (!(error instanceof ReadRefused)) throw error
-  const need = permissionInRefusal(error)
-  // PVE begins the message of every 403 like this; its other errors have nothing to do with permissions.
-  const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
-  if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
-  const subject = book.subject(input)
-  // PVE's message may name other, hidden objects, so only the run's own subject is shown.
-  if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
-    throw new AppError('pve-refused', 'You lack permission to read everything that this plan needs.')
-  const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null
-  return planMissingPermission(book, input, { guest: guest && { ...guest }, need })
 }
 
 function parse(schema: Runbook['input'], input: unknown): unknown {

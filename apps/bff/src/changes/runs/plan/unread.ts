@@ -1,0 +1,37 @@
+import {
+  planMissingPermission,
+  planWithoutQuorum,
+  ReadRefused,
+  type BuiltPlan,
+  type Json,
+  type PveReader,
+  type Runbook,
+} from '@steward/runbooks'
+import { AppError } from '../../../http/app-error.ts'
+import { permissionInRefusal } from './missing-permissions.ts'
+
+/**
+ * If the plan needs data that the user may not read, that permission is reported as missing, like any other. A read
+ * that needs quorum blocks the plan. Temporary errors are left to the caller.
+ */
+export async function planUnread(
+  book: Runbook,
+  input: Json,
+  { error, pve }: { error: unknown; pve: PveReader },
+): Promise<BuiltPlan> {
+  if (!(error instanceof ReadRefused)) throw error
+  const subject = book.subject(input)
+  const findGuest = async () => {
+    const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null
+    return guest && { ...guest }
+  }
+  if (error.message.includes('no quorum')) return planWithoutQuorum(book, input, await findGuest())
+  const need = permissionInRefusal(error)
+  // PVE begins the message of every 403 like this; its other errors have nothing to do with permissions.
+  const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
+  if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
+  // PVE's message may name other, hidden objects, so only the run's own subject is shown.
+  if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
+    throw new AppError('pve-refused', 'You lack permission to read everything that this plan needs.')
+  return planMissingPermission(book, input, { guest: await findGuest(), need })
+}
