@@ -66,6 +66,15 @@ describe('without a quorum', () => {
     expect((await bench.ask('POST', '/nodes/north/qemu/101/status/stop', { as: 'root' })).status).toBe(200)
   })
 
+  it('leaves rebooted guests off', async () => {
+    bench = await testBench({ scenario: 'two-nodes-one-down' })
+    for (const guest of ['qemu/101', 'lxc/102']) {
+      await bench.ask('POST', `/nodes/north/${guest}/status/reboot`, { as: 'root' })
+      await bench.advance(10)
+      expect((await bench.ask('GET', `/nodes/north/${guest}/status/current`)).data).toMatchObject({ status: 'stopped' })
+    }
+  })
+
   it('destroys the disks of a guest and keeps its configuration', async () => {
     bench = await testBench({ scenario: 'two-nodes-one-down' })
     const { data } = await bench.ask('DELETE', '/nodes/north/qemu/103', { as: 'root' })

@@ -6,7 +6,7 @@ import { hotplugChecks } from '../guest/config/memory.ts'
 import { deviceProblemChecks } from '../guest/config/network-devices.ts'
 import { activeCpuChecks, cpuExcessCheck, cpuExcessIn } from '../guest/config/processors.ts'
 import { readStartProblems } from '../guest/power/next-start.ts'
-import { haStateChecks } from '../guest/shared/checks.ts'
+import { haStateChecks, quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, StartsGuest, StopsGuest } from './effect.ts'
@@ -32,7 +32,10 @@ export async function checkGuestStart(effect: StartsGuest, context: SafetyContex
   const known = values ?? (guest && (await pve.safety.config(guest))) ?? {}
   // A new guest's source counts as another guest that may use the same device.
   const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
+  const quorate = await pve.cluster.quorate(node)
   const obstacles = [
+    // PVE accepts a reboot without quorum, shuts the guest down, and then refuses to start it.
+    ...(quorate === false ? [quorateCheck({ quorate })] : []),
     ...deviceProblemChecks(values ? await readStartProblems(values, place, pve) : []),
     ...(place.kind === 'qemu'
       ? [

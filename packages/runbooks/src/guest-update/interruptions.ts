@@ -76,7 +76,7 @@ export const waitingForNode =
     }
   }
 
-/** Tells later steps where the guest is. */
+/** Later steps need the guest's current node, because it may have been migrated. */
 export const nodeOutput = (update: Update): NonNullable<Step['outputs']> => ({
   node: async (pve) => (await reportOf(update, pve)).interruption?.node ?? update.guest.node,
 })

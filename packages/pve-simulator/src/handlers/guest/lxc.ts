@@ -91,7 +91,7 @@ function reboot(call: ApiCall): string {
   return startGuestTask(call, 'vzreboot', async (worker, one) => {
     await takeFlock(worker, one)
     await shutDownContainer(call.world, one, worker, wish)
-    if (lockOf(one) !== undefined) {
+    if (lockOf(one) !== undefined || !call.world.isWritable(call.node)) {
       worker.log('run_buffer: 571 Script exited with status 255')
       worker.log(`lxc_init: 845 Failed to run lxc.hook.pre-start for container "${one.vmid}"`)
       worker.log(`__lxc_start: 2039 Failed to initialize container "${one.vmid}"`)

@@ -178,8 +178,9 @@ async function reboot(call: ApiCall): Promise<string> {
     await takeFlock(worker, one)
     requireUnlocked(one)
     await shutDownVm(call.world, one, worker, { seconds: shutdownTimeoutSec(call, one), force: false })
-    // The task ends when the VM is off. qmeventd then starts it again as root.
+    // The task ends when the VM is off. qmeventd then starts it again as root, which needs quorum.
     call.world.scheduler.after(0.8, () => {
+      if (!call.world.isWritable(call.node)) return
       call.world.tasks.start({ node: one.node, type: 'qmstart', id: String(one.vmid), authid: 'root@pam' }, (starter) =>
         startVm(call.world, one, starter),
       )

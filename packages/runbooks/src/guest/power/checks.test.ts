@@ -71,6 +71,7 @@ testChecks('guest-power', power('hibernate'), [
 ])
 
 testChecks('guest-power', { ...power('reboot'), guest: { kind: 'lxc' } }, [
+  noQuorum,
   ['a locked container would not start again', { guest: { lock: 'mounted' } }, 'power.locked-container'],
 ])
 
