@@ -15,12 +15,15 @@ type Given = Pick<RuleInput, 'guests' | 'guestConfigs'>
  */
 export const guestsWithConfig = ({ guests, guestConfigs }: Given) => inspected(guests, guestConfigs)
 const inspected = memoizeByObjectPair(
-  (guests: Given['guests'], guestConfigs: Given['guestConfigs']): readonly GuestWithConfig[] =>
-    inOrder(guests.value).flatMap((guest) => {
+  (guests: Given['guests'], guestConfigs: Given['guestConfigs']): readonly GuestWithConfig[] => {
+    const found: GuestWithConfig[] = []
+    for (const guest of inOrder(guests.value)) {
       const part = guestConfigs.read.get(guest.id)
-      if (!part || guest.template || isSettingEnabled(part.value.values, 'template')) return []
-      return [{ guest, config: part.value, part }]
-    }),
+      if (part && !guest.template && !isSettingEnabled(part.value.values, 'template'))
+        found.push({ guest, config: part.value, part })
+    }
+    return found
+  },
 )
 /** Sorts by VMID once, so that rules that look for the first of several guests need not sort thousands again. */
 const inOrder = (guests: readonly GuestWithoutMetrics[]) => guests.toSorted((a, b) => a.vmid - b.vmid)

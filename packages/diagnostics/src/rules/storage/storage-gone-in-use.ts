@@ -15,10 +15,10 @@ export const storageGoneInUse = defineRule({
   needs: ['guests', 'guestConfigs', 'goneStorages'],
   fix: 'leave-storage',
   check: ({ guests, guestConfigs, goneStorages }) =>
-    guests.value.flatMap((guest) => {
-      const config = guestConfigs.read.get(guest.id)
-      if (!config) return []
-      return goneStorages.value.flatMap((storage) => {
+    goneStorages.value.flatMap((storage) =>
+      guests.value.flatMap((guest) => {
+        const config = guestConfigs.read.get(guest.id)
+        if (!config) return []
         const drives = disksOf(config.value).filter((disk) => disk.storage === storage && disk.role !== 'unused')
         const [first] = drives
         if (!first) return []
@@ -32,6 +32,6 @@ export const storageGoneInUse = defineRule({
             ],
           },
         ]
-      })
-    }),
+      }),
+    ),
 })

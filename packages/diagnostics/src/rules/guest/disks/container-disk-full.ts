@@ -24,7 +24,9 @@ export const containerDiskFull = defineRule({
       : 'unchecked',
   check: ({ guestUsage, guestConfigs }, { settings }) =>
     guestUsage.value.flatMap((guest) => {
-      const percent = guest.kind === 'lxc' && guest.state === 'running' ? usedPercentOf(guest, guestConfigs) : null
+      // The ext4 figure is the higher one, so most containers need no look at their configuration.
+      if (guest.kind !== 'lxc' || guest.state !== 'running' || (ext4PercentOf(guest) ?? 0) < settings.filling) return []
+      const percent = hasExt4(guest, guestConfigs) ? ext4PercentOf(guest) : percentOf(guest.diskUsed, guest.diskMax)
       if (percent === null || percent < settings.filling) return []
       return [
         {
@@ -41,13 +43,16 @@ export const containerDiskFull = defineRule({
     }),
 })
 
+/** Every root disk has ext4, unless it is a subvolume. */
+const hasExt4 = ({ id }: GuestRow, configs: RuleInputs['guestConfigs']): boolean =>
+  !isMissingInput(configs) && /\b(vm|base)-\d+-disk/.test(configs.read.get(id)?.value.values['rootfs'] ?? '')
+
 /**
- * The usage as `df` in the container shows it. Unless the disk is a subvolume, it has ext4, which reserves 5 % for the
- * node's root and 2 %, up to 16 MiB, for itself. PVE counts both as free.
+ * The usage as `df` in the container shows it. ext4 reserves 5 % for the node's root and 2 %, up to 16 MiB, for itself.
+ * PVE counts both as free.
  */
-function usedPercentOf({ id, diskUsed, diskMax }: GuestRow, configs: RuleInputs['guestConfigs']): number | null {
-  const rootfs = isMissingInput(configs) ? undefined : configs.read.get(id)?.value.values['rootfs']
-  if (diskMax === null || !/\b(vm|base)-\d+-disk/.test(rootfs ?? '')) return percentOf(diskUsed, diskMax)
+function ext4PercentOf({ diskUsed, diskMax }: GuestRow): number | null {
+  if (diskMax === null) return null
   const percent = percentOf(diskUsed, diskMax * 0.945 - Math.min(diskMax * 0.025, 16 * 1024 ** 2))
   return percent && Math.min(100, percent)
 }
