@@ -1,4 +1,4 @@
-import { groupByCause, rules, runRules, type RuleInputs } from '@steward/diagnostics'
+import { groupByCause, rules, runRules, storageId, type RuleInputs } from '@steward/diagnostics'
 import { createApi, createTransport, signIn } from '@steward/pve-client'
 import { emptyObservations, updateObservations } from '../../apps/bff/src/pve/diagnosis/observations.ts'
 import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
@@ -52,7 +52,7 @@ function judging(source: ReadingsSource) {
   }
   const silent = runRules(rules, parts, settings).filter(({ state }) => state === 'crashed' || state === 'not-checked')
   // A rule that did not run would make the result look too good.
-  if (silent.length > 0) throw new Error(`rules that did not run: ${silent.map(({ rule }) => rule).join(', ')}`)
+  if (silent.length > 0) throw new Error(`rules that did not run: ${JSON.stringify(silent)}`)
   return { run, guests: source.clusterState().guests.size }
 }
 
@@ -86,10 +86,10 @@ function tenthOf(source: ReadingsSource): ReadingsSource {
     tasks: pick(clusterState.tasks, (_, task) => names.has(task.node)),
   }
   const gathered = source.gathered()
+  const kept = new Set(['*', ...names, ...guests.keys(), ...[...small.storages.values()].map(storageId)])
   const facts = structuredClone(gathered.inputs)
   for (const { read, missing } of Object.values(facts))
-    for (const part of [read, missing])
-      for (const key of part.keys()) if (key !== '*' && !names.has(key) && !guests.has(key)) part.delete(key)
+    for (const part of [read, missing]) for (const key of part.keys()) if (!kept.has(key)) part.delete(key)
   return { ...source, clusterState: () => small, gathered: () => ({ ...gathered, inputs: facts }) }
 }
 
