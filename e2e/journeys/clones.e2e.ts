@@ -27,6 +27,7 @@ test(
     await expect(page.getByText('No way to sign in').first()).toBeVisible()
     await page.getByLabel('SSH public keys').fill(key)
     await expect(result).toContainText('No other guest is configured with these addresses')
+    await expect(result).not.toContainText('has no effect')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
     await page.waitForURL(/\/runs\/\d+$/)

@@ -22,14 +22,22 @@ export function hiddenFields(
   const { guests, nodes, storages } = poller.clusterState()
   const guest = guests.get(String(toTyped(parsed['vmid']))) ?? null
   const config = (guest && poller.gathered().inputs.guestConfigs.read.get(guest.id)?.value.values) ?? null
+  // The configurations of templates are not polled, so the form may have known more than is known here.
+  let isUncertain = false
   const context: FormContext = {
     typed: Object.fromEntries(fields.map(({ name }) => [name, toTyped(parsed[name]) ?? ''])),
     guests: [...guests.values()],
     nodes: [...nodes.values()],
     storages: [...storages.values()],
     guest,
-    config,
+    get config() {
+      isUncertain = guest !== null && config === null
+      return config
+    },
     inside: null,
   }
-  return conditional.filter(({ shown }) => shown?.(context) === false).map(({ name }) => name)
+  return conditional.flatMap(({ name, shown }) => {
+    isUncertain = false
+    return shown?.(context) === false && !isUncertain ? [name] : []
+  })
 }
