@@ -110,3 +110,6 @@ function isNodeOff({ node, unknown: reason, lostWithNode }: GuestFacts, quorum: 
   if (reason !== 'node-offline') return lostWithNode && reason !== 'starting'
   return !mayStillRun(node, quorum)
 }
+
+/** Whether QEMU has halted the VM in a state from which it can be neither resumed nor shut down. */
+export const hasCrashed = (state: string | null): boolean => state === 'guest-panicked' || state === 'internal-error'

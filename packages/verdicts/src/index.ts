@@ -1,7 +1,14 @@
 export type { Verdict } from './verdict.ts'
 export { backupVerdict, isDamagedBackup } from './backup.ts'
 export { jobVerdict, type JobResult, type JobTarget, type JobVerdict } from './job.ts'
-export { guestStartVerdict, guestVerdict, type GuestDownReason, type GuestFacts, type GuestVerdict } from './guest.ts'
+export {
+  guestStartVerdict,
+  guestVerdict,
+  hasCrashed,
+  type GuestDownReason,
+  type GuestFacts,
+  type GuestVerdict,
+} from './guest.ts'
 export { decidingTest, isConclusive } from './restore-test.ts'
 export {
   acceptsData,

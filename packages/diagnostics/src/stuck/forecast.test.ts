@@ -34,6 +34,7 @@ test('"startup: down=" replaces the default timeout', () => {
 
 test('a shutdown that PVE would refuse is reported in advance', () => {
   expect(forecastShutdown(facts({ guest: guest(100, { state: 'paused' }) })).why).toBe('paused')
+  expect(forecastShutdown(facts({ guest: guest(100, { state: 'guest-panicked' }) })).why).toBe('crashed')
   expect(forecastShutdown(facts({ guest: guest(100, { lock: 'backup' }) }))).toMatchObject({
     will: 'refused',
     params: { lock: 'backup' },

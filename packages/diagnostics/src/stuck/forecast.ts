@@ -1,5 +1,6 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { isVersionAtLeast, isSettingEnabled, parseStartup } from '@steward/pve-format'
+import { hasCrashed } from '@steward/verdicts'
 import { agentEnabled } from '../helpers/guest-config.ts'
 import type { HaHandling } from './ha-handling.ts'
 
@@ -55,6 +56,7 @@ export function forecastShutdown(facts: ShutdownForecastInputs): ShutdownForecas
   if (facts.ignoredMinutesAgo !== null && facts.ignoredMinutesAgo !== undefined)
     return say('may-hang', 'ignored-before', waitOf(config), { minutes: facts.ignoredMinutesAgo })
   if (guest.kind === 'lxc') return say('likely', 'container', waitOf(config) * 2)
+  if (hasCrashed(guest.state)) return say('may-hang', 'crashed', waitOf(config))
   if (guest.state === 'io-error') return say('may-hang', 'io-error', waitOf(config))
   if (config === null) return say('unknown', 'config-unread')
   if (!agentEnabled({ values: config, pending: [] }))

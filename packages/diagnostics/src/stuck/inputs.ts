@@ -78,6 +78,7 @@ export type StuckVerdict =
   | 'qemu-frozen'
   | 'ha-waits'
   | 'ha-error'
+  | 'crashed'
   | 'paused'
   | 'lock-file-held'
   | 'held-by-process'

@@ -157,6 +157,11 @@ test('reports a frozen QEMU, a full storage and a pause', () => {
   ).toBe('paused')
 })
 
+test.each(['guest-panicked', 'internal-error'])('a VM in the state %s has crashed, and is restarted', (qmpstatus) => {
+  const current = testReading({ status: 'running', qmpstatus, qemuAnswers: true, lock: null })
+  expect(diagnoseStuckGuest(facts({ current }))).toMatchObject({ verdict: 'crashed', fix: 'restart-broken-guest' })
+})
+
 test('right after a stop, PVE’s own clean-up may hold the lock file', () => {
   const failed = task({
     state: 'failed',

@@ -1,3 +1,4 @@
+import { hasCrashed } from '@steward/verdicts'
 import { isMissingInput } from '../engine/rule-input.ts'
 import { isCreationLock } from '../helpers/lock-owners.ts'
 import { isShutdownTask } from '../helpers/task-kinds.ts'
@@ -121,7 +122,7 @@ function byRunState(state: StateOf): Judgement | null {
   if (qmp === 'io-error' && storage?.say === 'full')
     return { verdict: 'storage-full', params: { storage: String(storage.params['storage'] ?? '') } }
   if (qmp === 'io-error') return { verdict: 'io-error' }
-  return { verdict: 'paused', params: { qmp } }
+  return { verdict: hasCrashed(qmp) ? 'crashed' : 'paused', params: { qmp } }
 }
 
 function byQuorum(state: StateOf): Judgement | null {
@@ -190,6 +191,7 @@ const causes: Partial<Record<StuckVerdict, StuckCheckResult['name']>> = {
   'storage-full': 'storage',
   'io-error': 'run-state',
   'qemu-frozen': 'run-state',
+  crashed: 'run-state',
   paused: 'run-state',
   'ha-error': 'ha',
   'ha-waits': 'ha',
@@ -219,5 +221,6 @@ const fixes: Partial<Record<StuckVerdict, string>> = {
   'io-error': 'make-room-and-resume',
   'qemu-frozen': 'stop-frozen-guest',
   'ha-error': 'reset-ha-error',
+  crashed: 'restart-broken-guest',
   paused: 'resume-paused',
 }

@@ -16,7 +16,7 @@ export const node = {
   'node-offline.detail_unread_one':
     '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.detail_changed':
-    'It stopped responding right after the network change R-{{run}}. Its guests may still be running.',
+    '{{node}} stopped responding right after the network change R-{{run}}. Its guests may still be running.',
   'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
   'node-offline.says_back': '{{node}} is back, but not all of its guests are seen running yet',
   'node-offline.detail_back': 'Not seen running since {{node}} went offline: {{names}}',

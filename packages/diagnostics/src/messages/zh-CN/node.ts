@@ -11,7 +11,7 @@ export const node = translationOf<typeof english>()({
     '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。磁盘都在 {{node}} 上，无法在其他节点启动。',
   'node-offline.detail_unread':
     '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。Steward 启动后尚未能读取其磁盘信息。',
-  'node-offline.detail_changed': '该节点在网络变更 R-{{run}} 之后随即失去响应，其上的客户机可能仍在运行。',
+  'node-offline.detail_changed': '{{node}} 在网络变更 R-{{run}} 之后随即失去响应，其上的客户机可能仍在运行。',
   'node-offline.cost': '该节点上的客户机已停止或无法连接，集群可承受的故障少一次',
   'node-offline.says_back': '{{node}} 已恢复，但仍有客户机未确认在运行',
   'node-offline.detail_back': '自 {{node}} 离线后尚未确认在运行：{{names}}',

@@ -57,6 +57,10 @@ testChecks('guest-power', power('shutdown'), [
   ['the guest has crashed', { guest: { qmp: 'internal-error' } }, 'power.hears-nothing'],
 ])
 
+testChecks('guest-power', { ...power('resume'), guest: { qmp: 'paused' } }, [
+  ['a crashed guest would be resumed', { guest: { qmp: 'guest-panicked' } }, 'power.hears-nothing'],
+])
+
 testChecks('guest-power', power('reset'), [
   isContainer,
   ['a stopped guest would be reset', { guest: stopped }, 'power.is-off'],

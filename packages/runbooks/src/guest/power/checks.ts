@@ -1,4 +1,5 @@
 import { type RunRequest, shutdownHangAfterSec, type RunCheck } from '@steward/contracts'
+import { hasCrashed } from '@steward/verdicts'
 import { block, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -123,6 +124,7 @@ function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: G
     return [warn('storage', say('power.storage-full', { storage: String(stuck.params['storage'] ?? '') }))]
   if (state === 'io-error' && (action === 'reset' || action === 'pause' || action === 'hibernate'))
     return [block('state', say('power.io-error-first'))]
+  if (action === 'resume' && hasCrashed(state)) return [block('state', say('power.hears-nothing', { state }))]
   if (action === 'reset' && beforeRun.has(state)) return [block('state', say('power.reset-paused'))]
   if (action !== 'shutdown' && action !== 'reboot') return []
   if (beforeRun.has(state)) return [block('state', say('power.is-paused'))]

@@ -1,5 +1,6 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { isAgentEnabled, isVersionAtLeast } from '@steward/pve-format'
+import { hasCrashed } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
@@ -135,7 +136,7 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
 
 /** A frozen or crashed VM can only be stopped, whether or not a shutdown waits for it. */
 const isBeyondShutdown = ({ status, qemuAnswers, qmp }: GuestNow): boolean =>
-  status === 'running' && (!qemuAnswers || qmp === 'guest-panicked' || qmp === 'internal-error')
+  status === 'running' && (!qemuAnswers || hasCrashed(qmp))
 
 const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
   id: 'look-again',
