@@ -2,7 +2,14 @@
 export const releaseNotes = [
   {
     version: '0.8.1',
-    keys: ['newFinishedUpdates', 'newBrokenByUpdate', 'newTestSafety', 'newCrashRepair', 'newSaferAddress'],
+    keys: [
+      'newFinishedUpdates',
+      'newBrokenByUpdate',
+      'newTestSafety',
+      'newCrashRepair',
+      'newSaferAddress',
+      'newRebootQuorum',
+    ],
   },
   {
     version: '0.8.0',

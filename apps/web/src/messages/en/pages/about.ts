@@ -19,6 +19,7 @@ export const about = {
   newTestSafety: 'A restore test no longer calls a backup damaged because a storage is full',
   newCrashRepair: 'The fix for a crashed or frozen VM starts it again',
   newSaferAddress: 'Changing a node’s address causes no false quorum alarms',
+  newRebootQuorum: 'A guest’s reboot is blocked without quorum, because PVE would not start it again',
   newPageChecks:
     'The web pages of guests are checked every minute. Some existing links need an administrator’s approval first.',
   newOutagesFirst: 'Outages come first in the overview, and are also sent during quiet hours',

@@ -22,6 +22,7 @@ export const about = translationOf<typeof english>()({
   newTestSafety: '恢复测试不再因存储已满而把备份判为损坏',
   newCrashRepair: '修复崩溃或无响应的虚拟机时会重新启动它',
   newSaferAddress: '更改节点地址不再误报仲裁问题',
+  newRebootQuorum: '没有仲裁时会阻止重启客户机，因为 PVE 无法再次启动它',
   newPageChecks: '每分钟检查客户机的网页。部分现有链接需要管理员先批准。',
   newOutagesFirst: '服务中断在总览中排在最前，免打扰时段也会发送',
   newJobResults: '按客户机检查每个备份作业。已忽略的备份失败可能会再报告一次。',
