@@ -230,5 +230,5 @@ test('a new guest does not inherit the schedule of its VMID', async () => {
   await passTime(world, 60)
   expect(await fire(world, id)).toMatchObject({ state: 'failed', says: { key: 'schedule.no-guests' } })
   expect(await guest(101)).toMatchObject({ name: 'payroll', state: 'stopped' })
-  expect(JSON.stringify((await readSchedule(world, id)).title)).not.toContain('payroll')
+  expect((await readSchedule(world, id)).title.params).toEqual({ target: '101' })
 })

@@ -19,15 +19,12 @@ export function selectedGuests(viewer: Viewer, selector: GuestSelector, savedAt:
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
-/** The action without the listed VMIDs that other guests have taken since, so that it is not named after those. */
-export function currentAction(
+/** Whether another guest has taken a listed VMID since. The schedule must not be named after that one. */
+export const isListedVmidReused = (
   { definition: { action }, savedAt }: Recurring,
   { identities }: Viewer['cluster'],
-): ScheduleAction {
-  if (!('guests' in action) || !('vmids' in action.guests)) return action
-  const vmids = action.guests.vmids.filter((vmid) => identities.originOf(String(vmid)).since <= savedAt)
-  return { ...action, guests: { vmids } }
-}
+  vmid: string,
+): boolean => 'guests' in action && 'vmids' in action.guests && identities.originOf(vmid).since > savedAt
 
 /** Steward could not start its own guest again, nor see the result of a reboot. */
 export const stopsSteward = ({ kind }: ScheduleAction, { runsSteward }: GuestRow): boolean =>
@@ -43,18 +40,18 @@ export function targetOf(action: ScheduleAction, nameOf: (vmid: string) => strin
   if (action.kind === 'node-updates') return action.nodes.join(', ')
   const { guests } = action
   if ('vmids' in guests)
-    return (
-      joinNames(
-        guests.vmids.map(String).map((id) => ({ id, name: nameOf(id) })),
-        3,
-      ) || '–'
+    return joinNames(
+      guests.vmids.map(String).map((id) => ({ id, name: nameOf(id) })),
+      3,
     )
   return 'tag' in guests ? guests.tag : 'pool' in guests ? guests.pool : ''
 }
 
-export function titleOf(action: ScheduleAction, viewer: Viewer): TranslatableMessage {
+export function titleOf(action: ScheduleAction, viewer: Viewer, saved?: Recurring): TranslatableMessage {
   const { guests } = viewer.clusterView.poller.clusterState()
-  const target = targetOf(action, (vmid) => (canSeeGuest(viewer, vmid) ? (guests.get(vmid)?.name ?? null) : null))
+  const isNamed = (vmid: string) =>
+    canSeeGuest(viewer, vmid) && !(saved && isListedVmidReused(saved, viewer.cluster, vmid))
+  const target = targetOf(action, (vmid) => (isNamed(vmid) ? (guests.get(vmid)?.name ?? null) : null))
   const [context] = 'guests' in action && !('vmids' in action.guests) ? Object.keys(action.guests) : []
   return say(`schedule.title-${action.kind}`, { target, ...(context !== undefined && { context }) })
 }

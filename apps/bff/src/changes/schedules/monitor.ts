@@ -12,7 +12,7 @@ import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { ScheduleEdit } from '../runs/schedule/start-check.ts'
 import { createStableInputs } from '../stable-inputs.ts'
 import type { AccessCheck } from './access.ts'
-import { currentAction, joinNames, targetOf } from './guests.ts'
+import { isListedVmidReused, joinNames, targetOf } from './guests.ts'
 import { resultOfRun } from './run-result.ts'
 import { pausedBySteward } from './start-check.ts'
 import { isWaitingForUser, problemOf } from './verdict.ts'
@@ -84,10 +84,11 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
     return schedules.flatMap((schedule) => {
       const problem = problemOf(schedule, unixSeconds(clock))
       if (!problem) return []
-      const all = found ? currentAction(schedule.recurring, found) : schedule.recurring.definition.action
+      const all = schedule.recurring.definition.action
       const action = 'guests' in all && problem.vmids.length > 0 ? { ...all, guests: { vmids: problem.vmids } } : all
-      const target =
-        targetOf(action, (vmid) => guests?.get(vmid)?.name ?? null) || joinNames([...(guests?.values() ?? [])], 2)
+      const nameOf = (vmid: string) =>
+        found && isListedVmidReused(schedule.recurring, found, vmid) ? null : (guests?.get(vmid)?.name ?? null)
+      const target = targetOf(action, nameOf) || joinNames([...(guests?.values() ?? [])], 2)
       return [{ id: schedule.id, action: action.kind, target, state: problem.kind, reason: inEnglish(problem.says) }]
     })
   }

@@ -14,7 +14,7 @@ const circumstances = {
 test.each([
   [{ kind: 'start', guests }, '/vms/101', power, []],
   [{ kind: 'shutdown', guests: { pool: 'family' } }, '/pool/family', power, []],
-  [{ kind: 'reboot', guests: { tag: 'web' } }, '/vms', power, []],
+  [{ kind: 'reboot', guests: { tag: 'web' } }, '/vms', power, ['/storage PVEAuditor']],
   [{ kind: 'snapshot', guests }, '/vms/101', 'VM.Audit VM.Snapshot', ['/storage PVEAuditor']],
   [{ kind: 'guest-update-check', guests }, '/vms/101', 'VM.Audit VM.GuestAgent.Unrestricted', []],
   [

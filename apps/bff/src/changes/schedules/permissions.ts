@@ -59,7 +59,7 @@ export function permissionsFor(action: ScheduleAction): Permission[] {
 type Circumstances = {
   confirmedGuests: readonly number[]
   hasCeph: boolean
-  /** Without this, snapshots are taken without a check of the free space. */
+  /** Without this, snapshots are taken without a check of the free space, and reboots without one of ISO images. */
   mayGrantOnStorages: boolean
   /** Those to which the user may back up. */
   backupStorages: readonly string[]
@@ -100,7 +100,7 @@ export function tokenPermissionsFor(
           ...pathsOf(action.guests).map((path) =>
             grant(path, action.kind === 'snapshot' ? 'StewardSnapshot' : 'StewardPower'),
           ),
-          ...(action.kind === 'snapshot' && mayGrantOnStorages ? [auditor('/storage')] : []),
+          ...(['snapshot', 'reboot'].includes(action.kind) && mayGrantOnStorages ? [auditor('/storage')] : []),
         ]
   const used = Object.entries(roles).filter(([name]) => grants.some(({ role }) => role === name))
   return { roles: Object.fromEntries(used), grants }

@@ -17,6 +17,7 @@ import { guestsOnNodes } from './fire-node-updates.ts'
 import { containersToConfirm, guestUpdateChecks, isGuestUpdateAction } from './guest-updates.ts'
 import { joinNames, selectedGuests, stopsSteward, titleOf } from './guests.ts'
 import { permissionsFor } from './permissions.ts'
+import { nextStartChecks } from './power-checks.ts'
 import { snapshotStorageChecks } from './storage-checks.ts'
 import { planToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
 
@@ -115,6 +116,7 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
       : ('vmids' in selector ? block : warn)('guests', say('schedule.no-guests')),
     ...(own ? [warn('own-guest', say('schedule.own-guest', { name: own.name ?? own.id }))] : []),
     ...('tag' in selector ? [ok('tag', say('schedule.by-tag'))] : []),
+    ...(action.kind === 'start' || action.kind === 'reboot' ? await nextStartChecks(actor, guests, deps.makePlan) : []),
     ...(action.kind === 'snapshot' ? await snapshotChecks(actor, guests) : []),
     ...(action.kind === 'snapshot' || action.kind === 'guest-updates'
       ? await snapshotStorageChecks(actor, guests, deps.makePlan)

@@ -1,7 +1,7 @@
 import type { ScheduleRow } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { isAdmin, mayUseSsh, type Viewer } from '../runs/actor.ts'
-import { currentAction, titleOf } from './guests.ts'
+import { titleOf } from './guests.ts'
 import { problemOf } from './verdict.ts'
 
 export const maySee = (viewer: Viewer, { cluster, recurring }: RecurringSchedule): boolean =>
@@ -15,7 +15,7 @@ export function toScheduleRow(schedule: RecurringSchedule, viewer: Viewer, now: 
   const { definition, owner, paused, results } = recurring
   return {
     id,
-    title: titleOf(currentAction(recurring, viewer.cluster), viewer),
+    title: titleOf(definition.action, viewer, recurring),
     definition,
     owner,
     token: user,

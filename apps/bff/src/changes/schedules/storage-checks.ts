@@ -5,7 +5,7 @@ import type { Planner } from '../runs/plan/plans.ts'
 import { problemsOf, storagesOfGuest } from '../runs/reader/problems.ts'
 
 /** Each plan takes several requests. */
-const mostPlanned = 10
+export const mostPlanned = 10
 
 const stopsSnapshot = ({ id, level, unchecked }: RunCheck): boolean =>
   /^(?:room|metadata|reserved|open|problem)-/.test(id) && (level === 'block' || unchecked === true)

@@ -31,6 +31,7 @@ export const schedule = {
   'schedule.no-guests': 'No guest matches',
   'schedule.by-tag': 'Every user who may edit a guest’s tags can add it to this schedule',
   'schedule.own-guest': '{{name}} is left out, because Steward runs in it',
+  'schedule.may-not-start': '{{name}} may fail to start',
   'schedule.no-snapshots': 'PVE cannot take snapshots of {{names}}, for example because of a bind mount or a raw disk',
   'schedule.retention': 'Only this schedule’s own snapshots expire, and only after the new one exists',
   'schedule.zfs': 'On ZFS, you can only roll back to a snapshot after deleting all newer ones',

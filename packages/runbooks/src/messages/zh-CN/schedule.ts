@@ -33,6 +33,7 @@ export const schedule = translationOf<typeof english>()({
   'schedule.no-guests': '没有符合条件的客户机',
   'schedule.by-tag': '任何可编辑客户机标签的用户都能将其加入此计划任务',
   'schedule.own-guest': '已排除 {{name}}，因为 Steward 运行在其中',
+  'schedule.may-not-start': '{{name}} 可能无法启动',
   'schedule.no-snapshots': 'PVE 无法为 {{names}} 创建快照，例如因为绑定挂载或 raw 磁盘',
   'schedule.retention': '只有此计划任务自己的快照会过期，且仅在新快照创建之后',
   'schedule.zfs': '在 ZFS 上，必须先删除所有较新的快照，才能回滚到某个快照',
