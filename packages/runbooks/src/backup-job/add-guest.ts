@@ -20,16 +20,18 @@ import {
   type OptionChanges,
 } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Input = z.object({ id: JobId, vmid: Vmid })
 type Input = z.infer<typeof Input>
-type Readings = JobReadings & {
-  added: ListedGuest | null
-  /** The guest's node may use the job's storage. */
-  reachesStorage: boolean
-  excluded: ExcludedDisks | null
-  retention: readonly GuestRetention[] | null
-}
+type Readings = JobReadings &
+  SubvolumeReadings & {
+    added: ListedGuest | null
+    /** The guest's node may use the job's storage. */
+    reachesStorage: boolean
+    excluded: ExcludedDisks | null
+    retention: readonly GuestRetention[] | null
+  }
 
 /** Adds a guest to a job's list, or takes it off the list of exceptions. */
 export const backupJobAddGuest = defineRunbook<Input, Readings>({
@@ -50,6 +52,7 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
     const [retention = null] = (added && (await previewRetention(pve, [{ options, guests: [added], at }]))) ?? []
     return {
       ...readings,
+      ...(added && (await readSubvolumes(options, [added], pve))),
       added,
       reachesStorage: !added || !nodes || nodes.includes(added.node),
       excluded: config ? excludedDisksIn(config, config.values) : null,
@@ -84,6 +87,7 @@ function guestChecks({ vmid }: Input, readings: Readings): RunCheck[] {
       : [block('storage', say('job.not-everywhere', { storage: options['storage'] ?? '', nodes: added.node }))]),
     ...(enabled === '0' ? [warn('paused', say('job.is-paused'))] : []),
     ...(excluded ? excludedDiskChecks(excluded) : []),
+    ...subvolumeChecks(readings),
     ...retentionChecks(retention),
     ...deletionChecks(retention ?? []),
   ]

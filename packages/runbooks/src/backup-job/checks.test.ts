@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { noQuorum } from '../testing/rows.ts'
 import type { Situation } from '../testing/situation.ts'
-import { plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const job = (options: object = {}): Situation => ({
   'backup.job': { options: { storage: 'nas', schedule: '02:30', vmid: '101', ...options }, lists: [] },
@@ -64,3 +64,18 @@ testGuard('backup-job-remove', 'remove', request(), [
   ['a guest is added', job({ vmid: '101,102' }), 'job.edited-meanwhile'],
   ['an option is added', job({ mode: 'stop' }), 'job.edited-meanwhile'],
 ])
+
+test.each([
+  ['backup-job-create', { input: { storage: 'nas', time: '02:30' } }, true],
+  ['backup-job-add-guest', request({ vmid: 101 }), true],
+  ['backup-job-run', request(), true],
+  ['backup-job-edit', request({ mode: 'snapshot' }), true],
+  ['backup-job-edit', request({ mode: 'suspend' }), false],
+] as const)('%s warns of a btrfs subvolume only in snapshot mode (%#)', async (id, situation, warns) => {
+  const { plan } = await planIn(id, {
+    ...situation,
+    fast: { kind: 'btrfs' },
+    'safety.knownConfigs': () => [{ vmid: 101, kind: 'lxc', values: { rootfs: 'fast:101/subvol-101-disk-0.subvol' } }],
+  })
+  expect(plan.checks.some(({ says }) => says.key === 'job.btrfs-subvolumes')).toBe(warns)
+})

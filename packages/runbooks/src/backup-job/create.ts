@@ -13,6 +13,7 @@ import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { selectedGuests } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
+import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const hasOwnRules = (about: FormContext): boolean => fieldValueOf(about, 'retention') !== 'storage'
 
@@ -88,7 +89,9 @@ type Readings = {
   isBackupServer: boolean
   /** Guests whose backups will lack disks. */
   partial: readonly (ExcludedDisks & { vmid: number })[]
-  preview: { nextRuns: readonly number[] | null; retention: readonly GuestRetention[] | null } | null
+  preview:
+    | (SubvolumeReadings & { nextRuns: readonly number[] | null; retention: readonly GuestRetention[] | null })
+    | null
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
@@ -211,7 +214,7 @@ async function previewOf(input: Input, pve: PveReader): Promise<Readings['previe
   const [nextRuns, all] = await Promise.all([pve.backup.nextRuns(scheduleOf(input), 3), pve.backup.guests()])
   const job = { options, guests: selectedGuests(options, all), at: nextRuns?.[0] ?? pve.now() }
   const [retention = null] = (await previewRetention(pve, [job])) ?? []
-  return { nextRuns, retention }
+  return { nextRuns, retention, ...(await readSubvolumes(options, job.guests, pve)) }
 }
 
 /** How many guests get their own warning. More would bury the rest of the plan. */
@@ -235,6 +238,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...(preview
       ? [
           ...scheduleChecks(scheduleOf(input), preview.nextRuns),
+          ...subvolumeChecks(preview),
           ...retentionChecks(preview.retention),
           ...deletionChecks(preview.retention ?? []),
         ]

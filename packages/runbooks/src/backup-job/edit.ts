@@ -28,6 +28,7 @@ import {
   scheduleChecks,
   type GuestRetention,
 } from './preview.ts'
+import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Count = z.number().int().min(0).max(9999).optional()
 const Line = z
@@ -66,17 +67,18 @@ const Input = z
   .refine((input) => Object.keys(input).length > 1, refinementError(say('job.nothing-given')))
 type Input = z.infer<typeof Input>
 
-type Readings = JobReadings & {
-  nextRuns: readonly number[] | null
-  /** The content types of the new storage, and the nodes with selected guests that cannot use it. */
-  target: { content: readonly string[] | null; without: readonly string[] }
-  /** Guests that the job no longer selects. */
-  dropped: readonly string[]
-  /** Listed VMIDs and a pool that do not exist. */
-  unknown: readonly string[]
-  retention: readonly GuestRetention[] | null
-  usualDeletions: number
-}
+type Readings = JobReadings &
+  SubvolumeReadings & {
+    nextRuns: readonly number[] | null
+    /** The content types of the new storage, and the nodes with selected guests that cannot use it. */
+    target: { content: readonly string[] | null; without: readonly string[] }
+    /** Guests that the job no longer selects. */
+    dropped: readonly string[]
+    /** Listed VMIDs and a pool that do not exist. */
+    unknown: readonly string[]
+    retention: readonly GuestRetention[] | null
+    usualDeletions: number
+  }
 
 const listOf = (vmids: readonly number[]) => [...new Set(vmids)].toSorted((a, b) => a - b).join()
 
@@ -138,6 +140,7 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const isPoolMissing = input.pool !== undefined && !(await pve.cluster.pools()).includes(input.pool)
   return {
     ...readings,
+    ...(await readSubvolumes(options, guests, pve)),
     nextRuns,
     target: {
       content: settings?.content ?? null,
@@ -178,6 +181,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
         ? [block('unknown', say('job.no-pool', { pool: input.pool }))]
         : [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))]),
     ...(input.mode === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
+    ...subvolumeChecks(readings),
     ...retentionChecks(retention, usualDeletions),
   ]
 }

@@ -26,6 +26,7 @@ import {
   type Options,
 } from './job.ts'
 import { countDeleted, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Input = z.object({ id: JobId })
 type Input = z.infer<typeof Input>
@@ -38,11 +39,12 @@ type NodeBackup = {
   /** From the node's vzdump.conf; null if it could not be read. */
   defaults?: Options | null
 }
-type Readings = JobReadings & {
-  nodes: readonly NodeBackup[]
-  unknown: readonly number[]
-  retention: readonly GuestRetention[] | null
-}
+type Readings = JobReadings &
+  SubvolumeReadings & {
+    nodes: readonly NodeBackup[]
+    unknown: readonly number[]
+    retention: readonly GuestRetention[] | null
+  }
 
 /**
  * These options say when and for whom a job runs, and `stop` would kill a running backup. vzdump gets all the others,
@@ -99,7 +101,8 @@ export const backupJobRun = defineRunbook<Input, Readings>({
     const guests = backups.flatMap((one) => (one.obstacle ? [] : one.guests))
     const [retention = null] = (await previewRetention(pve, [{ options, guests, at: pve.now() }])) ?? []
     const unknown = parseVmidList(options['vmid']).filter((vmid) => !all.some((guest) => guest.vmid === vmid))
-    return { ...readings, nodes: backups, unknown, retention }
+    const running = guests.filter(({ isRunning }) => isRunning)
+    return { ...readings, ...(await readSubvolumes(options, running, pve)), nodes: backups, unknown, retention }
   },
   title: (input, readings) => say('job.run-title', { job: jobName(input, readings) }),
   checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? nodeChecks(readings) : [])],
@@ -157,6 +160,7 @@ function nodeChecks(readings: Readings): RunCheck[] {
       ? [warn('mode', say('job.stops-guests'))]
       : []),
     ...ready(readings).flatMap((backup) => defaultsChecks(backup, optionsOf(readings))),
+    ...subvolumeChecks(readings),
     ...(count === 0 ? [] : retentionChecks(retention)),
   ]
 }

@@ -145,7 +145,7 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
       }
       return [...found.values()]
     },
-    ownSince: (vmid) => verdicts.get(vmid)?.ownSince ?? guestSince(String(vmid)),
+    ownSince: (vmid) => verdicts.get(vmid)?.ownSince ?? currentGuest(vmid)?.since ?? guestSince(String(vmid)),
     listings: () => listings,
     hasBackups: (vmid) => byVmid.has(vmid),
     archivesToOpen: () =>

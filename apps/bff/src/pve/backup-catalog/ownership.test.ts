@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { createReadingStore } from '../readers/reading-store.ts'
+import { createBackupCatalog } from './catalog.ts'
 import { isOfFormerGuest, nextArchiveToOpen, type CurrentGuest } from './ownership.ts'
 
 const config = (hostname: string, mac: number) =>
@@ -37,4 +39,11 @@ test('archives are opened oldest first, up to the first one of the guest itself'
     return next?.takenAt
   })
   expect(opened).toEqual([400, 600, 700, undefined])
+})
+
+test('a container without backups does not own the tasks from before its creation', () => {
+  const catalog = createBackupCatalog(createReadingStore(), {})
+  catalog.update({ guests: new Map([['101', { id: '101', kind: 'lxc', node: 'alder' } as never]]), tasks: new Map() })
+  catalog.setContainerCreations('alder', new Map([[101, 5000]]))
+  expect(catalog.ownSince(101)).toBe(5000)
 })

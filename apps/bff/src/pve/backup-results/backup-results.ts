@@ -34,7 +34,9 @@ export function backupResultsOf(gathered: RoundResults, { guests, nodes }: State
   const last = cache.get(gathered)
   if (last?.version === version && last.guests === guests && last.nodes === nodes) return last.results
   const places = [
-    ...[...guests.values()].map(({ id, node, pool }) => `${id} ${node} ${pool} ${gathered.guestSince(id)}`),
+    ...[...guests.values()].map(
+      ({ id, vmid, node, pool }) => `${id} ${node} ${pool} ${gathered.guestSince(id)} ${backups.ownSince(vmid)}`,
+    ),
     ...[...nodes.values()].filter(isNodeReadable).map(({ id }) => id),
   ]
     .toSorted()

@@ -58,7 +58,7 @@ const hour = 3600
 
 /** All readings in priority order: a due one is read before those below it. */
 export const readingDefinitions = {
-  backupJobs: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterBackup' },
+  backupJobs: { per: 'cluster', everySec: 120, calmSec: 1800, call: 'clusterBackup' },
   notBackedUp: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterNotBackedUp', follows: 'backupJobs' },
   storageConfig: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'storageConfig', follows: 'backupJobs' },
   goneStorages: { per: 'cluster', everySec: hour, follows: 'storageConfig' },

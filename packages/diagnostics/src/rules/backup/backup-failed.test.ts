@@ -17,11 +17,14 @@ test.each<[string, Partial<BackupFailure>[], string[]]>([
   expect(subjectsOf(backupFailed, backupInputs(failures))).toEqual(subjects)
 })
 
-test('the problem names the guest and the job', () => {
-  expect(paramsOf(backupFailed, backupInputs([{}]))).toMatchObject({
+test.each([
+  ['/mnt/private: No space left on device', 'No space left on device'],
+  ['/mnt/private: failed', 'job errors'],
+])('after the line “%s”, the problem names the guest, the job and “%s”', (line, error) => {
+  expect(paramsOf(backupFailed, backupInputs([{ task: { ...failedTask, line } }]))).toMatchObject({
     about: 'shop',
     job: 'nightly',
-    error: 'job errors',
+    error,
   })
 })
 

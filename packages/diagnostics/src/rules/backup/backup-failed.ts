@@ -5,6 +5,10 @@ import { jobSubject } from '../../helpers/backup-jobs.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
+/** A guest's users may not read the log, so only these fixed words are taken from it. */
+const commonCause =
+  /No space left on device|Disk quota exceeded|Permission denied|Read-only file system|Input\/output error|cannot mount subvol snapshots/
+
 /**
  * A job's failure stays until that job's storage has a new backup of the guest; `within` only ends other failures. A
  * task that failed as a whole is one problem, of its job or else of its node. Damaged backups have their own rules.
@@ -22,9 +26,13 @@ export const backupFailed = defineRule({
   check: ({ guests, backupResults }, { now, settings }) => {
     const rows = new Map(guests.value.map((guest) => [guest.id, guest]))
     const isRecent = (at: number) => now - at <= settings.within * 86_400
-    // The line of the log is left out, because a guest's users may not read it.
-    const about = ({ upid, node, error }: FailedBackupTask, params: RuleMatch['params'] = {}) => ({
-      params: { node, error: error ?? '–', about: error ?? '–', ...params },
+    const about = ({ upid, node, error, line }: FailedBackupTask, params: RuleMatch['params'] = {}) => ({
+      params: {
+        node,
+        error: (error === 'job errors' && commonCause.exec(line ?? '')?.[0]) || (error ?? '–'),
+        about: error ?? '–',
+        ...params,
+      },
       evidence: [evidenceFrom(backupResults, upid, error)],
     })
     const { failures, aborted } = backupResults.value

@@ -209,7 +209,11 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
 }
 
 /** PVE takes the snapshot of a btrfs subvolume, but cannot mount it (pve-container: src/PVE/LXC.pm, mountpoint_mount). */
-function unmountableSnapshots({ kind, status, node }: GuestNow, values: ConfigValues, pve: PveReader): DeviceProblem[] {
+export function unmountableSnapshots(
+  { kind, status, node }: Pick<GuestNow, 'kind' | 'status' | 'node'>,
+  values: ConfigValues,
+  pve: PveReader,
+): DeviceProblem[] {
   if (kind !== 'lxc' || status !== 'running') return []
   return parseDisks(values)
     .filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))

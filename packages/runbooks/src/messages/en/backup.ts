@@ -84,6 +84,8 @@ export const backup = {
   'job.no-pool': 'Pool {{pool}} not found',
   'job.unknown-guests':
     'The job lists guests that do not exist, so PVE reports its scheduled runs as failed: {{vmids}}',
+  'job.btrfs-subvolumes':
+    'In snapshot mode, PVE cannot back up running containers on btrfs subvolumes: {{names}}. Edit the job and choose another mode.',
   'job.stops-guests': 'In stop mode, each running guest is shut down and started again',
   'job.schedule-invalid': 'PVE does not accept the schedule “{{schedule}}”. Examples: 02:30, sun 01:00, mon..fri 22:00',
   'job.schedule-never': 'The schedule “{{schedule}}” has no time in the future',

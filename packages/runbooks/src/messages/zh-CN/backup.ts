@@ -75,6 +75,7 @@ export const backup = translationOf<typeof english>()({
   'job.dropped': '不再属于此作业：{{names}}',
   'job.no-pool': '资源池 {{pool}} 不存在',
   'job.unknown-guests': '作业中列有不存在的客户机，PVE 会将其定时运行报告为失败：{{vmids}}',
+  'job.btrfs-subvolumes': 'PVE 无法以快照模式备份 btrfs 子卷上正在运行的容器：{{names}}。请编辑作业并选择其他模式。',
   'job.stops-guests': '在停止模式下，每台运行中的客户机都会先关机再启动',
   'job.schedule-invalid': 'PVE 不接受计划“{{schedule}}”。示例：02:30、sun 01:00、mon..fri 22:00',
   'job.schedule-never': '计划“{{schedule}}”没有未来的运行时间',
