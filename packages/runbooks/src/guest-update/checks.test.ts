@@ -14,7 +14,7 @@ import {
   working,
 } from './testing/situations.ts'
 import { guestLeft, guestRows, locked, noQuorum } from '../testing/rows.ts'
-import { backup, printed, snapshot, stopped } from '../testing/samples.ts'
+import { backup, printed, snapshot, stopped, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
@@ -157,3 +157,35 @@ testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...backedUp }
   ['the user has removed its protection', { files: [backup(19)] }, 'guest-update.nothing-to-clean'],
   ['the backup’s notes were edited', { 'backup.notes': 'keep' }, 'guest-update.nothing-to-clean'],
 ])
+
+test('a guest that could not start again is not rebooted, also in a batch', async () => {
+  const step = await plannedStep('guest-update', 'reboot', update('schedule'))
+  expect(await step.guard?.(readerFor({ 'guest.atNextStart': null, 'storage.findVolume': 'missing' }))).toMatchObject({
+    key: 'power.no-volume',
+  })
+})
+
+test.each([
+  ['subvol-101-disk-0.subvol', 'suspend'],
+  ['vm-101-disk-0.raw', 'snapshot'],
+])('a container on the btrfs volume %s is backed up in %s mode', async (name, mode) => {
+  const onBtrfs = { fast: { kind: 'btrfs' }, config: { rootfs: `fast:101/${name}` } }
+  const { act } = await plannedStep('guest-update', 'backup', combine(update('user'), container, byBackup, onBtrfs))
+  expect(act).toHaveProperty('parameters.mode', mode)
+})
+
+test.each([
+  [{ parent: 'pre-update' }, undefined],
+  [{ protection: '1', tags: 'new' }, 'protection, tags'],
+])('a rollback after the edit %j names the settings: %s', async (config, names) => {
+  const step = await plannedStep('guest-update', 'rollback', update('user'))
+  let reports = await readerFor(broken).guestUpdate.reports(101)
+  const pve = readerFor({
+    config,
+    'guest.snapshotConfig': { ...vmConfig, snaptime: '1' },
+    'guestUpdate.reports': () => reports,
+    'guestUpdate.saveReport': (_, report) => void (reports = [report]),
+  })
+  await step.capture?.(pve)
+  expect((await step.remark?.(pve, null))?.params?.['names']).toBe(names)
+})

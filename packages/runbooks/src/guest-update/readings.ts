@@ -3,7 +3,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { Vmid } from '../form/fields.ts'
 import { compareNames } from '../form/suggest.ts'
-import { fallsBackToSuspend } from '../guest/backup/backup.ts'
+import { fallsBackToSuspend, unmountableSnapshots } from '../guest/backup/backup.ts'
 import { excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
 import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
@@ -21,8 +21,15 @@ export type UpdateInput = z.infer<typeof UpdateInput>
 export type SaveMethod =
   | { kind: 'snapshot' }
   /** `storage` is null if no storage can take the backup. `suspends`: the container is paused for part of it.
-   * `protectedLimit`: the storage's limit of protected backups, if the guest has reached it. */
-  | ({ kind: 'backup'; storage: string | null; suspends: boolean; protectedLimit: number | null } & ExcludedDisks)
+   * `protectedLimit`: the storage's limit of protected backups, if the guest has reached it.
+   * `mode`: snapshot mode would fail, instead of falling back. */
+  | ({
+      kind: 'backup'
+      storage: string | null
+      suspends: boolean
+      protectedLimit: number | null
+      mode?: 'suspend'
+    } & ExcludedDisks)
 
 export type UpdateReadings = RollbackReadings & {
   /** Labels the update. The engine ignores `today` when it compares two plans. */
@@ -106,11 +113,13 @@ async function readBackupMethod(
     .toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || compareNames(a.storage, b.storage))
   const wanted = backupStorage ?? (await pve.guest.lastBackup(guest.vmid))?.storage
   const chosen = usable.find(({ storage }) => storage === wanted) ?? (backupStorage === null ? usable[0] : undefined)
+  const needsSuspend = unmountableSnapshots(guest, config, pve).length > 0
   return {
     kind: 'backup',
     storage: chosen?.storage ?? null,
     protectedLimit: chosen ? await reachedProtectedLimit(guest, chosen.storage, pve) : null,
-    suspends: await fallsBackToSuspend(guest, config, pve),
+    suspends: needsSuspend || (await fallsBackToSuspend(guest, config, pve)),
+    ...(needsSuspend && { mode: 'suspend' }),
     ...excludedDisksIn(guest, config),
   }
 }

@@ -1,11 +1,15 @@
+import type { TranslatableMessage } from '@steward/contracts'
 import type { Effect } from '../effects/effect.ts'
+import { ReadRefused } from '../engine/ports.ts'
+import { linesAtNextStart } from '../guest/config/config-change.ts'
+import { readStartProblems } from '../guest/power/next-start.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { rollbackSteps } from '../guest/snapshot/rollback.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { checkStep } from './check-steps.ts'
-import type { UpdateReport } from './report.ts'
+import { joinSome, type UpdateReport } from './report.ts'
 import { snapshotNameOf } from './save-steps.ts'
 import { addToReport, notingBeforeWrite, reportOf, when, type Update } from './update-context.ts'
 
@@ -14,6 +18,12 @@ export const rollbackWithinSec = 30 * 60
 
 /** PVE's default of 60 s is short for a guest that has just been updated, and a VM that takes longer stays off. */
 const shutdownSec = 300
+
+/** Why a reboot would leave the guest off. The plan only warns of it, and nobody reads the plan of a schedule. */
+async function readStartObstacle({ guest }: Update, pve: PveReader): Promise<TranslatableMessage | null> {
+  const problems = await readStartProblems(linesAtNextStart(await pve.guest.config(guest)), guest, pve)
+  return problems.find(({ isSure }) => isSure)?.says ?? null
+}
 
 /** A reboot or start that fails is no reason to stop: the check that follows sees what it has left. */
 function bootStep(update: Update, action: 'reboot' | 'start', success: Partial<UpdateReport>): Step {
@@ -31,7 +41,8 @@ function bootStep(update: Update, action: 'reboot' | 'start', success: Partial<U
     }),
     async guard(pve) {
       const isLocked = Boolean((await pve.guest.find(update.guest.vmid))?.lock)
-      return isLocked ? say('guest-update.waits-for-lock') : ((await step.guard?.(pve)) ?? null)
+      if (isLocked) return say('guest-update.waits-for-lock')
+      return (await step.guard?.(pve)) ?? (action === 'reboot' ? readStartObstacle(update, pve) : null)
     },
     async remark(pve) {
       await addToReport(update, pve, success)
@@ -97,7 +108,7 @@ export function automaticRollbackSteps(update: Update): Step[] {
     return {
       ...noting,
       ...(step.id in titles && { title: titles[step.id] }),
-      ...(step.id === 'rollback' && rollbackMembers(update, when(update, isDue))),
+      ...(step.id === 'rollback' && rollbackMembers(update, noting, when(update, isDue))),
       effects: (step.effects ?? []).map(withoutSnapshot),
       isNeeded: when(update, isDestructive ? isDue : hasBegun),
       continuesAfterFailure: true,
@@ -113,10 +124,33 @@ const titles: Readonly<Record<string, Step['title']>> = {
   start: say('guest-update.step-start'),
 }
 
-const rollbackMembers = (update: Update, isDue: (pve: PveReader) => Promise<boolean>): Partial<Step> => ({
+/** PVE writes these itself, or shows them differently in a snapshot. */
+const notCompared = /^(?:description|digest|parent|lock|snap\w+|vmgenid|cipassword|unused\d+|lxc.*)$/
+
+async function readEditedSettings({ guest, label }: Update, pve: PveReader): Promise<string[]> {
+  try {
+    const saved = await pve.guest.snapshotConfig(guest, snapshotNameOf(label))
+    if (!saved) return []
+    const { values } = await pve.guest.config(guest)
+    return Object.keys({ ...saved, ...values })
+      .filter((key) => !notCompared.test(key) && saved[key] !== values[key])
+      .toSorted()
+  } catch (error) {
+    if (error instanceof ReadRefused) return []
+    throw error
+  }
+}
+
+const rollbackMembers = (update: Update, step: Step, isDue: (pve: PveReader) => Promise<boolean>): Partial<Step> => ({
   guard: async (pve) => ((await isDue(pve)) ? null : say('guest-update.too-late')),
+  async capture(pve) {
+    const editedSettings = await readEditedSettings(update, pve)
+    if (editedSettings.length > 0) await addToReport(update, pve, { editedSettings })
+    return (await step.capture?.(pve)) ?? null
+  },
   async remark(pve) {
     await addToReport(update, pve, { rollback: 'done' })
-    return null
+    const { editedSettings } = await reportOf(update, pve)
+    return editedSettings ? say('guest-update.settings-rolled-back', { names: joinSome(editedSettings) }) : null
   },
 })

@@ -28,6 +28,8 @@ export type UpdateReport = {
   wasRebooted: boolean
   wasRestarted: boolean
   rollback: 'begun' | 'done' | null
+  /** Settings that were edited after the snapshot, as read before the rollback. */
+  editedSettings?: string[]
   verdicts: { [Id in CheckId]?: Verdict }
   /** A later check has seen everything work again. */
   isResolved: boolean

@@ -25,7 +25,7 @@ export const retryWhileLocked: NonNullable<Step['retry']> = async ({ words }) =>
 /** The snapshot or backup outlasts every failure: it is the way back. */
 export function saveStep(update: Update): Step {
   const { save } = update.readings
-  const step = save.kind === 'snapshot' ? snapshotStep(update) : backupStep(update, save.storage ?? '')
+  const step = save.kind === 'snapshot' ? snapshotStep(update) : backupStep(update, save.storage ?? '', save.mode)
   return {
     ...notingBeforeWrite(update, step, (pve) => ({ savedAt: pve.now() })),
     isNeeded: when(update, hasWork),
@@ -58,10 +58,10 @@ export async function findUpdateBackup(
  * A protected backup does not count towards any retention, so it pushes out no other backup, now or at the next job
  * (pve-manager: PVE/VZDump.pm, exec_backup_task).
  */
-function backupStep(update: Update, storage: string): Step {
+function backupStep(update: Update, storage: string, mode = 'snapshot'): Step {
   const { guest, label } = update
   const { vmid, node } = guest
-  const options = { storage, mode: 'snapshot', compress: 'zstd', remove: '0', protected: '1' }
+  const options = { storage, mode, compress: 'zstd', remove: '0', protected: '1' }
   const find = (pve: PveReader) => findUpdateBackup(guest, { storage, label }, pve)
   return {
     id: 'backup',

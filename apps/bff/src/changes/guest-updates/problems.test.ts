@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { notificationTranslator } from '../../outbound/notifications/compose.ts'
 import { accessFilterOf } from '../../users/access/visibility.ts'
-import { endOfLog, isBrokenByUpdate } from './problems.ts'
+import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate } from './problems.ts'
 
 test('a notification ends with the last lines of the log', async () => {
   const log = endOfLog(`Get:1 http://deb.debian.org/debian trixie/main amd64 nginx amd64 1.26.3-3 [609 kB]
@@ -49,4 +49,14 @@ test.each([
   }
   const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => false }
   expect(isBrokenByUpdate({} as never, 101, records as never)).toBe(expected)
+})
+
+test.each([
+  [{}, false],
+  [{ check: { kind: 'broken', lost: [] } }, true],
+  [{ check: { kind: 'broken', lost: [] }, 'check-restart': { kind: 'works' } }, false],
+])('during an update with the checks %j, the guest counts as broken: %s', (verdicts, expected) => {
+  const report = { packages: [{}], install: { state: 'succeeded' }, verdicts }
+  const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => true }
+  expect(isBrokenDuringUpdate({} as never, 101, records as never)).toBe(expected)
 })

@@ -41,6 +41,13 @@ export function isBrokenByUpdate(cluster: ClusterRef, vmid: number, records: Upd
   return last !== null && needsUser(last) && resultOfUpdate(last).outcome === 'broken'
 }
 
+/** Whether a running update has found the guest broken, and has not repaired it yet. */
+export const isBrokenDuringUpdate = (cluster: ClusterRef, vmid: number, records: UpdateRecords): boolean =>
+  Boolean(records.guest(cluster, vmid)) &&
+  records
+    .reports(cluster, vmid)
+    .some((stored) => records.isRunning(stored) && resultOfUpdate(stored.report).outcome === 'broken')
+
 /** The rule input of one cluster. */
 export function updateProblemsOf(
   cluster: ClusterRef,

@@ -15,7 +15,7 @@ import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../runs/actor.ts'
 import { selectedGuests } from '../schedules/guests.ts'
 import { createStableInputs } from '../stable-inputs.ts'
-import { isBrokenByUpdate, noUpdateProblems, updateProblemsOf } from './problems.ts'
+import { isBrokenByUpdate, isBrokenDuringUpdate, noUpdateProblems, updateProblemsOf } from './problems.ts'
 import type { UpdateRecords } from './records.ts'
 import { mayConfigure, toUpdateDetails, toUpdateRow } from './rows.ts'
 
@@ -65,7 +65,8 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
   const service: GuestUpdateService = {
     isBroken(id, vmid) {
       const cluster = clusters().find(({ record }) => record.id === id)
-      return cluster !== undefined && isBrokenByUpdate(cluster, vmid, records)
+      if (!cluster) return false
+      return isBrokenByUpdate(cluster, vmid, records) || isBrokenDuringUpdate(cluster, vmid, records)
     },
     list(viewer) {
       const queued = selectedGuests(viewer, { all: true }, Infinity).map((guest) => {

@@ -123,3 +123,11 @@ test('a node’s orderly shutdown is not reported', () => {
   expect(due([row('a', { rule: 'node-stopped-by-change' })]).problems).toEqual([])
   expect(due([row('a', { rule: 'corosync-restarting' })]).problems).toEqual([])
 })
+
+test.each([
+  [7, []],
+  [8, ['a']],
+])('after the failed update R-7 was reported, R-%i is due as %j', (run, problems) => {
+  const failed = row('a', { rule: 'guest-update-failed', params: { run: 7 } })
+  expect(due([{ ...failed, params: { run } }], { told: [toldOf(failed)] }).problems).toEqual(problems)
+})

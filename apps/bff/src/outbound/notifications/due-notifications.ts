@@ -89,6 +89,8 @@ export function deliveryStatusResolver({
   }
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
+    // Each rollback loses data, also while the problem of the one before is open.
+    (row.rule === 'guest-update-failed' && row.params['run'] !== before.params['run']) ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
   return (row) => {
     const before = told.get(row.id)

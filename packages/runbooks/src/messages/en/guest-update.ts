@@ -69,7 +69,8 @@ export const guestUpdate = {
   'guest-update.newest-only':
     'On {{storages}}, only the newest snapshot can be rolled back to. If another tool takes one during the update, the automatic rollback fails.',
   'guest-update.will-roll-back':
-    'If the update breaks the guest, it is rebooted once and then rolled back, at most {{minutes}} min after the snapshot. Everything written since the snapshot is lost.',
+    'If the update breaks the guest, it is rebooted once and then rolled back, at most {{minutes}} min after the snapshot. Everything written since the snapshot is lost, and so are changes to its settings in PVE.',
+  'guest-update.settings-rolled-back': 'Changes to these settings were rolled back too: {{names}}',
   'guest-update.not-rolled-back':
     'A rollback does not restore data on network shares or in other guests, such as a migrated database',
   'guest-update.outside-snapshot': 'The snapshot does not contain {{names}}',

@@ -56,7 +56,8 @@ export const guestUpdate = translationOf<typeof english>()({
     '更新前后会比较服务、端口、Docker 容器、地址、默认路由，以及常见 Web 端口和 {{webPage}} 的 HTTP 状态',
   'guest-update.newest-only': '{{storages}} 只能回滚到最新的快照。如果其他工具在更新期间创建了快照，自动回滚会失败。',
   'guest-update.will-roll-back':
-    '如果更新损坏了客户机，会先重启一次，然后回滚，最迟在快照后 {{minutes}} 分钟内。快照之后写入的所有内容都会丢失。',
+    '如果更新损坏了客户机，会先重启一次，然后回滚，最迟在快照后 {{minutes}} 分钟内。快照之后写入的所有内容，以及在 PVE 中对其设置的更改都会丢失。',
+  'guest-update.settings-rolled-back': '对以下设置的更改也已回滚：{{names}}',
   'guest-update.not-rolled-back': '回滚不会撤销网络共享或其他客户机中的数据，例如已迁移的数据库',
   'guest-update.outside-snapshot': '快照不包含 {{names}}',
   'guest-update.will-ask': '如果更新损坏了客户机，会重启一次。是否回滚由你决定。',

@@ -22,7 +22,7 @@ export const facts = {
   'obstacle-bridge-missing': 'cannot start: bridge missing',
   'obstacle-no-quorum': 'cannot start: no quorum',
   'obstacle-start-failed': 'last start failed',
-  guestUpdateFailed: 'update failed',
+  guestUpdateFailed: 'broken by update',
   guestStorageDown: 'storage failed',
   guestPageDown: 'web page down',
   guestPageStarting: 'waiting for web page',

@@ -18,3 +18,12 @@ test.each([
   const inputs = { guests: testReading([guest(101, values)]) }
   expect(classifyAbsence(guestUpdateFailed, { subject: { kind: 'guest', id: '101' } }, inputs as never)).toBe(absence)
 })
+
+test.each([
+  ['broken', true, 'outage'],
+  ['rolled-back', false, undefined],
+])('the outcome %s of a guest that is down (%s) has the impact %s', (outcome, brokenByUpdate, impact) => {
+  const guestUpdates = testReading({ failed: [{ vmid: 101, outcome }] })
+  const inputs = { guests: testReading([guest(101, { brokenByUpdate })]), guestUpdates }
+  expect(guestUpdateFailed.check(inputs as never, {} as never).map((match) => match.impact)).toEqual([impact])
+})

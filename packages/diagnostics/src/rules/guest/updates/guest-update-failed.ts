@@ -1,3 +1,4 @@
+import { guestVerdict } from '@steward/verdicts'
 import { endOfOutage } from '../../../engine/absence.ts'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
@@ -28,6 +29,7 @@ export const guestUpdateFailed = defineRule({
           params: { ...guestParams(guest), ...params, context: cause ?? outcome },
           evidence: [evidenceFrom(guestUpdates, `R-${params.run}`, reason)],
           ...(outcome === 'broken' && { severity: 'critical' as const }),
+          ...(outcome === 'broken' && guestVerdict(guest).state === 'down' && { impact: 'outage' as const }),
         },
       ]
     }),
