@@ -103,6 +103,11 @@ for (const step of ['install', 'resume'])
 testGuard('guest-update', 'reboot', update('user'), [
   ...guestLeft,
   ['a backup locks the guest', { guest: { lock: 'backup' } }, 'guest-update.waits-for-lock'],
+  [
+    'a guest in a batch loses its disk',
+    { 'guest.atNextStart': null, 'storage.findVolume': 'missing' },
+    'power.no-volume',
+  ],
 ])
 
 testGuard('guest-update', 'rollback', { ...update('user'), atStep: broken }, [
@@ -157,13 +162,6 @@ testChecks('guest-update-clean-up', { input: { vmid: 101, label }, ...backedUp }
   ['the user has removed its protection', { files: [backup(19)] }, 'guest-update.nothing-to-clean'],
   ['the backup’s notes were edited', { 'backup.notes': 'keep' }, 'guest-update.nothing-to-clean'],
 ])
-
-test('a guest that could not start again is not rebooted, also in a batch', async () => {
-  const step = await plannedStep('guest-update', 'reboot', update('schedule'))
-  expect(await step.guard?.(readerFor({ 'guest.atNextStart': null, 'storage.findVolume': 'missing' }))).toMatchObject({
-    key: 'power.no-volume',
-  })
-})
 
 test.each([
   ['subvol-101-disk-0.subvol', 'suspend'],
