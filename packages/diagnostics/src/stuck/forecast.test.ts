@@ -34,7 +34,6 @@ test('"startup: down=" replaces the default timeout', () => {
 
 test('a shutdown that PVE would refuse is reported in advance', () => {
   expect(forecastShutdown(facts({ guest: guest(100, { state: 'paused' }) })).why).toBe('paused')
-  expect(forecastShutdown(facts({ guest: guest(100, { state: 'guest-panicked' }) })).why).toBe('crashed')
   expect(forecastShutdown(facts({ guest: guest(100, { lock: 'backup' }) }))).toMatchObject({
     will: 'refused',
     params: { lock: 'backup' },
@@ -54,4 +53,8 @@ test('HA does not end with a stop if it has an error, is disarmed or has no mana
   expect(forecastShutdown(facts({ ha: 'dead' }))).toMatchObject({ will: 'may-hang', why: 'ha-dead', waitsSec: null })
   expect(forecastShutdown(facts({ ha: 'frozen' })).why).toBe('ha-frozen')
   expect(forecastShutdown(facts({ ha: null })).will).toBe('works')
+})
+
+test('a crashed VM will not react to a shutdown', () => {
+  expect(forecastShutdown(facts({ guest: guest(100, { state: 'guest-panicked' }) })).why).toBe('crashed')
 })

@@ -54,11 +54,12 @@ testChecks('guest-power', power('shutdown'), [
   ['another task works on the guest', { tasks: [task('qmmove')] }, 'power.task-holds'],
   ['a console is open', { tasks: [task('vncproxy')] }, null],
   ['a paused guest would be shut down', { guest: { qmp: 'paused' } }, 'power.is-paused'],
-  ['the guest has crashed', { guest: { qmp: 'internal-error' } }, 'power.hears-nothing'],
+  ['the guest has crashed', { guest: { qmp: 'internal-error' } }, 'power.crashed'],
+  ['an I/O error has paused the guest', { guest: { qmp: 'io-error' } }, 'power.hears-nothing'],
 ])
 
 testChecks('guest-power', { ...power('resume'), guest: { qmp: 'paused' } }, [
-  ['a crashed guest would be resumed', { guest: { qmp: 'guest-panicked' } }, 'power.hears-nothing'],
+  ['a crashed guest would be resumed', { guest: { qmp: 'guest-panicked' } }, 'power.crashed'],
 ])
 
 testChecks('guest-power', power('reset'), [

@@ -117,6 +117,9 @@ function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: G
   const state = qmp ?? ''
   if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
     return [{ ...block('state', say('power.incoming')), instead: stopRequestFor(vmid) }]
+  const needsGuest = ['start', 'resume', 'reboot'].includes(action) || (action === 'shutdown' && !ha.managed)
+  if (needsGuest && hasCrashed(state))
+    return [{ ...block('state', say('power.crashed', { state })), instead: stopRequestFor(vmid) }]
   if (action === 'start')
     return [block('state', say(state === 'prelaunch' ? 'power.left-process' : 'power.stands-still', { state }))]
   if (action === 'resume' && state === 'prelaunch') return [warn('state', say('power.never-ran'))]
@@ -124,7 +127,6 @@ function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: G
     return [warn('storage', say('power.storage-full', { storage: String(stuck.params['storage'] ?? '') }))]
   if (state === 'io-error' && (action === 'reset' || action === 'pause' || action === 'hibernate'))
     return [block('state', say('power.io-error-first'))]
-  if (action === 'resume' && hasCrashed(state)) return [block('state', say('power.hears-nothing', { state }))]
   if (action === 'reset' && beforeRun.has(state)) return [block('state', say('power.reset-paused'))]
   if (action !== 'shutdown' && action !== 'reboot') return []
   if (beforeRun.has(state)) return [block('state', say('power.is-paused'))]

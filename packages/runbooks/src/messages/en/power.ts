@@ -90,6 +90,7 @@ export const power = {
   'power.off-already': 'Guest is already stopped, nothing will be changed',
   'power.reset-paused': 'The VM is paused and would stay so after a reset. Resume it first.',
   'power.is-paused': 'The VM is paused and cannot react. Resume it first, or stop it.',
+  'power.crashed': 'The guest has crashed (QEMU state: {{state}}). Stop it, and then start it again.',
   'power.hears-nothing': 'QEMU state is {{state}}: the guest cannot react. Fix the cause and resume it, or stop it.',
   'power.io-error-first': 'Paused by an I/O error, no data is lost so far. Free up space and resume the VM first.',
   'power.storage-full': '{{storage}} is full: the VM would pause again at once. Free up space first.',

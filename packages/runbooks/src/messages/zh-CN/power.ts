@@ -86,6 +86,7 @@ export const power = translationOf<typeof english>()({
   'power.off-already': '客户机已停止，不会进行任何更改',
   'power.reset-paused': '虚拟机已暂停，重置后仍会保持暂停。请先恢复。',
   'power.is-paused': '虚拟机已暂停，无法响应。请先恢复运行，或停止它。',
+  'power.crashed': '客户机已崩溃（QEMU 状态：{{state}}）。请先停止，再重新启动。',
   'power.hears-nothing': 'QEMU 状态为 {{state}}，客户机无法响应。请排除原因后恢复运行，或停止它。',
   'power.io-error-first': '因 I/O 错误暂停，目前没有数据丢失。请先释放空间并恢复运行。',
   'power.storage-full': '{{storage}} 已满：恢复后会立即再次暂停。请先释放空间。',
