@@ -7,14 +7,15 @@ import type { PveTask } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
 import { clusterStatusRow, guestResource, memberStatusRow, nodeResource, buildTestState } from './testing/builders.ts'
 
+const storage = (name: string, status: string) => ({
+  id: `storage/alder/${name}`,
+  type: 'storage',
+  node: 'alder',
+  storage: name,
+  status,
+})
+
 test('a new storage is not reported as dead before the statistics could include it', () => {
-  const storage = (name: string, status: string) => ({
-    id: `storage/alder/${name}`,
-    type: 'storage',
-    node: 'alder',
-    storage: name,
-    status,
-  })
   const look = (status: string | null, now: number, before?: ClusterState) => {
     const added = status === null ? [] : [storage('keep', status)]
     const resources = [nodeResource('alder', { uptime: now }), storage('local', 'available'), ...added]
@@ -29,6 +30,20 @@ test('a new storage is not reported as dead before the statistics could include 
   // A storage that was available before, or that existed when Steward started, is reported at once.
   expect(reason(look('unknown', 10_020, look('available', 10_015, first)))).toBe('read-failed')
   expect(reason(look('unknown', 10_000))).toBe('read-failed')
+})
+
+test.each([
+  ['all storages of a node have just become unknown', ['online'], 'not-read-yet'],
+  ['a node’s metrics return before those of its storages', ['unknown', 'online'], 'not-read-yet'],
+  ['they stay unknown', ['online', 'online', 'online', 'online', 'online'], 'read-failed'],
+])('if %s (%j), they are %s', (_, nodeStates, reason) => {
+  let state = buildTestState({ now: 10_000, resources: [nodeResource('alder'), storage('local', 'available')] })
+  for (const [index, status] of nodeStates.entries()) {
+    const now = 10_010 + index * 10
+    const resources = [nodeResource('alder', { status, uptime: now }), storage('local', 'unknown')]
+    state = buildTestState({ now, resources }, state)
+  }
+  expect(state.storages.get('alder/local')?.unknown).toBe(reason)
 })
 
 describe('guests', () => {

@@ -2,7 +2,7 @@ export { buildClusterState, emptyClusterState, type ClusterReadings } from './bu
 export type { ClusterState } from './cluster-state.ts'
 export type { GuestConfigSummary, GuestExtras } from './guests.ts'
 export { findStoppingNodes } from './node-conditions.ts'
-export { parseManagerVersion } from './nodes.ts'
+export { parseManagerVersion, restoreNodeSample } from './nodes.ts'
 export { diffRows, isSameExceptFields } from './patch.ts'
 export { deriveQuorumStatus, type NodeClusterView } from './quorum.ts'
 export { latestTasksAfterFailures, lastFailureActivityByNode, guestsStoppedByTasks } from './tasks.ts'

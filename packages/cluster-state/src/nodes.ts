@@ -53,6 +53,10 @@ export function buildNodeRows(resources: readonly PveResource[], context: NodeCo
 
 const noCounters = { netIn: 0, netOut: 0, diskRead: 0, diskWrite: 0 }
 
+/** Recreates the sample of a node whose metrics have shown `uptime` since `movedAt`. */
+export const restoreNodeSample = (uptime: number, movedAt: number): UsageSample =>
+  updateUsageSample(undefined, uptime, noCounters, movedAt)
+
 /** Finds removed nodes that still own guests, because their directory was left behind (docs/dev/pve-behaviour.md §7.4). */
 function ghostsOf(
   resources: readonly PveResource[],

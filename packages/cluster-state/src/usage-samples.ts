@@ -7,6 +7,8 @@ export type UsageSample = {
   uptime: number
   /** The time of the poll in which `uptime` last changed, in Unix seconds. */
   movedAt: number
+  /** No change has been seen yet, so the metrics may be much older than `movedAt`. */
+  isFirst?: true
   startedAt: number
   counters: IoCounters
   rates: IoRates
@@ -35,7 +37,7 @@ export function updateUsageSample(
 ): UsageSample {
   const fresh = now - uptime
   if (!before || uptime < before.uptime) {
-    return { uptime, movedAt: now, startedAt: fresh, counters, rates: noRates }
+    return { uptime, movedAt: now, startedAt: fresh, counters, rates: noRates, ...(!before && { isFirst: true }) }
   }
   if (uptime === before.uptime) return before
   const seconds = uptime - before.uptime

@@ -165,12 +165,13 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   /** Called for a new cluster state, and when only the time of reading has changed. */
   function publish(poller: ClusterPoller) {
-    const { nodes, memory } = poller.clusterState()
+    const { nodes, storages, memory } = poller.clusterState()
     budget.perMinute = budgetFor(record, nodes.size)
     for (const { name, startedAt } of nodes.values()) {
       const presence = memory.presence.get(name)
       const returnedAt = presence?.online ? presence.since : null
-      const seen = { metricsChangedAt: poller.metricsChangedAt(name), startedAt, returnedAt }
+      const isFirstSample = memory.nodes.get(name)?.isFirst ?? false
+      const seen = { metricsChangedAt: poller.metricsChangedAt(name), isFirstSample, startedAt, returnedAt }
       guard.observe(name, seen)
       retryRecoveredNodes(transport, name, seen)
     }
@@ -181,7 +182,10 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
     // A power cut may take Steward next, and the start of the outage cannot be read again.
-    const outages = [...nodes.values()].flatMap(({ downSince }) => downSince ?? []).join()
+    const outages = [
+      ...[...nodes.values()].flatMap(({ downSince, stalledSince }) => downSince ?? stalledSince ?? []),
+      ...[...storages.values()].flatMap(({ id: storage, fault }) => (fault?.reason === 'hangs' ? storage : [])),
+    ].join()
     if (poller !== pollers.shared() || outages === savedOutages) return
     savedOutages = outages
     saveInBackground()

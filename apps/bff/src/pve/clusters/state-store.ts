@@ -1,4 +1,9 @@
-import { emptyClusterState, type GuestConfigSummary, type ClusterState } from '@steward/cluster-state'
+import {
+  emptyClusterState,
+  restoreNodeSample,
+  type GuestConfigSummary,
+  type ClusterState,
+} from '@steward/cluster-state'
 import { type GuestRow, type NodeRow, type StorageRow, type TaskRow, upgradeGuestRow } from '@steward/contracts'
 import { z } from 'zod'
 
@@ -13,6 +18,8 @@ const Packed = z.object({
   tasks: z.array(row<TaskRow>()),
   stoppedByPerson: z.array(z.string()),
   lostWithNode: z.array(z.string()).default([]),
+  /** Nodes whose metrics stand still. PVE repeats these, so they would look fresh after a restart. */
+  stalled: z.array(z.object({ node: z.string(), uptime: z.number(), movedAt: z.number() })).default([]),
   configs: z.array(z.tuple([z.string(), z.boolean(), z.string().nullable(), z.number()])).default([]),
   webPages: z.array(z.tuple([z.string(), z.object({ written: link, likely: link, usual: link })])).default([]),
 })
@@ -29,6 +36,9 @@ export function packClusterState(clusterState: ClusterState, configs: ReadonlyMa
     tasks: [...clusterState.tasks.values()],
     stoppedByPerson: [...clusterState.memory.stoppedByPerson],
     lostWithNode: [...clusterState.memory.lostWithNode],
+    stalled: [...clusterState.memory.nodes].flatMap(([node, { uptime, movedAt }]) =>
+      clusterState.nodes.get(node)?.stalledSince ? [{ node, uptime, movedAt }] : [],
+    ),
     configs: [...configs].map(([id, { startsAtBoot, addresses, readAt }]) => [
       id,
       startsAtBoot,
@@ -47,7 +57,7 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
   const parsed = Packed.safeParse(JSON.parse(stored.text))
   if (!parsed.success) return null
   const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
-  const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, configs } = parsed.data
+  const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, stalled, configs } = parsed.data
   const webPages = new Map(parsed.data.webPages)
   const clusterState: ClusterState = {
     ...emptyClusterState,
@@ -62,6 +72,9 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
     tasks: byId(tasks),
     memory: {
       ...emptyClusterState.memory,
+      nodes: new Map(
+        stalled.map(({ node, uptime, movedAt }) => [node, restoreNodeSample(uptime, Math.min(movedAt, now))]),
+      ),
       stoppedByPerson: new Set(stoppedByPerson),
       lostWithNode: new Set(lostWithNode),
     },

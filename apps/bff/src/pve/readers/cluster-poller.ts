@@ -18,6 +18,7 @@ import { createRoundSchedule, type RoundSchedule } from './scheduler/round-sched
 import { createSectionStates } from './scheduler/section-states.ts'
 import { sectionReaders } from './section-readers.ts'
 import { createPowerTaskWatcher } from './sources/power-tasks.ts'
+import { restoreHangingStorages } from './sources/pvestatd.ts'
 import type { NodeFailure } from './storages/checks.ts'
 import { doubtedStorageRound, quietStorageRound } from './storages/rounds.ts'
 
@@ -111,6 +112,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   if (deps.restored) {
     sections.of('resources').readAt = deps.restored.readAt
     gathered.storageChecks.restore(deps.restored.clusterState.storages.values())
+    restoreHangingStorages(gathered, deps.restored.clusterState.storages.values(), deps.restored.readAt)
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
     for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
   }

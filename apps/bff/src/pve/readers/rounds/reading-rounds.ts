@@ -23,6 +23,7 @@ import { isNodeReadable } from '../sources/node-views.ts'
 import {
   readableNodes,
   readPvestatd,
+  pvestatdCalls,
   pvestatdSilenceSec,
   stalledPvestatdTargets,
   pvestatdLastWroteAt,
@@ -67,7 +68,7 @@ const readings: Readings = {
   nodeReplication: { targets: nodesWithQuorum },
   pvestatd: {
     targets: stalledPvestatdTargets,
-    source: () => 'GET /nodes/…/services/pvestatd/state, …/storage/…/status',
+    source: () => pvestatdCalls,
     read: readPvestatd,
   },
   nodeThinPools: { targets: thinPoolTargets },

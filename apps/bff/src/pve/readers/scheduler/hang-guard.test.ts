@@ -133,6 +133,16 @@ test('hangs are remembered after a restart, even of calls that were only late', 
   expect(await later.ask({ node: 'cedar' })).toBe('x')
 })
 
+test('the first metrics after a restart do not end a hang, but their next change does', async () => {
+  const { state, guard, ask, pass } = setUp([
+    { node: 'alder', about: 'content', at: 999_900_000, tries: 1, movedAt: 999_890 },
+  ])
+  guard.observe('alder', { metricsChangedAt: state.now / 1000, isFirstSample: true, startedAt: 1, returnedAt: 0 })
+  await expect(ask()).rejects.toMatchObject(resting)
+  pass(20_000)
+  expect(await ask()).toBe('x')
+})
+
 test('slow calls to a node wait in a short queue, with Steward’s own first', async () => {
   const { ask } = setUp()
   const order: string[] = []

@@ -17,7 +17,13 @@ export type HangGuard = {
   forget(node: string): void
 }
 
-export type NodeLifeSigns = { metricsChangedAt: number | null; startedAt: number | null; returnedAt: number | null }
+export type NodeLifeSigns = {
+  metricsChangedAt: number | null
+  /** `metricsChangedAt` is only the time of a poller's first reading, which is no sign of life. */
+  isFirstSample?: boolean
+  startedAt: number | null
+  returnedAt: number | null
+}
 
 export type GuardedCall<T> = {
   node: string
@@ -196,20 +202,19 @@ export function createHangGuard(deps: Deps): HangGuard {
       // A call that waited behind one that hung is judged again in its turn.
       return queue.add(() => attempt(call), { priority: call.own ? 1 : 0 })
     },
-    observe(node, { metricsChangedAt, startedAt, returnedAt }) {
+    observe(node, { metricsChangedAt, isFirstSample, startedAt, returnedAt }) {
       moved.set(node, metricsChangedAt)
+      const hasMoved = metricsChangedAt !== null && !isFirstSample
       for (const hang of ofNode(node)) {
-        const stoodStill =
-          metricsChangedAt !== null && hang.movedAt !== null && metricsChangedAt - hang.movedAt >= standstillSec
-        const movedSince = metricsChangedAt !== null && metricsChangedAt * 1000 > hang.at
+        const stoodStill = hasMoved && hang.movedAt !== null && metricsChangedAt - hang.movedAt >= standstillSec
+        const movedSince = hasMoved && metricsChangedAt * 1000 > hang.at
         const bootedSince = startedAt !== null && startedAt * 1000 > hang.at
         // A call that did not return during a network outage was stuck in transit, not on the node.
         const cutSince = returnedAt !== null && returnedAt * 1000 > hang.at
         // pvestatd queries all storages between two metric updates, so wait until a whole round has passed since the
         // hang.
         const askedMs = storagesAskedMs * longerEachTime ** (hang.tries - 1)
-        const answersAgain =
-          isAskedByStatistics(hang.about) && metricsChangedAt !== null && metricsChangedAt * 1000 > hang.at + askedMs
+        const answersAgain = isAskedByStatistics(hang.about) && hasMoved && metricsChangedAt * 1000 > hang.at + askedMs
         if (bootedSince || cutSince || (isOfNode(hang.about) && stoodStill && movedSince)) drop(hang)
         else if (answersAgain) {
           hang.isOver = true

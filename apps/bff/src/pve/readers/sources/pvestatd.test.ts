@@ -5,7 +5,7 @@ import { clusterWideKey } from '../reading-store.ts'
 import { emptyRoundResults } from '../round-results.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { readPvestatd, stalledPvestatdTargets } from './pvestatd.ts'
+import { readPvestatd, restoreHangingStorages, stalledPvestatdTargets } from './pvestatd.ts'
 
 type Reading = { at: number; uptimes: { alder: number; birch: number } }
 
@@ -75,4 +75,13 @@ test('names the storage that pvestatd waits for', async () => {
 test('blames no shared storage on a node whose own storages are late too', async () => {
   expect(await lookAt({ local: 3000, nas: 3000, tank: 3000 })).toEqual([])
   expect(await lookAt({ local: 900, nas: 3000, tank: 3000 })).toEqual([])
+})
+
+test.each([
+  ['hangs', [{ node: 'alder', runs: true, waitsFor: ['nas'] }]],
+  ['inactive', undefined],
+] as const)('a saved storage fault "%s" restores the reading %j', (reason, expected) => {
+  const gathered = emptyRoundResults()
+  restoreHangingStorages(gathered, [{ node: 'alder', storage: 'nas', fault: { reason, since: 1, error: null } }], 5)
+  expect(gathered.inputs.pvestatd.read.get(clusterWideKey)?.value).toEqual(expected)
 })

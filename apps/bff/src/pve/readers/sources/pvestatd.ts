@@ -1,6 +1,8 @@
+import type { StorageRow } from '@steward/contracts'
 import { isServiceDown, type PvestatdStatus } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { clusterWideKey } from '../reading-store.ts'
+import { clusterWideKey, recordReading } from '../reading-store.ts'
+import type { RoundResults } from '../round-results.ts'
 import { CallPausedError } from '../scheduler/hang-guard.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 import { isNodeReadable } from './node-views.ts'
@@ -56,6 +58,20 @@ function silentNodes(context: RoundContext): string[] {
 }
 
 const knownOf = ({ gathered }: RoundContext) => gathered.inputs.pvestatd.read.get(clusterWideKey)?.value ?? []
+
+export const pvestatdCalls = 'GET /nodes/…/services/pvestatd/state, …/storage/…/status'
+
+/** Nodes are checked one per round, so after a restart a hanging storage would seem to affect only the first. */
+export function restoreHangingStorages(
+  { inputs }: RoundResults,
+  saved: Iterable<Pick<StorageRow, 'node' | 'storage' | 'fault'>>,
+  readAt: number,
+): void {
+  const value = [...saved].flatMap(({ node, storage, fault }) =>
+    fault?.reason === 'hangs' ? [{ node, runs: true, waitsFor: [storage] }] : [],
+  )
+  if (value.length > 0) recordReading(inputs.pvestatd, clusterWideKey, { value, readAt, call: pvestatdCalls })
+}
 
 export function stalledPvestatdTargets(context: RoundContext): PollTarget[] {
   const isSilent = silentNodes(context).length > 0 || knownOf(context).length > 0

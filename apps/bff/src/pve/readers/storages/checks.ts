@@ -59,8 +59,11 @@ export function createStorageChecks(nowSec: () => number): StorageChecks {
     if (!isListedUp(entry)) {
       // The list gives no reason.
       if (wasUp) doubt(entry)
-    } else if (!wasUp) Object.assign(entry, { failure: null, doubtedAt: null })
-    else if (entry.failure && nowSec() - entry.failure.at > listLagSec) entry.failure = null
+    } else {
+      if (!wasUp) entry.doubtedAt = null
+      // Each node has its own list, and only one that has restarted is free of old entries. So a probe has to decide.
+      if (entry.failure && nowSec() - entry.failure.at > listLagSec) entry.failure = null
+    }
     return entry
   }
 

@@ -134,6 +134,19 @@ test.each([
   expect([pve.sent.filter((name) => name === 'storageContent').length, storage()?.state]).toEqual([2, state])
 })
 
+test('a dead storage stays dead if the list of another node still calls it available', async () => {
+  const { pve, pass, storage } = await openNode()
+  pve.failingProbes = Infinity
+  pve.listed.status = 'unknown'
+  await pass(60)
+  pve.listed.status = 'available'
+  await pass(10)
+  expect(storage()?.fault?.error).toBe(brokenPool)
+  pve.failingProbes = 0
+  await pass(30)
+  expect(storage()?.fault).toBeNull()
+})
+
 test('a storage that PVE lists as dead is asked for the reason once, and returns with the list', async () => {
   const { pve, pass, storage } = await openNode()
   pve.failingProbes = Infinity
