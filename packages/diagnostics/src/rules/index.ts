@@ -108,6 +108,7 @@ import { memoryOverNode } from './guest/memory-over-node.ts'
 import { nameWithDot } from './guest/name-with-dot.ts'
 import { networkChangesPending } from './network/network-changes-pending.ts'
 import { nodeAddressByDhcp } from './network/node-address-by-dhcp.ts'
+import { nodeAddressForeign } from './network/node-address-foreign.ts'
 import { nodeApiDown } from './node/node-api-down.ts'
 import { nodeApiSilent } from './node/node-api-silent.ts'
 import { nodeClockDrift } from './time/node-clock-drift.ts'
@@ -308,6 +309,7 @@ export const rules: readonly AnyRule[] = [
   nameWithDot,
   networkChangesPending,
   nodeAddressByDhcp,
+  nodeAddressForeign,
   nodeApiDown,
   nodeApiSilent,
   nodeClockDrift,

@@ -36,3 +36,7 @@ testWarnings('node-power', reboot, [
   ['the name has only loopback addresses', hosts('127.0.1.1 alder\n::1 alder'), 'safety.boot-hosts'],
   ['/etc/hosts cannot be read', { 'node.hosts': refuse }, 'safety.boot-unknown'],
 ])
+
+testWarnings('node-power', { ...reboot, ...pending('192.0.2.1/23') }, [
+  ['/etc/hosts gives the node an address that it lacks', hosts('192.0.2.99 alder'), 'safety.boot-hosts-foreign'],
+])

@@ -1,17 +1,19 @@
-import { parseNetworkDiff } from '@steward/pve-format'
+import { normalizeAddress, parseNetworkDiff } from '@steward/pve-format'
 import { warn } from '../define-runbook.ts'
 import { nullIfUnreadable } from '../engine/ports.ts'
-import { pendingAddressChecks } from '../network/corosync-addresses.ts'
-import { readNetwork } from '../network/readings.ts'
+import { addressOf, pendingAddressChecks } from '../network/corosync-addresses.ts'
+import { readNetwork, type NetworkReadings } from '../network/readings.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { overridableBlock, type SafetyCheck } from './result.ts'
 
 /** Checks the settings that do no harm while a node runs, but may keep it from coming back. */
 export async function checkNextBoot(node: string, pve: PveReader): Promise<SafetyCheck[]> {
-  const results = await Promise.all(
-    [checkPendingNetwork, checkHostsFile].map((check) => check(node, pve).catch(nullIfUnreadable)),
-  )
+  const [network, hosts] = await Promise.all([
+    readNetwork(node, pve).catch(nullIfUnreadable),
+    pve.node.hosts(node).catch(nullIfUnreadable),
+  ])
+  const results = [network && checkPendingNetwork(node, network), hosts && checkHostsFile(node, hosts.text, network)]
   const checks = results.flatMap((result) => result ?? [])
   return results.includes(null)
     ? [...checks, { ...warn('boot', say('safety.boot-unknown', { node })), unchecked: true }]
@@ -19,8 +21,7 @@ export async function checkNextBoot(node: string, pve: PveReader): Promise<Safet
 }
 
 /** A boot applies pending changes, without a rollback (pve-manager: services/pvenetcommit.service). */
-async function checkPendingNetwork(node: string, pve: PveReader): Promise<SafetyCheck[]> {
-  const network = await readNetwork(node, pve)
+function checkPendingNetwork(node: string, network: NetworkReadings): SafetyCheck[] {
   if (network.changes === null) return []
   if (pendingAddressChecks(node, network).some(({ level }) => level === 'block'))
     return [
@@ -36,14 +37,23 @@ async function checkPendingNetwork(node: string, pve: PveReader): Promise<Safety
 }
 
 /** pmxcfs exits unless the node's name resolves to a non-loopback address (pve-cluster: src/pmxcfs/pmxcfs.c). */
-async function checkHostsFile(node: string, pve: PveReader): Promise<SafetyCheck[]> {
-  const { text } = await pve.node.hosts(node)
-  const resolves = text
+function checkHostsFile(node: string, text: string, network: NetworkReadings | null): SafetyCheck[] {
+  const addresses = text
     .toLowerCase()
     .split('\n')
-    .some((line) => {
+    .flatMap((line) => {
       const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/)
-      return names.includes(node.toLowerCase()) && !address.startsWith('127.') && address !== '::1'
+      return names.includes(node.toLowerCase()) && !address.startsWith('127.') && address !== '::1' ? address : []
     })
-  return resolves ? [] : [warn('boot-hosts', say('safety.boot-hosts', { node }))]
+  if (addresses.length === 0) return [warn('boot-hosts', say('safety.boot-hosts', { node }))]
+  return network && addresses.every((address) => isForeignToMember(address, network))
+    ? [warn('boot-hosts', say('safety.boot-hosts-foreign', { node, address: addresses.join(', ') }))]
+    : []
+}
+
+/** Other members call a node at the address that its name has. A single node has no such callers. */
+function isForeignToMember(address: string, { interfaces, corosync }: NetworkReadings): boolean {
+  if (!corosync?.length || interfaces.some(({ automatic, automatic6 }) => automatic || automatic6)) return false
+  const own = interfaces.flatMap(({ settings }) => [addressOf(settings['cidr']), addressOf(settings['cidr6'])])
+  return own.length > 0 && ![...own, ...corosync].some((known) => normalizeAddress(known) === normalizeAddress(address))
 }

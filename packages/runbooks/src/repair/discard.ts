@@ -84,7 +84,11 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     const there = guestOnTarget(guest, by)
     const move = moveConfigStep(guest, by)
     return [
-      { ...move, guard: async (pve) => (await move.guard?.(pve)) ?? lostQuorumReason(pve, by) },
+      {
+        ...move,
+        guard: async (pve) => (await move.guard?.(pve)) ?? lostQuorumReason(pve, by),
+        undo: { notPossible: say('discard.move-undo', { node: by }) },
+      },
       ...(guest.lock === null ? [] : [removeStaleLockStep(there)]),
       ...(guest.isProtected === null ? [] : [...stopIncomingMigrationSteps(guest, by), unprotect(there)]),
       {

@@ -95,6 +95,9 @@ export const guidesCluster = {
   'set-timezone.title': 'Set the same time zone on all nodes',
   'set-timezone.steps':
     'In PVE: node, System, Time. Or in the shell of the node:\n$ timedatectl\nSet the zone with timedatectl set-timezone, then restart the scheduler:\n$ systemctl restart pvescheduler',
+  'correct-hosts-file.title': 'Correct /etc/hosts',
+  'correct-hosts-file.steps':
+    'In the shell of {{node}}, list its addresses:\n$ ip -brief address\nWrite the right one before the node name in /etc/hosts. Then restart the cluster file system:\n$ systemctl restart pve-cluster',
   'fix-address.title': 'Set a static IP address',
   'fix-address.steps':
     "Use the current address of the node and exclude it from the DHCP range of the router.\nIn PVE: node {{node}}, System, Network: edit the bridge and set IPv4/CIDR and gateway.\nThe node name must resolve to this address on the node itself:\n$ grep -v '^#' /etc/hosts\nDo not change the address of a cluster member: corosync.conf would have to be changed too.",

@@ -29,7 +29,7 @@ export const node = {
   'node-statistics-stalled.detail_stopped': 'Without pvestatd the states and usage of {{node}} are not updated',
   'node-statistics-stalled.cost': 'After 5 minutes all states on this node are unknown, later its API stops responding',
   'node-statistics-unknown.title': 'Node status unknown',
-  'node-statistics-unknown.says': '{{node}}: status unknown, pvestatd not running',
+  'node-statistics-unknown.says': '{{node}}: status unknown, no data from pvestatd',
   'node-statistics-unknown.detail':
     '{{node}} has not been updated for more than 5 minutes. Likely cause: pvestatd hangs or is stopped.',
   'node-statistics-unknown.cost': 'Guest failures on this node are not detected',
@@ -158,6 +158,11 @@ export const node = {
   'node-timezones-differ.says': 'Nodes are in different time zones',
   'node-timezones-differ.detail': 'Time zones: {{zones}}',
   'node-timezones-differ.cost': 'Scheduled jobs run at different times, and logs are hard to compare',
+  'node-address-foreign.title': 'Wrong address for the node name',
+  'node-address-foreign.says': '{{node}}: its name resolves to a wrong address',
+  'node-address-foreign.detail':
+    'The other nodes call {{node}} at {{address}}, which is on none of its interfaces. Likely cause: its /etc/hosts.',
+  'node-address-foreign.cost': 'Migrations to this node and requests through other nodes fail',
   'node-address-by-dhcp.title': 'Node address from DHCP',
   'node-address-by-dhcp.says': '{{node}}: {{iface}} gets its address by DHCP',
   'node-address-by-dhcp.detail': '{{iface}} on {{node}} has no static IP address',

@@ -6,6 +6,7 @@ export const quorum = {
   'quorum-lost.title': 'No quorum',
   'quorum-lost.says_one': 'No quorum: {{present}} of {{expected, plural}} vote',
   'quorum-lost.says': 'No quorum: {{present}} of {{expected}} votes',
+  'quorum-lost.says_uncounted': 'The cluster has no quorum',
   'quorum-lost.says_ha': 'No quorum: HA resets {{nodes}} within a minute',
   'quorum-lost.detail_ha': 'Unless quorum returns, these guests are stopped without a shutdown: {{names}}',
   'quorum-lost.says_apart': 'No quorum: {{nodes}} run, but cannot reach each other',

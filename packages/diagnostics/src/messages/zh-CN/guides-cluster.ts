@@ -95,6 +95,9 @@ export const guidesCluster = translationOf<typeof english>()({
   'set-timezone.title': '统一节点时区',
   'set-timezone.steps':
     '在 PVE 中：节点 → 系统 → 时间。也可在节点的 Shell 中：\n$ timedatectl\n使用 timedatectl set-timezone 设置时区，然后重启计划服务：\n$ systemctl restart pvescheduler',
+  'correct-hosts-file.title': '更正 /etc/hosts',
+  'correct-hosts-file.steps':
+    '在 {{node}} 的 Shell 中列出其地址：\n$ ip -brief address\n在 /etc/hosts 中将正确的地址写在节点名称之前，然后重启集群文件系统：\n$ systemctl restart pve-cluster',
   'fix-address.title': '设置静态 IP 地址',
   'fix-address.steps':
     "使用节点当前的地址，并将其排除在路由器的 DHCP 范围之外。\n在 PVE 中：节点 {{node}} → 系统 → 网络，编辑网桥，设置 IPv4/CIDR 和网关。\n在节点本机上，节点名必须解析到该地址：\n$ grep -v '^#' /etc/hosts\n不要更改集群成员的地址，否则还需修改 corosync.conf。",

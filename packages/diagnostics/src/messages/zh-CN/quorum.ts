@@ -4,6 +4,7 @@ import type { quorum as english } from '../en/quorum.ts'
 export const quorum = translationOf<typeof english>()({
   'quorum-lost.title': '无仲裁',
   'quorum-lost.says': '无仲裁：{{expected}} 票中仅有 {{present}} 票',
+  'quorum-lost.says_uncounted': '集群无仲裁',
   'quorum-lost.says_ha': '无仲裁：HA 将在一分钟内重置 {{nodes}}',
   'quorum-lost.detail_ha': '如果仲裁未恢复，这些客户机将被强制停止：{{names}}',
   'quorum-lost.says_apart': '无仲裁：{{nodes}} 正在运行，但彼此无法连接',

@@ -1,22 +1,8 @@
-import { normalizeAddress, parseNodeInterface } from '@steward/pve-format'
+import { normalizeAddress } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import type { NodeNetwork, PveConfigNode } from '../../engine/rule-input.ts'
+import { corosyncAddressesOf, ownAddresses } from '../../helpers/node-addresses.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
-
-/** Host names are skipped, because only the nodes can resolve them. */
-const addressesOf = (member: PveConfigNode): string[] =>
-  Object.entries(member).flatMap(([key, value]) =>
-    /^ring\d_addr$/.test(key) && typeof value === 'string' && /^[\d.]+$|:/.test(value) ? [value] : [],
-  )
-
-/** A node's configured addresses; null if the list may be incomplete, because DHCP is used or changes are pending. */
-function ownAddresses({ interfaces, changes }: NodeNetwork): Set<string | null> | null {
-  const all = interfaces.map(parseNodeInterface)
-  if (changes || all.some(({ automatic, automatic6 }) => automatic || automatic6)) return null
-  const cidrs = all.flatMap(({ settings }) => [settings['cidr'] ?? [], settings['cidr6'] ?? []].flat())
-  return new Set(cidrs.map((cidr) => normalizeAddress(cidr.split('/')[0] ?? '')))
-}
 
 /**
  * Corosync cannot use an address that its node does not have, which looks like a broken network. Only reported while
@@ -37,7 +23,7 @@ export const corosyncAddressForeign = defineRule({
       const network = nodeNetwork.read.get(node)
       const own = network && ownAddresses(network.value)
       const isApart = quorum.value.views.some((view) => view.node === node && view.quorate === false)
-      const address = addressesOf(member).find((one) => own?.has(normalizeAddress(one)) === false)
+      const address = corosyncAddressesOf(member).find((one) => own?.has(normalizeAddress(one)) === false)
       if (!network || !isApart || address === undefined) return []
       return [
         {

@@ -33,7 +33,7 @@ test('handles an unknown number of votes', () => {
     findingsOf(quorumLost, {
       quorum: testReading(quorum({ state: 'lost', present: null, needed: null, expected: null, votes: [] })),
     })[0]?.params,
-  ).toEqual({ present: '?', needed: '?', expected: '?' })
+  ).toEqual({ present: '?', needed: '?', expected: '?', context: 'uncounted' })
 })
 
 test('is not checked without its input', () => {

@@ -33,6 +33,7 @@ export const quorumLost = defineRule({
           present: present ?? '?',
           needed: needed ?? '?',
           expected: expected ?? '?',
+          ...(present === null && { context: 'uncounted' }),
           ...(unheard.length > 1 && {
             context: 'apart',
             nodes: unheard

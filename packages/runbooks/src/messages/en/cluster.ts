@@ -42,7 +42,7 @@ export const cluster = {
   'join.cluster-password-why': 'On the node that Steward is connected to. The joining node signs in there.',
   'join.away': 'Could not read {{address}}: {{words}}',
   'join.no-cluster': 'Create a cluster first: this is a standalone node',
-  'join.no-quorum': 'Cluster {{cluster}} has no quorum: no node can join',
+  'join.no-quorum': 'Cluster {{cluster}} lacks a majority of its votes: no node can join',
   'join.cluster_one': 'Cluster {{cluster}} has quorum, {{count}} member',
   'join.cluster_other': 'Cluster {{cluster}} has quorum, {{count}} members',
   'join.password-fits': '{{node}} accepts the password of root@pam',

@@ -31,8 +31,9 @@ export const repair = {
   'elsewhere.disks': 'All disks are available on {{target}}',
   'elsewhere.disks-unknown':
     'Steward has never seen this guest’s disks. They are checked after the move, which can be undone if one is missing.',
-  'elsewhere.disks-gone_one': '{{volid}} exists only on {{node}}',
-  'elsewhere.disks-gone_other': '{{count}} disks exist only on {{node}}, among them {{volid}}',
+  'elsewhere.disks-gone_one': '{{volid}} exists only on {{node}}, or its storage is unavailable on the target',
+  'elsewhere.disks-gone_other':
+    '{{count}} disks exist only on {{node}} or are unavailable on the target, among them {{volid}}',
   'elsewhere.media': '{{volid}} is not available on {{target}} and is ejected',
   'elsewhere.replica-unknown': 'The guest starts from its replica on {{target}}. Age of the replica unknown.',
   'elsewhere.replica-minutes_one': 'The guest starts from its replica on {{target}}, {{count}} minute old',
@@ -178,6 +179,7 @@ export const repair = {
   'folder.undo': 'A copy is kept in /var/backups on the node that runs the command',
   'folder.undo-hand': 'Move guests to another node first if they are still needed',
   'discard.disks-unknown': 'Disks unknown. Those on shared storage are destroyed.',
+  'discard.move-undo': 'The configuration stays on {{node}} until the guest is removed',
   'discard.disk': '{{volid}} is destroyed, unless it exists only on {{node}}',
   'discard.path': '{{volid}} is a directory or device of {{node}} and is not touched',
   'remove.two-with-ha':

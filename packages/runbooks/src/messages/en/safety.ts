@@ -32,6 +32,8 @@ export const safety = {
     'The next boot of {{node}} will apply the pending network changes to {{names}}, without a rollback. Apply or discard them first.',
   'safety.boot-loses-address':
     'The next boot of {{node}} will apply pending network changes that remove an address that corosync uses. Discard them first.',
+  'safety.boot-hosts-foreign':
+    'The address of {{node}} in its /etc/hosts, {{address}}, is on none of its interfaces. After the next boot, the other nodes call it there, and migrations to it fail.',
   'safety.boot-hosts':
     '/etc/hosts on {{node}} has no network address for the node’s name. Unless DNS resolves it, pve-cluster and the guests do not start at the next boot.',
   'safety.boot-unknown': 'The pending network changes or /etc/hosts of {{node}} could not be checked',

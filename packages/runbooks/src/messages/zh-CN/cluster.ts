@@ -42,7 +42,7 @@ export const cluster = translationOf<typeof english>()({
   'join.cluster-password-why': 'Steward 所连接节点上的密码，新节点用它登录集群。',
   'join.away': '无法读取 {{address}}：{{words}}',
   'join.no-cluster': '这是独立节点，请先创建集群',
-  'join.no-quorum': '集群 {{cluster}} 无仲裁，无法加入节点',
+  'join.no-quorum': '集群 {{cluster}} 的在线票数未过半，无法加入节点',
   'join.cluster_other': '集群 {{cluster}} 有仲裁，共 {{count}} 个成员',
   'join.password-fits': '{{node}} 接受 root@pam 的密码',
   'join.password-unread': '无法检查 {{node}} 上 root@pam 的密码：Steward 连接的是另一个节点',

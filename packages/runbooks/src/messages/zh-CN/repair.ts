@@ -28,7 +28,7 @@ export const repair = translationOf<typeof english>()({
   'elsewhere.disk-missing': '{{target}} 上没有 {{volid}}',
   'elsewhere.disks': '所有磁盘在 {{target}} 上均可用',
   'elsewhere.disks-unknown': 'Steward 从未读取过该客户机的磁盘。移动后会检查磁盘，如有缺失可以撤销。',
-  'elsewhere.disks-gone_other': '仅存在于 {{node}} 的磁盘：{{volid}}（共 {{count}} 个）',
+  'elsewhere.disks-gone_other': '仅存在于 {{node}} 或在目标节点上不可用的磁盘：{{volid}}（共 {{count}} 个）',
   'elsewhere.media': '{{target}} 上没有 {{volid}}，将其弹出',
   'elsewhere.replica-unknown': '客户机将从 {{target}} 上的副本启动。副本的时间未知。',
   'elsewhere.replica-minutes_other': '客户机将从 {{target}} 上 {{count}} 分钟前的副本启动',
@@ -145,6 +145,7 @@ export const repair = translationOf<typeof english>()({
   'folder.undo': '执行命令的节点在 /var/backups 中保留了一份副本',
   'folder.undo-hand': '如果仍需要客户机，请先将其移至其他节点',
   'discard.disks-unknown': '磁盘未知，共享存储上的磁盘会被销毁。',
+  'discard.move-undo': '客户机被删除之前，其配置保留在 {{node}} 上',
   'discard.disk': '{{volid}} 会被销毁，仅存在于 {{node}} 的除外',
   'discard.path': '{{volid}} 是 {{node}} 上的目录或设备，不受影响',
   'remove.two-with-ha':

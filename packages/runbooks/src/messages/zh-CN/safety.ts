@@ -31,6 +31,8 @@ export const safety = translationOf<typeof english>()({
     '{{node}} 下次启动时会应用 {{names}} 待应用的网络更改，且不会回滚。请先应用或撤销这些更改。',
   'safety.boot-loses-address':
     '{{node}} 下次启动时会应用待应用的网络更改，从而移除 corosync 使用的地址。请先撤销这些更改。',
+  'safety.boot-hosts-foreign':
+    '{{node}} 的 /etc/hosts 将其地址设为 {{address}}，但它的网络接口都没有该地址。下次启动后，其他节点会访问该地址，迁移到该节点将失败。',
   'safety.boot-hosts':
     '{{node}} 的 /etc/hosts 中没有该节点名称对应的网络地址。除非 DNS 能解析该名称，否则下次启动时 pve-cluster 和客户机都无法启动。',
   'safety.boot-unknown': '无法检查 {{node}} 待应用的网络更改或 /etc/hosts',
