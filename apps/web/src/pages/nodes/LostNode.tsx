@@ -67,7 +67,9 @@ export function LostNode({ node }: { node: NodeRow }) {
   return (
     <>
       {node.ghost ? <Leftover node={node.name} loss={data} /> : <WhatToDo node={node.name} loss={data} />}
-      {data.since !== null && <ChangesWhileOffline node={node.name} since={data.since} isRemoved={node.ghost} />}
+      {data.since !== null && data.life !== 'reinstalled' && (
+        <ChangesWhileOffline node={node.name} since={data.since} isRemoved={node.ghost} />
+      )}
       <LostGuests node={node.name} loss={data} ghost={node.ghost} />
     </>
   )

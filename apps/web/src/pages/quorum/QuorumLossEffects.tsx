@@ -25,6 +25,10 @@ export function QuorumLossEffects({ split, isBlind }: Props) {
   const isWithoutHa = managed.length === 0 && !isBlind
   const { data: ha } = useQuery({ ...pveQuery(useClusterId(), 'haManager', {}), enabled: isWithoutHa })
   const guarded = ha && nodesWithWatchdog(ha.data)
+  // The agent of an offline node keeps its last state.
+  const armed = (guarded ?? []).filter(
+    (name) => !rows.some(({ node, unknown }) => node === name && unknown === 'node-offline'),
+  )
   const side = split ? t('quorum:ofMinority') : undefined
   return (
     <Section label={t('quorum:now')}>
@@ -43,9 +47,9 @@ export function QuorumLossEffects({ split, isBlind }: Props) {
             )}
             <StatusListItem mark="ok">{t('quorum:works-stop')}</StatusListItem>
             <StatusListItem mark="ok">{t('quorum:works-look')}</StatusListItem>
-            {isWithoutHa && guarded !== undefined && guarded.length > 0 && (
+            {isWithoutHa && armed.length > 0 && (
               <StatusListItem mark="warn">
-                {t('quorum:haLeft', { count: guarded.length, names: listNames(guarded) })}
+                {t('quorum:haLeft', { count: armed.length, names: listNames(armed) })}
               </StatusListItem>
             )}
             {managed.length > 0 && (

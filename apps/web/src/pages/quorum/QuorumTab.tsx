@@ -28,8 +28,8 @@ export function QuorumTab({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const isCut = quorum.state === 'lost' || quorum.state === 'split'
   return (
     <>
-      {isCut && (
-        <QuorumLossEffects split={quorum.state === 'split'} isBlind={!guests.isLoading && guests.rows.length === 0} />
+      {isCut && !guests.isLoading && (
+        <QuorumLossEffects split={quorum.state === 'split'} isBlind={guests.rows.length === 0} />
       )}
       <StepsSection quorum={quorum} />
       <QuorumNotes clusterStatus={clusterStatus} />

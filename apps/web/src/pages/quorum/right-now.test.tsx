@@ -19,9 +19,9 @@ test('without HA resources no node is called safe while its agent still holds a 
   await loadQuorumStrings('en')
   const t = await loadStartupStrings('en')
   const guests = apiQuery('listGuests', { params: { cluster: 'home' } }).queryKey
-  const renderWith = (agents: Record<string, string> | null) => {
+  const renderWith = (agents: Record<string, string> | null, guest = guestRow(101)) => {
     cleanup()
-    queryClient.setQueryData(guests, { version: 1, readAt: 1, rows: [guestRow(101)] })
+    queryClient.setQueryData(guests, { version: 1, readAt: 1, rows: [guest] })
     const states = Object.fromEntries(Object.entries(agents ?? {}).map(([node, state]) => [node, { state }]))
     if (agents)
       queryClient.setQueryData(pveQuery('home', 'haManager', {}).queryKey, {
@@ -45,4 +45,6 @@ test('without HA resources no node is called safe while its agent still holds a 
   const { isSafe, left } = renderWith({ alder: 'wait_for_agent_lock', birch: 'active' })
   expect(isSafe).toBe(false)
   expect(left?.textContent).toContain('birch had HA resources')
+  const onOfflineNode = guestRow(101, { node: 'birch', ha: 'started', unknown: 'node-offline' })
+  expect(renderWith({ birch: 'active' }, onOfflineNode)).toEqual({ isSafe: false, left: null })
 })
