@@ -1,4 +1,5 @@
 import { findRunbook, ReadRefused } from '@steward/runbooks'
+import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { expect, test } from 'vitest'
 import { planUnread } from './unread.ts'
 
@@ -7,10 +8,9 @@ const planAfter = (message: string) =>
   planUnread(findRunbook('guest-migrate')!, { vmid: 101, target: 'beech' }, { error: new ReadRefused(message), pve })
 
 test('a read that PVE refuses without quorum blocks the plan', async () => {
-  expect(await planAfter("cfs-lock 'file-replication_cfg' error: no quorum!")).toMatchObject({
-    blocked: true,
-    checks: [{ level: 'block', says: { key: 'check.quorum-lost' } }],
-  })
+  const plan = await planAfter("cfs-lock 'file-replication_cfg' error: no quorum!")
+  expectBlock(plan.checks, 'check.quorum-lost')
+  expect(plan.blocked).toBe(true)
 })
 
 test('any other failed read stays an error', async () => {
