@@ -15,6 +15,9 @@ type Props = { kind: HistoryKind; id: string }
 
 const periods = ['7', '30', '365'] as const
 const halfAnHour = 1_800_000
+/** A new history gets its first state within seconds, and its first measurements after that. */
+const hasJustBegun = ({ since, goneAt, availability }: ObjectHistory): boolean =>
+  goneAt === null && (availability.spans.at(-1)?.to ?? since) - since < 90
 
 /** Steward's own history of a guest, node or storage, also after its removal. */
 export function HistorySection(props: Props) {
@@ -34,8 +37,7 @@ function OnePast({ kind, id }: Props) {
   const period = periods.find((one) => one === search.days) ?? '30'
   const past = useQuery({
     ...apiQuery('readHistory', { params: { cluster, kind }, query: { id, days: Number(period) } }),
-    // New events are stored within seconds.
-    refetchInterval: ({ state }) => (state.data === null ? 3_000 : halfAnHour),
+    refetchInterval: ({ state: { data } }) => (data === null || (data && hasJustBegun(data)) ? 3_000 : halfAnHour),
     placeholderData: keepPreviousData,
   })
   const options = periods.map((value) => ({ value, label: t(`history:span-${value}`) }))

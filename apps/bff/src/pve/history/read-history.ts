@@ -34,7 +34,8 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
   if (subject?.goneAt && !clusterView.view.access.seesAll) return null
   if (!subject || (subject.goneAt === null && !belongsToCurrentObject(clusterView, subject))) return null
   const now = unixSeconds(clock)
-  const to = subject.goneAt ?? now
+  // An empty period has no state, so a history that began in this second includes it.
+  const to = subject.goneAt ?? Math.max(now, subject.since + 1)
   const from = Math.max(subject.since, now - days * daySec)
   const [states, watched, series] = await Promise.all([
     store.states(subject.id, from),
