@@ -99,10 +99,20 @@ test('a day of faults sends each message once to the right users, and then "reso
   // From now on the node goes and returns repeatedly.
   await simulator.event('node-power-off', { node: 'chestnut' })
   await told(...both('chestnut is offline'))
-  for (const event of ['node-power-on', 'node-power-off', 'node-power-on']) {
-    await simulator.event(event, { node: 'chestnut' })
-    await told()
-  }
+  await simulator.event('node-power-on', { node: 'chestnut' })
+  await told()
+  // A brief outage now sends nothing, and one that lasts sends one message.
+  const beforeBriefOutage = received.length
+  await simulator.event('node-power-off', { node: 'chestnut' })
+  for (let step = 0; step < 3; step += 1) await pass(15)
+  await simulator.event('node-power-on', { node: 'chestnut' })
+  for (let step = 0; step < 6; step += 1) await pass(15)
+  await told()
+  expect(received.slice(beforeBriefOutage)).toEqual([])
+  await simulator.event('node-power-off', { node: 'chestnut' })
+  await told(...both('chestnut is offline'))
+  await simulator.event('node-power-on', { node: 'chestnut' })
+  await told()
   for (let step = 0; step < 4; step += 1) await pass(300)
   await told(...both('Resolved: chestnut is offline'))
 

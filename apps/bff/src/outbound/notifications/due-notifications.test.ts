@@ -61,6 +61,16 @@ test('a recurring problem counts as resolved after half an hour without it', () 
   expect(due([gone], { told: [toldOf(gone)], now: noon + 1800 }).resolved).toEqual(['a'])
 })
 
+test.each([
+  ['critical', 119, -600, []],
+  ['critical', 120, -600, ['a']],
+  ['critical', 900, 120, []],
+  ['warning', 900, -600, []],
+] as const)('a %s problem that is back for %i s, last reported at %i s, is due: %j', (severity, age, toldAt, ids) => {
+  const back = row('a', { severity, since: noon, flaps: 2 })
+  expect(due([back], { told: [toldOf(back, noon + toldAt)], now: noon + age }).problems).toEqual(ids)
+})
+
 test('a resolved problem is reported when it stays resolved, only to targets that knew of it', () => {
   const gone = row('a', { state: 'resolved', resolvedAt: noon - 10 })
   expect(due([gone], { told: [toldOf(gone)] }).resolved).toEqual([])

@@ -24,6 +24,8 @@ const weight = { critical: 0, warning: 1, notice: 2 } as const
 const happened = new Set(['pve-message-received', 'planned-change-stopped'])
 /** How long a problem must stay away to be notified as resolved. One that has flapped before must stay away longer. */
 const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
+/** A critical problem that returns for this long is a new outage, even if the end of the last one was not sent yet. */
+const newOutageSec = 120
 
 export type DueQuery = {
   /** Whether the target gets this problem at all. */
@@ -89,6 +91,7 @@ export function deliveryStatusResolver({
   }
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
+    (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||
     // Each rollback loses data, also while the problem of the one before is open.
     (row.rule === 'guest-update-failed' && row.params['run'] !== before.params['run']) ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
