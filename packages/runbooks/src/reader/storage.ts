@@ -13,7 +13,11 @@ export type StorageNow = {
 }
 
 /** A storage as it is read, with the used share from 0 to 1. Stored readings may lack that share. */
-export type StorageWithUsage = StorageNow & { filled: number | null }
+export type StorageWithUsage = StorageNow & {
+  filled: number | null
+  /** The storage was seen to fail or hang. `active` is also false while its state is unknown. */
+  hasFailed?: boolean
+}
 
 /** The cluster's settings of a storage. `place`: where its data is, to compare two storages; `nodes`: null for all. */
 export type StorageSettings = {

@@ -50,6 +50,20 @@ testChecks(
   [['the storage cannot send snapshots', { fast: { kind: 'lvmthin' } }, 'migrate.snapshots']],
 )
 
+const failed = { active: false, hasFailed: true }
+testChecks('guest-migrate', { ...migration, guest: stopped }, [
+  ['the storage of the copy has failed', { fast: failed }, 'migrate.no-storage'],
+  ['the chosen storage has failed', { input: { storage: 'nas' }, nas: failed }, 'migrate.no-storage'],
+  ['the copy avoids the failed storage', { input: { storage: 'nas' }, fast: failed }, null],
+])
+
+testChecks('guest-migrate', { ...migration, ...reported({}), config: { scsi0: 'nas:101/vm-101-disk-0.raw' } }, [
+  ['its shared storage has failed on the target', { nas: failed }, 'migrate.no-storage'],
+  ['it is stopped, and does not open the failed storage', { nas: failed, guest: stopped }, null],
+  ['the state of its storage is only unknown', { nas: { active: false } }, null],
+  ['another storage has failed', { fast: failed }, null],
+])
+
 const base = 'fast:base-101-disk-0'
 testChecks('guest-migrate', { ...migration, guest: { ...stopped, template: true }, ...withDisk({ volid: base }) }, [
   ['a linked clone needs the template', { files: [file(`${base}/vm-102-disk-0`)] }, 'migrate.base'],

@@ -28,7 +28,7 @@ export const noVolumes: VolumeReadings = {
   bases: [],
 }
 
-const storageOf = ({ volid }: Pick<LocalDisk, 'volid'>): string => volid.split(':')[0] ?? ''
+export const storageOf = ({ volid }: Pick<LocalDisk, 'volid'>): string => volid.split(':')[0] ?? ''
 
 /** PVE lists a device or file of the node among a VM's local disks, by its path. CDs have their own check. */
 const isOfNode = ({ volid, cdrom }: LocalDisk): boolean => volid.startsWith('/') && !cdrom

@@ -31,6 +31,7 @@ import {
   migrationVolumeChecks,
   type VolumeReadings,
 } from './migrate-volumes.ts'
+import { failedTargetStorages } from './target-storages.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -53,7 +54,7 @@ type Readings = GuestReadings & {
   /** PVE's own check; null for a container before PVE 9, which has none. */
   allowed: MigrationNow | null
   disks: VolumeReadings
-  /** Missing disks. */
+  /** Missing disks, and storages that have failed on the target. */
   gone: DeviceProblem[]
   /** Network cards that the target cannot connect. */
   cards: DeviceProblem[]
@@ -67,7 +68,7 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'migrate.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  async read({ vmid, target }, pve) {
+  async read({ vmid, target, storage }, pve) {
     const readings = await readGuest(vmid, pve)
     const nodes = await pve.cluster.nodes()
     const named = (name: string | undefined) => nodes.find((node) => node.name === name) ?? null
@@ -81,13 +82,19 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
         })
       : noVolumes
     const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
+    const failedStorages = failedTargetStorages(goes ? await pve.storage.on(target) : [], {
+      config: lines,
+      isRunning: guest?.status === 'running',
+      localVolumes: disks.volumes,
+      storage,
+    })
     return {
       ...readings,
       target: named(target),
       own: named(guest?.node),
       allowed,
       disks,
-      gone: goes ? await readMissingDisks(guest, pve) : [],
+      gone: goes ? [...(await readMissingDisks(guest, pve)), ...failedStorages] : [],
       cards: goes ? await readNetworkCardProblems(lines, { kind: guest.kind, node: target }, pve) : [],
       // Without SSH access, the warning about shared directories says what was not checked.
       paths: (await readHostPathProblems(target, lines, pve)).filter(({ unchecked }) => !unchecked),

@@ -16,8 +16,8 @@ test('a storage that was just added is read instead of being called inactive', a
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const api = { call: async () => answer } as unknown as PveApi
   const now = await readStoragesNow(sight, 'ash', api)
-  expect(now.map(({ storage, active, free }) => [storage, active, free])).toEqual([
-    ['keep', true, 5],
-    ['nas', false, 5],
+  expect(now.map(({ storage, active, free, hasFailed }) => [storage, active, free, hasFailed])).toEqual([
+    ['keep', true, 5, undefined],
+    ['nas', false, 5, true],
   ])
 })

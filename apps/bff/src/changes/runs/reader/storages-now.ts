@@ -28,6 +28,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     ...(usage.get(row.storage) ?? { free: row.free, filled: usageRatio(row) }),
     active: (row.state === 'available' && !hasStorageFailed(row)) || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
+    ...(hasStorageFailed(row) && { hasFailed: true }),
   }))
 }
 
