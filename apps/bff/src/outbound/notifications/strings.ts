@@ -13,7 +13,7 @@ const en = {
   notice: 'Notice',
   more: '{{count}} more',
   again:
-    'It has occurred {{times}} times in a short period. The next message follows when it has not occurred for 30 minutes.',
+    'It has occurred {{times}} times in a short period. It counts as resolved after 30 minutes without it. Until then, only a lasting critical problem is reported again.',
   fix: 'How to fix: {{guide}}',
   cluster: 'Cluster: {{name}}',
   test: 'Test notification',
@@ -43,7 +43,7 @@ const zhCN = translationOf<typeof en>()({
   warning: '警告',
   notice: '提示',
   more: '另有 {{count}} 个',
-  again: '短时间内已出现 {{times}} 次。30 分钟内未再出现时，才会发送下一条通知。',
+  again: '短时间内已出现 {{times}} 次。30 分钟内未再出现才算已解决。在此之前，只有持续的严重问题才会再次通知。',
   fix: '解决方法：{{guide}}',
   cluster: '集群：{{name}}',
   test: '测试通知',
