@@ -28,7 +28,7 @@ export type {
   StuckVerdict,
 } from './stuck/inputs.ts'
 export { haHandlingOf } from './stuck/ha-handling.ts'
-export { diagnoseStuckGuest } from './stuck/why-stuck.ts'
+export { diagnoseStuckGuest, guideByStuckVerdict } from './stuck/why-stuck.ts'
 export {
   groupByCause,
   isRuleEnabled,

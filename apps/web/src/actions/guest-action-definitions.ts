@@ -1,5 +1,6 @@
 import type { GuestRow, RunbookId, InputOf, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
+import { hasCrashed } from '@steward/verdicts'
 import type { ActionName } from '../messages/index.ts'
 import { type GuestTab, paths } from '../routes/index.ts'
 import { guestFixRunFor, bulkPlanSearch, toPlanSearch } from '../runs/index.ts'
@@ -35,7 +36,8 @@ const isUnknown = ({ unknown, state }: GuestRow) => unknown !== null || state ==
 const isPaused = ({ state, lock }: GuestRow) => state === 'paused' || state === 'suspended' || lock === 'suspended'
 const mayBeOn = (guest: GuestRow) => isUnknown(guest) || guest.state !== 'stopped'
 const mayBeOff = (guest: GuestRow) => isUnknown(guest) || (guest.state === 'stopped' && !isPaused(guest))
-const isListening = (guest: GuestRow) => isUnknown(guest) || (mayBeOn(guest) && !isPaused(guest))
+const isListening = (guest: GuestRow) =>
+  isUnknown(guest) || (mayBeOn(guest) && !isPaused(guest) && !hasCrashed(guest.state))
 const isVm = ({ kind }: GuestRow) => kind === 'qemu'
 const wasRunning = ({ unknown, rawState }: GuestRow) => unknown !== null && rawState === 'running'
 const hangs: Of<boolean> = (guest, { isShutdownOverdue, findingsOf }) =>
@@ -82,7 +84,8 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     icon: 'pc',
     group: 'rare',
     target: ({ id }, { cluster }) => ({ link: paths.console(cluster, id) }),
-    fits: ({ state }, { mayOpenConsole }) => mayOpenConsole && state === 'running',
+    // A crashed VM's last screen often shows the cause.
+    fits: ({ state }, { mayOpenConsole }) => mayOpenConsole && (state === 'running' || hasCrashed(state)),
     head: () => 'usual',
     forOwners: true,
   },

@@ -21,6 +21,14 @@ test('the header follows the state', () => {
   expect(head({ state: 'stopped', template: true })).toEqual(['clone'])
 })
 
+test.each(['guest-panicked', 'internal-error'] as const)(
+  'a VM in the state %s offers its console and Stop',
+  (state) => {
+    expect(head({ state })).toEqual(['console'])
+    expect(ids({ state })).toContain('stop')
+  },
+)
+
 test('a hanging shutdown offers Force stop instead of another shutdown', () => {
   expect(head({}, { isShutdownOverdue: () => true })).toEqual(['rescue', 'console'])
   expect(head({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] })).toEqual(['rescue', 'console'])

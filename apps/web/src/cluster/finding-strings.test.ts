@@ -1,7 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
+import { guideByStuckVerdict } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
-import { loadRuleStrings, loadStartupStrings } from '../messages/index.ts'
-import { translateRuleString, findingDisplayState } from './finding-strings.ts'
+import { loadHelpStrings, loadRuleStrings, loadStartupStrings } from '../messages/index.ts'
+import { translateRuleString, findingDisplayState, stuckGuide } from './finding-strings.ts'
 import { subjectNamesOf, openProblems } from './problems.ts'
 
 const row = (values: Partial<FindingRow>): FindingRow => ({
@@ -75,6 +76,14 @@ test('two dead services of one node name it once', () => {
   const twins = ['101', '102'].map((id) => row({ subject: { kind: 'guest', id }, params: { name: 'test' } }))
   expect(subjectNamesOf(twins)).toEqual(['test', 'test'])
   expect(subjectNamesOf([row({ subject: { kind: 'node', id: 'pve/101/vzdump' } })])).toEqual(['101 (pve)'])
+})
+
+test.each(['en', 'zh-CN'] as const)('no guide of a diagnosis shows a placeholder in %s', async (locale) => {
+  const t = await loadStartupStrings(locale)
+  await loadHelpStrings(locale)
+  const lines = Object.values(guideByStuckVerdict).flatMap((fix) => stuckGuide(t, fix, { VMID: '103', NODE: 'ash' }))
+  expect(lines).toContain('$ qm start 103')
+  expect(lines.filter((line) => line.includes('{{'))).toEqual([])
 })
 
 test('counts use the right plural, and Chinese lists use their own separator', async () => {

@@ -98,7 +98,8 @@ export const stuckGuideTitle = (t: T, fix: string) => sayer(t)(`guides:${fix}.ti
 
 /** The steps with the guest's number and node in the commands; both have forms that PVE itself restricts. */
 export function stuckGuide(t: T, fix: string, names: Readonly<Record<string, string>>): string[] {
-  return sayer(t)(`guides:${fix}.steps`, {})
+  // A guide that is shared with a rule uses the rule's parameters.
+  return sayer(t)(`guides:${fix}.steps`, { guest: 'VMID', node: 'NODE' })
     .split('\n')
     .map((line) => Object.entries(names).reduce((text, [name, value]) => text.replaceAll(name, value), line))
 }

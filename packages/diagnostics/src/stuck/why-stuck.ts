@@ -34,7 +34,7 @@ export function diagnoseStuckGuest(facts: StuckInputs): StuckDiagnosis {
   const answer = judge(facts, new Map(stations.map((station) => [station.name, station])))
   return {
     missing: missingOf(facts),
-    fix: fixes[answer.verdict] ?? null,
+    fix: guideByStuckVerdict[answer.verdict] ?? null,
     params: answer.params ?? {},
     verdict: answer.verdict,
     stations: markCause(stations, answer.verdict),
@@ -206,7 +206,7 @@ const markCause = (stations: readonly StuckCheckResult[], verdict: StuckVerdict)
         : station,
   )
 
-const fixes: Partial<Record<StuckVerdict, string>> = {
+export const guideByStuckVerdict: Partial<Record<StuckVerdict, string>> = {
   'no-quorum': 'restore-quorum',
   'waiting-shutdown': 'end-waiting-shutdown',
   'guest-ignores-request': 'end-waiting-shutdown',
