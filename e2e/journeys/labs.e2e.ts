@@ -1,6 +1,6 @@
 import { crawl } from '../crawl.ts'
 import { routes } from '../routes.ts'
-import { expect, test } from '../world.ts'
+import { expect, signInByApi, test } from '../world.ts'
 
 const labs = [
   { cluster: 'first-installation', node: 'pve', guest: '122', container: '107' },
@@ -44,12 +44,16 @@ test.describe('a user of Active Directory', () => {
 
 test.describe('a node with hard disks', () => {
   test.use({ scenario: 'first-installation' })
-  test('shows the known SMART values, and is only asked for new ones on request', async ({ page, openSignedIn }) => {
+  test('shows the known SMART values, and is only asked for new ones on request', async ({ page, simulator }) => {
     const smartRequests: string[] = []
     page.on('request', (request) => {
       if (/disks\/list(?!.*skipsmart)/.test(request.url())) smartRequests.push(request.url())
     })
-    await openSignedIn(page, '/c/first-installation/nodes/pve/disks')
+    await signInByApi(page, simulator)
+    // Steward reads the disks only after it has become ready.
+    const knownDisks = '/api/clusters/first-installation/pve/nodes/pve/disks/list?skipsmart=1'
+    await expect.poll(async () => (await page.request.get(knownDisks)).text()).toContain('PASSED')
+    await page.goto('/c/first-installation/nodes/pve/disks')
     const read = page.getByRole('button', { name: 'Read SMART values' })
     await expect(read).toBeVisible()
     await expect(page.getByText('PASSED')).toHaveCount(3)
