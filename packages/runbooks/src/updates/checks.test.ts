@@ -50,6 +50,10 @@ testGuard('node-update', 'upgrade', update, [
 
 testGuard('node-update', 'upgrade', { ...update, 'node.printed': null }, majorRows)
 
+testGuard('node-update', 'away-101', { ...update, input: { node: 'alder', away: 'migrate' }, guest: { kind: 'lxc' } }, [
+  ['a container’s storage fails on the target', { fast: { hasFailed: true } }, 'migrate.no-storage'],
+])
+
 testGuard('node-update', 'reboot', update, [
   haResets,
   ['a guest starts', { guest: { status: 'running' } }, 'node-power.came'],

@@ -69,4 +69,8 @@ testChecks('guest-migrate', { ...migration, guest: { ...stopped, template: true 
   ['a linked clone needs the template', { files: [file(`${base}/vm-102-disk-0`)] }, 'migrate.base'],
 ])
 
-testGuard('guest-migrate', 'migrate', migration, guestLeft)
+testGuard('guest-migrate', 'migrate', migration, [
+  ...guestLeft,
+  ['its storage fails on the target', { fast: failed }, 'migrate.no-storage'],
+  ['another storage fails', { nas: failed }, null],
+])

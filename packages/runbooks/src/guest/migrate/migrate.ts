@@ -31,7 +31,7 @@ import {
   migrationVolumeChecks,
   type VolumeReadings,
 } from './migrate-volumes.ts'
-import { failedTargetStorages } from './target-storages.ts'
+import { readFailedTargetStorages } from './target-storages.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -82,12 +82,9 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
         })
       : noVolumes
     const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
-    const failedStorages = failedTargetStorages(goes ? await pve.storage.on(target) : [], {
-      config: lines,
-      isRunning: guest?.status === 'running',
-      localVolumes: disks.volumes,
-      storage,
-    })
+    const failedStorages = goes
+      ? await readFailedTargetStorages(guest, { target, storage, localVolumes: disks.volumes }, pve)
+      : []
     return {
       ...readings,
       target: named(target),
@@ -222,6 +219,7 @@ export function migrateStep(
   const { node, kind, vmid } = guest
   const runs = guest.status === 'running'
   const local = (allowed?.localDisks.length ?? 0) > 0
+  const localVolumes = disks?.volumes ?? allowed?.localDisks ?? []
   const parameters = {
     target,
     ...(runs && (kind === 'qemu' ? { online: true } : { restart: true })),
@@ -248,12 +246,16 @@ export function migrateStep(
     effects: [
       ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest, after: 'restarts' } as const] : []),
       // Replicated disks are there already.
-      ...(disks?.replicatedTo.includes(target)
-        ? []
-        : spaceForMigration(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
+      ...(disks?.replicatedTo.includes(target) ? [] : spaceForMigration(localVolumes, { target, storage })),
     ],
     isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.node === target,
-    guard: (pve) => guestMovedReason(pve, guest),
+    async guard(pve) {
+      const moved = await guestMovedReason(pve, guest)
+      if (moved) return moved
+      // In a node's update, a migration may come long after the plan.
+      const [failed] = await readFailedTargetStorages(guest, { target, storage, localVolumes }, pve)
+      return failed?.says ?? null
+    },
     retry: retryAfterCleanUp(guest),
     async verify(pve) {
       const now = await pve.guest.find(vmid)
