@@ -193,7 +193,10 @@ export function checkAgent(facts: StuckInputs): StuckCheckResult {
   if (facts.guest.state === 'stopped') return station('agent', { state: 'not-needed', say: 'stopped' })
   if (!isMissingInput(facts.config) && !agentEnabled({ values: facts.config.value, pending: [] }))
     return station('agent', { state: 'not-in-use', say: 'off', readAt: facts.config.readAt })
-  if (isMissingInput(facts.agent)) return notChecked('agent', facts.agent.message)
+  if (isMissingInput(facts.agent)) {
+    const result = notChecked('agent', facts.agent.message)
+    return facts.agent.reason === 'not-read-yet' ? { ...result, say: 'not-asked' } : result
+  }
   return facts.agent.value.answers
     ? station('agent', { say: 'answers', readAt: facts.agent.readAt })
     : station('agent', {

@@ -283,3 +283,8 @@ test('with HA, an ignored service is not managed, and one whose error is being c
   expect(diagnoseStuckGuest(facts({ ha: of('ignored') })).verdict).toBe('not-stuck')
   expect(diagnoseStuckGuest(facts({ ha: of('clearing error flag') })).verdict).toBe('ha-waits')
 })
+
+test('an agent that was not asked is described by a translatable key', () => {
+  const { stations } = diagnoseStuckGuest(facts({ agent: { reason: 'not-read-yet', message: 'not asked' } }))
+  expect(stations.find(({ name }) => name === 'agent')).toMatchObject({ state: 'not-checked', say: 'not-asked' })
+})

@@ -105,6 +105,7 @@ export const stuck = {
   'run-state-frozen': 'QEMU not responding',
   'agent-container': 'not needed for containers',
   'agent-stopped': 'guest not running',
+  'agent-not-asked': 'not asked',
   'agent-off': 'disabled',
   'agent-answers': 'running',
   'agent-silent': 'not running',

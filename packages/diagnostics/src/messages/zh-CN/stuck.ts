@@ -99,6 +99,7 @@ export const stuck = translationOf<typeof english>()({
   'run-state-frozen': 'QEMU 无响应',
   'agent-container': '容器不需要',
   'agent-stopped': '客户机未运行',
+  'agent-not-asked': '未查询',
   'agent-off': '未启用',
   'agent-answers': '运行中',
   'agent-silent': '未运行',
