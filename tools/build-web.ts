@@ -17,5 +17,6 @@ const sources = [
 
 await rebuildIfChanged(dist, sources, async () => {
   await build({ root: web, logLevel: 'warn' })
+  await build({ root: web, configFile: join(web, 'vite.board.config.ts'), logLevel: 'warn' })
   await packWebFiles(dist, join(dist, 'web.db'))
 })

@@ -29,7 +29,7 @@ self.addEventListener('fetch', (event) => {
     const isForBoard = /^\/(board|embed\/.*)\/?$/.test(path)
     if (isForBoard === isBoard) event.respondWith(fromNetwork().catch(() => caches.match(shell[0])))
   } else if (path.startsWith('/assets/'))
-    event.respondWith(caches.match(event.request).then((kept) => kept ?? fromNetwork()))
+    event.respondWith(caches.match(event.request).then((kept) => kept || fromNetwork()))
 })
 
 if (!isBoard) {

@@ -16,6 +16,7 @@ export const browserStage = (name: string, ...args: string[]): Stage => ({
   needsBrowser: true,
   groups: [
     [node('tools/build-web.ts')],
+    [node('tools/browser-support/check.ts')],
     [node('e2e/node_modules/@playwright/test/cli.js', 'test', '--config', 'e2e', ...args)],
   ],
 })

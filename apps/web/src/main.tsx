@@ -1,4 +1,5 @@
 import './styles/index.css'
+import { loadPopoverPolyfill } from './polyfills.ts'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { RouterProvider } from '@tanstack/react-router'
 import { StrictMode } from 'react'
@@ -10,6 +11,7 @@ import { router } from './router.tsx'
 async function start(): Promise<void> {
   // Prefetch the session while the strings load.
   void queryClient.prefetchQuery(apiQuery('readSession'))
+  await loadPopoverPolyfill()
   const locale = initialLocale()
   document.documentElement.lang = locale
   const t = await loadStartupStrings(locale)
@@ -29,4 +31,5 @@ async function start(): Promise<void> {
     navigator.serviceWorker.register(`${basePath}/sw.js`).catch(() => {})
 }
 
-void start()
+// public/theme.js tells the users of an old browser which one they need.
+if (!document.documentElement.hasAttribute('data-old-browser')) void start()

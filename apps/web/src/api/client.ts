@@ -71,8 +71,9 @@ async function readError(response: Response, call: string): Promise<ApiError> {
 
 /** Whether the user has touched the page since the last request. Requests of an idle page keep no session alive. */
 let used = true
-for (const event of ['pointerdown', 'keydown', 'wheel', 'touchstart'])
-  globalThis.addEventListener?.(event, () => (used = true), { capture: true, passive: true })
+if (typeof addEventListener === 'function')
+  for (const event of ['pointerdown', 'keydown', 'wheel', 'touchstart'])
+    addEventListener(event, () => (used = true), { capture: true, passive: true })
 
 let boardKey: string | null = null
 /** Turns this page into an embedded board: it sends the board's key, but no cookies. */
@@ -153,9 +154,9 @@ type Caller<N extends RouteName> =
     : (args: CallArgs<N>, signal?: AbortSignal) => Promise<Reply<N>>
 type Api = { readonly [N in RouteName]: Caller<N> }
 
-// The array overload of fromEntries is untyped, so the table needs no assertion: its keys are those of `routes`.
 const callers = Object.keys(routes)
   .filter(isRouteName)
-  .map((name): readonly unknown[] => [name, (args: Loose = {}, signal?: AbortSignal) => request(name, args, signal)])
+  .map((name) => ({ [name]: (args: Loose = {}, signal?: AbortSignal) => request(name, args, signal) }))
 
-export const api: Api = Object.fromEntries(callers)
+// The board's browsers lack Object.fromEntries. This overload is untyped; the keys are those of `routes`.
+export const api: Api = Object.assign({}, ...callers)

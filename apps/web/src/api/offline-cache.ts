@@ -36,7 +36,7 @@ async function save(): Promise<void> {
     .filter(({ queryKey: [name], state }) => kept.has(name) && state.status === 'success')
     .map(({ queryKey, state }) => ({ queryKey, data: state.data, updatedAt: state.dataUpdatedAt }))
   const known: Known = { endsAt: session.expiresAt, lists }
-  await (await open())?.put(address, Response.json(known))
+  await (await open())?.put(address, new Response(JSON.stringify(known)))
 }
 
 /** Whether the offline cache is being maintained. Without a connection, a phone shows this data and its age. */

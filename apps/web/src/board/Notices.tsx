@@ -7,11 +7,11 @@ type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { strings:
 export function Notices({ notices, isMaintained, locale, strings }: Props) {
   if (notices.length === 0 && !isMaintained) return null
   return (
-    <ul className="grid gap-1 border-s-4 border-notice ps-3 text-[clamp(1rem,3cqmin,2rem)] leading-snug">
+    <ul className="board-notices">
       {notices.map((notice) => (
         <li key={`${notice.text} ${notice.from}`}>
           {notice.text}
-          <span className="text-ink-2"> {whenOf(notice, { locale, strings })}</span>
+          <span className="board-muted"> {whenOf(notice, { locale, strings })}</span>
         </li>
       ))}
       {isMaintained && <li>{strings.maintained}</li>}

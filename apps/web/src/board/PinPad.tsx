@@ -2,7 +2,6 @@ import { type FormEvent, useState } from 'react'
 import type { BoardStrings } from './strings.ts'
 
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9']
-const key = 'grid min-h-16 place-content-center rounded-lg border border-line-control text-2xl active:bg-selected'
 
 /** A PIN pad with large keys for a wall tablet, and a field for a physical keyboard. */
 export function PinPad({
@@ -23,9 +22,9 @@ export function PinPad({
   }
   const add = (digit: string) => setPin((before) => `${before}${digit}`.slice(0, 12))
   return (
-    <form className="grid gap-2" onSubmit={onSubmit}>
+    <form className="board-pin-pad" onSubmit={onSubmit}>
       <input
-        className="min-h-touch rounded-lg border border-line-control bg-sheet text-center font-mono text-2xl tracking-[0.3em]"
+        className="board-button"
         type="password"
         // Browsers must not save the PIN, and no keyboard may cover the keys.
         autoComplete="one-time-code"
@@ -33,24 +32,28 @@ export function PinPad({
         aria-label={strings.pin}
         placeholder={strings.pin}
         value={pin}
-        onChange={(event) => setPin(event.target.value.replaceAll(/\D/g, '').slice(0, 12))}
+        onChange={(event) => setPin(event.target.value.replace(/\D/g, '').slice(0, 12))}
       />
-      <div className="grid grid-cols-3 gap-2">
-        {digits.map((digit) => (
-          <button key={digit} type="button" className={key} onClick={() => add(digit)}>
-            {digit}
-          </button>
-        ))}
-        <button type="button" className={key} aria-label={strings.digitBack} onClick={() => setPin(pin.slice(0, -1))}>
-          ⌫
+
+      {digits.map((digit) => (
+        <button key={digit} type="button" className="board-button" onClick={() => add(digit)}>
+          {digit}
         </button>
-        <button type="button" className={key} onClick={() => add('0')}>
-          0
-        </button>
-        <button type="submit" className={`${key} bg-ink text-on-ink disabled:opacity-40`} disabled={pin.length < 4}>
-          OK
-        </button>
-      </div>
+      ))}
+      <button
+        type="button"
+        className="board-button"
+        aria-label={strings.digitBack}
+        onClick={() => setPin(pin.slice(0, -1))}
+      >
+        ⌫
+      </button>
+      <button type="button" className="board-button" onClick={() => add('0')}>
+        0
+      </button>
+      <button type="submit" className="board-button" disabled={pin.length < 4}>
+        OK
+      </button>
     </form>
   )
 }

@@ -23,9 +23,16 @@ type Props = { name: Name; photo: string | undefined }
 
 export const TilePicture = ({ name, photo }: Props) =>
   photo === undefined ? (
-    <svg viewBox="0 0 16 16" className="size-[1.5em]" fill="none" stroke="currentColor" strokeWidth={1.1} aria-hidden>
+    <svg
+      viewBox="0 0 16 16"
+      className="board-tile-picture"
+      fill="none"
+      stroke="currentColor"
+      strokeWidth={1.1}
+      aria-hidden
+    >
       <path d={paths[name]} strokeLinecap="round" strokeLinejoin="round" />
     </svg>
   ) : (
-    <img src={photo} alt="" className="size-[1.5em] rounded-md object-cover" />
+    <img src={photo} alt="" className="board-tile-picture" />
   )

@@ -1,4 +1,4 @@
-import '../styles/index.css'
+import './page.css'
 import type { BoardReply } from '@steward/contracts'
 import { StrictMode, useCallback, useEffect, useRef, useState } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -8,13 +8,12 @@ import { BoardFace } from './BoardFace.tsx'
 import { Pairing } from './Pairing.tsx'
 import { boardStringsFor } from './strings.ts'
 import { useTileActionSender } from './use-tile-action.ts'
+import { abortPendingRequests, withTimeout } from './with-timeout.ts'
 
 const everyMs = 5_000
 /** How often the content is shifted, because a static image burns in on some screens. */
 const shiftEveryMs = 60_000
 const staleAfterSec = 30
-/** The request timeout. A silently dropped connection would otherwise hang for a quarter of an hour. */
-const patienceMs = 10_000
 
 /** Inside another page: `/embed/<id>#<key>`. The part after `#` only leaves the browser as a header to Steward. */
 const embed = /^\/embed\/([0-9a-f]+)$/.exec(currentAppPath())?.[1]
@@ -31,44 +30,38 @@ function BoardPage({ begin }: { begin: Heard }) {
   useAwake()
   useNight(now)
   const step = Math.floor(now / shiftEveryMs) % 4
-  const shift = ['translate-0', 'translate-x-0.5', 'translate-0.5', 'translate-y-0.5'][step]
+  const shift = { left: step === 1 || step === 2 ? 1 : -1, top: step < 2 ? -1 : 1 }
   // A clock that was set back must not make old data look fresh.
   const isStale = isFromMemory || (heardAt !== null && Math.abs(now / 1000 - heardAt) > staleAfterSec)
   return (
-    <div className="h-dvh overflow-hidden">
-      <main className={`@container-[size] h-full p-[3vmin] ${shift}`}>
-        {isGone && embed !== undefined ? (
-          <p className="grid h-full place-content-center text-center text-lg">{own.embedGone}</p>
-        ) : isGone || reply?.state === 'locked' ? (
-          <Stopped isLocked={reply?.state === 'locked'} wasPaired={reply?.state === 'shown'} />
-        ) : reply?.state === 'waiting' ? (
-          <Pairing code={reply.code} strings={own} wasPaired={wasPaired} />
-        ) : (
-          reply && (
-            <BoardFace
-              board={reply.board}
-              staleSince={isStale ? heardAt : null}
-              {...(embed === undefined && { press, clock: now })}
-            />
-          )
-        )}
-      </main>
-    </div>
+    <main className="board-page" style={shift}>
+      {isGone && embed !== undefined ? (
+        <p className="board-message">{own.embedGone}</p>
+      ) : isGone || reply?.state === 'locked' ? (
+        <Stopped isLocked={reply?.state === 'locked'} wasPaired={reply?.state === 'shown'} />
+      ) : reply?.state === 'waiting' ? (
+        <Pairing code={reply.code} strings={own} wasPaired={wasPaired} />
+      ) : (
+        reply && (
+          <BoardFace
+            board={reply.board}
+            staleSince={isStale ? heardAt : null}
+            {...(embed === undefined && { press, clock: now })}
+          />
+        )
+      )}
+    </main>
   )
 }
 
 const Stopped = ({ isLocked, wasPaired }: { isLocked: boolean; wasPaired: boolean }) => (
-  <div className="grid h-full place-content-center justify-items-center gap-6 text-center">
-    <h1 className="text-3xl font-semibold">{isLocked ? own.locked : own.pairTitle}</h1>
-    {wasPaired && <p className="text-lg text-ink-2">{own.pairAgain}</p>}
+  <div className="board-message">
+    <h1 className="board-title">{isLocked ? own.locked : own.pairTitle}</h1>
+    {wasPaired && <p className="board-muted">{own.pairAgain}</p>}
     {isLocked ? (
-      <p className="text-lg">{own.lockedWhy}</p>
+      <p>{own.lockedWhy}</p>
     ) : (
-      <button
-        type="button"
-        className="min-h-touch rounded-md border border-line-control px-4 text-lg"
-        onClick={() => location.reload()}
-      >
+      <button type="button" className="board-button" onClick={() => location.reload()}>
         {own.reconnect}
       </button>
     )}
@@ -84,17 +77,16 @@ function useBoard(begin: Heard): Hearing {
   const build = useRef<string | null>(null)
   const hasFailed = useRef(false)
   const photos = useRef<{ version: number; all: Record<string, string> } | null>(null)
-  const poll = useCallback(async (end?: AbortSignal) => {
-    const signal = AbortSignal.any([AbortSignal.timeout(patienceMs), ...(end ? [end] : [])])
+  const poll = useCallback(async () => {
     try {
       const known = photos.current
       const query = known ? { photos: known.version } : {}
       const reply =
         embed !== undefined
-          ? await readEmbed(embed, query, signal)
+          ? await withTimeout((signal) => readEmbed(embed, query, signal))
           : build.current === null
             ? await opened()
-            : await api.readBoard({ query }, signal)
+            : await withTimeout((signal) => api.readBoard({ query }, signal))
       // The version in the service worker's cache may be older than the server.
       const isFromWorker = build.current === null && hasFailed.current
       if (isFromWorker || (build.current !== null && reply.build !== build.current)) return location.reload()
@@ -118,7 +110,7 @@ function useBoard(begin: Heard): Hearing {
     let end = new AbortController()
     let timer: ReturnType<typeof setTimeout> | undefined
     const follow = async ({ signal }: AbortController) => {
-      await poll(signal)
+      await poll()
       if (!signal.aborted) timer = setTimeout(() => void follow(end), everyMs)
     }
     const begin = () => {
@@ -127,6 +119,8 @@ function useBoard(begin: Heard): Hearing {
     }
     const rest = () => {
       end.abort()
+      // The reply to the first request has the device's new key, and must not be lost.
+      if (build.current !== null) abortPendingRequests()
       clearTimeout(timer)
     }
     begin()
@@ -150,7 +144,7 @@ async function readEmbed(id: string, query: { photos?: number }, signal?: AbortS
  */
 let opening: Promise<BoardReply> | null = null
 function opened(): Promise<BoardReply> {
-  opening ??= api.openBoard({}, AbortSignal.timeout(patienceMs)).catch((error: unknown) => {
+  opening ??= withTimeout((signal) => api.openBoard({}, signal)).catch((error: unknown) => {
     opening = null
     throw error
   })

@@ -16,7 +16,7 @@ const en = {
   unknownHead: 'Cannot tell whether everything works',
   since: (when: string) => `since ${when}`,
   asOf: (when: string) => `as of ${when}`,
-  backup: (when: string) => `Safety copy made ${when}`,
+  backup: (days: number) => `Safety copy made ${days < 1 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`}`,
   until: (when: string) => `until ${when}`,
   maintained: 'Somebody is working on the computers behind this board. Some things may stop for a while.',
   offline: 'No connection',
@@ -72,7 +72,7 @@ const zhCN: BoardStrings = {
   unknownHead: '无法确定是否一切正常',
   since: (when) => `自 ${when} 起`,
   asOf: (when) => `更新于 ${when}`,
-  backup: (when) => `数据备份：${when}`,
+  backup: (days) => `数据备份：${days < 1 ? '今天' : days === 1 ? '昨天' : `${days} 天前`}`,
   until: (when) => `至 ${when}`,
   maintained: '有人正在维护家里的服务器，部分服务可能会暂时中断。',
   offline: '没有连接',
@@ -107,7 +107,7 @@ const zhCN: BoardStrings = {
 export const boardStringsFor = (locale: Board['locale']): BoardStrings => (locale === 'zh-CN' ? zhCN : en)
 
 const dayMs = 86_400_000
-const daysAgo = (date: Date) =>
+export const daysAgo = (date: Date): number =>
   Math.round((new Date().setHours(0, 0, 0, 0) - new Date(date).setHours(0, 0, 0, 0)) / dayMs)
 
 /** Formats a time: only the clock for today, with the weekday for nearby days, and otherwise with the date. */
@@ -119,7 +119,3 @@ export function formatBoardTime(at: number, locale: Board['locale']): string {
   const isNear = Math.abs(days) < 7
   return date.toLocaleString(locale, isNear ? { weekday: 'long', ...format } : { day: 'numeric', month: 'long' })
 }
-
-/** "today", "yesterday", "5 days ago". */
-export const formatRelativeDay = (at: number, locale: Board['locale']): string =>
-  new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(-daysAgo(new Date(at * 1000)), 'day')

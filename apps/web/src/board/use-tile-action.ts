@@ -18,7 +18,7 @@ export function useTileActionSender(onStarted: () => void): TileActionSender {
       clearTimeout(timer)
       timer = setTimeout(forget, idleMs)
     }
-    const events = ['pointerdown', 'keydown'] as const
+    const events = ['touchstart', 'mousedown', 'keydown'] as const
     for (const event of events) addEventListener(event, touched)
     document.addEventListener('visibilitychange', forget)
     return () => {

@@ -1,5 +1,5 @@
 import { type ErrorComponentProps } from '@tanstack/react-router'
-import { ApiError, toApiError } from '../api/index.ts'
+import { ApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { ButtonLink, PveErrorNotice, PageHead } from '../ui/index.ts'
 
@@ -15,7 +15,7 @@ export function PageErrorBoundary({ error, reset }: ErrorComponentProps) {
       <PageHead title={away ? t('serverAway') : t('pageBroken')} />
       <PveErrorNotice
         title={away ? t('serverAway') : t('pageBroken')}
-        said={away ? null : toApiError(error).message}
+        said={away ? null : error instanceof ApiError ? `${error.call}: ${error.message}` : String(error)}
         onAgain={() => {
           reset()
           // A chunk of an older build is gone for good; only a fresh page finds the new ones.

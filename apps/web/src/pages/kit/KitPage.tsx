@@ -1,3 +1,4 @@
+import '../../styles/nested-themes.css'
 import { PageHead } from '../../ui/index.ts'
 import { ButtonExamples, FieldExamples, OverlayExamples } from './controls.tsx'
 import { MetricExamples, StateExamples, TableExamples } from './readings.tsx'
