@@ -57,5 +57,7 @@ test('last night is read, a backup is protected, a job is edited and a removed g
   await page.getByRole('link', { name: /^Removed guests/ }).click()
   await page.getByRole('link', { name: 'Restore wiki' }).click()
   await page.getByRole('button', { name: /^Restore wiki as guest 114/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^wiki was restored as guest 114/, {
+    timeout: 90_000,
+  })
 })

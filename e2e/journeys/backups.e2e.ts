@@ -13,7 +13,9 @@ test('a guest is restored in place from its backup, after its name was typed', a
   await expect(page.getByRole('button', { name: /^Restore nextcloud/ })).toBeInViewport()
   await page.getByRole('textbox').fill('nextcloud')
   await page.getByRole('button', { name: /^Restore nextcloud/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('nextcloud was restored from its backup', {
+    timeout: 90_000,
+  })
 })
 
 test('a deleted guest is restored from its backup, on another node and with its old VMID', async ({
@@ -26,7 +28,7 @@ test('a deleted guest is restored from its backup, on another node and with its 
   await openSignedIn(page, `/c/home-lab/runs/new?runbook=guest-delete&input=${input}`)
   await page.getByRole('textbox').fill('minecraft')
   await page.getByRole('button', { name: /minecraft/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('minecraft (110) was removed', { timeout: 60_000 })
 
   await navigate(page, '/c/home-lab/storage/alder/nas')
   await page.getByRole('link', { name: 'Content', exact: true }).click()
@@ -38,7 +40,9 @@ test('a deleted guest is restored from its backup, on another node and with its 
   await page.getByLabel('Restore on').selectOption('cedar')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: /^Restore minecraft as guest 110/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^minecraft was restored as guest 110/, {
+    timeout: 90_000,
+  })
   await navigate(page, '/c/home-lab/guests/110')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('minecraft')
 })

@@ -66,7 +66,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
   await page.getByRole('link', { name: 'Unlock' }).click()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
-  await expect(headline(page)).toHaveText('Unlock ct-backup: done')
+  await expect(headline(page)).toHaveText('ct-backup was unlocked')
 
   // Disconnecting the cluster names the nodes that keep SSH access, with the commands.
   await navigate(page, '/settings/clusters/stale-locks')
@@ -137,12 +137,12 @@ test('a QDevice is set up by SSH, votes, and is removed before another node join
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByLabel('Type “pvecm qdevice setup 192.168.1.9” to confirm').fill('pvecm qdevice setup 192.168.1.9')
   await page.getByRole('button', { name: 'Set up QDevice on 192.168.1.9' }).click()
-  await expect(headline(page)).toHaveText('Set up QDevice on 192.168.1.9: done')
+  await expect(headline(page)).toHaveText('The QDevice on 192.168.1.9 is set up')
 
   await navigate(page, '/c/stale-locks/quorum')
   await expect(page.getByText('QDevice connected and voting')).toBeVisible({ timeout: 60_000 })
   await page.getByRole('link', { name: 'Remove QDevice' }).click()
   await page.getByLabel('Type “pvecm qdevice remove” to confirm').fill('pvecm qdevice remove')
   await page.getByRole('button', { name: 'Remove QDevice' }).click()
-  await expect(headline(page)).toHaveText('Remove QDevice: done')
+  await expect(headline(page)).toHaveText('The QDevice was removed')
 })

@@ -21,7 +21,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await expect(page.getByText('pvecm create home --link0 192.168.1.11')).toBeVisible()
   await expect(page.getByText('Only one corosync link', { exact: false })).toBeVisible()
   await page.getByRole('button', { name: 'Create cluster home' }).click()
-  await expect(headline(page)).toHaveText('Create cluster home: done')
+  await expect(headline(page)).toHaveText('Cluster home was created')
 
   await simulator.event('guest-set', { vmid: 101, node: 'second', disksOn: 'second' })
   await page.getByRole('link', { name: 'Join a node' }).click()
@@ -49,7 +49,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByLabel('Type second to confirm').fill('second')
   await page.getByRole('button', { name: 'Join second to cluster home' }).click()
-  await expect(headline(page)).toHaveText('Join second to cluster home: done', { timeout: 120_000 })
+  await expect(headline(page)).toHaveText('second has joined cluster home', { timeout: 120_000 })
 
   await navigate(page, '/c/joinable/guests/101')
   await expect(headline(page)).toContainText('pihole')

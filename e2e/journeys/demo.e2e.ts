@@ -16,7 +16,7 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('link', { name: 'Free up space' }).first().click()
   await page.getByRole('link', { name: /^Delete .*old-laptop.raw/ }).click()
   await page.getByRole('button', { name: /^Delete old-laptop.raw/ }).click()
-  await expect(headline).toHaveText(/: done$/)
+  await expect(headline).toHaveText('old-laptop.raw was deleted from nas')
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 
@@ -31,7 +31,7 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('link', { name: 'What to do' }).first().click()
   await page.getByRole('link', { name: /Wake/ }).click()
   await page.getByRole('button', { name: /^(Wake|Start cedar)/ }).click()
-  await expect(headline).toHaveText(/: done$/, soon)
+  await expect(headline).toHaveText('Wake-on-LAN was sent to cedar', soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 })

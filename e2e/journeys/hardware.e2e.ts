@@ -15,7 +15,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await page.getByRole('textbox', { name: 'Name' }).fill('office')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Create VM office' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create VM office: done', { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('office is running', { timeout: 60_000 })
   await inMainMenu(page, 'Guests').click()
   await inGuestList(page, 'office').click()
 

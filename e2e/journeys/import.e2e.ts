@@ -45,7 +45,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('my_server.qcow2, 1 disk, 8 GiB')).toBeVisible()
   await page.getByRole('button', { name: 'Import disk as my-server' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Import disk as my-server: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported as my-server', {
     timeout: 60_000,
   })
 
@@ -57,13 +57,13 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Import disk to home-assistant' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Import disk to home-assistant: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported to home-assistant', {
     timeout: 60_000,
   })
   // One run deletes the uploaded image that is left over.
   await page.getByRole('link', { name: 'Delete my_server.qcow2' }).click()
   await page.getByRole('button', { name: 'Delete my_server.qcow2 from local' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Delete my_server.qcow2 from local: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('my_server.qcow2 was deleted from local', {
     timeout: 60_000,
   })
 })
@@ -77,7 +77,7 @@ test('an ISO image is downloaded from a URL on the storage’s page', async ({ p
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('Redirected by downloads.example.org')).toBeVisible()
   await page.getByRole('button', { name: 'Download rescue.iso to nas' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Download rescue.iso to nas: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('rescue.iso was downloaded to nas', {
     timeout: 60_000,
   })
 })

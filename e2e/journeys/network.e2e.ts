@@ -21,13 +21,15 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('birch is reached through vmbr0')).toBeVisible()
   await page.getByRole('button', { name: 'Edit vmbr0 on birch' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Edit vmbr0 on birch: done', { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('vmbr0 on birch is saved as a pending change', {
+    timeout: 60_000,
+  })
 
   await page.getByRole('link', { name: 'Apply network changes on birch' }).click()
   await expect(page.getByText(/pvesh set \/nodes\/birch\/network\/vmbr0 .*--bridge_ports enp2s0$/)).toBeVisible()
   await page.getByRole('textbox').fill('birch')
   await page.getByRole('button', { name: 'Apply network changes on birch' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Apply network changes on birch: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The network changes on birch are applied', {
     timeout: 60_000,
   })
   await page.getByRole('main').getByRole('link', { name: 'birch', exact: true }).first().click()
@@ -61,6 +63,6 @@ test.describe('with SSH access', () => {
     await page.setViewportSize({ width: 390, height: 844 })
     expect(await fitsViewportWidth(page)).toBe(true)
     await page.getByRole('button', { name: 'Keep', exact: true }).press('Enter')
-    await expect(title).toHaveText('Apply network changes on birch: done', { timeout: 60_000 })
+    await expect(title).toHaveText('The network changes on birch are applied', { timeout: 60_000 })
   })
 })

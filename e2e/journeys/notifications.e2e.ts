@@ -54,7 +54,9 @@ test('PVE sends its own notifications to Steward after one run', async ({ page, 
   await expect(page.getByLabel('URL of Steward')).toHaveValue(/\/api\/clusters\/home-lab\/pve-notifications$/)
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Send PVE notifications to Steward' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('PVE now sends its notifications to Steward', {
+    timeout: 60_000,
+  })
   await navigate(page, '/settings/notifications')
   const row = page.getByRole('table', { name: 'Notifications from PVE' }).getByRole('row').last()
   await expect(row).toContainText('Test notification')

@@ -35,7 +35,7 @@ test.describe('a node is dead, on a phone', () => {
     const moved = `mv /etc/pve/nodes/blue/qemu-server/301.conf /etc/pve/nodes/${target}/qemu-server/301.conf`
     await expect(manualStep(page)).toContainText(moved)
     await simulator.event('guest-set', { vmid: 301, node: target })
-    await expect(headline(page)).toHaveText(`Start mail on ${target}: done`, { timeout: 90_000 })
+    await expect(headline(page)).toHaveText(`mail was started on ${target}`, { timeout: 90_000 })
     await navigate(page, '/c/three-nodes-one-dead/nodes/blue')
     await expect(page.getByRole('region', { name: 'Changed since it failed' })).toContainText(`Start mail on ${target}`)
   })
@@ -61,7 +61,7 @@ test.describe('one of two nodes is off', () => {
       await expect(headline(page)).toHaveText('Run one command on north to continue')
       await expect(manualStep(page)).toContainText('pvecm expected 1')
       await simulator.event('quorum-expected', { node: 'north', votes: 1 })
-      await expect(headline(page)).toHaveText('Lower expected votes to 1: done', { timeout: 60_000 })
+      await expect(headline(page)).toHaveText('Quorum is back, with 1 expected vote', { timeout: 60_000 })
       await expect(page.getByText('Do not restart corosync on north').first()).toBeVisible()
     },
   )
@@ -78,7 +78,7 @@ test.describe('a node is permanently dead', () => {
     await expect(page.getByText('The configurations of 3 guests remain: mail, camera, photos')).toBeVisible()
     await page.getByLabel('Type blue to confirm').fill('blue')
     await page.getByRole('button', { name: 'Remove blue from the cluster' }).click()
-    await expect(headline(page)).toHaveText('Remove blue from the cluster: done', { timeout: 90_000 })
+    await expect(headline(page)).toHaveText('blue was removed from the cluster', { timeout: 90_000 })
   })
 })
 
@@ -98,7 +98,7 @@ test.describe('a removed node has left guests', () => {
     await expect(headline(page)).toHaveText(/^Run one command on \w+ to continue$/)
     const target = /on (\w+) to/.exec((await headline(page).textContent()) ?? '')?.[1]
     await simulator.event('guest-set', { vmid: 301, node: target })
-    await expect(headline(page)).toHaveText('Remove old-mail (301): done', { timeout: 60_000 })
+    await expect(headline(page)).toHaveText('old-mail (301) was removed', { timeout: 60_000 })
     await page.goBack()
     await page.goBack()
     await page.getByRole('link', { name: 'Remove directory' }).click()
@@ -108,7 +108,7 @@ test.describe('a removed node has left guests', () => {
     await expect(manualStep(page)).toContainText('rm -r /etc/pve/nodes/walnut')
     await expect(page.getByText('continues automatically')).toBeVisible()
     await simulator.event('node-folder-remove', { node: 'walnut' })
-    await expect(headline(page)).toHaveText('Remove the directory of walnut: done', { timeout: 60_000 })
+    await expect(headline(page)).toHaveText('The directory of walnut was removed', { timeout: 60_000 })
   })
 })
 
@@ -125,7 +125,7 @@ test.describe('a node needs maintenance', () => {
     await page.getByRole('button', { name: 'Migrate all guests off alder' }).click()
     await expect(page.getByText('2 of 3 finished')).toBeVisible({ timeout: 60_000 })
     await simulator.event('node-maintenance', { node: 'alder', on: true })
-    await expect(headline(page)).toHaveText('Migrate all guests off alder: done', { timeout: 90_000 })
+    await expect(headline(page)).toHaveText('The guests were migrated off alder', { timeout: 90_000 })
     await page.getByRole('link', { name: 'Migrate guests back to alder' }).click()
     const start = page.getByRole('button', { name: 'Migrate guests back to alder' })
     await expect(async () => {
@@ -134,7 +134,7 @@ test.describe('a node needs maintenance', () => {
       await expect(page.getByText('waiting for a command')).toBeVisible({ timeout: 20_000 })
     }).toPass({ timeout: 90_000 })
     await simulator.event('node-maintenance', { node: 'alder', on: false })
-    await expect(headline(page)).toHaveText('Migrate guests back to alder: done', { timeout: 90_000 })
+    await expect(headline(page)).toHaveText('The guests are back on alder', { timeout: 90_000 })
   })
 })
 
@@ -160,7 +160,7 @@ test.describe('corosync.conf', () => {
     await expect(page.getByText('continues automatically')).toBeVisible()
     const text = 'nodelist {\n  node {\n name: alder\n quorum_votes: 2\n }\n}\ntotem {\n config_version: 4\n}\n'
     await simulator.event('corosync-write', { text })
-    await expect(headline(page)).toHaveText('Change corosync links and votes: done', { timeout: 60_000 })
+    await expect(headline(page)).toHaveText('The corosync links and votes were changed', { timeout: 60_000 })
   })
 })
 
@@ -182,7 +182,7 @@ test.describe('corosync does not start', () => {
     await expect(page.getByText('continues automatically')).toBeVisible()
     await simulator.event('corosync-file-set', { node: 'hazel' })
     await simulator.event('corosync-start', { node: 'hazel' })
-    await expect(headline(page)).toHaveText('Repair corosync.conf on hazel: done', { timeout: 60_000 })
+    await expect(headline(page)).toHaveText('corosync.conf on hazel is repaired', { timeout: 60_000 })
   })
 })
 

@@ -37,7 +37,7 @@ test.describe('a hung shutdown, on a phone', () => {
       await page.getByRole('button', { name: 'Start web' }).tap()
       await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
       await progress(page).getByRole('link', { name: 'Details' }).last().tap()
-      await expect(headline(page)).toHaveText('Start web: done')
+      await expect(headline(page)).toHaveText('web was started')
       await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
     },
   )
@@ -81,7 +81,7 @@ test.describe('locks', () => {
       const root = simulator.accounts.find(({ username }) => username === 'root@pam')
       await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
       await start.click()
-      await expect(headline(page)).toHaveText('Unlock backup-killed: done')
+      await expect(headline(page)).toHaveText('backup-killed was unlocked')
       await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
     },
   )
@@ -150,7 +150,9 @@ test.describe('several guests', () => {
       await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: act, exact: true }).click()
       await expect(page.getByText('2 of 2 can be changed, 4 at a time per node')).toBeVisible()
       await page.getByRole('button', { name: title }).dblclick()
-      await expect(headline(page)).toHaveText(`${title}: done`, { timeout: 60_000 })
+      await expect(headline(page)).toHaveText(`2 guests were ${act === 'Start' ? 'started' : 'shut down'}`, {
+        timeout: 60_000,
+      })
       await expect(page.getByText('2 of 2 finished')).toBeVisible()
     }
     await navigate(page, '/c/home-lab/runs')
@@ -162,11 +164,11 @@ test.describe('several guests', () => {
     await page.getByLabel('Name').fill('before-update')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await page.getByRole('button', { name: /^Take snapshot/ }).click()
-    await expect(headline(page)).toHaveText(/: done$/, { timeout: 60_000 })
+    await expect(headline(page)).toHaveText(/^Snapshot before-update of .* was taken$/, { timeout: 60_000 })
     await page.goBack()
     await expect(headline(page)).toHaveText(/^Already done: R-\d+$/)
     await page.getByRole('link', { name: /^Open R-/ }).click()
-    await expect(headline(page)).toHaveText(/: done$/)
+    await expect(headline(page)).toHaveText(/^Snapshot before-update of .* was taken$/)
     await page.goBack()
     await page.getByRole('button', { name: 'New plan' }).click()
     await expect(page.getByLabel('Name')).not.toHaveValue('before-update')
@@ -186,7 +188,7 @@ test.describe('several guests', () => {
       await page.getByRole('menuitem', { name: verb }).click()
       await page.getByRole('menuitem', { name: act }).first().click()
       await page.getByRole('button', { name: /2 guests/ }).click()
-      await expect(headline(page)).toHaveText(/2 guests.*: done$/, { timeout: 90_000 })
+      await expect(headline(page)).toHaveText(/^2 guests (are backed up|were migrated)$/, { timeout: 90_000 })
     }
 
     await navigate(page, '/c/home-lab/guests')
@@ -198,7 +200,7 @@ test.describe('several guests', () => {
     await expect(page.getByRole('menuitem', { name: 'Migrate' })).toBeVisible()
     await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
     await page.getByRole('button', { name: 'Take snapshots of 2 guests' }).click()
-    await expect(headline(page)).toHaveText('Take snapshots of 2 guests: done', { timeout: 60_000 })
+    await expect(headline(page)).toHaveText('2 guests have a new snapshot', { timeout: 60_000 })
   })
 })
 
@@ -277,7 +279,7 @@ test('a change is scheduled for the night, and can be started early', async ({ p
   await inMainMenu(page, 'Overview').click()
   await page.getByRole('link', { name: /02:00 Reboot 2 guests/ }).click()
   await page.getByRole('button', { name: 'Start now' }).click()
-  await expect(headline).toHaveText(/of 2 done|: done/)
+  await expect(headline).toHaveText(/of 2 done|were rebooted/)
 })
 
 test('an undo over a newer change shows what it would overwrite, and is decided by keyboard', async ({

@@ -13,7 +13,7 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText(/^Snapshots of \d+ guests at the same time/)).toBeVisible()
   await page.getByRole('button', { name: 'Save point: before the new router' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Save point: before the new router: done')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Save point “before the new router” was created')
 
   await simulator.event('guest-set', { vmid: 102, config: { memory: '4096' } })
   await navigate(page, '/c/home-lab/runs')
@@ -31,12 +31,12 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await expect(page.getByText('Changed since then, and will be reverted: memory')).toBeVisible()
   await page.getByLabel('Type “before the new router” to confirm').fill('before the new router')
   await page.getByRole('button', { name: 'Bring back “before the new router”' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Bring back “before the new router”: done')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('“before the new router” was brought back')
 
   await navigate(page, '/c/home-lab/runs')
   await list.getByRole('link', { name: 'Remove: before the new router' }).click()
   await page.getByRole('button', { name: 'Remove save point “before the new router”' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Remove save point “before the new router”: done')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Save point “before the new router” was removed')
   await navigate(page, '/c/home-lab/runs')
   await expect(page.getByRole('heading', { name: 'Finished' })).toBeVisible()
   await expect(list).toHaveCount(0)
@@ -54,7 +54,7 @@ test('the plan of a larger change offers a save point, which then waits for its 
   await dialog.getByRole('button', { name: /^Save point: before “/ }).click()
   await expect(page.getByRole('status').filter({ hasText: 'done' })).toBeVisible({ timeout: 60_000 })
   await page.getByRole('button', { name: /2 guests/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/2 guests.*: done$/, { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^2 guests were /, { timeout: 60_000 })
 
   await navigate(page, '/c/home-lab/runs')
   await page.getByRole('link', { name: /^will be removed / }).click()

@@ -20,7 +20,7 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
   await expect(page.getByText('Sign in as debian with 1 SSH key')).toBeVisible()
   expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByRole('button', { name: 'Create template debian-13' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create template debian-13: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Template debian-13 is ready to clone', {
     timeout: 60_000,
   })
 
@@ -29,7 +29,7 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
   await page.getByLabel('Free IP address for the test').fill('192.168.1.77/24')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Test debian-13 with a clone' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Test debian-13 with a clone: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The test of debian-13 has finished', {
     timeout: 60_000,
   })
   await expect(page.getByText('192.168.1.77 answers: SSH-2.0-OpenSSH').first()).toBeVisible()
@@ -67,7 +67,7 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   await expect(page.getByLabel('User')).toHaveValue('home')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Create template debian-13-template-2' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create template debian-13-template-2: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Template debian-13-template-2 is ready to clone', {
     timeout: 60_000,
   })
   await navigate(page, '/c/home-lab/guests/templates')
@@ -84,7 +84,9 @@ test('a copy of a running guest becomes a template, and the guest keeps running'
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('nextcloud stays as it is, a full clone becomes the template')).toBeVisible()
   await page.getByRole('button', { name: 'Make a template from a copy of nextcloud' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 120_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A template was made from a copy of nextcloud', {
+    timeout: 120_000,
+  })
   await navigate(page, '/c/home-lab/guests/templates')
   await expect(page.getByRole('row', { name: /nextcloud-template/ })).toContainText('nextcloud')
   await navigate(page, '/c/home-lab/guests/105')

@@ -35,7 +35,7 @@ test('a manually changed network card is shown in the versions and with the prob
   await expect(problem).toContainText(/root@pam changed net0 at \d/)
   await problem.getByRole('link', { name: 'Put back: net0' }).click()
   await page.getByRole('button', { name: 'Put back settings of jellyfin' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put back settings of jellyfin: done', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The settings of jellyfin were put back', {
     timeout: 60_000,
   })
   await page.goto('/c/home-lab/versions/guest?id=103')
@@ -67,7 +67,7 @@ test('a manually disabled backup job is found in the cluster’s versions, and i
   expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('link', { name: 'Put back: enabled' }).click()
   await page.getByRole('button', { name: /^Put back backup job/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Put back backup job .*: done$/)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Backup job .* was put back$/)
 })
 
 test('only the selected settings of a container’s change are reverted, and its raw lines are shown', async ({

@@ -27,7 +27,9 @@ test('two guests are edited as one document, and submitting it again changes not
   await differences.click()
   await expect(page.getByText('64 GiB → 80 GiB')).toBeVisible()
   await page.getByRole('button', { name: 'Apply YAML to 2 guests' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Apply YAML to 2 guests: done', { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The YAML was applied to 2 guests', {
+    timeout: 60_000,
+  })
 
   await page.goto('/c/home-lab/runs/ask?runbook=guests-wanted&vmid=102,103')
   await document.fill(wanted)

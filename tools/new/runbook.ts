@@ -103,6 +103,11 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
   '${file}.undo': '恢复原来的备注',
 `,
   )
+  for (const [locale, outcome] of [
+    ['en', 'The notes of {{name}} were saved'],
+    ['zh-CN', '{{name}} 的备注已保存'],
+  ])
+    before(`${folder}/messages/${locale}/outcomes.ts`, endOfStringsPattern, `  'done.${file}.title': '${outcome}',\n`)
   before(
     'apps/bff/src/changes/runs/testing/harness-cases/guests.ts',
     /\]\n$/,

@@ -74,6 +74,7 @@ export const routes = {
   exportRun: { method: 'POST', path: '/api/clusters/:cluster/runs/export' },
   startRun: { method: 'POST', path: '/api/clusters/:cluster/runs' },
   readRun: { method: 'GET', path: '/api/clusters/:cluster/runs/:run' },
+  checkCreatedGuest: { method: 'GET', path: '/api/clusters/:cluster/runs/:run/guests/:vmid' },
   decideRun: { method: 'POST', path: '/api/clusters/:cluster/runs/:run/decide' },
   signInForRun: { method: 'POST', path: '/api/clusters/:cluster/runs/:run/root' },
   listSavePoints: { method: 'GET', path: '/api/clusters/:cluster/save-points' },

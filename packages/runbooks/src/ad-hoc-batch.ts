@@ -54,6 +54,9 @@ const actionTitles = {
   'guest-migrate': (count: number) => say('many.title-migrate', { count }),
   'guest-rescue': (count: number) => say('many.title-rescue', { count }),
   'guest-clear-lock': (count: number) => say('many.title-unlock', { count }),
+  'guest-clone': (count: number) => say('many.title-clone', { count }),
+  'guest-delete': (count: number) => say('many.title-delete', { count }),
+  'guest-config': (count: number) => say('many.title-config', { count }),
 } as const
 
 /** Names the action if all child runs have the same one. */

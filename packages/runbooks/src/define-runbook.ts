@@ -125,6 +125,8 @@ type FollowUps<Input, Readings> = {
   afterCancel?(steps: readonly { id: string; state: string; tries: number }[]): TranslatableMessage | null
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
+  /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */
+  remainder?(input: Input, left: readonly ChildRun[]): DeferredRunRequest
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
@@ -198,6 +200,10 @@ export function defineRunbook<Input, Readings extends Json>(book: Runbook<Input,
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return book as unknown as Runbook
 }
+
+export const vmidsOf = (runs: readonly ChildRun[]): number[] => [
+  ...new Set(runs.flatMap(({ input }) => ('vmid' in input && typeof input.vmid === 'number' ? input.vmid : []))),
+]
 
 export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })

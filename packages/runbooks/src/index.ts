@@ -46,6 +46,7 @@ export {
   defineRunbook,
   type Batch,
   type Permission,
+  type DeferredRunRequest,
   type NextRun,
   type ChildRun,
   type Runbook,
@@ -151,3 +152,4 @@ export { transition, type RunEvent } from './engine/transition.ts'
 export { readingsVersionOf, upgradeReadings } from './stored-readings.ts'
 export { upgradeRun, type StoredRecord } from './upgrade-run.ts'
 export { advisoryCheck } from './effects/check.ts'
+export { outcomeOf } from './outcome.ts'

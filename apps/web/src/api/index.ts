@@ -32,3 +32,4 @@ export {
   useSession,
 } from './use-session.ts'
 export { useSubmit } from './use-submit.ts'
+export { usePageRunbook } from './use-page-runbook.ts'

@@ -55,6 +55,9 @@ export function currentNavItem({
   const isForm = place === 'runs' && (detail === 'ask' || detail === 'new')
   if (hasOwnGuests) return !isForm && (place === 'activity' || place === 'runs') ? place : 'mine'
   if (isTemplate || (place === 'guests' && detail === 'templates')) return 'templates'
-  if (isForm) return byRunbook.find(([pattern]) => pattern.test(runbook))?.[1] ?? 'guests'
+  // Clones are made under Templates, and found under Guests.
+  if (place === 'runs' && !isForm && runbook === 'guest-clones') return 'guests'
+  if (isForm || (place === 'runs' && runbook !== ''))
+    return byRunbook.find(([pattern]) => pattern.test(runbook))?.[1] ?? 'guests'
   return bySegment.get(place) ?? null
 }

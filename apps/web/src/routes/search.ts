@@ -46,4 +46,4 @@ export const boardsSearch = picked('code')
 /** `from`: a template whose settings the form starts with; `given`: further first values, as JSON. */
 export const runFormSearch = pickedUpTo(2000)('runbook', 'vmid', 'from', 'draft', 'step', 'given')
 /** The length limit is high because a plan for many guests lists each of them. */
-export const planSearch = pickedUpTo(12_000)('runbook', 'input', 'action', 'guests', 'perNode', 'word')
+export const planSearch = pickedUpTo(12_000)('runbook', 'input', 'action', 'guests', 'perNode', 'word', 'continues')

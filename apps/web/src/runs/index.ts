@@ -33,6 +33,7 @@ export { alreadyQuotesPveMessage, runLabel, translateRunMessage, joinSentences }
 export { StartBar } from './plan/StartBar.tsx'
 export { StepCall } from './StepCall.tsx'
 export { StepItem } from './StepItem.tsx'
+export { StepList } from './StepList.tsx'
 export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './plan/use-plan.ts'
 export { useRunNeedsCurrentUser, useOfferedRunbooks, useRuns } from './use-runs.ts'

@@ -1,7 +1,8 @@
-import { uncheckedRequest, type RunRequest } from '@steward/contracts'
+import { uncheckedRequest, type RunRequest as RunbookRequest } from '@steward/contracts'
 import type { planSearch } from '../routes/index.ts'
 
-export type { RunRequest }
+/** `continues`: the run whose remainder this is. */
+export type RunRequest = RunbookRequest & { continues?: number }
 
 type PowerOfMany = 'start' | 'shutdown' | 'reboot' | 'stop'
 
@@ -29,7 +30,11 @@ const isPlain = (action: string): action is PlainOfMany => Object.hasOwn(plain, 
 type Search = ReturnType<typeof planSearch>
 
 /** The search parameters for the plan of one runbook with its input. */
-export const toPlanSearch = ({ runbook, input }: RunRequest): Search => ({ runbook, input: JSON.stringify(input) })
+export const toPlanSearch = ({ runbook, input, continues }: RunRequest): Search => ({
+  runbook,
+  input: JSON.stringify(input),
+  ...(continues !== undefined && { continues: String(continues) }),
+})
 
 /** The search parameters for a bulk action, kept short because hundreds of guests must fit into a URL. */
 export const bulkPlanSearch = (
@@ -44,7 +49,15 @@ export const bulkPlanSearch = (
 })
 
 /** Parses a plan's search parameters; null if they name nothing that can be planned. The server validates the rest. */
-export function toRunRequest({ runbook, input, action, guests, perNode, word = '' }: Search): RunRequest | null {
+export function toRunRequest({
+  runbook,
+  input,
+  action,
+  guests,
+  perNode,
+  word = '',
+  continues,
+}: Search): RunRequest | null {
   if (runbook === undefined) return null
   if (runbook === 'many' && action !== undefined && guests !== undefined) {
     const vmids = guests.split('.').map(Number)
@@ -59,7 +72,8 @@ export function toRunRequest({ runbook, input, action, guests, perNode, word = '
     return uncheckedRequest({ runbook, input: { runs, ...(atATime >= 1 ? { perNode: atATime } : {}) } })
   }
   try {
-    return uncheckedRequest({ runbook, input: JSON.parse(input ?? '') })
+    const request = uncheckedRequest({ runbook, input: JSON.parse(input ?? '') })
+    return Number(continues) > 0 ? { ...request, continues: Number(continues) } : request
   } catch {
     return null
   }

@@ -1,5 +1,5 @@
-import { useLocation, useSearch } from '@tanstack/react-router'
-import { useSeesOnlyOwnGuests } from '../api/index.ts'
+import { useLocation } from '@tanstack/react-router'
+import { usePageRunbook, useSeesOnlyOwnGuests } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { currentNavItem, paths, type NavItem, navItemGroupsOf } from '../routes/index.ts'
 
@@ -8,7 +8,7 @@ export function useRunNavItem(): NavItem {
   const cluster = useClusterId()
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const pathname = useLocation({ select: (location) => location.pathname })
-  const { runbook } = useSearch({ strict: false })
+  const runbook = usePageRunbook()
   const key = currentNavItem({ pathname, runbook, hasOwnGuests })
   const place = navItemGroupsOf(cluster, hasOwnGuests)
     .flat()

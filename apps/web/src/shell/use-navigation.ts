@@ -1,6 +1,6 @@
-import { useLocation, useParams, useSearch } from '@tanstack/react-router'
+import { useLocation, useParams } from '@tanstack/react-router'
 import { useQuery } from '@tanstack/react-query'
-import { apiQuery, useSeesOnlyOwnGuests } from '../api/index.ts'
+import { apiQuery, usePageRunbook, useSeesOnlyOwnGuests } from '../api/index.ts'
 import { currentNavItem, type NavItem, type NavItemKey, navItemGroupsOf } from '../routes/index.ts'
 
 type Navigation = { groups: readonly (readonly NavItem[])[]; current: NavItemKey | null }
@@ -8,7 +8,7 @@ type Navigation = { groups: readonly (readonly NavItem[])[]; current: NavItemKey
 export function useNavigation(cluster: string | null): Navigation {
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const pathname = useLocation({ select: (location) => location.pathname })
-  const { runbook } = useSearch({ strict: false })
+  const runbook = usePageRunbook()
   const { vmid } = useParams({ strict: false })
   // The guest's page loads the list.
   const { data: isTemplate = false } = useQuery({

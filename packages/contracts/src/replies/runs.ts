@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
+import { CreatedGuest } from './run-results.ts'
 
 export const TranslatableMessage = z
   .object({ key: z.string(), params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional() })
@@ -387,7 +388,36 @@ export const ChangedSince = z
   .describe('A value that has changed since the run set it, so that undoing the run would overwrite a later change.')
 export type ChangedSince = z.infer<typeof ChangedSince>
 
+export const RunResult = z
+  .object({
+    outcome: TranslatableMessage.nullable().describe('What the run has achieved; null unless all of it has succeeded.'),
+    created: z.array(CreatedGuest),
+    changed: z
+      .array(z.int())
+      .describe('After the end: the VMIDs of the guests that it was about, if they still exist.'),
+    total: z.int().describe('The number of child runs; 0 if this is not a parent run.'),
+    unfinished: z
+      .array(
+        z.object({
+          name: z.string(),
+          run: z.int().nullable(),
+          state: RunState.nullable(),
+          problem: TranslatableMessage.nullable(),
+        }),
+      )
+      .describe('After the end: the child runs that have not succeeded. `run` is null for one that was not started.'),
+    remainder: z
+      .object({ runbook: RunbookName, input: z.unknown() })
+      .nullable()
+      .describe('A run that does what is left. Start it with `continues` set to the ID of this run.'),
+    continues: z.int().nullable(),
+    continuedBy: z.int().nullable(),
+  })
+  .describe('What a run has achieved and what is left, including the runs that it continues.')
+export type RunResult = z.infer<typeof RunResult>
+
 export const RunReply = RunRow.extend({
+  result: RunResult,
   input: z.unknown(),
   checks: z.array(RunCheck),
   steps: z.array(RunStepView),

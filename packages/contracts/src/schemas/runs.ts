@@ -72,6 +72,7 @@ export const runs = {
         .describe('An idempotency key, such as a UUID. A second request with the same key returns the same run.'),
       confirm: z.string().max(200).optional().describe('The plan’s `confirm`, if it has one.'),
       override,
+      continues: z.int().positive().optional().describe('The ID of the run whose `result.remainder` this is.'),
       root: rootSignIn
         .optional()
         .describe('Credentials for steps that require root@pam: one sign-in for the whole run.'),
@@ -89,6 +90,12 @@ export const runs = {
     access: 'token',
     params: runParams,
     response: (r) => r.RunReply,
+  },
+  checkCreatedGuest: {
+    summary: 'Check the address, SSH server and agent of a guest that a run has created',
+    access: 'token',
+    params: runParams.extend({ vmid: z.string().regex(/^[1-9][0-9]{2,8}$/) }),
+    response: (r) => r.GuestAccess,
   },
   decideRun: {
     summary: 'Confirm, cancel, retry, undo or abort a run',

@@ -6,6 +6,10 @@ export const noQuorum = /no quorum|'\/etc\/pve\/[^']+' - Permission denied/i
 
 /** Error messages of PVE and QEMU that any task can produce, each with an explanation of how to fix it. */
 const known: readonly (readonly [RegExp, (found: RegExpExecArray) => TranslatableMessage])[] = [
+  [
+    /(?:cfs-lock 'storage-|\/pve-storage-)([^']+)' (?:error: got lock request timeout|- got timeout)/,
+    ([, storage = '']) => say('engine.storage-busy', { storage }),
+  ],
   [/can't lock file/, () => say('engine.lock-file')],
   [/KVM virtualisation configured, but not available|failed to initialize kvm/i, () => say('engine.no-kvm')],
   [/cannot set up guest memory|Cannot allocate memory/i, () => say('engine.no-memory')],

@@ -126,6 +126,10 @@ export type RunRecord = Readonly<RunStatus> & {
   litter?: readonly { node: string; volid: string }[]
   startedAt: number
   parent: number | null
+  /** The run whose remainder this one does. */
+  continues?: number
+  /** Why child runs were not started, by their position in the batch. */
+  refusals?: Readonly<Record<number, TranslatableMessage>>
   /** Nodes whose shell commands the plan said would be sent over SSH. */
   viaSsh: readonly string[]
   /** Keys of the checks that the user has overridden, if any. */

@@ -1,6 +1,6 @@
 import { updateTimeline, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, ok, vmidsOf } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -54,6 +54,7 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
       ...(isAlone(guest) && { alone: true }),
     })),
   }),
+  remainder: (input, left) => ({ runbook: 'guests-update', input: { ...input, vmids: vmidsOf(left) } }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
   permissions: [{ privilege: 'VM.PowerMgmt' }],
 })

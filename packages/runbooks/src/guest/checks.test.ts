@@ -44,6 +44,15 @@ testGuard('guest-delete', 'clear', halfMade, [
   ['a task holds the lock', { 'guest.stuck': verdict('held-by-task') }, 'lock.held'],
 ])
 
+const whileRunning = combine(removal, { input: { stop: true }, guest: { status: 'running' } })
+
+testChecks('guest-delete', whileRunning, [['it is protected', { config: { protection: '1' } }, 'delete.protected']])
+
+testGuard('guest-delete', 'stop', whileRunning, [
+  ['it has another name', { guest: { name: 'mail' } }, 'delete.changed'],
+  ['it has another disk', { config: { scsi1: 'fast:vm-101-disk-1' } }, 'delete.changed'],
+])
+
 testGuard('guest-delete', 'destroy', removal, [
   ['the guest starts', { guest: { status: 'running' } }, 'delete.changed'],
   ['it moves', { guest: { node: 'beech' } }, 'delete.changed'],

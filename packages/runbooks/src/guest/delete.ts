@@ -13,6 +13,7 @@ import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { unlockGuestStep, creationLocks, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
+import { powerStep } from './power/step.ts'
 import { guestExistsCheck, lockFileChecks, unlockedChecks } from './shared/checks.ts'
 import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from './shared/identity.ts'
 import { displayName, nameWithVmid, requireGuest, Vmid } from './shared/read-guest.ts'
@@ -22,6 +23,8 @@ const Input = z.object({
   vmid: Vmid,
   /** Only deletes the guest if it is incomplete, because a complete guest may have that VMID by now. */
   halfMade: z.literal(true).optional(),
+  /** Stops a running guest first. */
+  stop: z.literal(true).optional(),
 })
 type Readings = LockReadings &
   StrayDisks & {
@@ -61,12 +64,13 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
     ...(input.halfMade && readings.guest && !creationLocks.has(readings.guest.lock ?? '')
       ? [block('whole', say('delete.whole', { name: readings.guest.name }))]
       : []),
-    ...(readings.guest ? checksFor(readings, readings.guest) : []),
+    ...(readings.guest ? checksFor(readings, readings.guest, input.stop) : []),
   ],
-  steps: (_, readings) => {
+  steps: ({ stop }, readings) => {
     const guest = requireGuest(readings)
     return [
       ...(guest.lock ? [unlockGuestStep(readings, guest)] : []),
+      ...(stop && guest.status !== 'stopped' ? [stopStep(guest, readings.doomed)] : []),
       destroyStep(guest, readings.doomed),
       ...readings.strayDisks.map((volid, index) => ({
         ...removeFileStep({ node: guest.node, volid }),
@@ -79,10 +83,14 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   permissions: [{ privilege: 'VM.Allocate', on: guestAclPath }],
 })
 
-function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
+function checksFor(readings: Readings, guest: GuestNow, stop = false): RunCheck[] {
   const { protectedNow, tasks, neededBy, strayDisks, uncertainDisks } = readings
   return [
-    guest.status === 'stopped' ? ok('off', say('delete.off')) : block('off', say('delete.runs')),
+    guest.status === 'stopped'
+      ? ok('off', say('delete.off'))
+      : stop
+        ? warn('off', say('delete.stops'))
+        : block('off', say('delete.runs')),
     ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
     ...tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
     ...lockChecks(readings, guest),
@@ -178,10 +186,7 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
     targetState: guestTargetState(guest),
     async guard(pve) {
       const now = await pve.guest.find(vmid)
-      // The VMID may belong to another guest since the run began to wait: the confirmed name decides.
-      if (now && (now.status !== 'stopped' || now.node !== node || now.name !== guest.name))
-        return say('delete.changed')
-      if (now && doomed && !matchesFingerprint(doomed, (await pve.guest.config(now)).values))
+      if (now && (now.status !== 'stopped' || !(await isConfirmedGuest(now, { guest, doomed }, pve))))
         return say('delete.changed')
       return lostQuorumReason(pve, node)
     },
@@ -191,6 +196,26 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
     undo: { notPossible: say('delete.undo') },
   }
 }
+
+function stopStep(guest: GuestNow, doomed: GuestFingerprint | null): Step {
+  return {
+    ...powerStep('stop', guest),
+    async guard(pve) {
+      const now = await pve.guest.find(guest.vmid)
+      return now && (await isConfirmedGuest(now, { guest, doomed }, pve)) ? null : say('delete.changed')
+    },
+  }
+}
+
+/** The VMID may belong to another guest since the run began to wait. */
+const isConfirmedGuest = async (
+  now: GuestNow,
+  { guest, doomed }: { guest: GuestNow; doomed: GuestFingerprint | null },
+  pve: PveReader,
+): Promise<boolean> =>
+  now.node === guest.node &&
+  now.name === guest.name &&
+  (!doomed || matchesFingerprint(doomed, (await pve.guest.config(now)).values))
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration. */
 export const lostQuorumReason = async (pve: PveReader, node: string): Promise<TranslatableMessage | null> =>

@@ -17,6 +17,7 @@ import { network } from './en/network.ts'
 import { newGuest } from './en/new-guest.ts'
 import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
+import { outcomes } from './en/outcomes.ts'
 import { power } from './en/power.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
@@ -39,6 +40,7 @@ export const en = {
     ...clone,
     ...cluster,
     ...many,
+    ...outcomes,
     ...power,
     ...lock,
     ...removal,

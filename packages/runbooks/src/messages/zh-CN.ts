@@ -17,6 +17,7 @@ import { network } from './zh-CN/network.ts'
 import { newGuest } from './zh-CN/new-guest.ts'
 import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
+import { outcomes } from './zh-CN/outcomes.ts'
 import { power } from './zh-CN/power.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
@@ -38,6 +39,7 @@ export const zhCN = {
     ...clone,
     ...cluster,
     ...many,
+    ...outcomes,
     ...power,
     ...lock,
     ...removal,

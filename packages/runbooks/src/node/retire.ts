@@ -60,6 +60,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
       atOnce: 2,
     }
   },
+  remainder: (input) => ({ runbook: 'node-retire', input }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
   confirm: ({ node }) => node,
   permissions: [{ privilege: 'Sys.Modify' }],

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
-import { block, defineRunbook, ok, type ChildRun } from '../define-runbook.ts'
+import { block, defineRunbook, ok, type ChildRun, vmidsOf } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createSafetyContext, type SafetyContext } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
@@ -103,6 +103,7 @@ export const savePointRollback = defineRunbook<Input, Readings>({
   checks: checksOf,
   steps: () => [],
   batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => childRunsFor(name, one)) }),
+  remainder: (input, left) => ({ runbook: 'save-point-return', input: { ...input, vmids: vmidsOf(left) } }),
   impact: (_, { able, at }) => ({
     downtime: able.some(({ runs }) => runs) ? 'restart' : 'none',
     data: 'lost',

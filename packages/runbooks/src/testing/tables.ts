@@ -5,6 +5,7 @@ import type { Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { makePlan, type BuiltPlan } from '../engine/plan.ts'
 import { outputLookupFor } from '../engine/record.ts'
+import { outcomeOfTitle } from '../outcome.ts'
 import { findRunbook } from '../registry.ts'
 import type { RunMessageKey } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -26,6 +27,7 @@ export async function planIn(
   const { overrides = [], hasSiblings = false } = situation
   const plan = await makePlan(book, input, readerFor(situation), { overrides, hasSiblings })
   if (!plan.blocked) expectSafeCalls(id, book.steps(input, plan.readings, outputLookupFor({ steps: [] })))
+  if (!plan.blocked) assert(outcomeOfTitle(plan.title), `messages/*/outcomes.ts lack 'done.${plan.title.key}'`)
   return { book, input, plan }
 }
 

@@ -42,6 +42,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
       lanes: ['packages'],
     })),
   }),
+  remainder: (input) => ({ runbook: 'cluster-update', input }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: say('update.costs') }),
   permissions: [{ privilege: 'Sys.Modify' }],
   // Nodes that are up to date by then are left out.

@@ -38,6 +38,7 @@ export const nodesAndGuestsUpdate = defineRunbook<Input, { ofNodes: Json; ofGues
     const after = nodes.flatMap(({ id }) => id ?? [])
     return { ...guests, runs: [...nodes, ...guests.runs.map((run) => ({ ...run, after }))] }
   },
+  remainder: (input) => ({ runbook: 'nodes-and-guests-update', input }),
   impact: (input, { ofNodes }) => clusterUpdate.impact(input, ofNodes),
   permissions: [{ privilege: 'Sys.Modify' }, { privilege: 'VM.PowerMgmt' }],
 })

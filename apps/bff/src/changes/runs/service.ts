@@ -48,6 +48,7 @@ export type StartRequest = ClientRequest & {
   hash: string
   key: string
   confirm?: string | undefined
+  continues?: number | undefined
   /** A ticket of root@pam for this run and all its child runs. */
   root?: TicketAuth
   planned?: { from: number; until: number } | undefined
@@ -103,7 +104,7 @@ export function createRunService(deps: Deps): RunService {
     )
   }
 
-  type From = { key: string; parent: number | null; root?: TicketAuth | undefined }
+  type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined }
   async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
     const { plan } = recordFromPlan(made)
     const record = newRecord(actor, made, { ...from, at: unixSeconds(clock) })
@@ -234,9 +235,10 @@ export function createRunService(deps: Deps): RunService {
   return {
     find,
     plan: async (actor, wanted) => (await planNow(actor, wanted)).plan,
-    async start(actor, { hash, key, confirm, root, planned, ...wanted }) {
+    async start(actor, { hash, key, confirm, root, planned, continues, ...wanted }) {
       const known = await scheduler.runByKey(actor.cluster.record.id, actor.user, key)
       if (known !== null) return { id: known }
+      if (continues !== undefined) await find(actor, continues)
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)
       const made = await planNow(actor, wanted)
@@ -246,12 +248,12 @@ export function createRunService(deps: Deps): RunService {
         return { id: await scheduled.create(actor, made, { key, window: planned, follows: null, root }) }
       }
       await tokens.keep(actor)
-      return begin(actor, made, { key, parent: null, root })
+      return begin(actor, made, { key, parent: null, root, ...(continues !== undefined && { continues }) })
     },
     async startChild(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
       const made = await makePlan(actor, wanted, { ...shared, guest: null })
-      if (made.plan.blocked) throw new AppError(isHeldUp(made) ? 'run-busy' : 'run-blocked', whyBlocked(made.plan))
+      if (made.plan.blocked) throw blockedError(made)
       if (forecast !== undefined) refuseOtherForm(made, forecast)
       await onPlanned?.()
       // If the run was cancelled while this plan was made, this child run has not been cancelled yet.
@@ -277,7 +279,7 @@ export function createRunService(deps: Deps): RunService {
         .toSorted((a, b) => b.record.id - a.record.id)
       return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
     },
-    read: async (viewer, id) => toRunReply(await find(viewer, id), viewer, store),
+    read: async (viewer, id) => toRunReply(await find(viewer, id), { viewer, store, now: unixSeconds(clock) }),
     async decide(actor, id, what) {
       await find(actor, id)
       for (let schedule = scheduler.ofRun(id); schedule; schedule = scheduler.ofRun(id))
@@ -305,16 +307,15 @@ export function createRunService(deps: Deps): RunService {
 function newRecord(
   actor: Actor,
   made: PreparedPlan,
-  { key, parent, at }: { key: string; parent: number | null; at: number },
+  { at, ...origin }: Pick<RunRecord, 'key' | 'parent' | 'continues'> & { at: number },
 ): Omit<RunRecord, 'id'> {
   return {
     ...recordFromPlan(made).record,
     cluster: actor.cluster.record.id,
     ...initialStatus(made.runAs?.user ?? actor.user, made.runAs?.actor ?? toRunActor(actor)),
     address: actor.address,
-    key,
+    ...origin,
     startedAt: at,
-    parent,
   }
 }
 
@@ -327,10 +328,12 @@ function refuseOtherForm({ plan, input }: PreparedPlan, forecast: Json): void {
     throw new AppError('run-plan-changed', 'The calls no longer match the plan.')
 }
 
-function whyBlocked({ checks, missing: [missing] }: RunPlan): string {
-  const blocking = checks.find(({ level }) => level === 'block')
-  if (blocking) return inEnglish(blocking.says)
-  return missing ? `${missing.privilege} on ${missing.path} is missing` : 'A check blocks it.'
+function blockedError(made: PreparedPlan): AppError {
+  const code = isHeldUp(made) ? 'run-busy' : 'run-blocked'
+  const check = made.plan.checks.find(({ level }) => level === 'block')?.says
+  if (check) return new AppError(code, inEnglish(check), { says: { check } })
+  const [missing] = made.plan.missing
+  return new AppError(code, missing ? `${missing.privilege} on ${missing.path} is missing` : 'A check blocks it.')
 }
 
 const busy = (id: number) =>

@@ -8,7 +8,6 @@ import {
   isScheduled,
   hasRunEnded,
   outputLookupFor,
-  batchRunbookId,
   mayHaveChanged,
   newStepRecord,
   say,
@@ -23,10 +22,12 @@ import {
 } from '@steward/runbooks'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
-import { ownerOf, type Viewer } from './actor.ts'
-import { childIndexOf } from './batch/batch.ts'
+import { canSeeRun, ownerOf, type Viewer } from './actor.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
+import { canRepeat, readBatchProgress, type BatchProgress } from './result/batch-items.ts'
+import { remainderOf } from './result/remainder.ts'
+import { readRunResult } from './result/run-result.ts'
 import { hasSecrets } from './secrets.ts'
 
 /** A run as shown in a list. */
@@ -99,7 +100,11 @@ const problemOf = ({ since, problem, state, runbook, steps }: RunRecord): RunRep
 }
 
 /** A run as shown on its own page: the planned steps, each with its state. */
-export async function toRunReply(stored: StoredRun, viewer: Viewer, store: RunStore): Promise<RunReply> {
+export async function toRunReply(
+  stored: StoredRun,
+  context: { viewer: Viewer; store: RunStore; now: number },
+): Promise<RunReply> {
+  const { viewer, store } = context
   const { record, plan } = stored
   const book = findRunbook(record.runbook)
   const steps = (book?.steps(record.input, record.facts, outputLookupFor(record)) ?? []).map((step) => ({
@@ -110,15 +115,18 @@ export async function toRunReply(stored: StoredRun, viewer: Viewer, store: RunSt
   const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStepRecord(id)
   const children = book?.batch ? await store.childrenOf(record.id) : []
   const whereabouts = locateInterruptedGuests(record, children, viewer)
+  const batch = await readBatchProgress(stored, children, { store, canSee: (run) => canSeeRun(viewer, run) })
+  const result = await readRunResult(stored, batch, context)
   const offers = [
     ...(whereabouts?.next ?? []),
-    ...againOf(record, children),
-    ...(nextOf(record) ?? []),
+    ...againOf(record, batch),
+    ...(nextOf(batch && result.outcome ? { ...batch.origin.record, state: 'succeeded' } : record) ?? []),
     ...revertRunOf(record),
   ]
   return {
     ...(await toRunRow(stored, store)),
     ...(whereabouts && { guests: whereabouts.guests }),
+    result,
     input: record.input,
     checks: plan.checks,
     impact: plan.impact,
@@ -169,20 +177,11 @@ const toFound = (outputs: StepOutputs): RunStepView['found'] =>
     Object.entries(outputs).filter((entry): entry is [string, string | number] => entry[1] !== undefined),
   )
 
-/**
- * Offers the child runs that were refused or failed before any change as one new run. Child runs with secrets, which no
- * longer exist, and child runs that depend on others are left out.
- */
-function againOf(record: RunRecord, children: readonly StoredRun[]): NextRun[] {
-  const { runs: all = [], together } = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? {}
-  // Child runs that had to start together cannot be retried, because their moment has passed.
-  if (together) return []
-  const kept = new Set(children.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
-  const missing = record.state === 'partly' ? all.filter((_, at) => !kept.has(at)) : []
-  if (missing.length === 0 || missing.some(({ after, input }) => after || hasSecrets(input))) return []
-  const runs = missing.map(({ runbook, input }) => ({ runbook, input }))
-  // The child runs are retried one at a time, because they may have failed by blocking each other.
-  return [{ runbook: batchRunbookId, input: { runs, perNode: 1 }, title: say('many.again', { count: runs.length }) }]
+/** Scripts written before `result.remainder` look for it among the next runs. */
+function againOf({ state }: RunRecord, batch: BatchProgress | null): NextRun[] {
+  const request = batch && state === 'partly' ? remainderOf(batch) : null
+  if (!batch || !request || hasSecrets(request)) return []
+  return [{ ...request, title: say('many.again', { count: batch.items.filter(canRepeat).length }) }]
 }
 
 /** Possible next actions, depending on the result. */

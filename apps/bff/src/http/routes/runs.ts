@@ -8,6 +8,7 @@ import {
   offerTitle,
   runbooks,
   guestsWrittenBy,
+  type ExternalClient,
 } from '@steward/runbooks'
 import type { Actor } from '../../changes/runs/actor.ts'
 import { rootRunId } from '../../changes/runs/batch/root-run.ts'
@@ -18,6 +19,7 @@ import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
 import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
 import { refuseIgnoredLimit } from '../../changes/runs/plan/start-conditions.ts'
+import { checkGuestAccess } from '../../changes/runs/result/guest-access.ts'
 import type { RunService } from '../../changes/runs/service.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
@@ -35,6 +37,7 @@ type Names =
   | 'exportRun'
   | 'startRun'
   | 'readRun'
+  | 'checkCreatedGuest'
   | 'decideRun'
   | 'signInForRun'
   | 'listSavePoints'
@@ -47,6 +50,7 @@ type Deps = {
   roots: RootTickets
   store: Pick<RunStore, 'ofRunbooks'>
   audit: AuditLog
+  outside: ExternalClient
   wake: () => void
 }
 
@@ -61,6 +65,7 @@ export function runHandlers({
   roots,
   store,
   audit,
+  outside,
   wake,
 }: Deps): Pick<Handlers, Names> {
   const actorOf = async (request: FastifyRequest, id: string): Promise<Actor> =>
@@ -174,6 +179,11 @@ export function runHandlers({
     },
     readRun: async ({ params }, { request }) =>
       runs.read(await viewerOf(requestAuth, request, params.cluster), Number(params.run)),
+    checkCreatedGuest: async ({ params }, { request }) => {
+      const actor = await actorOf(request, params.cluster)
+      const run = await runs.read(actor, Number(params.run))
+      return checkGuestAccess(actor, run, Number(params.vmid), { outside, now: unixSeconds(clock) })
+    },
     decideRun: async ({ params, body }, { request }) => {
       const actor = await actorOf(request, params.cluster)
       await runs.decide(actor, Number(params.run), body.what)

@@ -1,5 +1,6 @@
 import { runActions } from './run-actions.ts'
 import { runForms } from './run-forms.ts'
+import { runResult } from './run-result.ts'
 
 /** Strings for plans, progress and decisions, loaded when a run is shown. The runbooks have their own (`runs:`). */
 export const run = {
@@ -175,7 +176,6 @@ export const run = {
   decide: 'How to continue',
   decideSmall: 'nothing changes until you decide',
 
-  plan: 'Plan',
   planSmall: 'API calls',
   planHand: 'commands to run by hand',
   planBoth: 'API calls, and commands to run by hand',
@@ -216,7 +216,7 @@ export const run = {
   percent: 'Progress',
   more_one: 'Show {{count}} more',
   more_other: 'Show {{count}} more',
-  checksThen: 'Checks',
+  checksThen: 'Checks before the start',
 
   yourTurn: 'Manual step',
   yourTurnSmall: 'continues automatically afterwards',
@@ -361,6 +361,7 @@ export const run = {
 
   ...runActions,
   ...runForms,
+  ...runResult,
 
   freeze: 'Pause all changes',
   freezeTitle: 'Pause all changes to {{name}}',

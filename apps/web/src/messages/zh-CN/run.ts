@@ -2,6 +2,7 @@ import { translationOf } from '@steward/messages'
 import type { run as english } from '../en/run.ts'
 import { runActions } from './run-actions.ts'
 import { runForms } from './run-forms.ts'
+import { runResult } from './run-result.ts'
 
 export const run = translationOf<typeof english>()({
   title: '操作记录',
@@ -162,7 +163,6 @@ export const run = translationOf<typeof english>()({
   decide: '选择如何继续',
   decideSmall: '决定之前不会做任何更改',
 
-  plan: '执行计划',
   planSmall: 'API 调用',
   planHand: '需手动执行的命令',
   planBoth: 'API 调用和需手动执行的命令',
@@ -202,7 +202,7 @@ export const run = translationOf<typeof english>()({
   taskAway: '节点离线，无法加载任务日志',
   percent: '进度',
   more_other: '再显示 {{count}} 个',
-  checksThen: '执行前检查',
+  checksThen: '开始前的检查',
 
   yourTurn: '手动步骤',
   yourTurnSmall: '之后自动继续',
@@ -339,6 +339,7 @@ export const run = translationOf<typeof english>()({
 
   ...runActions,
   ...runForms,
+  ...runResult,
 
   freeze: '暂停所有操作',
   freezeTitle: '暂停 {{name}} 的所有操作',

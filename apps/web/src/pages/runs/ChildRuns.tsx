@@ -4,7 +4,7 @@ import { api, invalidate, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { isRunFinished, runGroupOf } from '../../runs/index.ts'
-import { Button, MeterWithPercent, UntrustedText, Section } from '../../ui/index.ts'
+import { Button, MeterWithPercent, UntrustedText, FoldedSection } from '../../ui/index.ts'
 import { RunList } from './RunList.tsx'
 
 const shownAtMost = 40
@@ -22,15 +22,22 @@ export function ChildRuns({ run }: { run: RunReply }) {
   const t = useT()
   const [all, setAll] = useState(false)
   const { total, ended, failed } = run.children ?? { total: 0, ended: 0, failed: 0 }
+  const isDone = run.state === 'succeeded'
   const waiting = total - run.runs.length
   const sorted = run.runs.toSorted((a, b) => weightOf(a) - weightOf(b) || a.id - b.id)
   const shown = all ? sorted : sorted.slice(0, shownAtMost)
   return (
-    <Section label={t('run:children')} small={perNodeOf(run.input, t)} heavy>
+    <FoldedSection
+      label={t('run:children')}
+      small={isDone ? t('run:headMany', { done: total, total }) : perNodeOf(run.input, t)}
+      open={!isDone}
+    >
       <div className="grid content-start gap-4">
-        <div className="max-w-96 text-sm">
-          <MeterWithPercent fraction={total === 0 ? 0 : ended / total} label={t('run:percent')} />
-        </div>
+        {!isRunFinished(run) && (
+          <div className="max-w-96 text-sm">
+            <MeterWithPercent fraction={total === 0 ? 0 : ended / total} label={t('run:percent')} />
+          </div>
+        )}
         <p className="text-sm">
           {run.state === 'partly'
             ? t('run:headMany', { done: run.runs.filter(({ state }) => state === 'succeeded').length, total })
@@ -49,7 +56,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
           <Button onClick={() => setAll(true)}>{t('run:showAll', { count: sorted.length })}</Button>
         )}
       </div>
-    </Section>
+    </FoldedSection>
   )
 }
 
@@ -79,7 +86,7 @@ function DecideAll({ stuck }: { stuck: readonly RunRow[] }) {
   return (
     <div className="grid gap-2">
       <div className="flex flex-wrap items-center gap-2">
-        <Button variant="primary" icon="restart" busy={submit.busy} onClick={() => submit.run('retry')}>
+        <Button icon="restart" busy={submit.busy} onClick={() => submit.run('retry')}>
           {t(isHalfMade ? 'run:finishAll' : 'run:retryAll', { count })}
         </Button>
         <Button busy={submit.busy} onClick={() => submit.run('undo')}>

@@ -94,12 +94,7 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
   const safe = run.planned !== null || (hasChangedNothing(run.steps) && run.children === null)
   return (
-    <Section
-      heavy
-      {...(run.state === 'succeeded'
-        ? { label: t('run:undo') }
-        : { label: t('run:decide'), small: t('run:decideSmall') })}
-    >
+    <Section heavy label={t('run:decide')} small={t('run:decideSmall')}>
       <div className="grid content-start gap-4">
         {takeOver && user !== run.user && (
           <p className="text-sm text-ink-2">{t('run:onlyOwner', { user: run.user })}</p>

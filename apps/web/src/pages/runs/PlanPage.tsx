@@ -1,6 +1,5 @@
-import type { PlannedStep } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
@@ -8,12 +7,10 @@ import {
   includedGuestsOf,
   Checks,
   PlanImpact,
-  planKind,
   PlanNotes,
   type PlanView,
   translateRunMessage,
   StartBar,
-  StepItem,
   toRunRequest,
   usePlan,
   type RunRequest,
@@ -28,10 +25,11 @@ import {
   WithRunStrings,
   Section,
   SelectField,
-  Steps,
+  FoldedSection,
 } from '../../ui/index.ts'
 import { TryOnCopy } from '../../world-file/index.ts'
 import { ExportSection } from './ExportSection.tsx'
+import { PlannedSteps } from './PlannedSteps.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { SavePointOffer } from './SavePointOffer.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
@@ -48,10 +46,10 @@ export function PlanPage() {
 function Asked() {
   const t = useT()
   const cluster = useClusterId()
-  const { runbook, input, action, guests, perNode, word } = useSearch({ strict: false })
+  const { runbook, input, action, guests, perNode, word, continues } = useSearch({ strict: false })
   const runRequest = useMemo(
-    () => toRunRequest({ ...given({ runbook, input, action, guests, perNode, word }) }),
-    [runbook, input, action, guests, perNode, word],
+    () => toRunRequest({ ...given({ runbook, input, action, guests, perNode, word, continues }) }),
+    [runbook, input, action, guests, perNode, word, continues],
   )
   const { run: started, forget } = useRunOfHistoryEntry()
   if (started !== null) return <StartedAlready id={started} onAnew={forget} />
@@ -114,11 +112,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
       {t('run:planAgain')}
     </Button>
   )
-  const steps = plan.steps.length > 0 && (
-    <Section label={t('run:plan')} small={t(planKind(plan.steps))}>
-      <PlannedSteps steps={plan.steps} />
-    </Section>
-  )
+  const steps = plan.steps.length > 0 && <PlannedSteps steps={plan.steps} />
   // New values are read before the button that writes them. Longer plans would push it off the screen.
   const showsValues =
     plan.steps.length <= 2 && plan.impact.data === 'none' && plan.steps.some(({ change }) => change.length > 0)
@@ -151,9 +145,9 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
       </Section>
       {!showsValues && steps}
       {plan.steps.length > 0 && (
-        <Section label={t('run:exportTitle')}>
+        <FoldedSection label={t('run:exportTitle')} small={t('run:exportSmall')}>
           <ExportSection runRequest={runRequest} />
-        </Section>
+        </FoldedSection>
       )}
     </>
   )
@@ -239,26 +233,5 @@ function PerNode() {
           ))}
       </SelectField>
     </div>
-  )
-}
-
-const shownAtMost = 20
-
-/** The steps of a plan. With hundreds, only the first are shown initially. */
-function PlannedSteps({ steps }: { steps: readonly PlannedStep[] }) {
-  const t = useT()
-  const [all, setAll] = useState(false)
-  const shown = all ? steps : steps.slice(0, shownAtMost)
-  return (
-    <>
-      <Steps>
-        {shown.map((step, index) => (
-          <StepItem key={step.id} step={step} number={index + 1} />
-        ))}
-      </Steps>
-      {shown.length < steps.length && (
-        <Button onClick={() => setAll(true)}>{t('run:more', { count: steps.length - shown.length })}</Button>
-      )}
-    </>
   )
 }

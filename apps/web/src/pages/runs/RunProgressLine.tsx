@@ -11,7 +11,7 @@ import {
 import { cx, Icon } from '../../ui/index.ts'
 
 /** More steps than this are listed vertically. */
-export const stepsInRow = 9
+const stepsInRow = 9
 const gradient = '@max-xl:[--to:180deg] @xl:[--to:90deg]'
 /** The line from one step to the next: broken where the run is paused, half drawn at the current step. */
 const ways: Record<ProgressStepVariant, string> = {

@@ -10,7 +10,7 @@ import {
   StepItem,
   type StepDisplayState,
 } from '../../runs/index.ts'
-import { cx, type StatusIconName, UntrustedText, StatusLabel, Steps, type Tone } from '../../ui/index.ts'
+import { cx, type StatusIconName, UntrustedText, StatusLabel, type Tone } from '../../ui/index.ts'
 
 const drawn = {
   waiting: { mark: 'stop', tone: 'plain' },
@@ -30,16 +30,17 @@ const drawn = {
 } as const satisfies Record<StepDisplayState, { mark: StatusIconName; tone: Tone }>
 
 /** Each step with its state, and errors with both Steward's and PVE's message. */
-export function RunSteps({ run }: { run: RunReply }) {
+export function RunSteps({ run, showsCommands }: { run: RunReply; showsCommands: boolean }) {
   const variants = progressStepVariants(run)
   return (
-    <Steps>
+    <ol>
       {run.steps.map((step, index) => (
         <StepItem
           key={step.id}
           step={stillTrue(step, run)}
           number={index + 1}
-          variant={variants[index] ?? 'wait'}
+          showsCommands={showsCommands}
+          isCurrent={variants[index] === 'now'}
           aside={
             <StepState
               step={step}
@@ -49,10 +50,13 @@ export function RunSteps({ run }: { run: RunReply }) {
           }
         >
           <Found step={step} />
-          <Problem step={step} />
+          {/* The headline and the evidence already show why the run has stopped. */}
+          {(showsCommands || step.state !== 'failed' || step.problem?.key !== run.problem?.key) && (
+            <Problem step={step} />
+          )}
         </StepItem>
       ))}
-    </Steps>
+    </ol>
   )
 }
 

@@ -4,24 +4,24 @@ import { useClusterId } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { MeterWithPercent, UntrustedText, Section, UnknownValue } from '../../ui/index.ts'
+import { MeterWithPercent, UntrustedText, FoldedSection, UnknownValue } from '../../ui/index.ts'
 import { downloadSize, LogView, parseProgress, useTask, useTaskLog } from '../activity/index.ts'
 
 /** The live log of PVE's own task. */
-export function TaskSection({ upid }: { upid: string }) {
+export function TaskSection({ upid, open }: { upid: string; open: boolean }) {
   const parsedUpid = parseUpid(upid)
-  return parsedUpid && <Task upid={upid} parsedUpid={parsedUpid} />
+  return parsedUpid && <Task upid={upid} parsedUpid={parsedUpid} open={open} />
 }
 
-function Task({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
+function Task({ upid, parsedUpid, open }: { upid: string; parsedUpid: Upid; open: boolean }) {
   const t = useT()
   const cluster = useClusterId()
   const { task, isAway, running, endSeenAt } = useTask(upid, parsedUpid)
   return (
-    <Section
+    <FoldedSection
       label={t('run:task')}
       small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parsedUpid.node })}
-      heavy
+      open={open}
     >
       <div className="grid content-start gap-2">
         {isAway ? (
@@ -36,7 +36,7 @@ function Task({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
           <UntrustedText text={upid} max={200} mono />
         </Link>
       </div>
-    </Section>
+    </FoldedSection>
   )
 }
 

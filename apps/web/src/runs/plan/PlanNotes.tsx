@@ -10,6 +10,7 @@ import { needsTestToken, TestTokenSetUp } from '../tokens/TestTokenSetUp.tsx'
 /** Describes the downtime and data loss of a run. */
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
+  const sentences = [t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)]
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (
     <div className="grid content-start gap-1">
@@ -18,7 +19,7 @@ export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
         tone={impact.data === 'none' ? 'plain' : 'warn'}
         wrap
       >
-        {joinSentences([t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)])}
+        {joinSentences(impact.data === 'none' ? sentences : sentences.toReversed())}
       </StatusLabel>
       {impact.says && <p className="ps-4.75 text-sm text-ink-2">{translateRunMessage(t, impact.says)}</p>}
     </div>

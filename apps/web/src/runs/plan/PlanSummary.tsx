@@ -14,8 +14,8 @@ export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; show
   const commands = steps.flatMap(({ act }) =>
     act.kind === 'pve' && act.shell !== null ? [formatPlannedText(t, act.shell)] : [],
   )
-  // Many commands that depend on each other cannot be pasted, and would push the button off the screen.
-  const isScript = commands.length > 3 && steps.some(({ act }) => act.kind === 'pve' && Array.isArray(act.shell))
+  // Many commands would push the button off the screen.
+  const isScript = commands.length > 2
   const values = steps.flatMap(({ change }) => change)
   const withoutCommand = steps.filter(({ act }) => act.kind !== 'look' && (act.kind !== 'pve' || act.shell === null))
   return (

@@ -11,6 +11,8 @@ const weight = { block: 0, warning: 1, ok: 2 } as const
 export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<string>): CheckLine[] {
   const lines = new Map<string, CheckLine>()
   for (const { id, ...check } of checks) {
+    // That all of a wizard's child runs are possible goes without saying.
+    if (check.level === 'ok' && check.says.key === 'many.can-wizard' && checks.length > 1) continue
     const of = /^(\d+)(?:\/|$)/.exec(id)?.[1]
     const leftOut = of !== undefined && able !== undefined && !able.has(of)
     const text = JSON.stringify([check.says, check.problem?.params])

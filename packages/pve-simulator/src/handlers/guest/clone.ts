@@ -163,6 +163,9 @@ async function cloneDisk(
   const from = call.world.storages.get(drive.storage ?? '')
   const storage = wish.storage ?? from
   if (!storage || !from) return String(drive.volid)
+  // `storage-ID/VMID` stands for a lock that is only held while that one clone needs it.
+  if ([`storage-${storage.id}`, `storage-${storage.id}/${made.vmid}`].some((lock) => call.world.heldLocks.has(lock)))
+    throw new Error(`cfs-lock 'storage-${storage.id}' error: got lock request timeout`)
   const cloudInit = isCloudInitVolume(drive.volid)
   if (!wish.full && !cloudInit) {
     worker.log(`create linked clone of drive ${drive.key} (${drive.volid})`)

@@ -137,6 +137,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       lanes: [`source/${wanted.vmid}`],
     })),
   }),
+  next: ({ vmid }) => [{ runbook: 'guest-clones', input: { vmid }, title: say('clone.more'), ask: true }],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [
     { privilege: 'VM.Clone' },

@@ -29,6 +29,7 @@ export const engine = {
   'engine.no-memory': 'The node does not have enough free memory',
   'engine.no-space': 'The storage has no space left',
   'engine.storage-offline': 'Storage {{storage}} is not online',
+  'engine.storage-busy': 'Storage {{storage}} was busy. Another task held its lock for too long.',
   'engine.no-storage': 'Storage {{storage}} does not exist',
   'engine.no-bridge': 'The node has no bridge {{bridge}}',
   'engine.no-quorum': 'The cluster has no quorum, so PVE changes nothing',

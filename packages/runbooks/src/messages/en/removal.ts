@@ -23,4 +23,5 @@ export const removal = {
   'delete.still-there': 'The guest still exists',
   'delete.undo': 'A removed guest can only be restored from a backup',
   'delete.costs': 'The guest and all its disks are destroyed, and removed from backup jobs, replication and HA',
+  'delete.stops': 'The guest is running, and is stopped first without a shutdown',
 } as const

@@ -25,6 +25,7 @@ export const engine = translationOf<typeof english>()({
   'engine.no-memory': '节点的可用内存不足',
   'engine.no-space': '存储空间已满',
   'engine.storage-offline': '存储 {{storage}} 不在线',
+  'engine.storage-busy': '存储 {{storage}} 当时正忙。另一个任务占用其锁的时间过长。',
   'engine.no-storage': '存储 {{storage}} 不存在',
   'engine.no-bridge': '节点上没有网桥 {{bridge}}',
   'engine.no-quorum': '集群没有仲裁，PVE 不接受更改',

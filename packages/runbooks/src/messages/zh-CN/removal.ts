@@ -22,4 +22,5 @@ export const removal = translationOf<typeof english>()({
   'delete.still-there': '客户机仍然存在',
   'delete.undo': '删除的客户机只能从备份还原',
   'delete.costs': '客户机及其所有磁盘会被销毁，并从备份作业、复制和 HA 中移除',
+  'delete.stops': '客户机正在运行，将先直接停止而不正常关机',
 })

@@ -1,8 +1,9 @@
-import type { PausedFor } from '@steward/contracts'
+import type { PausedFor, TranslatableMessage } from '@steward/contracts'
 import {
   resolveInputRefs,
   hasRunEnded,
   PveUnreachable,
+  say,
   TicketExpired,
   transition,
   wasSent,
@@ -109,17 +110,29 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
     if (!run || turn.busyChildren?.isWaiting(at)) continue
     const until = record.planned?.until ?? null
     if (until !== null && unixSeconds(deps.clock) > until) {
-      await refuse(turn, deps, { at, words: 'skipped: the latest scheduled start has passed' })
+      await refuse(turn, deps, {
+        at,
+        words: 'skipped: the latest scheduled start has passed',
+        says: say('many.skipped-late'),
+      })
       continue
     }
     if (hasTooManyFailed(batch, children)) {
-      await refuse(turn, deps, { at, words: 'skipped: too many child runs before it have failed' })
+      await refuse(turn, deps, {
+        at,
+        words: 'skipped: too many child runs before it have failed',
+        says: say('many.skipped-failures'),
+      })
       continue
     }
     if (run.alone && (busyNow.length > 0 || at !== waiting[0])) return null
     const before = standingOf(run, { runs, children, failedToStart })
     if (before === 'lost')
-      await refuse(turn, deps, { at, words: 'skipped: a child run that it depends on did not succeed' })
+      await refuse(turn, deps, {
+        at,
+        words: 'skipped: a child run that it depends on did not succeed',
+        says: say('many.skipped-dependency'),
+      })
     const lanes = lanesOf(run)
     if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
     // A few child runs count like single clicks of a user; only a large batch has to wait for the request budget.
@@ -169,7 +182,9 @@ async function startOne(
     // The child run was cancelled while its plan was made, so it is left out and did not fail.
     if (record.cancelling) return 'cancelled'
     if (error instanceof AppError && error.code === 'run-busy' && turn.busyChildren?.postpone(at)) return 'postponed'
-    await refuse(turn, deps, { at, words: error instanceof AppError ? error.message : String(error) })
+    const words = error instanceof AppError ? error.message : String(error)
+    const check = error instanceof AppError ? error.says?.['check'] : undefined
+    await refuse(turn, deps, { at, words, says: check ?? say('many.skipped-error', { words }) })
     return 'refused'
   }
 }
@@ -177,9 +192,10 @@ async function startOne(
 async function refuse(
   { record, batch, failedToStart }: Turn,
   deps: BatchDeps,
-  { at, words }: { at: number; words: string },
+  { at, words, says }: { at: number; words: string; says: TranslatableMessage },
 ): Promise<void> {
   failedToStart.add(at)
+  record.refusals = { ...record.refusals, [at]: says }
   const line = { step: nameOf(batch.runs, at), kind: 'answer' as const, text: words }
   await deps.store.note(record.id, unixSeconds(deps.clock), record.user, line)
 }
@@ -188,7 +204,12 @@ async function refuse(
 async function startTogether(turn: Turn & { withinSec: number }, deps: BatchDeps): Promise<PausedFor | null> {
   const { record, batch, waiting, withinSec } = turn
   if (unixSeconds(deps.clock) > record.startedAt + withinSec) {
-    for (const at of waiting) await refuse(turn, deps, { at, words: 'skipped: the others started too long ago' })
+    for (const at of waiting)
+      await refuse(turn, deps, {
+        at,
+        words: 'skipped: the others started too long ago',
+        says: say('many.skipped-moment'),
+      })
     return null
   }
   const next = waiting.slice(0, smallBatchSize).flatMap((at) => (batch.runs[at] ? [{ at, run: batch.runs[at] }] : []))

@@ -258,7 +258,9 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   /** Writes a run to the audit log and removes its secrets. */
   async function auditEnd(run: RunRecord, plan: StoredPlan) {
     await wire.end(run, plan)
-    await deps.secrets.sweep(run.input)
+    // The remainder of a batch needs them. They expire like those of a plan that was never started.
+    const batch = run.parent === null ? run : (await store.find(run.cluster, run.parent))?.record
+    if (batch?.state !== 'partly') await deps.secrets.sweep(run.input)
   }
 
   return {

@@ -60,6 +60,8 @@ export type RunStore = {
    */
   list(cluster: string): Promise<StoredRun[]>
   childrenOf(parent: number): Promise<StoredRun[]>
+  /** The newest run that does the remainder of this one. */
+  continuationOf(run: Pick<RunRecord, 'cluster' | 'id'>): Promise<StoredRun | null>
   log(run: number): Promise<RunLogEntry[]>
   /** The titles of stored runs, in all clusters. */
   titles(runs: readonly number[]): Promise<Map<number, TranslatableMessage>>
@@ -254,6 +256,16 @@ export function runStore(database: Database): RunStore {
     },
     async childrenOf(parent) {
       return (await select().where('parent', '=', parent).orderBy('id').execute()).map(read)
+    },
+    async continuationOf({ cluster, id }) {
+      const row = await select()
+        .where('cluster', '=', cluster)
+        .where('id', '>', id)
+        .where('parent', 'is', null)
+        .where(sql<number>`record ->> '$.continues'`, '=', id)
+        .orderBy('id', 'desc')
+        .executeTakeFirst()
+      return row ? read(row) : null
     },
     async log(run) {
       const rows = await database.selectFrom('run_log').selectAll().where('run', '=', run).orderBy('seq').execute()

@@ -1,0 +1,86 @@
+import type { CreatedGuest, RunResult } from '@steward/contracts'
+import { outcomeOf, type RunRecord } from '@steward/runbooks'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
+import { canSeeGuest, canSeeRun, ownerOf, type Viewer } from '../actor.ts'
+import { hasSecrets } from '../secrets.ts'
+import { subjectIdOf, type BatchItem, type BatchProgress } from './batch-items.ts'
+import { guestsCreatedBy, guestsOfItem, isInProgress } from './created-guests.ts'
+import { remainderOf } from './remainder.ts'
+
+type Context = { viewer: Viewer; store: Pick<RunStore, 'continuationOf'>; now: number }
+
+/** PVE's list shows a new guest within ten seconds, and Steward may poll it late. */
+const listedWithinSec = 60
+
+/** What a run has achieved and what is left. `batch` is null for a run without child runs. */
+export async function readRunResult(run: StoredRun, batch: BatchProgress | null, context: Context): Promise<RunResult> {
+  const { record } = run
+  const { viewer, store } = context
+  const items = batch?.items ?? []
+  const unfinished = isInProgress(record) ? [] : items.filter(({ attempt }) => attempt?.record.state !== 'succeeded')
+  const isComplete = record.state === 'succeeded' && unfinished.length === 0
+  const continuation = isComplete || isInProgress(record) ? null : await store.continuationOf(record)
+  const steps = batch ? items.flatMap(({ attempt }) => attempt?.record.steps ?? []) : record.steps
+  return {
+    outcome: isComplete ? outcomeOf((batch?.origin ?? run).plan.title, steps) : null,
+    created: batch
+      ? items.flatMap((item) => markRemoved(guestsOfItem(item, record), item.attempt?.record ?? record, context))
+      : markRemoved(guestsCreatedBy(record), record, context),
+    changed: isInProgress(record)
+      ? []
+      : guestsOf(batch ? items.flatMap(({ attempt }) => attempt ?? []) : [run], viewer),
+    total: items.length,
+    unfinished: unfinished.map((item) => toUnfinished(item, record, viewer)),
+    remainder: isInProgress(record) || continuation ? null : remainderFor(record, batch, viewer),
+    continues: record.continues ?? null,
+    continuedBy: continuation && canSeeRun(viewer, continuation) ? continuation.record.id : null,
+  }
+}
+
+/** The VMID of a removed guest may belong to another one by now. */
+function guestsOf(runs: readonly StoredRun[], viewer: Viewer): number[] {
+  const current = runs.filter(
+    ({ record, plan: { subject } }) =>
+      subject.kind === 'guest' &&
+      canSeeGuest(viewer, subject.id) &&
+      record.id > viewer.clusterView.originOf(subject.id).lastRun,
+  )
+  return [...new Set(current.map(({ plan }) => Number(plan.subject.id)))]
+}
+
+function remainderFor(record: RunRecord, batch: BatchProgress | null, { user }: Viewer): RunResult['remainder'] {
+  const { runbook, input, state, parent, planned } = record
+  // A schedule stores a time that it has missed as a failed run, which has no plan to repeat.
+  const isRepeatable = state === 'failed' && parent === null && planned?.schedule === undefined && !hasSecrets(input)
+  if (!batch) return isRepeatable ? { runbook, input } : null
+  const request = remainderOf(batch)
+  // Passwords are only kept after a partial failure, and only for their user.
+  return hasSecrets(request) && (state !== 'partly' || ownerOf(record) !== user) ? null : request
+}
+
+function toUnfinished(item: BatchItem, batch: RunRecord, viewer: Viewer): RunResult['unfinished'][number] {
+  const { request, attempt, refusal } = item
+  const id = attempt?.plan.subject.id ?? subjectIdOf(request)
+  const listed = canSeeGuest(viewer, id) ? viewer.clusterView.poller.clusterState().guests.get(id)?.name : null
+  return {
+    name: guestsOfItem(item, batch)[0]?.name ?? listed ?? id,
+    run: attempt?.record.id ?? null,
+    state: attempt?.record.state ?? null,
+    problem: attempt ? (attempt.record.left ?? attempt.record.problem) : refusal,
+  }
+}
+
+function markRemoved(guests: CreatedGuest[], { endedAt }: RunRecord, { viewer, now }: Context): CreatedGuest[] {
+  const { clusterView } = viewer
+  const { guests: listed, nodes } = clusterView.poller.clusterState()
+  // Before the first poll, no guest is listed.
+  if (endedAt === null || nodes.size === 0) return guests
+  return guests.map((guest) => {
+    const row = listed.get(String(guest.vmid))
+    const isGone = row
+      ? row.name !== null && row.name !== guest.name && clusterView.originOf(row.id).since > endedAt
+      : now - endedAt > listedWithinSec
+    return isGone && guest.state !== 'not-created' ? { ...guest, state: 'removed' } : guest
+  })
+}

@@ -1,0 +1,49 @@
+import type { PlannedStep } from '@steward/contracts'
+import { useState } from 'react'
+import { useT } from '../../messages/index.ts'
+import { planKind, StepItem, StepList } from '../../runs/index.ts'
+import { Button } from '../../ui/index.ts'
+
+const shownAtMost = 20
+const openUpTo = 3
+
+/** The steps of a plan. Those that depend on earlier results are listed apart, under their own numbers. */
+export function PlannedSteps({ steps }: { steps: readonly PlannedStep[] }) {
+  const t = useT()
+  const [all, setAll] = useState(false)
+  const shown = all ? steps : steps.slice(0, shownAtMost)
+  const optional = steps.filter(({ conditional }) => conditional).length
+  const summary = [
+    t('run:stepsPlanned', { count: steps.length - optional }),
+    ...(optional > 0 ? [t('run:stepsIfNeeded', { count: optional })] : []),
+    t(planKind(steps)),
+  ]
+  const list = (isConditional: boolean, showsCommands: boolean) => (
+    <ol>
+      {shown.map(
+        (step, index) =>
+          (step.conditional ?? false) === isConditional && (
+            <StepItem key={step.id} step={step} number={index + 1} showsCommands={showsCommands} />
+          ),
+      )}
+    </ol>
+  )
+  return (
+    <StepList small={summary.join(' · ')} open={steps.length <= openUpTo || steps.some(({ wayBack }) => wayBack)}>
+      {(showsCommands) => (
+        <>
+          {list(false, showsCommands)}
+          {shown.some(({ conditional }) => conditional) && (
+            <>
+              <p className="pt-4 pb-2 font-semibold">{t('run:ifNeeded')}</p>
+              {list(true, showsCommands)}
+            </>
+          )}
+          {shown.length < steps.length && (
+            <Button onClick={() => setAll(true)}>{t('run:more', { count: steps.length - shown.length })}</Button>
+          )}
+        </>
+      )}
+    </StepList>
+  )
+}

@@ -1,0 +1,67 @@
+import type { RunReply } from '@steward/contracts'
+import { useClusterId, useNodes, useStorages } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { runLabel, translateRunMessage, useRunNavItem } from '../../../runs/index.ts'
+import { ButtonLink, sanitizeInlineName } from '../../../ui/index.ts'
+import { FinishButton } from './FinishButton.tsx'
+import { linkToNextRun, type NextRun } from './next-runs.ts'
+import type { ResultGuest } from './result-guests.ts'
+
+type Props = { run: RunReply; guests: readonly ResultGuest[]; next: NextRun | undefined }
+
+/** Beside the headline of a finished run: the most likely next action, and the way back to its subject. */
+export function ResultActions({ run, guests, next }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { continuedBy, unfinished } = run.result
+  const installing = guests.find(({ row, access }) => row && access?.installer && access.state === 'running')
+  // Doing the same again, or reverting it, is possible but not expected.
+  const isOptional = next?.runbook === run.runbook || next?.title.key === 'clone.more' || run.runbook === 'save-point'
+  return (
+    <div className="flex flex-wrap gap-2 sm:max-w-72 sm:justify-end lg:max-w-120">
+      {continuedBy !== null && (
+        <ButtonLink variant="primary" {...paths.run(cluster, continuedBy)}>
+          {t('run:continuedBy', { id: runLabel(continuedBy) })}
+        </ButtonLink>
+      )}
+      {installing && (
+        <ButtonLink variant="primary" {...paths.console(cluster, String(installing.vmid))}>
+          {t('run:openInstaller')}
+        </ButtonLink>
+      )}
+      {next && (
+        <ButtonLink wrap variant={isOptional || installing ? 'plain' : 'primary'} {...linkToNextRun(cluster, next)}>
+          {translateRunMessage(t, next.title)}
+        </ButtonLink>
+      )}
+      <FinishButton run={run} isPrimary={unfinished.length > 0 && run.state !== 'cancelled'} />
+      <SubjectLink run={run} />
+    </div>
+  )
+}
+
+function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const place = useRunNavItem()
+  const nodes = useNodes().rows
+  const storages = useStorages().rows
+  const { node, storage = subject.id, volid }: { node?: string; storage?: string; volid?: string } = Object(input)
+  const open = (name: string) => t('run:openSubject', { name: sanitizeInlineName(name) })
+  const storageId = volid?.split(':')[0] ?? storage
+  const row = storages.find((other) => other.storage === storageId && (node === undefined || other.node === node))
+  if (place.key === 'storage' && row)
+    return (
+      <ButtonLink wrap {...paths.storage(cluster, row.node, storageId, node === undefined ? undefined : 'content')}>
+        {open(storageId)}
+      </ButtonLink>
+    )
+  if (place.key === 'nodes' && nodes.some(({ name }) => name === subject.id))
+    return (
+      <ButtonLink wrap {...paths.node(cluster, subject.id, runbook.startsWith('network-') ? 'network' : undefined)}>
+        {open(subject.id)}
+      </ButtonLink>
+    )
+  return <ButtonLink {...place.link}>{t('run:goTo', { place: t(`shell:${place.key}`) })}</ButtonLink>
+}

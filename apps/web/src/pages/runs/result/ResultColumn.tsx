@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react'
+import { Section, StatusIcon, type StatusIconName } from '../../../ui/index.ts'
+
+export type ResultLine = { text: string; small?: string | undefined; mark?: StatusIconName; action?: ReactNode }
+
+export const ResultColumns = ({ children }: { children: ReactNode }) => (
+  <div className="grid gap-x-10 md:grid-cols-3">{children}</div>
+)
+
+/** A short list of facts or suggestions. Without lines it takes no column. */
+export function ResultColumn({ label, lines }: { label: string; lines: readonly ResultLine[] }) {
+  if (lines.length === 0) return null
+  return (
+    <Section label={label} bare>
+      <ul className="text-sm leading-[1.4]">
+        {lines.map(({ text, small, mark, action }) => (
+          <li key={`${text} ${small}`} className="flex items-start gap-2 border-t border-line py-2 *:[svg]:mt-1">
+            {mark && <StatusIcon name={mark} />}
+            <span className="min-w-0 flex-1 wrap-anywhere">
+              {text}
+              {small !== undefined && <span className="block pt-0.5 text-xs text-ink-3">{small}</span>}
+            </span>
+            {action}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}

@@ -1,0 +1,108 @@
+import { Link } from '@tanstack/react-router'
+import { GuestRowActions } from '../../../actions/index.ts'
+import { GuestStateText, useClusterId } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { CopyButton, StatusLabel, UntrustedText } from '../../../ui/index.ts'
+import { sshLineOf, type ResultGuest } from './result-guests.ts'
+
+const headClass = 'py-2 pe-3 text-start text-xs font-normal text-ink-3'
+const cellClass = 'min-w-0 wrap-anywhere md:py-2 md:pe-3'
+
+/** The guests that a run has created or changed, each with its way in. */
+export function ResultGuestTable({ guests }: { guests: readonly ResultGuest[] }) {
+  const t = useT()
+  if (guests.length === 0) return null
+  const hasSignIn = guests.some(({ access }) => access && sshLineOf(access) !== null)
+  return (
+    <table aria-label={t('shell:guests')} className="mb-6 w-full text-sm max-md:block">
+      <thead className="border-b border-line-2 max-md:sr-only">
+        <tr>
+          <th className={headClass}>{t('run:columnGuest')}</th>
+          <th className={headClass}>{t('run:columnNode')}</th>
+          <th className={headClass}>{t('run:columnAddress')}</th>
+          <th className={`${headClass} w-2/5`}>{t(hasSignIn ? 'run:signIn' : 'run:columnState')}</th>
+          <th>
+            <span className="sr-only">{t('run:columnActions')}</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody className="max-md:block">
+        {guests.map((guest) => (
+          <Row key={guest.vmid} guest={guest} />
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Row({ guest }: { guest: ResultGuest }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { vmid, name, row, access } = guest
+  const label = <UntrustedText text={row?.name ?? name} max={63} />
+  const address = access ? access.address : guest.state === 'changed' ? row?.address?.text : null
+  return (
+    <tr className="border-b border-line last:border-b-0 max-md:grid max-md:grid-cols-[minmax(0,1fr)_auto] max-md:items-center max-md:gap-2 max-md:py-3 md:h-14">
+      <th scope="row" className={`${cellClass} text-start text-lg font-medium`}>
+        {row ? <Link {...paths.guest(cluster, row.id)}>{label}</Link> : label}{' '}
+        <span className="ms-1 text-xs font-normal whitespace-nowrap text-ink-3">{vmid}</span>
+      </th>
+      <td className={`${cellClass} max-md:hidden`}>
+        <UntrustedText text={access?.node ?? row?.node ?? '–'} max={63} />
+      </td>
+      <td className={`${cellClass} tabular-nums max-md:hidden`}>{address ?? '–'}</td>
+      <td className={`${cellClass} max-md:order-1 max-md:col-span-full`}>
+        <WayIn guest={guest} />
+      </td>
+      <td>
+        <span className="flex items-center justify-end gap-4 whitespace-nowrap">
+          {row?.webPage && row.state === 'running' && (
+            <a href={row.webPage} target="_blank" rel="noreferrer noopener" className="link-action tap">
+              {t('run:webPage')}
+            </a>
+          )}
+          {row && (access ?? row).state === 'running' && (
+            <Link {...paths.console(cluster, row.id)} className="link-action tap">
+              {t('actions:console')}
+            </Link>
+          )}
+          {row && <GuestRowActions guest={row} menuOnly />}
+        </span>
+      </td>
+    </tr>
+  )
+}
+
+const marks = { pending: 'busy', incomplete: 'warn', 'not-created': 'warn', removed: 'off' } as const
+
+function WayIn({ guest: { state, row, access } }: { guest: ResultGuest }) {
+  const t = useT()
+  if (state !== 'created' && state !== 'changed')
+    return (
+      <StatusLabel mark={marks[state]} tone={marks[state] === 'warn' ? 'warn' : 'plain'} wrap>
+        {t(`run:guest-${state}`)}
+      </StatusLabel>
+    )
+  const line = access ? sshLineOf(access) : null
+  if (access && line !== null)
+    return (
+      <>
+        <span className="flex items-center justify-between gap-3 rounded-md bg-sunk py-1.5 ps-3 pe-1.5 md:max-w-90">
+          <code className="font-mono text-xs">{line}</code>
+          <CopyButton text={line} short />
+        </span>
+        {!access.answersSsh && (
+          <span className="text-xs text-ink-3">{t(access.isBooting ? 'run:sshWaiting' : 'run:sshSilent')}</span>
+        )}
+      </>
+    )
+  if (access?.isBooting) return <StatusLabel mark="busy">{t('run:guest-booting')}</StatusLabel>
+  if (access?.state === 'template') return t('run:guest-template')
+  if (row && (!access || access.state === row.state || access.state === 'paused')) return <GuestStateText guest={row} />
+  return (
+    <StatusLabel mark={access === null ? 'unknown' : 'busy'}>
+      {t(access === null ? 'run:guest-unchecked' : 'run:guest-checking')}
+    </StatusLabel>
+  )
+}

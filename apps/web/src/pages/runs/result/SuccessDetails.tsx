@@ -1,0 +1,94 @@
+import type { RunReply } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { api, serverNow } from '../../../api/index.ts'
+import { problemsOf, problemTitleOf, useClusterId, useFindings } from '../../../cluster/index.ts'
+import { formatClock } from '../../../format/index.ts'
+import { type T, useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { translateRunMessage } from '../../../runs/index.ts'
+import { agentLines, backupLines, identityLines, settingLines } from './guest-facts.ts'
+import type { NextRun } from './next-runs.ts'
+import { NextSteps } from './NextSteps.tsx'
+import { checkedGuestsOf, type ResultGuest } from './result-guests.ts'
+import { leadRemarkOf } from './result-headline.ts'
+import { ResultColumn, ResultColumns, type ResultLine } from './ResultColumn.tsx'
+
+type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
+
+/** Below a successful run: what to do next, what was checked, and what new guests have. */
+export function SuccessDetails({ run, guests, next }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const checked = checkedGuestsOf(guests)
+  const areAllChecked = guests.length > 0 && checked.length === guests.length
+  // A job only lists a guest once Steward has seen it, so the list is not shared with the Backups page.
+  const { data: jobs } = useQuery({
+    queryKey: ['jobsAfterRun', cluster, run.id],
+    queryFn: async ({ signal }) => (await api.readBackupHistory({ params: { cluster }, query: {} }, signal)).jobs,
+    enabled: areAllChecked && guests.every(({ row }) => row),
+    gcTime: 0,
+  })
+  const problems = useProblemLines(run, guests)
+  const checks = [
+    ...remarkLines(run, t),
+    ...agentLines(checked, t),
+    ...(areAllChecked ? identityLines(checked, t) : []),
+    ...backupLines(checked, jobs ?? [], t),
+    ...problems,
+  ]
+  const isConfirmed = !run.steps.some(({ unanswered }) => unanswered)
+  const proof: ResultLine = { mark: 'ok', text: t('run:proof', { time: formatClock(run.endedAt ?? 0, true) }) }
+  return (
+    <ResultColumns>
+      <NextSteps next={next} guests={checked} jobs={jobs ?? undefined} />
+      <ResultColumn
+        label={t('run:checkedAfter')}
+        lines={isConfirmed && checks.length < 3 ? [proof, ...checks] : checks}
+      />
+      <ResultColumn label={t('run:guestSettings', { count: checked.length })} lines={settingLines(checked, t)} />
+    </ResultColumns>
+  )
+}
+
+/** The live checks know better than what a clone noted when it was started. */
+const isSuperseded = /^clone\.(sign-in|sign-in-soon|no-address)$/
+
+/** Warnings of steps and child runs, which would otherwise be hidden in the folded list. */
+function remarkLines(run: RunReply, t: T): ResultLine[] {
+  const remarks = [...run.steps.map(({ problem }) => problem), ...run.runs.map(({ told }) => told)].flatMap((remark) =>
+    remark && remark !== leadRemarkOf(run) && !isSuperseded.test(remark.key) ? translateRunMessage(t, remark) : [],
+  )
+  return [...new Set(remarks)].map((text) => ({ mark: 'notice', text }))
+}
+
+/** A problem that begins later than this is hardly the run's. */
+const relatedForSec = 900
+
+function useProblemLines({ subject, startedAt, endedAt }: RunReply, guests: readonly ResultGuest[]): ResultLine[] {
+  const t = useT()
+  const cluster = useClusterId()
+  const findings = useFindings()
+  const isNew = guests.some(({ state }) => state === 'created')
+  const related = findings.rows.filter(
+    ({ subject: { kind, id }, since, state }) =>
+      state !== 'resolved' &&
+      (isNew || (since >= startedAt && since <= (endedAt ?? 0) + relatedForSec)) &&
+      (kind === 'guest'
+        ? guests.some(({ row }) => row?.id === id)
+        : !isNew && kind === subject.kind && id === subject.id),
+  )
+  const lines = problemsOf(related, serverNow())
+    .filter(({ state }) => state === 'open')
+    .map((problem): ResultLine => ({
+      mark: problem.severity === 'warning' ? 'warn' : problem.severity,
+      text: problemTitleOf(t, problem),
+      action: (
+        <Link {...paths.finding(cluster, problem.id)} className="link-action tap whitespace-nowrap">
+          {t('run:details')}
+        </Link>
+      ),
+    }))
+  const isKnown = !findings.isLoading && !findings.error && guests.every(({ access }) => access?.isDiagnosed)
+  return isNew && isKnown && related.length === 0 ? [{ mark: 'ok', text: t('run:noProblems') }] : lines
+}

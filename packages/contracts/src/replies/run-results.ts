@@ -1,0 +1,48 @@
+import { z } from 'zod'
+
+export const CreatedGuest = z
+  .object({
+    vmid: z.int(),
+    name: z.string(),
+    state: z
+      .enum(['pending', 'created', 'incomplete', 'not-created', 'removed'])
+      .describe('`incomplete`: its run has stopped halfway. `removed`: it was created, but no longer exists.'),
+  })
+  .describe('A guest or template that a run has created, or was meant to create.')
+export type CreatedGuest = z.infer<typeof CreatedGuest>
+
+export const GuestAccess = z
+  .object({
+    checkedAt: z.number(),
+    node: z.string(),
+    kind: z.enum(['qemu', 'lxc']),
+    state: z.enum(['running', 'paused', 'stopped', 'template']),
+    isBooting: z.boolean().describe('It has just started, and an expected address, SSH server or agent is missing.'),
+    address: z.string().nullable(),
+    user: z.string().nullable().describe('The account that PVE has set up, if that is known.'),
+    signIn: z
+      .enum(['key', 'password', 'unknown'])
+      .describe('`password`: no SSH key is set, and most images accept a password only at the console.'),
+    keys: z.array(z.string()).describe('The comments of its SSH keys; untrusted input.'),
+    answersSsh: z.boolean().describe('An SSH server at `address` has greeted Steward.'),
+    agent: z.enum(['answers', 'silent']).nullable().describe('null if it was not asked.'),
+    identity: z
+      .object({ machineId: z.string(), hostKey: z.string() })
+      .nullable()
+      .describe('Hashes for comparing clones; null if the files could not be read through the agent.'),
+    installer: z.string().nullable().describe('The ISO image of a VM that has no cloud-init drive.'),
+    isDiagnosed: z.boolean().describe('The rules have seen its configuration.'),
+    settings: z.object({
+      image: z.string().nullable(),
+      isLinked: z.boolean(),
+      cores: z.number().nullable(),
+      memoryBytes: z.number().nullable(),
+      disk: z.object({ storage: z.string(), bytes: z.number() }).nullable(),
+      bridge: z.string().nullable(),
+      hasStaticAddress: z.boolean(),
+      gateway: z.string().nullable(),
+      startsAtBoot: z.boolean(),
+    }),
+  })
+  .describe('How to reach a new guest, read from PVE and from the guest at the time of the request.')
+export type GuestAccess = z.infer<typeof GuestAccess>
