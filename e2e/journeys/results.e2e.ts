@@ -24,7 +24,7 @@ for (const width of [1440, 390])
     }) => {
       const clones = async () =>
         (await simulator.ask<{ guests: Guest[] }>('/world')).guests.filter(({ vmid }) => vmid >= 300 && vmid < 400)
-      const input = { vmid: 900, name: 'web', count: 3, first: 300, user: 'lena', keys: [key] }
+      const input = { vmid: 900, name: 'web', count: 3, first: 300, gib: 20, user: 'lena', keys: [key] }
       await simulator.event('cfs-lock-take', { lock: 'storage-nas/302' })
       await openSignedIn(
         page,
@@ -33,19 +33,21 @@ for (const width of [1440, 390])
       await page.getByRole('button', { name: /3 times$/ }).click()
       await expect(headline(page)).toHaveText('web-3 was not created: Storage nas was busy', soon)
       await expect(page.getByRole('region', { name: 'Evidence' })).toContainText('got lock request timeout')
+      await expect(page.getByRole('row', { name: 'web-3' })).toContainText('Nothing was left behind')
       await simulator.event('cfs-lock-release', { lock: 'storage-nas/302' })
 
       await pressInView(page.getByRole('button', { name: 'Create web-3' }))
-      await page.getByRole('dialog').getByRole('button', { name: 'Create 1 clone' }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Create web-3' }).click()
 
       await expect(headline(page)).toHaveText('web-1, web-2 and web-3 are running', soon)
-      await expect(page.getByText('All 3 answer on SSH. Sign in with the key lena@laptop.')).toBeVisible()
+      await expect(page.getByText('Each answers on SSH. Sign in with the key lena@laptop.')).toBeVisible()
       const made = await clones()
       expect(made.map(({ state, config }) => [state, config['lock']])).toEqual(
         Array.from({ length: 3 }, () => ['running', undefined]),
       )
       for (const { config, addresses } of made)
         await expect(page.getByRole('row', { name: String(config['name']) })).toContainText(`ssh lena@${addresses[0]}`)
+      await expect(page.getByText('Each has its own address, machine ID and host key')).toBeVisible(soon)
       expect(await accessibilityViolations(page)).toEqual([])
     })
 

@@ -63,10 +63,13 @@ const actionTitles = {
 function batchTitle({ runs }: BatchInput): TranslatableMessage {
   const actions = new Set(runs.map(({ runbook, input }) => (runbook === 'guest-power' ? actionOf(input) : runbook)))
   const [only] = actions
+  const name = runs.length === 1 && only === 'guest-clone' ? Named.safeParse(runs[0]?.input).data?.name : undefined
+  if (name !== undefined) return say('many.title-create', { name })
   const title = actions.size === 1 && only !== undefined && isTitled(only) ? actionTitles[only] : null
   return title ? title(runs.length) : say('many.title', { count: runs.length })
 }
 
+const Named = z.object({ name: z.string() })
 const isTitled = (action: string): action is keyof typeof actionTitles => action in actionTitles
 const actionOf = (input: unknown): string =>
   typeof input === 'object' && input !== null && 'action' in input ? String(input.action) : ''

@@ -69,8 +69,8 @@ export function CodeBlock({ text, label }: { text: string; label: string }) {
   )
 }
 
-/** `short`: only the icon, beside a value. */
-export function CopyButton({ text, short = false }: { text: string; short?: boolean }) {
+/** `short`: only the icon, beside a value. `link`: only the word, in a list of links. */
+export function CopyButton({ text, short = false, link = false }: { text: string; short?: boolean; link?: boolean }) {
   const t = useT()
   const [state, setState] = useState<'copy' | 'copied' | 'copyNot'>('copy')
   const copy = () => {
@@ -80,6 +80,12 @@ export function CopyButton({ text, short = false }: { text: string; short?: bool
     )
     setTimeout(setState, 4000, 'copy')
   }
+  if (link)
+    return (
+      <button type="button" className="link-action tap" aria-live="polite" onClick={copy}>
+        {t(state)}
+      </button>
+    )
   if (short && state !== 'copyNot')
     return <IconButton size="small" icon={state === 'copied' ? 'check' : 'copy'} label={t(state)} onClick={copy} />
   return (

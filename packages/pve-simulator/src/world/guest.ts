@@ -141,7 +141,8 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     frozen: false,
   }
   if (guest.diskUsed > 1) guest.diskUsed = Math.min(1, guest.diskUsed / Math.max(1, bootDiskBytes(guest)))
-  simulateGuestBoot(guest)
+  // A template has no identity yet, so each of its clones makes its own.
+  if (!isTemplate(guest)) simulateGuestBoot(guest)
   return guest
 }
 

@@ -413,7 +413,7 @@ export const image = ({ more, ...asking }: { more: readonly Choice[] } & FieldOp
 
 /**
  * Replaces a password, key or token that was typed into the field `name`. The text itself is stored encrypted under
- * `id` until the run has ended, and only decrypted when it is sent.
+ * `id` while the run or its remainder may need it, and only decrypted when it is sent.
  */
 export type Secret = { readonly secret: string; readonly id: string }
 

@@ -20,3 +20,17 @@ export async function listGuestVolumes(
   const lists = await Promise.all(['images', 'rootdir'].map((content) => pve.storage.files({ ...place, content })))
   return [...new Map(lists.flat().map((file) => [file.volid, file])).values()].filter((file) => file.vmid === vmid)
 }
+
+/** The disks that a failed attempt to create this guest has left since the given time. */
+export async function findLeftoverVolumes(
+  pve: PveReader,
+  { node, storages, vmid }: { node: string; storages: readonly string[]; vmid: number },
+  since: number,
+): Promise<string[]> {
+  if (await pve.guest.find(vmid)) return []
+  const found = await Promise.all(
+    [...new Set(storages)].map((storage) => listGuestVolumes(pve, { node, storage }, vmid)),
+  )
+  // An earlier guest with this VMID may have left volumes long ago.
+  return found.flat().flatMap(({ volid, takenAt }) => (takenAt !== null && takenAt < since - 60 ? [] : [volid]))
+}

@@ -22,8 +22,8 @@ export const runResult = translationOf<typeof english>()({
   columnActions: '操作',
   webPage: '网页',
   'guest-pending': '正在创建',
-  'guest-incomplete': '中途停止',
-  'guest-not-created': '未创建',
+  'guest-incomplete': '中途停止，可能留有磁盘',
+  'guest-not-created': '未创建，没有残留。',
   'guest-removed': '已不在客户机列表中',
   'guest-booting': '正在启动',
   'guest-template': '模板',
@@ -91,4 +91,6 @@ export const runResult = translationOf<typeof english>()({
   checksPassed: '{{count}} 项通过',
   checksWarned_other: '{{count}} 项警告',
   exportSmall: '导出为脚本、playbook 或配置',
+  nextForm: '打开',
+  nextPlan: '显示执行计划',
 })

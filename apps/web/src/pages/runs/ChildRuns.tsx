@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { isRunFinished, runGroupOf } from '../../runs/index.ts'
+import { isRunFinished, needsUser, runGroupOf } from '../../runs/index.ts'
 import { Button, MeterWithPercent, UntrustedText, FoldedSection } from '../../ui/index.ts'
 import { RunList } from './RunList.tsx'
 
@@ -23,6 +23,8 @@ export function ChildRuns({ run }: { run: RunReply }) {
   const [all, setAll] = useState(false)
   const { total, ended, failed } = run.children ?? { total: 0, ended: 0, failed: 0 }
   const isDone = run.state === 'succeeded'
+  // New guests have their own table above.
+  const isFolded = isDone || (isRunFinished(run) && !run.runs.some(needsUser) && run.result.created.length > 0)
   const waiting = total - run.runs.length
   const sorted = run.runs.toSorted((a, b) => weightOf(a) - weightOf(b) || a.id - b.id)
   const shown = all ? sorted : sorted.slice(0, shownAtMost)
@@ -30,7 +32,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
     <FoldedSection
       label={t('run:children')}
       small={isDone ? t('run:headMany', { done: total, total }) : perNodeOf(run.input, t)}
-      open={!isDone}
+      open={!isFolded}
     >
       <div className="grid content-start gap-4">
         {!isRunFinished(run) && (

@@ -32,7 +32,11 @@ export function RunHead({ run, guests, actions }: Props) {
           {text}
           {!isRunFinished(run) && run.planned === null && <SoFar since={run.startedAt} />}
         </Badge>
-        {run.state !== 'succeeded' && <span>{translateRunMessage(t, run.title)}</span>}
+        {run.state !== 'succeeded' && (
+          <span className={guests.length > 0 && isRunFinished(run) ? 'max-sm:hidden' : undefined}>
+            {translateRunMessage(t, run.title)}
+          </span>
+        )}
         <span className="text-ink-3">
           <UntrustedText
             text={t('run:byAt', { user: run.user, time: formatDateTime(run.startedAt, locale) })}

@@ -124,6 +124,8 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   const saved = backup && configInBackup(world, backup)
   const held = saved && allowedOf(call, { saved: type === 'qemu' ? withoutHostDisks(saved) : saved, config }, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
+  // Its disk has never booted.
+  guest.files.clear()
   guest.config = { ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) }
   guest.config.lock = 'create'
   // A backup that a scenario describes holds what is in its guest now.

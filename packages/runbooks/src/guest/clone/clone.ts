@@ -18,6 +18,7 @@ import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { findLeftoverVolumes } from '../../storage/guest-volumes.ts'
 import { text } from '../../text.ts'
 import { lineDifferences, writeConfigAct } from '../config/config-change.ts'
 import { privilegeForKey } from '../config/config-keys.ts'
@@ -213,6 +214,10 @@ function copyStep(
       return now?.lock === null && now.name === made.name && now.node === made.node
         ? null
         : say('clone.not-there', { vmid: made.vmid })
+    },
+    leftoverVolumes(pve, since) {
+      const storages = disksToCopy(config).map(({ storage }) => full?.storage ?? storage)
+      return findLeftoverVolumes(pve, { node, storages, vmid: made.vmid }, since)
     },
     // PVE waits only one second for the source's lock file, and cloning a large disk may hold it for an hour.
     retry: async ({ words }) =>

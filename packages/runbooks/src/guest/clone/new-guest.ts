@@ -4,7 +4,7 @@ import { pveshAct } from '../../acts.ts'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { listGuestVolumes } from '../../storage/guest-volumes.ts'
+import { findLeftoverVolumes } from '../../storage/guest-volumes.ts'
 import { output, text, type OutputLookup, type ActText } from '../../text.ts'
 
 /** A reference to the VMID that the step `allocate` chooses. */
@@ -63,13 +63,9 @@ export function createGuestStep(making: Making): Step {
       return changed === null ? null : say('template.changed', { option: changed })
     },
     ...(failure && { explainFailure: failure }),
-    async leftoverVolumes(pve, since) {
-      const vmid = known(allocatedVmid)
-      if (await pve.guest.find(vmid)) return []
-      const storages = new Set(Object.values(drives).flatMap((line) => storageIn(line) ?? []))
-      const found = await Promise.all([...storages].map((storage) => listGuestVolumes(pve, { node, storage }, vmid)))
-      // An earlier guest with this VMID may have left volumes long ago.
-      return found.flat().flatMap(({ volid, takenAt }) => (takenAt !== null && takenAt < since - 60 ? [] : [volid]))
+    leftoverVolumes(pve, since) {
+      const storages = Object.values(drives).flatMap((line) => storageIn(line) ?? [])
+      return findLeftoverVolumes(pve, { node, storages, vmid: known(allocatedVmid) }, since)
     },
     undo: {
       says: say('template.create-undo', { name }),

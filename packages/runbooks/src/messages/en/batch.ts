@@ -62,4 +62,6 @@ export const many = {
   'many.title-keep_one': 'Keep {{count}} snapshot',
   'many.title-keep_other': 'Keep {{count}} snapshots',
   'clone.more': 'Clone more',
+  'many.title-create': 'Create {{name}}',
+  'many.can-only': 'All checks passed',
 } as const

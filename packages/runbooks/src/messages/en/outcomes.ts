@@ -188,4 +188,5 @@ export const outcomes = {
   'done.update.title_other': '{{count}} nodes were updated',
   'done.update.title-node': '{{node}} was updated',
   'done.update.title-with-guests': 'The update of nodes and guests has finished',
+  'done.many.title-create': '{{name}} was created',
 } as const

@@ -47,4 +47,6 @@ export const many = translationOf<typeof english>()({
   'many.title-unlock_other': '解锁 {{count}} 台客户机',
   'many.title-keep_other': '保留 {{count}} 个快照',
   'clone.more': '继续克隆',
+  'many.title-create': '创建 {{name}}',
+  'many.can-only': '所有检查均已通过',
 })

@@ -169,4 +169,5 @@ export const outcomes = translationOf<typeof english>()({
   'done.update.title_other': '已更新 {{count}} 个节点',
   'done.update.title-node': '{{node}} 已更新',
   'done.update.title-with-guests': '节点和客户机的更新已完成',
+  'done.many.title-create': '{{name}} 已创建',
 })

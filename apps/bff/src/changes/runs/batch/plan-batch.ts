@@ -46,7 +46,11 @@ export function planBatch(
     ...own.checks,
     blocked
       ? { id: 'many', level: 'block', says: first && words.length < 2 ? canBeChanged : noneCan }
-      : { id: 'many', level: 'ok', says: canBeChanged },
+      : {
+          id: 'many',
+          level: 'ok',
+          says: isLoose && isSingleAndClean(children) && same === 0 ? say('many.can-only') : canBeChanged,
+        },
     ...uncheckedStarts(children),
     ...children.flatMap(({ plan }) => troubles(plan)),
   ]
@@ -98,6 +102,9 @@ export function planBatch(
   }
   return { plan, kept }
 }
+
+const isSingleAndClean = (children: readonly ChildPlan[]): boolean =>
+  children.length === 1 && children.every(({ plan }) => troubles(plan).length === 0)
 
 /** A large batch does not read each guest's configuration, and relies on the open problems instead. */
 function uncheckedStarts(children: readonly ChildPlan[]): RunCheck[] {

@@ -24,6 +24,7 @@ export function guestsCreatedBy(record: RunRecord): CreatedGuest[] {
 function stateOf(record: RunRecord, step: RunRecord['steps'][number] | undefined): CreatedGuest['state'] {
   if (record.state === 'succeeded') return 'created'
   if (isInProgress(record)) return 'pending'
+  if (record.litter?.length) return 'incomplete'
   return step && step.state !== 'undone' && (step.proven || mayHaveChanged(step)) ? 'incomplete' : 'not-created'
 }
 

@@ -81,6 +81,6 @@ function markRemoved(guests: CreatedGuest[], { endedAt }: RunRecord, { viewer, n
     const isGone = row
       ? row.name !== null && row.name !== guest.name && clusterView.originOf(row.id).since > endedAt
       : now - endedAt > listedWithinSec
-    return isGone && guest.state !== 'not-created' ? { ...guest, state: 'removed' } : guest
+    return isGone && guest.state === 'created' ? { ...guest, state: 'removed' } : guest
   })
 }

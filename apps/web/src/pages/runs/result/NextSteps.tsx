@@ -4,7 +4,7 @@ import { useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { startOrConfirm, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
-import { CopyButton, Icon } from '../../../ui/index.ts'
+import { CopyButton } from '../../../ui/index.ts'
 import { jobOfAll } from './guest-facts.ts'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
 import { namesOf, sshConfigOf, type CheckedGuest } from './result-guests.ts'
@@ -22,8 +22,9 @@ export function NextSteps({ next, guests = [], jobs }: Props) {
   const own = next.map((run): ResultLine => {
     const text = translateRunMessage(t, run.title)
     const action = (
-      <Link {...linkToNextRun(cluster, run)} aria-label={text} className={`${actionClass} py-0.5 ps-3`}>
-        <Icon name="arrow" size={16} />
+      <Link {...linkToNextRun(cluster, run)} className={actionClass}>
+        <span className="sr-only">{text}: </span>
+        {t(run.ask ? 'run:nextForm' : 'run:nextPlan')}
       </Link>
     )
     return { text, action }
@@ -69,7 +70,7 @@ function useSuggestions(all: readonly CheckedGuest[], jobs: Props['jobs']): Resu
     lines.push({
       text: t('run:suggestNames'),
       small: t('run:suggestNamesWhy', { count: hosts.length }),
-      action: <CopyButton text={hosts.join('\n')} />,
+      action: <CopyButton text={hosts.join('\n')} link />,
     })
   const [updatable] = guests.filter(({ access }) => access.kind === 'lxc' || access.agent === 'answers')
   if (updatable && offered.has('guest-update'))

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Section, StatusIcon, type StatusIconName } from '../../../ui/index.ts'
+import { Icon, Section, StatusIcon, type StatusIconName } from '../../../ui/index.ts'
 
 export type ResultLine = { text: string; small?: string | undefined; mark?: StatusIconName; action?: ReactNode }
 
@@ -15,7 +15,7 @@ export function ResultColumn({ label, lines }: { label: string; lines: readonly 
       <ul className="text-sm leading-[1.4]">
         {lines.map(({ text, small, mark, action }) => (
           <li key={`${text} ${small}`} className="flex items-start gap-2 border-t border-line py-2 *:[svg]:mt-1">
-            {mark && <StatusIcon name={mark} />}
+            {mark === 'ok' ? <Icon name="check" size={12} /> : mark && <StatusIcon name={mark} />}
             <span className="min-w-0 flex-1 wrap-anywhere">
               {text}
               {small !== undefined && <span className="block pt-0.5 text-xs text-ink-3">{small}</span>}

@@ -1,0 +1,61 @@
+import type { RunReply } from '@steward/contracts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { eventually } from '../../../testing/steward.ts'
+import { openWorld, params, type RunWorld } from '../testing/world.ts'
+
+let world: RunWorld
+beforeAll(async () => {
+  world = await openWorld('home-lab')
+})
+afterAll(() => world.end())
+
+const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena@laptop'
+const states = ({ result }: RunReply) => result.created.map(({ state }) => state)
+const finish = ({ id, result }: RunReply) =>
+  world.run(result.remainder?.runbook ?? '', result.remainder?.input, { continues: id })
+const guestOf = (run: RunReply, vmid: number) => ({ params: { ...params, run: String(run.id), vmid: String(vmid) } })
+
+test('the remainder of clones keeps their password, and its result includes the earlier ones', async () => {
+  for (const vmid of [301, 302]) await world.simulator.event('cfs-lock-take', { lock: `storage-nas/${vmid}` })
+  const input = { vmid: 900, name: 'web', count: 3, first: 300, password: 'correct horse', start: false }
+  const first = await world.run('guest-clones', input)
+  expect(states(first)).toEqual(['created', 'not-created', 'not-created'])
+  expect(first.result.unfinished).toMatchObject(
+    ['web-2', 'web-3'].map((name) => ({ name, problem: { key: 'engine.storage-busy' } })),
+  )
+
+  await world.simulator.event('cfs-lock-release', { lock: 'storage-nas/301' })
+  const second = await finish(first)
+  expect(second.result).toMatchObject({ outcome: null, total: 3, unfinished: [{ name: 'web-3' }] })
+  expect((await world.read(first.id)).result).toMatchObject({ remainder: null, continuedBy: second.id })
+
+  await world.simulator.event('cfs-lock-release', { lock: 'storage-nas/302' })
+  const third = await finish(second)
+  expect(states(third)).toEqual(['created', 'created', 'created'])
+  expect(third.result).toMatchObject({ outcome: { key: 'done.clone.title', params: { count: 3 } }, remainder: null })
+  const { guests } = await world.simulator.ask<{ guests: { vmid: number; config: object }[] }>('/world')
+  expect(guests.find(({ vmid }) => vmid === 302)?.config).toHaveProperty('cipassword')
+  // The password is deleted once nothing is left to do.
+  const body = { runbook: 'many', input: second.result.remainder?.input }
+  expect(JSON.stringify(await world.root.refusal('planRun', { params, body }))).toContain('password-expired')
+})
+
+test('a new guest is checked until it answers, and can be removed while it runs', async () => {
+  const input = { vmid: 900, name: 'app', first: 310, user: 'lena', keys: [key], ip: '192.168.1.61/24' }
+  const run = await world.run('guest-clones', input)
+  const access = await eventually(async () => {
+    const now = await world.root.call('checkCreatedGuest', guestOf(run, 310))
+    return now.isBooting ? null : now
+  }, 'the clone to boot')
+  expect(access).toMatchObject({ address: '192.168.1.61', user: 'lena', answersSsh: true, agent: 'answers' })
+  expect(await world.root.refusal('checkCreatedGuest', guestOf(run, 105))).toMatchObject({ code: 'not-found' })
+
+  expect((await world.run('guest-delete', { vmid: 310, stop: true }, { confirm: 'app' })).state).toBe('succeeded')
+  world.steward.clock.jump(61)
+  await eventually(async () => states(await world.read(run.id))[0] === 'removed', 'the result to notice')
+})
+
+test('a run that had nothing to do does not claim a change', async () => {
+  const { result } = await world.run('guest-power', { vmid: 105, action: 'start' })
+  expect(result).toMatchObject({ outcome: { key: 'done.nothing' }, changed: [105], created: [] })
+})
