@@ -51,7 +51,7 @@ for (const width of [1440, 390])
       expect(await accessibilityViolations(page)).toEqual([])
     })
 
-    test('seven presses lead from the overview to the installer of a new VM', async ({
+    test('six presses lead from the overview to the installer of a new VM', async ({
       page,
       simulator,
       openSignedIn,
@@ -60,7 +60,6 @@ for (const width of [1440, 390])
       await page.getByRole('button', { name: 'Create', exact: true }).click()
       await page.getByRole('menuitem', { name: 'Create VM' }).click()
       await page.getByLabel('ISO image').last().selectOption({ label: 'debian-13.1.0-amd64-netinst.iso' })
-      await page.getByRole('button', { name: 'Next' }).click()
       await page.getByRole('textbox', { name: 'Name' }).fill('office')
       await page.getByRole('button', { name: 'Show plan' }).click()
       await page.getByRole('button', { name: 'Create VM office' }).click()
@@ -74,7 +73,7 @@ for (const width of [1440, 390])
         config: { ide2: expect.stringContaining('netinst.iso'), boot: expect.stringContaining('ide2') },
       })
       await expect(page).toHaveURL(new RegExp(`/guests/${vm?.vmid}/console`))
-      await expect(page.getByText('Connected', { exact: true })).toBeVisible()
+      await expect(page.getByRole('status').filter({ hasText: /^connected/ })).toBeVisible()
       await expect(page.locator('canvas').first()).toBeVisible()
     })
   })

@@ -101,3 +101,5 @@ export {
   parseWithDefaultKey,
 } from './guest/guest-settings.ts'
 export { canRevert, checkGuestRevert, parseExcludedPaths, revertibleKeys, type RevertObstacle } from './revert.ts'
+export { suggestCalendarEvent, suggestCron } from './schedule-spelling.ts'
+export { toAscii } from './typed-text.ts'

@@ -10,7 +10,7 @@ export const bytesPerUnit = (unit: SizeUnit): number => 1024 ** (unit === 'MiB' 
  * ("1,024").
  */
 export function parseSizeInput(text: string, unit: SizeUnit): number | null {
-  const [, figure, prefix] = /^(\d{1,12}(?:[.,]\d{1,6})?)\s*(?:([KMGT])(?:i?B)?)?$/i.exec(text.trim()) ?? []
+  const [, figure, prefix] = /^(\d{1,12}(?:[.,]\d{1,6})?)\s*(?:([KMGT])i?B?)?$/i.exec(text.trim()) ?? []
   if (figure === undefined || /^[1-9]\d{0,2},\d{3}$/.test(figure)) return null
   const factor = prefix === undefined ? bytesPerUnit(unit) : 1024 ** (prefixes.indexOf(prefix.toUpperCase()) + 1)
   return Number(figure.replace(',', '.')) * factor

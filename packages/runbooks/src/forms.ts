@@ -6,6 +6,7 @@ import { findRunbook } from './registry.ts'
 /** The package's entry point for browsers: forms, validated by the same schemas as on the server. */
 export type { FormContext, Choice, DiskImageDetails, FieldValue, UploadPlace } from './form/fields.ts'
 export { isPublicKey } from './form/fields.ts'
+export { correctionsFor } from './form/normalize.ts'
 export { whyNotAPort } from './network/readings.ts'
 export {
   fieldsOf,

@@ -36,6 +36,7 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
     <Dialog open onClose={onClose} title={title} lead={proposal === null ? undefined : t('webPage:proposed')}>
       <form className="grid gap-4" onSubmit={save}>
         <TextField
+          ascii
           label={t('webPage:address')}
           hint={t('webPage:hint')}
           error={isInvalid ? t('webPage:invalid') : null}

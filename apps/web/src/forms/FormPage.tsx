@@ -104,7 +104,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           className="grid max-w-160 content-start gap-x-4 gap-y-5 sm:grid-cols-2"
           aria-labelledby={id}
           onFocus={({ target }) =>
-            setTypingText(fields.some((field) => field.kind === 'text' && field.name === target.getAttribute('name')))
+            setTypingText(fields.some((field) => isLookedUp(field) && field.name === target.getAttribute('name')))
           }
           onBlur={() => setTypingText(false)}
         >
@@ -124,6 +124,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
         {isJob && <NewJobPreview form={form} about={about} />}
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
+          {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}
           <Button
             variant={mayFinish ? 'plain' : 'primary'}
             type="submit"
@@ -132,7 +133,6 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           >
             {isLast ? t('run:askPlan') : t('next')}
           </Button>
-          {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}
           {/* Last, so that no button moves when it appears. */}
           {mayFinish && (
             <Button variant="primary" busy={steps.isBusy} onClick={steps.finish}>
@@ -173,6 +173,9 @@ function Cancel() {
     </ButtonLink>
   )
 }
+
+/** A plan requests URLs and accounts, which it should not do with half of one. */
+const isLookedUp = ({ kind, name }: FormFieldOf): boolean => kind === 'text' && name !== 'name' && name !== 'user'
 
 const shortKinds = new Set<FormFieldOf['kind']>(['number', 'vmid', 'address', 'name', 'secret', 'tags', 'pool'])
 /** Whether a field is short enough for two to fit side by side. */

@@ -1,5 +1,7 @@
 import { findImage } from '@steward/images'
+import { parseSizeInput } from '@steward/pve-format'
 import type { FormContext, FormField } from '@steward/runbooks/forms'
+import { formatSize } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
@@ -30,27 +32,27 @@ export function summarizeFieldValue(field: FormField, about: FormContext, t: T):
   if (field.kind === 'choice' || field.kind === 'image') {
     const chosen = (field.kind === 'choice' ? field.choices : field.more).find((choice) => choice.value === text)
     if (chosen && isAdvancedField(field, about))
-      return t('actions:withReason', { what: label, reason: translateRunMessage(t, { key: chosen.label }) })
-    return chosen ? translateRunMessage(t, { key: chosen.label }) : (findImage(text)?.name ?? null)
+      return t('actions:withReason', {
+        what: label,
+        reason: translateRunMessage(t, { key: chosen.label, params: { value: text } }),
+      })
+    return chosen
+      ? translateRunMessage(t, { key: chosen.label, params: { value: text } })
+      : (findImage(text)?.name ?? null)
   }
   const shown = sanitizeInlineName(text, 40)
   if (selfEvident.has(field.kind) || field.name === 'name') return shown
-  return t('run:askValue', {
-    label,
-    value: field.kind === 'number' && field.unit ? `${shown}\u00a0${field.unit}` : shown,
-  })
+  if (field.name === 'count' && /^\d+$/.test(text)) return t('run:askClones', { count: Number(text) })
+  if (field.name === 'cores' && /^\d+$/.test(text)) return t('run:askCores', { count: Number(text) })
+  if (field.kind !== 'number' || field.unit === undefined) return t('run:askValue', { label, value: shown })
+  const bytes = field.unit === 'MiB' || field.unit === 'GiB' ? parseSizeInput(text, field.typedIn ?? field.unit) : null
+  const amount = bytes === null ? `${shown}\u00a0${field.unit}` : formatSize(bytes)
+  return field.name === 'memory' ? amount : t('run:askValue', { label, value: amount })
 }
 
-/** The summary of the collapsed fields: those that are set first, then the others with their default. */
+/** The summary of the collapsed fields: their values, or if none is set, what can be set there. */
 export function summarizeCollapsedFields(fields: readonly FormField[], about: FormContext, t: T): string {
-  const unset = (field: FormField) =>
-    t('actions:withReason', {
-      what: translateRunMessage(t, { key: field.label }),
-      reason: t(field.kind === 'switch' ? 'run:askOff' : 'run:askDefault'),
-    })
-  const values = fields.map((field) => summarizeFieldValue(field, about, t))
-  return [
-    ...values.filter((value) => value !== null),
-    ...fields.filter((_, index) => values[index] === null).map(unset),
-  ].join(' · ')
+  const values = fields.flatMap((field) => summarizeFieldValue(field, about, t) ?? [])
+  const labels = fields.map(({ label }) => translateRunMessage(t, { key: label }))
+  return values.length > 0 ? values.join(' · ') : t('run:askUnset', { labels: labels.join(t('comma')) })
 }

@@ -1,3 +1,4 @@
+import { toAscii } from '@steward/pve-format'
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
@@ -40,9 +41,31 @@ function FieldFrame({ id, label, hint, error, children }: Frame & { id: string; 
   )
 }
 
-type TextProps = Frame & Omit<ComponentProps<'input'>, 'className' | 'id'> & { mono?: boolean; unit?: string }
+type TextProps = Frame &
+  Omit<ComponentProps<'input'>, 'className' | 'id'> & {
+    mono?: boolean
+    unit?: string
+    /** Full-width characters become ASCII. Fields with a numeric keyboard do so by themselves. */
+    ascii?: boolean
+  }
 
-export function TextField({ label, hint, error, mono = false, unit, ...rest }: TextProps) {
+export function TextField({
+  label,
+  hint,
+  error,
+  mono = false,
+  unit,
+  ascii = false,
+  onChange,
+  onBlur,
+  ...rest
+}: TextProps) {
+  const isAscii = ascii || (rest.type !== 'password' && ['numeric', 'decimal'].includes(rest.inputMode ?? ''))
+  function correct(input: HTMLInputElement): boolean {
+    if (!isAscii || toAscii(input.value) === input.value) return false
+    input.value = toAscii(input.value)
+    return true
+  }
   const frame = { label, hint, error }
   const { id, aria } = useFrame(frame)
   return (
@@ -50,6 +73,15 @@ export function TextField({ label, hint, error, mono = false, unit, ...rest }: T
       <input
         type="text"
         autoComplete="off"
+        onChange={(event) => {
+          // Changing the text would end an input method's composition.
+          if (!('isComposing' in event.nativeEvent && event.nativeEvent.isComposing)) correct(event.target)
+          onChange?.(event)
+        }}
+        onBlur={(event) => {
+          if (correct(event.target)) onChange?.(event)
+          onBlur?.(event)
+        }}
         {...rest}
         {...aria}
         id={id}

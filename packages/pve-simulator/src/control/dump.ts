@@ -45,6 +45,7 @@ export function dumpWorld(world: World): object {
       disksOn: guest.disksOn,
       behaviour: guest.behaviour,
       agent: guest.agent,
+      addresses: guest.addresses,
       pid: guest.pid,
       flockHeld: guest.flock.owner !== undefined,
       config: guest.config,

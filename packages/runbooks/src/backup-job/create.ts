@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { toAscii } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
@@ -54,6 +55,10 @@ const Input = z
       max: 5,
       form: /^([01]\d|2[0-3]):[0-5]\d$/,
       rule: say('job.time-rule'),
+      expand(value) {
+        const [, hour, minute] = /^(\d\d?)[:.](\d\d)(?::00)?$/.exec(toAscii(value)) ?? []
+        return hour === undefined ? null : { time: `${hour.padStart(2, '0')}:${minute}` }
+      },
       first: () => '02:30',
     }),
     retention: choice(

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { backupsToPrune, localBackupTime, parseRetentionRules } from '@steward/pve-format'
+import { backupsToPrune, localBackupTime, parseRetentionRules, suggestCalendarEvent } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
@@ -31,7 +31,11 @@ const daysOf = (volids: readonly string[], timeZone?: string | null): string =>
   volids.map((volid) => new Date(localBackupTime(volid, timeZone) * 1000).toISOString().slice(0, 10)).join(', ')
 
 export function scheduleChecks(schedule: string, nextRuns: readonly number[] | null): RunCheck[] {
-  if (nextRuns === null) return [block('schedule', say('job.schedule-invalid', { schedule }))]
+  if (nextRuns === null) {
+    const suggestion = suggestCalendarEvent(schedule)
+    const hint = suggestion !== null && suggestion !== schedule && { context: 'suggest', suggestion }
+    return [block('schedule', say('job.schedule-invalid', { schedule, ...hint }))]
+  }
   const [first, second, third] = nextRuns.map(timeParameter)
   if (first === undefined) return [block('schedule', say('job.schedule-never', { schedule }))]
   // PVE's manual reads `mon..fri 22` as 10 PM, but its parser does not (proxmox-time, parse_time_spec).

@@ -1,8 +1,8 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { isPveFalse, isPveTrue, parseSize } from '@steward/pve-format'
+import { isPveFalse, isPveTrue, parseSize, toAscii } from '@steward/pve-format'
 import * as z from 'zod'
 import { bridgeName, fieldOf, Vmid, type FieldKind } from '../form/fields.ts'
-import { isSaid, refinementError } from '../form/form.ts'
+import { isSaid, isSizeUnit, readSize, refinementError } from '../form/form.ts'
 import { isSettableKey } from '../guest/config/config-keys.ts'
 import { guestOptionShape } from '../guest/config/config-options.ts'
 import { say } from '../say.ts'
@@ -32,11 +32,13 @@ const readFlag = (text: string): boolean | undefined =>
 const flag = () => leaf(readFlag, say('wanted.flag'))
 
 /** Converts a text as the form field for the same option does. */
-function fromText(kind: FieldKind['kind'] | undefined, text: string): unknown {
-  const plain = text.trim()
+function fromText(field: FieldKind | null, text: string): unknown {
+  const kind = field?.kind
+  const plain = (kind === 'number' || kind === 'tags' ? toAscii(text) : text).trim()
   if (kind === 'switch') return readFlag(plain) ?? plain
   if (plain === '') return null
   if (kind === 'tags') return plain.split(/[\s,;]+/)
+  if (field?.kind === 'number' && isSizeUnit(field.unit) && /[a-z]/i.test(plain)) return readSize(plain, field.unit)
   return kind === 'number' && /^\d{1,15}$/.test(plain) ? Number(plain) : plain
 }
 
@@ -45,7 +47,7 @@ const option = <Schema extends z.ZodType>(schema: Schema) =>
   z.unknown().transform((given, context): z.output<Schema> => {
     const field = fieldOf(schema)
     const text = textOf(given)
-    const parsed = schema.safeParse(text === null ? given : fromText(field?.kind, text))
+    const parsed = schema.safeParse(text === null ? given : fromText(field, text))
     if (parsed.success) return parsed.data
     context.addIssue({ code: 'custom', ...refinementError(field?.rule ?? say('rule.wrong')) })
     return z.NEVER
@@ -55,7 +57,9 @@ const option = <Schema extends z.ZodType>(schema: Schema) =>
 const part = () => matching(/^[^\s,\p{Cc}]{1,2000}$/u, say('rule.wrong'))
 const size = () =>
   leaf((text) => {
-    const plain = text.trim().replace(/\s*([KMGT])(i?B)?$/i, (_, unit: string) => unit.toUpperCase())
+    const plain = toAscii(text)
+      .trim()
+      .replace(/\s*([KMGT])i?B?$/i, (_, unit: string) => unit.toUpperCase())
     return (parseSize(plain) ?? 0) > 0 ? plain : undefined
   }, say('wanted.size'))
 

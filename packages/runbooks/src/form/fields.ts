@@ -129,6 +129,8 @@ type Asking = {
   byConfig?: true
   /** A check that needs data of the cluster: why this value is refused. */
   refused?: (value: string, about: FormContext) => TranslatableMessage | null
+  /** Reads another spelling: the values, also of other fields, that the text stands for. null leaves it as it is. */
+  expand?: (text: string, about: FormContext) => Record<string, string> | null
   /** The reason for the current value; shown in place of `help`. */
   why?: (value: string, about: FormContext) => TranslatableMessage | null
   /** A note on the value that does not prevent it. */

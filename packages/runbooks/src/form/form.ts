@@ -5,6 +5,7 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import { fieldOf, isPublicKey, type FormContext, type Field, type FieldValue } from './fields.ts'
+import { normalizeValues } from './normalize.ts'
 import { containsPrivateKey } from './private-key.ts'
 
 export type FormField = Field & {
@@ -14,6 +15,7 @@ export type FormField = Field & {
   optional: boolean
   /** The schema's own default. */
   standard: FieldValue | null
+  accepts: (text: string) => boolean
 }
 
 /** The form of a runbook: the fields of its schema, in the steps that the runbook defines. */
@@ -46,7 +48,8 @@ function describe(name: string, schema: z.core.$ZodType): FormField[] {
   const field = fieldOf(schema)
   if (!field) return []
   const left = z.safeParse(schema, undefined)
-  return [{ ...field, name, optional: left.success, standard: left.success ? toTyped(left.data) : null }]
+  const accepts = (text: string) => z.safeParse(schema, text).success
+  return [{ ...field, name, accepts, optional: left.success, standard: left.success ? toTyped(left.data) : null }]
 }
 
 /** A value of an input as its form holds it. */
@@ -142,7 +145,8 @@ export type ParsedForm = {
 }
 
 /** Parses the typed values, and checks them with the same schema as the server. */
-export function parseForm(form: RunForm, about: FormContext): ParsedForm {
+export function parseForm(form: RunForm, context: FormContext): ParsedForm {
+  const about = normalizeValues(fieldsOf(form), context)
   const shown = fieldsOf(form).filter((field) => isShown(field, about))
   /** Fields that contain a private key stay in the browser, even if the rest is sent. */
   const leaks: [string, TranslatableMessage][] = []
@@ -202,7 +206,7 @@ function read(field: FormField, { typed, config }: FormContext): unknown {
   }
 }
 
-const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
+export const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
 
 /** Only forms take units, so only they name the limits with units. */
 function sizeProblem(field: FormField, says: TranslatableMessage | undefined): [string, TranslatableMessage][] {
@@ -221,7 +225,7 @@ function sizeProblem(field: FormField, says: TranslatableMessage | undefined): [
 }
 
 /** Text that is no size is left for the schema to report. Memory is rounded to MiB, but a disk never to GiB. */
-function readSize(text: string, unit: SizeUnit, typedIn = unit): number | string {
+export function readSize(text: string, unit: SizeUnit, typedIn = unit): number | string {
   const bytes = parseSizeInput(text, typedIn)
   if (bytes === null) return text
   return unit === 'MiB' ? Math.round(bytes / bytesPerUnit(unit)) : bytes / bytesPerUnit(unit)

@@ -151,10 +151,10 @@ export const containerCreate = defineRunbook<Input, Readings>({
   form: {
     title: 'new.ct',
     steps: [
-      { title: 'new.ct-template', fields: ['node', 'from', 'source', 'listed', 'file'] },
+      { title: 'new.ct-template', fields: ['name', 'node', 'from', 'source', 'listed', 'file'] },
       {
         title: 'new.ct-step',
-        fields: ['name', 'newid', 'password', 'keys', 'cores', 'memory', 'storage', 'gib', 'privileged', 'nesting'],
+        fields: ['newid', 'password', 'keys', 'cores', 'memory', 'storage', 'gib', 'privileged', 'nesting'],
       },
       { title: 'new.ct-network', fields: ['bridge', 'network', 'address', 'gateway', 'start'] },
     ],

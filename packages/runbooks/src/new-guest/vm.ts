@@ -196,10 +196,10 @@ export const vmCreate = defineRunbook<Input, Readings>({
   form: {
     title: 'new.vm',
     steps: [
-      { title: 'new.step-system', fields: ['system', 'node', 'from', 'source', 'url', 'checksum', ...files] },
+      { title: 'new.step-system', fields: ['name', 'system', 'node', 'from', 'source', 'url', 'checksum', ...files] },
       {
         title: 'template.step-machine',
-        fields: ['name', 'newid', 'cores', 'memory', 'storage', 'gib', 'bridge', 'firmware', 'kvm', 'start'],
+        fields: ['newid', 'cores', 'memory', 'storage', 'gib', 'bridge', 'firmware', 'kvm', 'start'],
       },
     ],
   },

@@ -1,4 +1,5 @@
 import type { RunCheck, RunSubject } from '@steward/contracts'
+import { suggestCalendarEvent } from '@steward/pve-format'
 import { block, type PermissionRule, type Permission } from '../define-runbook.ts'
 import { number, text, type FieldOptions } from '../form/fields.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
@@ -35,6 +36,11 @@ export const scheduleField = (asking: FieldOptions) =>
     max: 128,
     form: new RegExp(String.raw`^(hourly|daily|(${days} )?(${everyMinutes}|${hours}:[0-5]\d))$`),
     rule: say('replication.schedule-rule'),
+    expand(value) {
+      // Only what PVE cannot read: its `weekly` is another day than that of cron.
+      const schedule = /^@|[a-z]-[a-z]|^(\S+ ){4}/i.test(value) ? suggestCalendarEvent(value) : null
+      return schedule === null ? null : { schedule }
+    },
     ...asking,
   })
 

@@ -43,6 +43,12 @@ const check =
 const [ok, warn, block] = [check('ok'), check('warning'), check('block')]
 const isBlock = ({ level }: RunCheck): boolean => level === 'block'
 
+/** `* 3 * * *` is a common slip for `0 3 * * *`. */
+function everyMinuteChecks(cron: string): RunCheck[] {
+  const rest = /^\*(\s.+)/.exec(cron.trim())?.[1]
+  return rest === undefined ? [] : [warn('minutes', say('schedule.every-minute', { suggestion: `0${rest}` }))]
+}
+
 /** Checks a schedule and works out its token. Sends no changes. */
 export async function planSchedule(actor: Actor, request: ScheduleRequest, deps: PlanDeps): Promise<PreparedSchedule> {
   const { action, recurrence } = request
@@ -54,6 +60,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   const checks = [
     ...ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
     ...(times.length === 0 ? [block('times', say('schedule.never'))] : []),
+    ...everyMinuteChecks(recurrence.cron),
     ...(cluster.sharedPoller() ? [] : [noReadingTokenCheck]),
     ...permissionChecks(viewer, action),
   ]

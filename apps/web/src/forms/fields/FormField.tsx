@@ -1,4 +1,9 @@
-import type { FormContext, FormField as FormFieldOf, FieldValue } from '@steward/runbooks/forms'
+import {
+  correctionsFor,
+  type FormContext,
+  type FormField as FormFieldOf,
+  type FieldValue,
+} from '@steward/runbooks/forms'
 import { type ReactNode, useCallback } from 'react'
 import { type Control, useController } from 'react-hook-form'
 import { useT } from '../../messages/index.ts'
@@ -75,7 +80,13 @@ export function FormField({ field, control, about, onFill }: Props) {
     name: bound.name,
     value: text,
     onChange: bound.onChange,
-    onBlur: bound.onBlur,
+    onBlur() {
+      // Shows how the text was read. This field comes last, so that the draft saves the others with it.
+      const { [name]: own, ...others } = correctionsFor(field, about)
+      for (const [other, corrected] of Object.entries(others)) onFill(other, corrected)
+      if (own !== undefined && own !== text) bound.onChange(own)
+      bound.onBlur()
+    },
     ref: bound.ref,
   }
   return (

@@ -1,5 +1,10 @@
 /** Strings for the forms that collect a run's input. */
 export const runForms = {
+  askClones_one: '{{count}} clone',
+  askClones_other: '{{count}} clones',
+  askCores_one: '{{count}} core',
+  askCores_other: '{{count}} cores',
+  askUnset: 'Not set: {{labels}}',
   askLike: 'Settings taken from {{name}}, except the password. The old template stays.',
   askLead: 'Nothing is changed yet. The plan with all checks is shown before the start.',
   optional: 'optional',
@@ -77,8 +82,6 @@ export const runForms = {
   askMemoryShort: '{{size}} memory too little',
   askOn: 'on {{node}}',
   askValue: '{{label}} {{value}}',
-  askDefault: 'default',
-  askOff: 'off',
   askMoreGuests: 'and {{count}} more',
   askKeys_one: '{{count}} SSH key',
   askKeys_other: '{{count}} SSH keys',

@@ -2,6 +2,9 @@ import { translationOf } from '@steward/messages'
 import type { runForms as english } from '../en/run-forms.ts'
 
 export const runForms = translationOf<typeof english>()({
+  askClones_other: '{{count}} 台克隆',
+  askCores_other: '{{count}} 核',
+  askUnset: '未设置：{{labels}}',
   askLike: '已采用 {{name}} 的设置，密码除外。旧模板保持不变。',
   askLead: '不会立即更改，开始前会显示执行计划和各项检查。',
   optional: '可选',
@@ -79,8 +82,6 @@ export const runForms = translationOf<typeof english>()({
   askMemoryShort: '内存还差 {{size}}',
   askOn: '位于 {{node}}',
   askValue: '{{label}} {{value}}',
-  askDefault: '默认',
-  askOff: '关',
   askMoreGuests: '另有 {{count}} 台',
   askKeys_other: '{{count}} 个 SSH 密钥',
 })

@@ -40,6 +40,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
           {links.map((link) => (
             <TextField
               key={link}
+              ascii
               label={t('quorum:link', { number: link })}
               value={member.links[link] ?? ''}
               error={isAddress(member.links[link]) ? null : t('quorum:linkBad')}

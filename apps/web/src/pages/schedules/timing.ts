@@ -1,5 +1,6 @@
 import type { Recurrence } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
+import { suggestCron, toAscii } from '@steward/pve-format'
 import { browserTimeZone } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
@@ -24,7 +25,7 @@ export type Timing = {
 
 /** null while the form is incomplete. */
 export function toCron({ repeat, time, days, monthDay, hours, cron }: Timing): string | null {
-  if (repeat === 'cron') return cron.trim() || null
+  if (repeat === 'cron') return suggestCron(cron) ?? (toAscii(cron).trim() || null)
   if (repeat === 'hourly') return `0 */${hours} * * *`
   const [, hour, minute] = /^(\d\d):(\d\d)/.exec(time) ?? []
   if (hour === undefined || (repeat === 'weekly' && days.length === 0)) return null

@@ -58,6 +58,7 @@ export function AddressesForm({ connection, onChange }: Props) {
             <div className="grid content-start gap-2">
               <div className="grid max-w-136 grid-cols-[minmax(0,1fr)_6rem_auto] items-end gap-3">
                 <TextField
+                  ascii
                   label={row.node === null ? t('settings:host') : <UntrustedText text={row.node} max={63} />}
                   mono
                   value={row.host}

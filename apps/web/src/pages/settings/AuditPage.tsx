@@ -26,6 +26,7 @@ import {
   type Tone,
   saveAs,
 } from '../../ui/index.ts'
+import { displayedOutcome } from './audit-outcome.ts'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const drawn = {
@@ -113,7 +114,7 @@ const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
     head: t('settings:auditOutcome'),
     onPhone: 'beside',
     width: '9rem',
-    cell: ({ outcome }) => <StatusLabel {...drawn[outcome]}>{t(`settings:outcome-${outcome}`)}</StatusLabel>,
+    cell: (row) => <StatusLabel {...drawn[row.outcome]}>{t(`settings:outcome-${displayedOutcome(row)}`)}</StatusLabel>,
   },
   {
     id: 'who',

@@ -21,6 +21,7 @@ export function AddressForm({ suggested, busy, error, onEnter }: Props) {
     <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
       <p className="text-ink-2">{t('setup:addressLead')}</p>
       <TextField
+        ascii
         label={t('setup:address')}
         hint={t('setup:addressHint')}
         autoCapitalize="none"

@@ -60,6 +60,7 @@ function UnlockForm() {
       <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
         <p className="text-ink-2">{t('setup:codeLead')}</p>
         <TextField
+          ascii
           label={t('setup:code')}
           mono
           autoCapitalize="characters"

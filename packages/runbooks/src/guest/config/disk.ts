@@ -1,5 +1,13 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { isAgentEnabled, isHostPath, parseDisk, formatDisplaySize, type ConfigValues } from '@steward/pve-format'
+import {
+  isAgentEnabled,
+  isHostPath,
+  parseDisk,
+  formatDisplaySize,
+  type ConfigValues,
+  parseSizeInput,
+  toAscii,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok } from '../../define-runbook.ts'
@@ -22,6 +30,11 @@ const Input = z.object({
   gib: size({
     label: 'disk.size',
     help: 'disk.size-why',
+    expand(value, { typed, config }) {
+      const added = parseSizeInput(/^\+(.+)/.exec(toAscii(value))?.[1] ?? '', 'GiB')
+      const now = diskGibOf(config?.[String(typed['disk'])])
+      return added === null || now === null ? null : { gib: String(Math.ceil(now + added / 1024 ** 3)) }
+    },
     refused(gib, { typed, config }) {
       const disk = String(typed['disk'])
       const found = parseDisk(disk, config?.[disk] ?? '')

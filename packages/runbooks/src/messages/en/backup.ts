@@ -170,4 +170,5 @@ export const backup = {
     'This backup is not of {{name}}, but of a removed guest that had VMID {{vmid}}. Restore it under Backups, Removed guests.',
   'prune.only-damaged': '{{name}} would only keep damaged backups. Keep more, or leave this guest out.',
   'prune.kept-gone': 'A backup of {{name}} that should stay has been deleted meanwhile. Start again.',
+  'job.schedule-invalid_suggest': 'PVE does not accept “{{schedule}}”. Write it as “{{suggestion}}”.',
 } as const

@@ -76,4 +76,6 @@ export const schedule = {
     'The schedule uses SSH access for these containers, and for no container added later: {{names}}',
   'schedule.containers-unconfirmed': 'Left out until root@pam saves the schedule again: {{names}}',
   'schedule.updates-off': 'Left out while their updates are turned off: {{names}}',
+  'schedule.every-minute':
+    'This repeats every minute, because the first field is *. For a single time, write “{{suggestion}}”.',
 } as const

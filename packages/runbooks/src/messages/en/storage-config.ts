@@ -138,4 +138,7 @@ export const storageConfig = {
   'storage-remove.no-undo': 'To use the storage again, add it with the same ID',
   'storage-remove.changed': 'The location or encryption key of {{storage}} has changed since the plan',
   'storage-remove.still': 'Storage {{storage}} still exists',
+  'storage-add.subdir': 'Subdirectory',
+  'storage-add.subdir-help': 'An existing directory in the share',
+  'storage-add.subdir-rule': 'A path such as /pve, without semicolons or parentheses',
 } as const

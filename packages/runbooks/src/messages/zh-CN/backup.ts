@@ -148,4 +148,5 @@ export const backup = translationOf<typeof english>()({
     '该备份不属于 {{name}}，而属于曾使用 VMID {{vmid}} 的已删除客户机。请在“备份”的“已删除的客户机”中还原。',
   'prune.only-damaged': '{{name}} 将只剩下已损坏的备份。请保留更多备份，或排除此客户机。',
   'prune.kept-gone': '{{name}} 本应保留的备份已被删除。请重新开始。',
+  'job.schedule-invalid_suggest': 'PVE 不接受“{{schedule}}”。请写成“{{suggestion}}”。',
 })

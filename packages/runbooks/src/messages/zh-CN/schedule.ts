@@ -71,4 +71,5 @@ export const schedule = translationOf<typeof english>()({
   'schedule.confirms-containers': '此计划任务对以下容器使用 SSH 访问，不包括之后添加的容器：{{names}}',
   'schedule.containers-unconfirmed': '在 root@pam 重新保存此计划任务之前将被跳过：{{names}}',
   'schedule.updates-off': '更新未开启，将被跳过：{{names}}',
+  'schedule.every-minute': '第一个字段是 *，因此每分钟都会重复。若只需一次，请写成“{{suggestion}}”。',
 })

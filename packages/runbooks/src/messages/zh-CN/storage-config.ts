@@ -131,4 +131,7 @@ export const storageConfig = translationOf<typeof english>()({
   'storage-remove.no-undo': '如需再次使用，请以相同的 ID 添加该存储',
   'storage-remove.changed': '生成执行计划后，{{storage}} 的位置或加密密钥已变化',
   'storage-remove.still': '存储 {{storage}} 仍然存在',
+  'storage-add.subdir': '子目录',
+  'storage-add.subdir-help': '共享中已存在的目录',
+  'storage-add.subdir-rule': '例如 /pve，不能包含分号或半角括号',
 })

@@ -4,6 +4,7 @@ import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import type { ActText } from '../../text.ts'
 import { contentField, directoryField, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
+import { splitServer, splitShare } from './pasted-location.ts'
 
 const typeOf = ({ typed }: FormContext) => String(typed['type'] ?? '')
 const forTypes =
@@ -44,6 +45,7 @@ export const AddStorageInput = z
       max: 253,
       form: /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$/,
       rule: say('storage-add.server-rule'),
+      expand: (value, about) => splitServer(value, typeOf(about)),
       shown: forTypes('nfs', 'cifs', 'pbs'),
       refused: required,
     }).optional(),
@@ -64,6 +66,7 @@ export const AddStorageInput = z
       max: 255,
       form: /^\/[^\p{Cc}\s]*$/u,
       rule: say('storage-add.export-rule'),
+      expand: (value) => (/^[^/]+:\//.test(value) ? splitServer(value, 'nfs') : null),
       scan: 'nfs',
       shown: forTypes('nfs'),
       refused: required,
@@ -73,9 +76,19 @@ export const AddStorageInput = z
       max: 80,
       form: /^[^\p{Cc}/\\]+$/u,
       rule: say('storage-add.share-rule'),
+      expand: splitShare,
       scan: 'cifs',
       shown: forTypes('cifs'),
       refused: required,
+    }).optional(),
+    subdir: text({
+      label: 'storage-add.subdir',
+      help: 'storage-add.subdir-help',
+      max: 255,
+      form: /^(?!.*\/\.\.(?:\/|$))\/[^\p{Cc};()\\]+$/u,
+      rule: say('storage-add.subdir-rule'),
+      expand: (value) => (/^[^/]|\\/.test(value) ? { subdir: `/${value}`.replaceAll(/[/\\]+/g, '/') } : null),
+      shown: forTypes('cifs'),
     }).optional(),
     datastore: text({
       label: 'storage-add.datastore',
@@ -155,7 +168,11 @@ export function locationOf(input: AddStorageInput): Record<string, string> {
   const { type, server, share, datastore, namespace } = input
   if (type === 'dir') return defined({ type, path: withoutEndSlash(input.path) })
   if (type === 'nfs') return defined({ type, server, export: withoutEndSlash(input.export) })
-  return defined(type === 'cifs' ? { type, server, share } : { type, server, datastore, namespace })
+  return defined(
+    type === 'cifs'
+      ? { type, server, share, subdir: withoutEndSlash(input.subdir) }
+      : { type, server, datastore, namespace },
+  )
 }
 
 /** The parameters that create the storage, without its ID and nodes. */

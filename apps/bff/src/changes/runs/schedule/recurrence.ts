@@ -1,5 +1,6 @@
 import { tzOffset } from '@date-fns/tz'
 import type { Recurrence } from '@steward/contracts'
+import { suggestCron } from '@steward/pve-format'
 import { Cron } from 'croner'
 import { AppError } from '../../../http/app-error.ts'
 
@@ -74,7 +75,9 @@ export function assertValidRecurrence({ cron, timeZone }: Recurrence): void {
     if (cron.trim().split(/\s+/).length !== 5) throw new RangeError('not five fields')
     patternOf(cron)
   } catch {
-    throw new AppError('bad-input', 'The cron expression needs five valid fields, such as "0 23 * * 1-5".', {
+    const suggestion = suggestCron(cron)
+    const example = suggestion === null ? ', such as "0 23 * * 1-5"' : `. Write it as "${suggestion}"`
+    throw new AppError('bad-input', `The cron expression needs five valid fields${example}.`, {
       fields: { cron: 'invalid' },
       reason: { key: 'schedule-cron' },
     })

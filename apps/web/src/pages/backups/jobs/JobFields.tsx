@@ -33,6 +33,7 @@ export function JobFields(props: Props) {
     <div className="grid grid-cols-1 content-start gap-3 sm:grid-cols-2">
       <TextField label={t('backups:jobName')} maxLength={512} {...bind(props, 'comment')} />
       <TextField
+        ascii
         label={t('backups:schedule')}
         hint={t('backups:scheduleHint')}
         error={invalidFields(values).has('schedule') ? t('backups:scheduleEmpty') : null}

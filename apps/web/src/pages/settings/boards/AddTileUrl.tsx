@@ -30,6 +30,7 @@ export function AddTileUrl({ pages, onAdd }: Props) {
     <div className="grid gap-2">
       <div className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-2">
         <TextField
+          ascii
           label={t('boards:url')}
           mono
           inputMode="url"

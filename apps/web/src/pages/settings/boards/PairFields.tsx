@@ -51,6 +51,7 @@ export function PairFields({ pairing, required = false }: { pairing: Pairing; re
       </div>
       <div className="grid grid-cols-2 items-end gap-4">
         <TextField
+          ascii
           label={t('boards:code')}
           mono
           required={required}

@@ -34,6 +34,7 @@ export function ProblemFilterFields({ route, hasAreas = true, onChange }: Props)
         />
       )}
       <TextField
+        ascii
         label={t('notifications:tags')}
         hint={t('notifications:tagsHint')}
         value={tags}

@@ -43,6 +43,7 @@ function AddressForm({ cluster, node, onDone }: StepProps) {
     <form className="grid content-start gap-2" onSubmit={onSubmit}>
       <div className="grid max-w-136 grid-cols-[minmax(0,1fr)_7rem] items-start gap-3">
         <TextField
+          ascii
           label={t('channel:host')}
           mono
           maxLength={253}

@@ -49,7 +49,7 @@ test.each([
   ['backup-delete', { vmid: 101 }, 'warning'],
   ['network-bridge', { tag: 10 }, 'warning'],
   ['cluster-update', { notes: 'monthly' }, 'warning'],
-  ['storage-add', { subdir: '/pve' }, 'warning'],
+  ['storage-add', { smbversion: '3' }, 'warning'],
 ])('%s with %j gets a %s', (runbook, input, level) => {
   expect(checksFor(runbook, input)).toMatchObject([{ level }])
 })
