@@ -1,9 +1,9 @@
 import type { BackupHistory } from '@steward/contracts'
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { useTimeDerivedValue } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { DataTable, EmptyState } from '../../ui/index.ts'
+import { DataTable, EmptyState, loadVirtualBody } from '../../ui/index.ts'
 import { backupColumns, type OpenCell } from './backup-columns.tsx'
 import type { BackupGroup, BackupRow } from './backup-rows.ts'
 import { GroupHead } from './jobs/GroupHead.tsx'
@@ -18,6 +18,8 @@ export function BackupsTable() {
   const source = useBackupHistory()
   const { history } = source
   const groups = useBackupGroups(history)
+  // The table reports a failure, if it needs the module.
+  useEffect(() => void loadVirtualBody().catch(() => null), [])
   return (
     <div className="pt-2.5">
       <ClusterFrame source={{ ...source, isLoading: groups === null }}>

@@ -1,6 +1,7 @@
+import type { Locale } from '@steward/messages'
 import { type KeyboardEvent, type ReactNode, useMemo } from 'react'
 import { formatDay } from '../../format/index.ts'
-import { useLocale, useT } from '../../messages/index.ts'
+import { type T, useLocale, useT } from '../../messages/index.ts'
 import { cx, StatusIcon } from '../../ui/index.ts'
 import type { BackupRow } from './backup-rows.ts'
 import { guestNameOf } from './headline.ts'
@@ -82,6 +83,16 @@ function AllNightsButton({ row, nights, openDay, onToggle }: Props) {
   )
 }
 
+/** Every row has the same few labels, and translating them would take most of its time. */
+const labels = new Map<string, string>()
+
+function nightLabel({ day }: Night, state: NightState, { t, locale }: { t: T; locale: Locale }): string {
+  const key = `${locale} ${day} ${state}`
+  const label = labels.get(key) ?? `${formatDay(day, locale)}${t('comma')}${t(`backups:night-${state}`)}`
+  labels.set(key, label)
+  return label
+}
+
 function NightButtons({ row, nights, openDay, onToggle }: Props) {
   const { t, locale } = useLocale()
   const cells = nights.map((night) => ({ night, state: nightState(row, night) }))
@@ -97,7 +108,7 @@ function NightButtons({ row, nights, openDay, onToggle }: Props) {
     >
       {cells.map((cell) => {
         const { night, state } = cell
-        const label = `${formatDay(night.day, locale)}${t('comma')}${t(`backups:night-${state}`)}`
+        const label = nightLabel(night, state, { t, locale })
         return isOpenable(state) ? (
           <button
             key={night.day}

@@ -1,10 +1,10 @@
-import { lazy, type ReactNode, Suspense, useMemo, useState } from 'react'
+import { type ReactNode, Suspense, useMemo, useState } from 'react'
 import { useT } from '../../messages/index.ts'
 import { cx } from '../cx.ts'
 import { Icon } from '../graphics/Icon.tsx'
+import { currentVirtualBody } from './load-virtual-body.ts'
 import { type Sort, sortRows, type SortValue } from './sort-rows.ts'
 
-const VirtualBody = lazy(() => import('./VirtualBody.tsx').then((module) => ({ default: module.VirtualBody })))
 const virtualFrom = 200
 
 const widths = {
@@ -152,6 +152,7 @@ function HeadCell<Row>({ column, before, sort, onSort }: HeadCellProps<Row>) {
 
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const { columns, rows, dense = false, label, isOld, isPicked, groupHead, arranged = false } = props
+  const [VirtualBody] = useState(currentVirtualBody)
   const [own, setOwn] = useState<Sort>()
   const sort = props.sort ?? own
   const setSort = props.onSort ?? setOwn

@@ -1,5 +1,5 @@
 import { useWindowVirtualizer } from '@tanstack/react-virtual'
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useDeferredValue, useLayoutEffect, useRef, useState } from 'react'
 
 type Props = {
   count: number
@@ -16,10 +16,12 @@ export function VirtualBody({ count, columns, dense, render }: Props) {
     if (body.current) setTop(body.current.getBoundingClientRect().top + window.scrollY)
   }, [])
   const rowHeight = dense ? 30 : 38
+  // The visible rows come first.
+  const overscan = useDeferredValue(20, 0)
   const virtual = useWindowVirtualizer({
     count,
     estimateSize: () => (window.innerWidth <= 640 ? 66 : rowHeight),
-    overscan: 20,
+    overscan,
     scrollMargin: top,
   })
   const items = virtual.getVirtualItems()

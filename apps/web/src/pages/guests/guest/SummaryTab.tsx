@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
 import { isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
 import { NotesSection } from '../../../notes/index.ts'
-import { type PageTab, TabRows } from '../../../ui/index.ts'
+import { AfterFirstPaint, type PageTab, TabRows } from '../../../ui/index.ts'
 import { TemplateSection } from '../../templates/index.ts'
 import { GuestProblems } from '../stuck/GuestProblems.tsx'
 import { BackupStrip } from './BackupStrip.tsx'
@@ -17,11 +17,6 @@ import { useGuestConfig } from './use-guest.ts'
 export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly PageTab[] }) {
   const cluster = useClusterId()
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
-  const config = useGuestConfig(guest)
-  const past = useQuery({
-    ...apiQuery('readHistory', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
-    enabled: !hasOwnGuests && !guest.template,
-  })
   return (
     <>
       {!hasOwnGuests && <GuestProblems guest={guest} />}
@@ -36,26 +31,40 @@ export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly Pa
           )}
           <TabRows tabs={tabs} />
         </div>
-        <div className="lg:row-span-2">
-          {!hasOwnGuests && <MainSettings guest={guest} />}
-          {/* They appear together, because the number of file systems decides where the others are. */}
-          {!past.isLoading && (
-            <>
-              <FileSystems guest={guest} past={past.data ?? null} />
-              <BackupStrip guest={guest} />
-              {config.data && (
-                <NotesSection
-                  of={{ runbook: 'guest-notes', vmid: guest.vmid }}
-                  notes={config.data.data['description'] ?? ''}
-                  onChanged={() => void config.refetch()}
-                  bare
-                />
-              )}
-            </>
-          )}
-        </div>
-        <LatestSection guest={guest} />
+        <AfterFirstPaint>
+          <SideColumn guest={guest} /> <LatestSection guest={guest} />
+        </AfterFirstPaint>
       </div>
     </>
+  )
+}
+
+function SideColumn({ guest }: { guest: GuestRow }) {
+  const cluster = useClusterId()
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
+  const config = useGuestConfig(guest)
+  const past = useQuery({
+    ...apiQuery('readHistory', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
+    enabled: !hasOwnGuests && !guest.template,
+  })
+  return (
+    <div className="lg:row-span-2">
+      {!hasOwnGuests && <MainSettings guest={guest} />}
+      {/* They appear together, because the number of file systems decides where the others are. */}
+      {!past.isLoading && (
+        <>
+          <FileSystems guest={guest} past={past.data ?? null} />
+          <BackupStrip guest={guest} />
+          {config.data && (
+            <NotesSection
+              of={{ runbook: 'guest-notes', vmid: guest.vmid }}
+              notes={config.data.data['description'] ?? ''}
+              onChanged={() => void config.refetch()}
+              bare
+            />
+          )}
+        </>
+      )}
+    </div>
   )
 }

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useCallback, useMemo, useState } from 'react'
+import { useCallback, useDeferredValue, useMemo, useState } from 'react'
 import {
   Chart,
   type ChartEvent,
@@ -40,6 +40,8 @@ export function UsageSection({ guest }: { guest: GuestRow }) {
     refetchInterval: span === 'hour' ? minute : 10 * minute,
     placeholderData: keepPreviousData,
   })
+  // The frames are painted with the page, and the curves right after it.
+  const readings = useDeferredValue(history.data?.data ?? noReadings, noReadings)
   const options = chartSpans.map((value) => ({ value, label: t(`guest:span-${value}`) }))
   const action = (
     <>
@@ -63,7 +65,7 @@ export function UsageSection({ guest }: { guest: GuestRow }) {
         <p className="text-sm text-ink-2">{t('guest:noHistory')}</p>
       ) : (
         <div className={cx('pt-2 max-sm:pt-0', !showsAll && 'max-sm:[&_figure:nth-child(n+3)]:hidden')}>
-          <Charts readings={history.data?.data ?? noReadings} guest={guest} span={span} />
+          <Charts readings={readings} guest={guest} span={span} />
         </div>
       )}
     </Section>
