@@ -82,6 +82,7 @@ test.describe('locks', () => {
       await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
       await start.click()
       await expect(headline(page)).toHaveText('backup-killed was unlocked')
+      await page.getByRole('button', { name: /^Log/ }).click()
       await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
     },
   )
@@ -153,7 +154,7 @@ test.describe('several guests', () => {
       await expect(headline(page)).toHaveText(`2 guests were ${act === 'Start' ? 'started' : 'shut down'}`, {
         timeout: 60_000,
       })
-      await expect(page.getByText('2 of 2 finished')).toBeVisible()
+      await expect(page.getByText('2 of 2 done')).toBeVisible()
     }
     await navigate(page, '/c/home-lab/runs')
     await expect(page.getByRole('link', { name: /guests$/ })).toHaveText(['Start 2 guests', 'Shut down 2 guests'])

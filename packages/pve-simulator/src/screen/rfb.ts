@@ -20,8 +20,14 @@ const backspace = 0xff08
  * A screen that answers as QEMU's VNC server does (RFC 6143): a login prompt that shows the typed text. Any password is
  * accepted, because the websocket has already checked the ticket.
  */
-export function serveVncScreen(socket: WebSocket, { name, isOn }: ConsoleScreen): void {
-  const lines = ['SIMULATED SCREEN', '', `${name} login: `]
+export function serveVncScreen(socket: WebSocket, { name, iso, isOn }: ConsoleScreen): void {
+  const prompt = iso === undefined ? `${name} login: ` : 'boot: '
+  const lines = [
+    'SIMULATED SCREEN',
+    ...(iso === undefined ? [] : ['Installer', iso.slice(0, size.columns)]),
+    '',
+    prompt,
+  ]
   let received = Buffer.alloc(0)
   let stage: 'version' | 'security' | 'response' | 'start' | 'running' = 'version'
   let isWaiting = false
@@ -42,7 +48,6 @@ export function serveVncScreen(socket: WebSocket, { name, isOn }: ConsoleScreen)
 
   function type(key: number) {
     const last = lines.length - 1
-    const prompt = `${name} login: `
     if (key === enter) lines.push('', prompt)
     else if (key === backspace)
       lines[last] = (lines[last] ?? '').slice(0, Math.max(prompt.length, (lines[last] ?? '').length - 1))

@@ -6,6 +6,8 @@ export interface ConsoleScreen {
   readonly vmid?: number
   readonly name: string
   readonly isOn: () => boolean
+  /** The ISO image in the VM's drive. */
+  readonly iso?: string | undefined
   /** Set for a text console. */
   readonly terminal?: Terminal
 }

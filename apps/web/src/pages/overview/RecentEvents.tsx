@@ -131,7 +131,11 @@ function RecentLines({ now, since, days, atMost, runs }: Props) {
     }
     const { kind, id, name, what } = one.change
     const text = t('history:changeOf', {
-      name: sanitizeInlineName(name, 40),
+      // PVE lists a new guest before its name.
+      name: sanitizeInlineName(
+        (kind === 'guest' && name === id && guests.find((guest) => guest.id === id)?.name) || name,
+        40,
+      ),
       what: describeHistoryEvent(one.change, t),
     })
     return {

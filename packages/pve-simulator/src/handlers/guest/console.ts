@@ -41,7 +41,8 @@ function ofGuest(call: ApiCall, type: Guest['type'], isText = false): Row {
       `Configuration file 'nodes/${node}/${type === 'lxc' ? 'lxc' : 'qemu-server'}/${call.vmid}.conf' does not exist`,
     )
   const name = String(guest.config.name ?? guest.config.hostname ?? guest.vmid)
-  const screen = { vmid: guest.vmid, name, isOn: () => isRunning(guest) }
+  const iso = /:iso\/([^,]+)/.exec(String(guest.config['ide2'] ?? ''))?.[1]
+  const screen = { vmid: guest.vmid, name, iso, isOn: () => isRunning(guest) }
   if (!isText) return vncProxy(call, screen)
   const machine = guestShellHost(call.world, guest)
   return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })
