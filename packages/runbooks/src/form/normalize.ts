@@ -1,14 +1,15 @@
 import { toAscii } from '@steward/pve-format'
-import type { FieldValue, FormContext } from './fields.ts'
-import type { FormField } from './form.ts'
+import type { Field, FieldValue, FormContext } from './fields.ts'
 
-const asciiKinds = new Set<FormField['kind']>(['number', 'vmid', 'address', 'name', 'tags'])
+type NamedField = Field & { name: string; accepts: (text: string) => boolean }
+
+const asciiKinds = new Set<NamedField['kind']>(['number', 'vmid', 'address', 'name', 'tags'])
 
 /**
  * The values that a field's text stands for, as far as they differ from it. A pasted path may fill several fields. Free
  * text is only corrected if it is invalid as typed, so notes and Chinese file names stay as they are.
  */
-export function correctionsFor(field: FormField, about: FormContext): Record<string, string> {
+export function correctionsFor(field: NamedField, about: FormContext): Record<string, string> {
   const typed = about.typed[field.name]
   if (typeof typed !== 'string' || (field.kind !== 'text' && !asciiKinds.has(field.kind))) return {}
   const ascii = toAscii(typed).trim()
@@ -18,7 +19,7 @@ export function correctionsFor(field: FormField, about: FormContext): Record<str
   return isBetter && ascii !== typed.trim() ? { [field.name]: ascii } : {}
 }
 
-export function normalizeValues(fields: readonly FormField[], about: FormContext): FormContext {
+export function normalizeValues(fields: readonly NamedField[], about: FormContext): FormContext {
   const typed: Record<string, FieldValue> = { ...about.typed }
   const normalized = { ...about, typed }
   for (const field of fields)
