@@ -42,13 +42,14 @@ async function planClones(page: Page) {
   await page.getByRole('link', { name: 'Clone', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('web-#')
   await page.getByLabel('Number of clones').fill('3')
+  await page
+    .getByLabel('SSH public keys')
+    .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena')
+  await page.getByLabel('Spread over nodes').check()
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('Boot disk').fill('20')
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
-  await page
-    .getByLabel('SSH public keys')
-    .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena')
   await page.getByText('No other guest is configured with these addresses').waitFor()
 }
 

@@ -14,6 +14,11 @@ test(
     await page.getByLabel('Name', { exact: true }).fill('web-#')
     await page.getByLabel('Number of clones').fill('3')
     await page.getByRole('button', { name: 'Next' }).click()
+    // A guest without any way to sign in would be useless.
+    await expect(page.getByText('No way to sign in').first()).toBeVisible()
+    await page.getByLabel('SSH public keys').fill(key)
+    await page.getByLabel('Spread over nodes').check()
+    await page.getByRole('button', { name: 'Next' }).click()
     await page.getByLabel('Boot disk').fill('8')
     await page.getByRole('button', { name: 'Next' }).click()
     await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
@@ -22,16 +27,15 @@ test(
     const result = page.getByRole('complementary', { name: 'Result' })
     await expect(result.getByRole('listitem').filter({ hasText: 'web-3' })).toContainText('192.168.1.152')
     await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Boot disk 8')
-    await page.getByRole('button', { name: 'Show plan' }).click()
-    // A guest without any way to sign in would be useless.
-    await expect(page.getByText('No way to sign in').first()).toBeVisible()
-    await page.getByLabel('SSH public keys').fill(key)
     await expect(result).toContainText('No other guest is configured with these addresses')
+    await expect(result).toContainText('Spread by free memory')
     await expect(result).not.toContainText('has no effect')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
     await page.waitForURL(/\/runs\/\d+$/)
-    await expect(page.getByText('3 of 3 finished')).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByRole('heading', { name: 'web-1, web-2 and web-3 are running' })).toBeVisible({
+      timeout: 60_000,
+    })
     await navigate(page, '/c/home-lab/guests?q=web-')
     await expect(page.getByRole('row', { name: /web-2.*192\.168\.1\.151/ })).toBeVisible({ timeout: 60_000 })
   },

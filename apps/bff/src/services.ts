@@ -16,6 +16,7 @@ import { householdBoardStore } from './data/store/tables/boards.ts'
 import { clusterStore } from './data/store/tables/clusters.ts'
 import { connectionStore } from './data/store/tables/connections.ts'
 import { draftStore } from './data/store/tables/drafts.ts'
+import { choiceStore } from './data/store/tables/remembered-choices.ts'
 import { findingStore } from './data/store/tables/findings.ts'
 import { freezeStore } from './data/store/tables/freezes.ts'
 import { historyStore } from './data/store/tables/history.ts'
@@ -184,6 +185,7 @@ export async function createServices(deps: AppDeps) {
   if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, store: storedBoards })
   const drafts = draftStore(database)
+  const choices = choiceStore(database)
   const service = createConnectionService({
     registry,
     audit,
@@ -197,7 +199,7 @@ export async function createServices(deps: AppDeps) {
     async onRemoved(id) {
       // A removed cluster's tickets must never be sent to another cluster that later gets the same id.
       await sessions.forgetCluster(id, 'ending')
-      for (const part of [runs, drafts, notifications, history, versions, identities, webPages, boardTokens])
+      for (const part of [runs, drafts, choices, notifications, history, versions, identities, webPages, boardTokens])
         await part.forget(id)
       await backupHistory.forget(id)
       await freezes.save(id, null)
@@ -263,6 +265,7 @@ export async function createServices(deps: AppDeps) {
     demo,
     door,
     drafts,
+    choices,
     history,
     hub,
     note,

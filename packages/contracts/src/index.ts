@@ -25,3 +25,4 @@ export { uncheckedRequest, type InputOf, type RunbookId, type RunRequest } from 
 export { updateTimeline } from './guest-update-timeline.ts'
 export { isUrgentProblem, problemRankOf } from './problem-rank.ts'
 export { keptDescription, keptNotes } from './expiring.ts'
+export type { PlannedGuest } from './planned-guest.ts'

@@ -104,7 +104,9 @@ export const routes = {
   readGuestUpdates: { method: 'GET', path: '/api/clusters/:cluster/guest-updates/:vmid' },
   saveGuestUpdateSettings: { method: 'POST', path: '/api/clusters/:cluster/guest-updates/settings' },
 
-  // drafts of forms
+  // remembered choices and drafts of forms
+  readChoices: { method: 'GET', path: '/api/clusters/:cluster/choices' },
+  changeChoices: { method: 'POST', path: '/api/clusters/:cluster/choices' },
   listDrafts: { method: 'GET', path: '/api/clusters/:cluster/drafts' },
   readDraft: { method: 'GET', path: '/api/clusters/:cluster/drafts/:draft' },
   saveDraft: { method: 'PUT', path: '/api/clusters/:cluster/drafts/:draft' },

@@ -42,3 +42,4 @@ export {
 export { classifyAbsence } from './engine/absence.ts'
 export type { Absence } from './engine/define-rule.ts'
 export { isStandardBridgeName } from './helpers/bridges.ts'
+export { forecastProblems } from './engine/forecast.ts'

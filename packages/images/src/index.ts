@@ -9,7 +9,7 @@ export {
   type DetectedImageFormat,
 } from './image-format.ts'
 export type { CpuLevel, Firmware, CloudImage } from './image.ts'
-export { mirrorUrlOf, imageMirrors } from './mirrors.ts'
+export { mirrorUrlOf, imageMirrors, mirrorHasImage, mirrorsFor, urlOnMirror, type Mirror } from './mirrors.ts'
 export { mirrorIndexUrl, packageMirrors, type PackageMirror } from './package-mirrors.ts'
 export {
   findNewestBuild,

@@ -1,53 +1,48 @@
-/** A mirror, with the vendor URL prefixes that it replaces. */
-export type Mirror = { id: string; trees: readonly (readonly [vendor: string, mirror: string])[] }
+import type { CloudImage } from './image.ts'
 
-const ubuntu = 'https://cloud-images.ubuntu.com/'
-const debian = 'https://cloud.debian.org/images/cloud/'
-const fedora = 'https://dl.fedoraproject.org/pub/fedora/linux/'
-const rocky = 'https://dl.rockylinux.org/pub/rocky/'
-const almalinux = 'https://repo.almalinux.org/almalinux/'
-const arch = 'https://geo.mirror.pkgbuild.com/images/'
-const alpine = 'https://dl-cdn.alpinelinux.org/alpine/'
+/** The vendors' directories that mirrors copy, and their usual place on a mirror. */
+const trees = {
+  ubuntu: ['https://cloud-images.ubuntu.com/', 'ubuntu-cloud-images/'],
+  debian: ['https://cloud.debian.org/images/cloud/', 'debian-cdimage/cloud/'],
+  fedora: ['https://dl.fedoraproject.org/pub/fedora/linux/', 'fedora/'],
+  rocky: ['https://dl.rockylinux.org/pub/rocky/', 'rocky/'],
+  almalinux: ['https://repo.almalinux.org/almalinux/', 'almalinux/'],
+  arch: ['https://geo.mirror.pkgbuild.com/images/', 'archlinux/images/'],
+  alpine: ['https://dl-cdn.alpinelinux.org/alpine/', 'alpine/'],
+} as const
+const { ubuntu, debian, fedora, rocky, arch, alpine } = trees
+
+export type Mirror = { id: string; root: string; trees: readonly (readonly [vendor: string, path: string])[] }
 
 export const imageMirrors: readonly Mirror[] = [
-  {
-    id: 'nju',
-    trees: [
-      [ubuntu, 'https://mirror.nju.edu.cn/ubuntu-cloud-images/'],
-      [debian, 'https://mirror.nju.edu.cn/debian-cdimage/cloud/'],
-      [fedora, 'https://mirror.nju.edu.cn/fedora/'],
-      [rocky, 'https://mirror.nju.edu.cn/rocky/'],
-      [almalinux, 'https://mirror.nju.edu.cn/almalinux/'],
-      [arch, 'https://mirror.nju.edu.cn/archlinux/images/'],
-      [alpine, 'https://mirror.nju.edu.cn/alpine/'],
-    ],
-  },
-  {
-    id: 'ustc',
-    trees: [
-      [ubuntu, 'https://mirrors.ustc.edu.cn/ubuntu-cloud-images/'],
-      [debian, 'https://mirrors.ustc.edu.cn/debian-cdimage/cloud/'],
-      [fedora, 'https://mirrors.ustc.edu.cn/fedora/'],
-      [rocky, 'https://mirrors.ustc.edu.cn/rocky/'],
-      [arch, 'https://mirrors.ustc.edu.cn/archlinux/images/'],
-    ],
-  },
-  {
-    id: 'tuna',
-    trees: [
-      [fedora, 'https://mirrors.tuna.tsinghua.edu.cn/fedora/'],
-      [arch, 'https://mirrors.tuna.tsinghua.edu.cn/archlinux/images/'],
-      [alpine, 'https://mirrors.tuna.tsinghua.edu.cn/alpine/'],
-    ],
-  },
+  { id: 'nju', root: 'https://mirror.nju.edu.cn/', trees: Object.values(trees) },
+  { id: 'ustc', root: 'https://mirrors.ustc.edu.cn/', trees: [ubuntu, debian, fedora, rocky, arch] },
+  { id: 'tuna', root: 'https://mirrors.tuna.tsinghua.edu.cn/', trees: [fedora, arch, alpine] },
 ]
 
-/**
- * Returns the URL of the same file on a mirror, or null if it has none. Mirrors lag by hours, so a permanent URL there
- * may not match the vendor's checksum.
- */
+/** Whether a mirror has an image. For `other`, whether mirrors of it exist at all. */
+export const mirrorHasImage = (id: string, { builds }: CloudImage): boolean =>
+  builds !== null && mirrorsFor(id, '/').some((mirror) => urlOnMirror(mirror, builds.url) !== null)
+
+/** The layouts to try: the address of an `other` mirror may be its root, or its copy of one vendor's directory. */
+export function mirrorsFor(id: string, address = ''): Mirror[] {
+  if (id !== 'other') return imageMirrors.filter((mirror) => mirror.id === id)
+  const root = address.replace(/\/?$/, '/')
+  const all = Object.values(trees)
+  return [
+    { id, root, trees: all },
+    { id, root, trees: all.map(([vendor]) => [vendor, '']) },
+  ]
+}
+
+/** The URL of a vendor's file or directory on a mirror, or null if it has none. */
+export function urlOnMirror(mirror: Mirror, url: string): string | null {
+  const tree = mirror.trees.find(([vendor]) => url.startsWith(vendor))
+  return tree ? mirror.root + tree[1] + url.slice(tree[0].length) : null
+}
+
+/** The same for a build. Mirrors lag by hours, so a permanent URL there may not match the vendor's checksum. */
 export function mirrorUrlOf(id: string, { url, build }: { url: string; build: string | null }): string | null {
-  if (build === null) return null
-  const tree = imageMirrors.find((mirror) => mirror.id === id)?.trees.find(([vendor]) => url.startsWith(vendor))
-  return tree ? tree[1] + url.slice(tree[0].length) : null
+  const [mirror] = mirrorsFor(id)
+  return mirror && build !== null ? urlOnMirror(mirror, url) : null
 }

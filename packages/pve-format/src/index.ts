@@ -103,3 +103,4 @@ export {
 export { canRevert, checkGuestRevert, parseExcludedPaths, revertibleKeys, type RevertObstacle } from './revert.ts'
 export { suggestCalendarEvent, suggestCron } from './schedule-spelling.ts'
 export { toAscii } from './typed-text.ts'
+export { installsAgentAtBoot } from './snippets.ts'

@@ -114,6 +114,8 @@ type Execution<Input, Readings> = {
   steps(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Child runs, for a runbook that has no steps of its own. */
   batch?(input: Input, readings: Readings): Batch
+  /** The steps of child runs that are planned from a `forecast`, so that the rules can check their result. */
+  childSteps?(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Undoes the run without asking when certain steps fail. The plan announces it. */
   automaticRollback?(input: Input, readings: Readings): AutomaticRollback | null
 }

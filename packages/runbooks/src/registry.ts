@@ -29,6 +29,8 @@ import { guestClones } from './guest/clone/clones.ts'
 import { guestLikeTemplate } from './guest/clone/like-template.ts'
 import { guestAgent } from './guest/config/agent.ts'
 import { guestBootOrder } from './guest/config/boot-order.ts'
+import { guestCloudInitCustom } from './cloud-init/custom.ts'
+import { guestCloudInitMove } from './cloud-init/move-drive.ts'
 import { guestCloudInit } from './guest/config/cloud-init.ts'
 import { guestCloudInitSettings } from './guest/config/cloud-init-settings.ts'
 import { guestConfig } from './guest/config/config.ts'
@@ -177,6 +179,8 @@ export const runbooks: readonly Runbook[] = [
   guestDiscardHibernation,
   guestAgent,
   guestCloudInit,
+  guestCloudInitCustom,
+  guestCloudInitMove,
   withReboot(guestCloudInitSettings),
   guestBootOrder,
   guestLikeTemplate,

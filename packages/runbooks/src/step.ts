@@ -20,6 +20,8 @@ type InPlan = {
   /** Details of the effects that `effects/calls` gives the write, such as a size. None can be left out this way. */
   effects?: readonly Effect[]
   change?: readonly { what: string; from: string | null; to: string | null }[]
+  /** A warning for the plan if the user has to run the shell command, where they would not expect one. */
+  manualNotice?: TranslatableMessage
   /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
   deletes?: readonly string[]
   /** Staged changes that the call applies or discards without naming them. With others, the plan counts as changed. */

@@ -1,12 +1,13 @@
 import { parseForm, type FormField as FormFieldOf } from '@steward/runbooks/forms'
 import { type ComponentType, useId, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { FormError, SlowCallsPausedNotice } from '../cluster/index.ts'
+import { FormError, SlowCallsPausedNotice, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { translateRunMessage, useRunNavItem, type RunRequest } from '../runs/index.ts'
 import { Button, ButtonLink, cx, FormBar, Icon, sanitizeInlineName, Loading, PageHead } from '../ui/index.ts'
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
+import { rememberChoices } from './fields/remembered-choices.ts'
 import { guestCreatingRunbooks } from './new-guests.ts'
 import { NewGuestsPreview } from './NewGuestsPreview.tsx'
 import { NewJobPreview } from './NewJobPreview.tsx'
@@ -44,9 +45,14 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
     ) : (
       <SlowCallsPausedNotice node={resting} onAgain={() => submit.run()} />
     )
+  const cluster = useClusterId()
+  const onStarted = () => {
+    rememberChoices(cluster, form, about)
+    void keeper.drop()
+  }
   if (way.at === planStep)
     return runRequest ? (
-      <Plan runRequest={runRequest} onStarted={() => void keeper.drop()} onBack={() => way.go(form.steps.length - 1)} />
+      <Plan runRequest={runRequest} onStarted={onStarted} onBack={() => way.go(form.steps.length - 1)} />
     ) : (
       <>
         <Loading rows={5} what={t('run:planReading')} />

@@ -17,7 +17,7 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
   const id = useId()
   const live = useLivePlan(form, about, isPaused)
   const { plan, isOutdated } = live
-  const guests = newGuestsOf(form.runbook, about)
+  const guests = newGuestsOf(form.runbook, about, isOutdated ? null : plan?.input)
   const vmidOf = (index: number) =>
     form.runbook === 'guest-clones'
       ? isOutdated
@@ -42,7 +42,11 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
               <span className="text-xs text-ink-3">{sanitizeInlineName(String(vmidOf(index) ?? ''), 12)}</span>
               <span className="ms-auto flex-none tabular-nums">{guest.address}</span>
             </p>
-            <Place guest={guest} count={index + 1} node={about.nodes.find(({ name }) => name === guest.node)} />
+            <Place
+              guest={guest}
+              count={guests.slice(0, index + 1).filter(({ node }) => node === guest.node).length}
+              node={about.nodes.find(({ name }) => name === guest.node)}
+            />
           </li>
         ))}
         {guests.length > shownAtMost && (
@@ -56,7 +60,7 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
   )
 }
 
-/** `count`: this guest and those before it, which are all on the same node. */
+/** `count`: this guest and those before it on the same node. */
 function Place({ guest, count, node }: { guest: NewGuest; count: number; node: NodeRow | undefined }) {
   const t = useT()
   if (!node) return null

@@ -4,21 +4,22 @@ import { useMemo } from 'react'
 import type { Resolver } from 'react-hook-form'
 import { pveQuery, useSession } from '../api/index.ts'
 import { useClusterId, useNodes, useGuests, useStorages } from '../cluster/index.ts'
-import type { T } from '../messages/index.ts'
+import { useLocale, type T } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
+import { useRememberedChoices } from './fields/remembered-choices.ts'
 
 export type FormValues = Record<string, FieldValue>
 /** The cluster data that fields are validated against, and the page's language. */
 export type FormClusterData = Pick<
   FormContext,
-  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts' | 'replicas'
+  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts' | 'replicas' | 'remembered' | 'locale'
 > & { t: T }
 
 /** The cluster data for a form. Returns the same object until something in it changes. */
 export function useFormClusterData(
   t: T,
   { config, inside }: Pick<FormContext, 'config' | 'inside'>,
-  { runbook }: Pick<RunForm, 'runbook'>,
+  form: RunForm,
 ): FormClusterData {
   const guests = useGuests().rows
   const nodes = useNodes().rows
@@ -26,12 +27,25 @@ export function useFormClusterData(
   const privateHosts = useSession()?.session?.privateHosts
   const jobs = useQuery({
     ...pveQuery(useClusterId(), 'replicationJobs', {}),
-    enabled: runbook === 'replication-create',
+    enabled: form.runbook === 'replication-create',
   })
   const replicas = jobs.data?.data
+  const remembered = useRememberedChoices(form)
+  const { locale } = useLocale()
   return useMemo(
-    () => ({ t, config, inside, guests, nodes, storages, replicas, privateHosts: privateHosts ?? [] }),
-    [t, config, inside, guests, nodes, storages, replicas, privateHosts],
+    () => ({
+      t,
+      config,
+      inside,
+      guests,
+      nodes,
+      storages,
+      replicas,
+      remembered,
+      locale,
+      privateHosts: privateHosts ?? [],
+    }),
+    [t, config, inside, guests, nodes, storages, replicas, remembered, locale, privateHosts],
   )
 }
 
@@ -44,10 +58,10 @@ export const guestsFieldName = (form: RunForm): string | null =>
   fieldsOf(form).find(({ kind }) => kind === 'guests')?.name ?? null
 
 export function buildFormContext(form: RunForm, typed: FormValues, known: FormClusterData): FormContext {
-  const { guests, nodes, storages, config, inside, replicas, privateHosts = [] } = known
+  const { guests, nodes, storages, config, inside, replicas, remembered, locale, privateHosts = [] } = known
   const name = guestFieldName(form)
   const guest = name === null ? null : (guests.find(({ id }) => id === typed[name]) ?? null)
-  return { guests, nodes, storages, config, inside, replicas, privateHosts, typed, guest }
+  return { guests, nodes, storages, config, inside, replicas, remembered, locale, privateHosts, typed, guest }
 }
 
 /** Validates input with the server's own schema, so that both report the same errors. */

@@ -19,6 +19,7 @@ const countAtMost = 50
 export function newGuestsOf(
   runbook: RunbookId,
   { typed, guest: source }: Pick<FormContext, 'typed' | 'guest'>,
+  planned: unknown = null,
 ): NewGuest[] {
   const text = (name: string) => {
     const value = typed[name]
@@ -30,9 +31,11 @@ export function newGuestsOf(
   const count = Math.min(countAtMost, Math.max(1, Math.floor(Number(text('count'))) || 1))
   const first = text('ip') ?? (typed['network'] === 'dhcp' ? null : text('address'))
   const memory = Number(text('memory')) * 1024 ** 2 || (source?.memoryMax ?? null)
+  // Only the plan knows which nodes can take spread clones.
+  const { nodes = [] }: { nodes?: string[] } = Object(planned)
   return Array.from({ length: count }, (_, index) => ({
     name: cloneName({ name, count }, index),
-    node: text('target') ?? text('node') ?? source?.node ?? null,
+    node: typed['spread'] === true ? (nodes[index] ?? null) : (text('target') ?? text('node') ?? source?.node ?? null),
     address: first === null || !/\/\d+$/.test(first) ? null : (offsetAddress(first, index)?.split('/')[0] ?? null),
     // A template never runs.
     memory: runbook === 'template-create' ? null : memory,

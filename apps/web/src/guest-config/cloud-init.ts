@@ -68,7 +68,20 @@ function rowsOf({ t, guest, config }: RowSource): SettingRow[] {
     ...cards,
     row('ci-dns', t('guestSettings:dns'), nameserver ?? t('guest:ciHostDns'), ['nameserver'], ['nameserver']),
     row('ci-upgrade', t('guest:ciUpgrade'), upgrade, ['ciupgrade'], ['upgrade']),
-    ...custom,
+    ...(custom.length > 0 ? custom : [row('cicustom', t('guest:ciCustom'), t('guestSettings:none'), ['cicustom'])]).map(
+      (shown): SettingRow => ({
+        ...shown,
+        edits: [
+          {
+            id: shown.id,
+            verb: t('guestSettings:edit'),
+            runbook: 'guest-cloudinit-custom',
+            opensPlan: true,
+            opensForm: true,
+          },
+        ],
+      }),
+    ),
   ]
 }
 

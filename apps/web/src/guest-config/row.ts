@@ -35,6 +35,8 @@ export type SettingEdit = {
   mayWait?: true
   /** The change destroys data or has manual steps, so it is confirmed on the plan's page. */
   opensPlan?: true
+  /** With `opensPlan`: its form comes first, on a page of its own. */
+  opensForm?: true
 }
 
 export type SettingRow = {

@@ -20,3 +20,19 @@ export const Draft = DraftRow.extend({
     .describe("The form's values by field name."),
 })
 export type Draft = z.infer<typeof Draft>
+
+export const RememberedChoices = z
+  .object({
+    keys: z
+      .array(
+        z.object({
+          line: z.string(),
+          isPreselected: z.boolean().describe('The user gave it to their last new guest.'),
+        }),
+      )
+      .describe('Public SSH keys that the user has given to guests, the last used first.'),
+    mirror: z.string().nullable().describe('The mirror of cloud images that the user chose last.'),
+    mirrorUrl: z.string().nullable().describe('The address of the mirror `other`.'),
+  })
+  .describe('What forms suggest from a user’s earlier changes.')
+export type RememberedChoices = z.infer<typeof RememberedChoices>

@@ -7,6 +7,24 @@ const uploadParams = cluster.extend({ upload: z.string().regex(/^[0-9a-f]{24}$/)
 
 /** Drafts of forms, and uploads to a storage. */
 export const forms = {
+  readChoices: {
+    summary: 'Read the user’s saved SSH keys and mirror',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.RememberedChoices,
+  },
+  changeChoices: {
+    summary: 'Save or forget SSH keys and the mirror',
+    access: 'session',
+    params: cluster,
+    body: z.object({
+      usedKeys: z.array(z.string().max(8000)).max(50).optional(),
+      forgetKey: z.string().max(8000).optional(),
+      mirror: z.string().max(20).optional(),
+      mirrorUrl: z.string().max(2000).optional(),
+    }),
+    response: (r) => r.RememberedChoices,
+  },
   listDrafts: {
     summary: 'List the user’s drafts',
     access: 'session',

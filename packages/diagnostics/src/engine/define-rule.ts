@@ -81,6 +81,8 @@ export type Rule<
   area: FindingArea
   severity: Severity
   effects?: RuleEffects
+  /** Whether the rule checks templates, for a fault that every clone inherits. They appear to it as stopped guests. */
+  templates?: 'too' | 'only'
   /** Profiles in which the rule is off, because it would be noise there. */
   offIn?: readonly Profile[]
   needs: readonly N[]

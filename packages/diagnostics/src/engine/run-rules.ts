@@ -11,6 +11,7 @@ import {
 } from './define-rule.ts'
 import { memoizeByObject } from './memoize.ts'
 import { isMissingInput, type MissingInput, type InputName, type RuleInputs } from './rule-input.ts'
+import { templateInputs } from './templates.ts'
 
 export type RuleOutcome =
   | ({ rule: string; state: 'ok' } & Looked)
@@ -76,7 +77,10 @@ export function runRule(rule: AnyRule, parts: RuleInputs, settings: RuleRunSetti
   }
   try {
     const context = { now, passed, profile, settings: thresholdsOf(rule, settings) }
-    const found = call(rule, parts, context).filter((item) => !settings.ignores(rule.id, item.subject))
+    const inputs = [rule.templates === 'only' ? null : parts, rule.templates && templateInputs(parts)]
+    const found = inputs
+      .flatMap((given) => (given ? call(rule, given, context) : []))
+      .filter((item) => !settings.ignores(rule.id, item.subject))
     const looked = { unseen, ...(againAt < Infinity && { againAt }) }
     return found.length === 0
       ? { rule: rule.id, state: 'ok', ...looked }

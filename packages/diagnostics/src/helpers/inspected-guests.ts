@@ -9,10 +9,7 @@ import type { RuleInput, GuestConfig, InputReading } from '../engine/rule-input.
 export type GuestWithConfig = { guest: GuestWithoutMetrics; config: GuestConfig; part: InputReading<GuestConfig> }
 type Given = Pick<RuleInput, 'guests' | 'guestConfigs'>
 
-/**
- * The guests whose configuration has been read, without templates: these never start, and their clones get their own
- * settings.
- */
+/** The guests whose configuration has been read. Templates are only checked by rules that set `templates`. */
 export const guestsWithConfig = ({ guests, guestConfigs }: Given) => inspected(guests, guestConfigs)
 const inspected = memoizeByObjectPair(
   (guests: Given['guests'], guestConfigs: Given['guestConfigs']): readonly GuestWithConfig[] => {

@@ -60,6 +60,7 @@ import { efiDiskMissing } from './guest/disks/efi-disk-missing.ts'
 import { evenVotesWithoutQdevice } from './quorum/even-votes-without-qdevice.ts'
 import { expectedVotesLowered } from './quorum/expected-votes-lowered.ts'
 import { formerBackupsUnprotected } from './backup/former-backups-unprotected.ts'
+import { guestAddressShared } from './network/guest-address-shared.ts'
 import { guestAgentOff } from './guest/guest-agent-off.ts'
 import { guestAgentSilent } from './guest/guest-agent-silent.ts'
 import { guestBackupOld } from './backup/guest-backup-old.ts'
@@ -185,6 +186,7 @@ import { subscriptionExpired } from './repository/subscription-expired.ts'
 import { taskFailedRepeatedly } from './task/task-failed-repeatedly.ts'
 import { taskRunningLong } from './task/task-running-long.ts'
 import { taskUnconfirmed } from './task/task-unconfirmed.ts'
+import { templateAgentOff } from './cloud-init/template-agent-off.ts'
 import { thinPoolDataFilling } from './storage/thin-pool-data-filling.ts'
 import { thinPoolMetadataFilling } from './storage/thin-pool-metadata-filling.ts'
 import { twoNodesWithoutQdevice } from './quorum/two-nodes-without-qdevice.ts'
@@ -261,6 +263,7 @@ export const rules: readonly AnyRule[] = [
   evenVotesWithoutQdevice,
   expectedVotesLowered,
   formerBackupsUnprotected,
+  guestAddressShared,
   guestAgentOff,
   guestAgentSilent,
   guestBackupOld,
@@ -386,6 +389,7 @@ export const rules: readonly AnyRule[] = [
   taskFailedRepeatedly,
   taskRunningLong,
   taskUnconfirmed,
+  templateAgentOff,
   thinPoolDataFilling,
   thinPoolMetadataFilling,
   twoNodesWithoutQdevice,

@@ -37,7 +37,10 @@ export function changeConfig(call: ApiCall, guest: Guest, wish: ConfigChange, lo
     if (key.startsWith('unused')) needFree(call, guest, String(guest.config[key] ?? ''))
     removeKey(guest, key, call.flag('force'))
   }
-  const cds = Object.keys(set).filter((key) => /media=cdrom/.test(String(set[key])) && guest.config[key] === undefined)
+  // A cloud-init drive does not join the boot order.
+  const cds = Object.keys(set).filter(
+    (key) => /^(?!.*cloudinit).*media=cdrom/.test(String(set[key])) && guest.config[key] === undefined,
+  )
   const unplugged = Object.fromEntries(
     Object.entries(set).flatMap(([key, value]) =>
       cannotPlug(call, guest, key, value) ? [[key, notPlugged(guest)]] : [],

@@ -65,6 +65,7 @@ export async function startVm(world: World, guest: Guest, worker: TaskWorker, by
   await requireVmResources(world, guest, worker)
   if (drivesOf(guest.config).some((drive) => isCloudInitVolume(drive.volid))) {
     refuseSnippets(world, guest)
+    installAgent(world, guest)
     worker.log('generating cloud-init ISO')
   }
   if (resuming) {
@@ -103,6 +104,15 @@ function refuseSnippets(world: World, guest: Guest): void {
     return !storage || volumesOn(storage, guest.node).every(({ name }) => `${storage.id}:${name}` !== volid)
   })
   if (missing !== undefined) throw new Error(`can't find file '${missing}'`)
+}
+
+/** Cloud-init installs the packages that a snippet lists. */
+function installAgent(world: World, guest: Guest): void {
+  for (const [, id = '', file] of String(guest.config.cicustom ?? '').matchAll(/=([^:]+):([^,]+)/g)) {
+    const storage = world.storages.get(id)
+    const text = storage && volumesOn(storage, guest.node).find(({ name }) => name === file)?.text
+    if (guest.agent === 'dead' && /^packages:.*qemu-guest-agent/ms.test(text ?? '')) guest.agent = 'alive'
+  }
 }
 
 /** Cloud-init sets the guest's address as configured. */

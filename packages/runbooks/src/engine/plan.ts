@@ -1,10 +1,11 @@
-import type { PlannedStep, RunLock, RunPlan, RunSubject } from '@steward/contracts'
+import type { PlannedStep, RunCheck, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
-import { block, type Permission, type Runbook } from '../define-runbook.ts'
+import { block, warn, type Permission, type Runbook } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
+import { newProblemChecks } from '../effects/forecast/new-problems.ts'
 import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
 import { isRepairOf } from '../effects/repairs.ts'
@@ -56,6 +57,8 @@ export async function makePlan(
   })
   safety.checks.push(...(await ownGuestChecks({ steps, effects: ofRun, hasSiblings }, pve)))
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
+  const allSteps = [...steps, ...(book.childSteps?.(input, readings, outputLookupFor({ steps: [] })) ?? [])]
+  if (!isBlocked) safety.checks.push(...(await newProblemChecks(allSteps, [...own.checks, ...safety.checks], pve)))
   return withSafety(
     isBlocked ? planFromReadings(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve),
     safety,
@@ -122,7 +125,7 @@ export function planFromReadings(
     runbook: book.id,
     subject: book.subject(input),
     title: book.title(input, readings),
-    checks,
+    checks: [...checks, ...manualNotices(steps, wayOf)],
     steps: planned,
     impact,
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
@@ -146,6 +149,13 @@ export function planFromReadings(
     ]),
   }
 }
+
+const manualNotices = (steps: readonly Step[], wayOf: ShellModeOf): RunCheck[] =>
+  steps.flatMap(({ id, act, manualNotice }) =>
+    manualNotice && act?.kind === 'shell' && wayOf(act.node) === 'hand'
+      ? [{ ...warn(`manual-${id}`, manualNotice), advisory: true }]
+      : [],
+  )
 
 const deletedBy = (steps: readonly Step[]): string[] => steps.flatMap(({ deletes = [] }) => deletes)
 

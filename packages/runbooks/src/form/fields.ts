@@ -1,4 +1,4 @@
-import type { GuestRow, NodeRow, TranslatableMessage, StorageRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, RememberedChoices, TranslatableMessage, StorageRow } from '@steward/contracts'
 import { imageCatalog } from '@steward/images'
 import {
   isHostAddress,
@@ -29,6 +29,9 @@ export type FormContext = {
   inside: DiskImageDetails | null
   /** Private addresses to which Steward may connect. */
   privateHosts?: readonly string[]
+  /** What the user has chosen in earlier forms. */
+  remembered?: RememberedChoices | undefined
+  locale?: string | undefined
   /** The replication jobs, for the form that adds one. */
   replicas?: readonly { guest: number; target: string }[] | undefined
 }
@@ -67,7 +70,7 @@ export type UploadPlace = {
 /** The control of a field, with its choices. */
 export type FieldKind =
   /** `scan`: PVE can list the values that the server in the form offers. */
-  | { kind: 'text'; lines?: number; empty?: TranslatableMessage; scan?: 'nfs' | 'cifs' | 'pbs' }
+  | { kind: 'text'; lines?: number; code?: true; empty?: TranslatableMessage; scan?: 'nfs' | 'cifs' | 'pbs' }
   /** `backup-key`: a Backup Server's encryption key, which is generated or read from a file instead of typed. */
   | { kind: 'secret'; holds?: 'backup-key' }
   /** Any number of the options. One without a label shows its value. */
@@ -111,6 +114,8 @@ type Asking = {
   /** While this returns false, the field is left out of the form and the input. */
   shown?: (about: FormContext) => boolean
   help?: RunMessageKey
+  /** For a list of choices: whether this one is in it. */
+  offers?: (value: string, about: FormContext) => boolean
   /** Label for "nothing chosen". */
   none?: RunMessageKey
   /** Initial value, if the schema has no default; `now` is in milliseconds. */
@@ -179,7 +184,7 @@ export const text = ({
   rule,
   empty,
   ...asking
-}: Text & Pick<Extract<FieldKind, { kind: 'text' }>, 'empty' | 'scan'> & FieldOptions = {}) => {
+}: Text & Pick<Extract<FieldKind, { kind: 'text' }>, 'empty' | 'scan' | 'code'> & FieldOptions = {}) => {
   const schema = z.string().min(min).max(max)
   return ask(
     form ? schema.regex(form) : schema,

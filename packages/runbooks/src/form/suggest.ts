@@ -34,3 +34,7 @@ export const bestNode = ({ nodes }: FormContext): string | null =>
         free({ used: b.memory, max: b.memoryMax }) - free({ used: a.memory, max: a.memoryMax }) ||
         compareNames(a.name, b.name),
     )[0]?.name ?? null
+
+/** The SSH keys that the user gave to their last new guest. */
+export const lastUsedKeys = ({ remembered }: FormContext): string | null =>
+  remembered?.keys.flatMap(({ line, isPreselected }) => (isPreselected ? [line] : [])).join('\n') ?? null

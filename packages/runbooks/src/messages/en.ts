@@ -28,6 +28,7 @@ import { safety } from './en/safety.ts'
 import { schedule } from './en/schedule.ts'
 import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
+import { snippet } from './en/snippet.ts'
 import { storage } from './en/storage.ts'
 import { storageConfig } from './en/storage-config.ts'
 import { template } from './en/template.ts'
@@ -52,6 +53,7 @@ export const en = {
     ...guestUpdate,
     ...schedule,
     ...snapshot,
+    ...snippet,
     ...fixes,
     ...network,
     ...node,

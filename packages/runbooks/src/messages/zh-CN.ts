@@ -28,6 +28,7 @@ import { safety } from './zh-CN/safety.ts'
 import { schedule } from './zh-CN/schedule.ts'
 import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
+import { snippet } from './zh-CN/snippet.ts'
 import { storage } from './zh-CN/storage.ts'
 import { storageConfig } from './zh-CN/storage-config.ts'
 import { template } from './zh-CN/template.ts'
@@ -51,6 +52,7 @@ export const zhCN = {
     ...guestUpdate,
     ...schedule,
     ...snapshot,
+    ...snippet,
     ...fixes,
     ...network,
     ...node,

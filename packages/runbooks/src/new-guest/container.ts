@@ -5,7 +5,7 @@ import { block, defineRunbook, ok, warn, type Permission } from '../define-runbo
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
+import { bestNode, bestStorage, fieldValueOf, lastUsedKeys } from '../form/suggest.ts'
 import {
   addressChecks,
   addressLocks,
@@ -84,7 +84,7 @@ const Input = z
     password: field
       .secret({ min: 5, label: 'new.ct-password', help: 'new.ct-password-why', refused: needsAccess })
       .optional(),
-    keys: field.sshKeys({ refused: needsAccess }).default([]),
+    keys: field.sshKeys({ suggest: lastUsedKeys, refused: needsAccess }).default([]),
     cores: field.number({ label: 'option.cores', min: 1, max: 128 }).default(1),
     memory: field.number({ label: 'option.memory', min: 16, max: 4_194_304, unit: 'MiB' }).default(512),
     storage: field.storage({

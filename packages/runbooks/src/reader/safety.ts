@@ -1,4 +1,4 @@
-import type { EffectKind, FindingSubject } from '@steward/contracts'
+import type { EffectKind, FindingSubject, PlannedGuest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { VotesNow } from './cluster.ts'
 import type { GuestNow, GuestLocation } from './guest.ts'
@@ -64,6 +64,8 @@ export type SafetyReader = {
   problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
   /** The open warnings and critical problems of these objects. Sends no request. */
   problemsOf(objects: readonly TouchedObject[]): Promise<readonly ProblemNow[]>
+  /** The problems that the rules would newly report about a guest. Sends no request. */
+  forecast(guest: PlannedGuest): readonly Pick<ProblemNow, 'rule' | 'params'>[]
   /** The current configuration; in a batch, the one that was last read. */
   config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */

@@ -9,6 +9,8 @@ import { say } from '../say.ts'
 import { supportsImageImport } from '../storage/versions.ts'
 import type { TemplateInput } from './input.ts'
 import type { TemplateReadings } from './read.ts'
+import { snippetChecks, withSnippet } from '../cloud-init/snippet.ts'
+import { agentChecks } from './first-boot.ts'
 
 export const templateChecks = (input: TemplateInput, readings: TemplateReadings): RunCheck[] => [
   ...imageChecks(readings),
@@ -18,8 +20,25 @@ export const templateChecks = (input: TemplateInput, readings: TemplateReadings)
   ...cpuChecks(input, readings),
   ...kvmChecks({ ...input, hvm: readings.hvm, starts: false }),
   ...vmidChecks(input.newid, readings.number),
-  accessCheck(input, readings),
+  ...accessChecks(input, readings),
+  ...agentChecks(input),
+  ...snippetChecks(readings.snippet),
+  ...existingFileChecks(input, readings),
 ]
+
+const existingFileChecks = ({ node, cicustom = '' }: TemplateInput, { missingFiles }: TemplateReadings): RunCheck[] => [
+  ...(missingFiles.length > 0
+    ? [warn('files', say('snippet.existing-missing', { node, files: missingFiles.join(', ') }))]
+    : []),
+  ...(cicustom.includes('user=') ? [warn('snippet', say('snippet.replaces'))] : []),
+]
+
+function accessChecks(input: TemplateInput, readings: TemplateReadings): RunCheck[] {
+  if (readings.keyTrouble) return [block('access', readings.keyTrouble)]
+  if (withSnippet(input.cicustom ?? '', readings.snippet).includes('user=')) return []
+  const noKey: RunCheck = { ...warn('no-key', say('template.no-key')), advisory: true }
+  return [accessCheck(input, readings), ...(input.keys.length + readings.keys.length === 0 ? [noKey] : [])]
+}
 
 function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   if (trouble) return [block('image', trouble)]
@@ -41,6 +60,7 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
     ),
     ...(via.length > 0 ? [ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') }))] : []),
     ...(mirrorLacks ? [warn('mirror', say('template.mirror-away', { host }))] : []),
+    ...(source.isSumFromMirror ? [warn('mirror', say('template.mirror-sum', { host }))] : []),
     ...(renamed ? [ok('renamed', say('storage.other-sum', { storage }))] : []),
     ...(there ? [ok('there', say('storage.compared', { file: source.file, storage }))] : []),
     sum
@@ -80,7 +100,6 @@ function cpuChecks({ image: id, node }: TemplateInput, { cpus }: TemplateReading
 }
 
 function accessCheck({ keys, password, user }: TemplateInput, readings: TemplateReadings): RunCheck {
-  if (readings.keyTrouble) return block('access', readings.keyTrouble)
   const count = keys.length + readings.keys.length
   if (user === undefined) return ok('access', say('template.by-own-user'))
   if (count === 0) return ok('access', say('template.by-password', { user }))

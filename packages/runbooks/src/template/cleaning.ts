@@ -1,5 +1,6 @@
 import type { ManualAct } from '../acts.ts'
 import { isWindows } from '../guest/config/slots.ts'
+import { keepHostsFile } from '../cloud-init/snippet-file.ts'
 
 type Commands = ManualAct['commands']
 
@@ -80,7 +81,7 @@ const keysUnit = [
 export const cleaningCommands = (root = ''): readonly string[] => [
   'if command -v cloud-init > /dev/null; then cloud-init clean --logs; fi',
   `if [ -d ${root}/run/systemd/system ]; then printf '%s\\n' ${keysUnit.map((line) => `'${line}'`).join(' ')} > ${root}/etc/systemd/system/ssh-host-keys.service && systemctl enable ssh-host-keys.service; fi`,
-  `rm -f ${root}/etc/ssh/ssh_host_* ${root}/var/lib/dbus/machine-id`,
+  `rm -f ${root}/etc/ssh/ssh_host_* ${root}/var/lib/dbus/machine-id ${root}${keepHostsFile}`,
   `if [ -e ${root}/etc/machine-id ]; then truncate -s 0 ${root}/etc/machine-id; fi`,
   'sync',
 ]

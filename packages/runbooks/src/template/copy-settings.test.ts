@@ -60,10 +60,11 @@ test('a new template gets the settings of the old one, on the same storage and w
     keys: key,
     dns: '192.0.2.53 192.0.2.54',
     domain: 'home.arpa',
-    agent: false,
     upgrade: false,
   })
-  expect(like({ cicustom: 'vendor=local:snippets/steward-guest-agent.yaml' })).toMatchObject({ agent: true })
+  expect(like({ cicustom: 'vendor=local:snippets/steward-guest-agent.yaml' })).not.toHaveProperty('cicustom')
+  const cicustom = 'vendor=local:snippets/steward-guest-agent-1a.yaml'
+  expect(like({ cicustom })).toMatchObject({ cicustom })
   const form = formOf(templateCreate)
   if (!form) throw new Error('the wizard has no form')
   const about = {

@@ -13,7 +13,8 @@ import {
 import type { SourceGuest, FieldValue } from '../form/fields.ts'
 import { diskGibOf } from '../guest/config/disk.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
-import { hasAgentSnippet } from './agent-snippet.ts'
+import { snippetVolumes } from '../cloud-init/snippet.ts'
+import { agentFile } from '../cloud-init/snippet-file.ts'
 
 /** The settings of an old template as form values. PVE returns everything except the password. */
 export function formValuesFromTemplate({ guest, config, guests }: SourceGuest): Record<string, FieldValue> {
@@ -35,6 +36,10 @@ export function formValuesFromTemplate({ guest, config, guests }: SourceGuest): 
     cpu: parseCpuType(config['cpu']) === 'host' ? 'host' : undefined,
     user: config['ciuser'],
     keys: decodeSshKeys(config['sshkeys'] ?? ''),
+    // PVE's API cannot read snippets, so the new template uses the same files.
+    cicustom: snippetVolumes(config['cicustom']).every((volid) => volid.endsWith(agentFile.name))
+      ? undefined
+      : config['cicustom'],
     dns: config['nameserver'],
     domain: config['searchdomain'],
   }
@@ -43,7 +48,6 @@ export function formValuesFromTemplate({ guest, config, guests }: SourceGuest): 
     ...Object.fromEntries(given),
     image: image.image,
     upgrade: isSettingEnabled(config, 'ciupgrade'),
-    agent: hasAgentSnippet(config),
     kvm: usesKvm(config),
   }
 }

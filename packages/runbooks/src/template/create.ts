@@ -13,7 +13,10 @@ import { networkAccessPermissions } from '../storage/download-permission.ts'
 import { downloadFileStep, downloadedVolume, fileLocationOf } from '../storage/files.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { text, type OutputLookup } from '../text.ts'
-import { installsAgent, writeAgentSnippet } from './agent-snippet.ts'
+import { customSettingNames } from '../cloud-init/fields.ts'
+import { snippetPermissions, writeSnippetSteps } from '../cloud-init/snippet.ts'
+import { agentFile } from '../cloud-init/snippet-file.ts'
+import { installsAgent } from './first-boot.ts'
 import { templateChecks } from './checks.ts'
 import { formValuesFromTemplate } from './copy-settings.ts'
 import { isDownloadedImage, upgradeImageSource } from './image-source.ts'
@@ -21,7 +24,7 @@ import { TemplateInput } from './input.ts'
 import { templateVmOptions } from './machine.ts'
 import { readTemplate, type TemplateReadings } from './read.ts'
 
-/** Creates a template from a cloud image, entirely through the API, without a shell. */
+/** Creates a template from a cloud image. Only its cloud-init file needs a shell. */
 export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
   id: 'template-create',
   input: TemplateInput,
@@ -32,16 +35,16 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
       // Every field without a default is on the first page.
       {
         title: 'template.step-image',
-        fields: ['image', 'url', 'checksum', 'keys', 'github', 'password', 'mirror', 'gitlab'],
+        fields: ['name', 'image', 'url', 'checksum', 'mirror', 'mirrorUrl', 'keys', 'github', 'password', 'gitlab'],
       },
       { title: 'template.step-place', fields: ['node', 'storage', 'source', 'file'] },
       {
         title: 'template.step-machine',
-        fields: ['name', 'newid', 'cores', 'memory', 'gib', 'bridge', 'vlan', 'firmware', 'kvm', 'cpu'],
+        fields: ['newid', 'cores', 'memory', 'gib', 'bridge', 'vlan', 'firmware', 'kvm', 'cpu'],
       },
       {
         title: 'template.step-access',
-        fields: ['user', 'agent', 'dns', 'domain', 'upgrade'],
+        fields: ['user', 'agent', 'cicustom', ...customSettingNames, 'dns', 'domain', 'upgrade'],
       },
     ],
   },
@@ -54,10 +57,27 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
   ],
   read: readTemplate,
   stored: {
-    version: 2,
-    upgrade: (old: WithOptional<TemplateReadings, 'hvm' | 'number'>) => ({
+    version: 3,
+    upgrade: (
+      old: WithOptional<TemplateReadings, 'hvm' | 'number' | 'snippet' | 'missingFiles' | 'writesUpgrade'>,
+      { input },
+    ) => ({
       hvm: null,
       number: null,
+      snippet: installsAgent(input)
+        ? {
+            file: agentFile,
+            problem: null,
+            warnings: [],
+            storage: input.source,
+            content: old.content,
+            writeOn: [input.node],
+            presentOn: [input.node],
+            absentOn: [],
+          }
+        : null,
+      missingFiles: [],
+      writesUpgrade: false,
       ...old,
       source: old.source && upgradeImageSource(old.source),
     }),
@@ -103,14 +123,15 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
 })
 
 function stepsOf(input: TemplateInput, readings: TemplateReadings, known: OutputLookup): Step[] {
-  const { source, content, from } = readings
+  const { source, content, from, snippet } = readings
   if (!source || !from || !content) return []
-  const agent = installsAgent(input)
+  const sharesStorage = snippet?.storage === from.storage
   const volid = input.file ?? `${from.storage}:import/${source.file}`
   const place = fileLocationOf(input.node, volid)
   return [
-    ...allowContentSteps(from.storage, content, agent ? ['import', 'snippets'] : ['import']),
-    ...(agent ? [writeAgentSnippet({ node: input.node, storage: from.storage })] : []),
+    ...allowContentSteps(from.storage, content, sharesStorage ? ['import', 'snippets'] : ['import']),
+    ...(snippet?.content && !sharesStorage ? allowContentSteps(snippet.storage, snippet.content, ['snippets']) : []),
+    ...writeSnippetSteps(snippet),
     ...(place && isDownloadedImage(source) ? [downloadFileStep(place, source, known)] : []),
     allocateVmidStep({ vmid: input.newid, known }),
     createGuestStep({
@@ -183,12 +204,13 @@ const createVmPrivileges = [
 
 function needsOf(
   { node, source: from, storage, bridge }: TemplateInput,
-  { source, content, mayFetch }: TemplateReadings,
+  { source, content, mayFetch, snippet }: TemplateReadings,
 ): Permission[] {
   return [
     ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
     { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
     { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
+    ...snippetPermissions(snippet),
     ...(content?.includes('import') === false ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : []),
     ...(source && isDownloadedImage(source)
       ? [

@@ -1,6 +1,9 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import {
-  mirrorUrlOf,
+  mirrorsFor,
+  urlOnMirror,
+  type ImageBuild,
+  type Mirror,
   findImage,
   findNewestBuild,
   formatDetectionBytes,
@@ -37,6 +40,8 @@ export type ImageSource = {
   renamed: boolean | null
   /** A mirror was chosen that does not have the image. */
   mirrorLacks: boolean
+  /** The vendor could not be asked for the checksum. */
+  isSumFromMirror?: true
 }
 
 export const upgradeImageSource = (old: WithOptional<ImageSource, 'renamed'>): ImageSource => ({
@@ -51,6 +56,7 @@ export const isDownloadedImage = (source: ImageSource): source is DownloadedImag
 export type ImageRequest = {
   image: string
   mirror: string
+  mirrorUrl?: string | undefined
   url?: string | undefined
   checksum?: string | undefined
   file?: string | undefined
@@ -66,7 +72,7 @@ export async function findImageSource(
 ): Promise<ImageSource | { trouble: TranslatableMessage }> {
   const image = findImage(wanted.image)
   try {
-    if (image) return await ofCatalog(image, wanted.mirror, outside)
+    if (image) return await ofCatalog(image, mirrorsFor(wanted.mirror, wanted.mirrorUrl), outside)
     if (wanted.url !== undefined) return await ofAddress(wanted.url, wanted.checksum, outside)
   } catch (error) {
     if (error instanceof ExternalError) return { trouble: externalErrorMessage(error) }
@@ -89,25 +95,57 @@ const ofSomebody = {
   mirrorLacks: false,
 }
 
-async function ofCatalog(image: CloudImage, mirror: string, outside: ExternalClient): Promise<ImageSource> {
-  const build = await findNewestBuild(image, (url) => outside.text(url))
-  const near = mirrorUrlOf(mirror, build)
-  const there = near === null ? null : await outside.find(near).catch(() => null)
-  const url = there && near !== null ? near : build.url
-  const found = there ?? (await outside.find(url))
-  return {
-    image: image.id,
-    name: image.name,
-    build: build.build,
-    url,
-    file: storedImageName(image, build),
-    sum: build.sum,
-    bytes: found.bytes,
-    via: found.via,
-    there: false,
-    renamed: false,
-    mirrorLacks: mirror !== 'vendor' && there === null,
+async function ofCatalog(image: CloudImage, mirrors: readonly Mirror[], outside: ExternalClient): Promise<ImageSource> {
+  const sourceOf = async (build: ImageBuild, url: string): Promise<ImageSource> => {
+    const { bytes, via } = await outside.find(url)
+    const file = storedImageName(image, build)
+    return {
+      ...ofSomebody,
+      image: image.id,
+      name: image.name,
+      build: build.build,
+      url,
+      file,
+      sum: build.sum,
+      bytes,
+      via,
+    }
   }
+  const fitting = mirrors.filter((mirror) => urlOnMirror(mirror, image.builds?.url ?? '') !== null)
+  const at = (mirror: Mirror, url: string) => urlOnMirror(mirror, url) ?? url
+  const newest = await findNewestBuild(image, (url) => outside.text(url)).catch((error: unknown) => {
+    if (error instanceof ExternalError && fitting.length > 0) return null
+    throw error
+  })
+  if (newest === null)
+    return onFirstMirror(fitting, async (mirror) => {
+      const build = await findNewestBuild(image, (url) => outside.text(at(mirror, url)))
+      return { ...(await sourceOf(build, at(mirror, build.url))), isSumFromMirror: true }
+    })
+  const fromVendor = async () => ({ ...(await sourceOf(newest, newest.url)), mirrorLacks: mirrors.length > 0 })
+  // Mirrors lag by hours, so a permanent URL there may not match the vendor's checksum.
+  if (fitting.length === 0 || newest.build === null) return fromVendor()
+  return onFirstMirror(fitting, (mirror) => sourceOf(newest, at(mirror, newest.url))).catch((error: unknown) => {
+    // A mistake in a typed address must not look like a mirror that lags.
+    if (fitting[0]?.id === 'other' && error instanceof ExternalError && error.trouble !== 'refused') throw error
+    return fromVendor()
+  })
+}
+
+/** The first result, or the first mirror's error. */
+async function onFirstMirror(
+  mirrors: readonly Mirror[],
+  find: (mirror: Mirror) => Promise<ImageSource>,
+): Promise<ImageSource> {
+  const errors: unknown[] = []
+  for (const mirror of mirrors) {
+    try {
+      return await find(mirror)
+    } catch (error) {
+      errors.push(error)
+    }
+  }
+  throw errors[0]
 }
 
 async function ofAddress(

@@ -1,5 +1,6 @@
-import { mirrorUrlOf, imageCatalog, findImage, imageMirrors, parseChecksum, type CloudImage } from '@steward/images'
+import { imageCatalog, findImage, parseChecksum, type CloudImage } from '@steward/images'
 import { isFileBasedStorage } from '@steward/pve-format'
+import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { privateHostRemark } from '../external-client.ts'
 import {
@@ -20,13 +21,16 @@ import {
   type FormContext,
 } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
+import { bestNode, bestStorage, lastUsedKeys, fieldValueOf } from '../form/suggest.ts'
 import { vmidField } from '../guest/clone/vmid.ts'
 import { kvmField } from '../guest/config/kvm.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
-import { canInstallAgent } from './agent-snippet.ts'
+import { canInstallAgent, runsCloudInit } from './first-boot.ts'
 import { imageFileNameOf, guestNameFromImage } from './image-source.ts'
+import { customSettingsShape } from '../cloud-init/fields.ts'
+import { bestSnippetStorage } from '../cloud-init/snippet.ts'
+import { mirrorShape, suggestPackageMirror } from './mirror-fields.ts'
 
 const imageOf = (about: FormContext): CloudImage | null => findImage(fieldValueOf(about, 'image'))
 const isOwn = (what: 'url' | 'file') => (about: FormContext) => fieldValueOf(about, 'image') === what
@@ -50,15 +54,7 @@ function userOf(about: FormContext): string {
   return (imageOf(about) ?? imageCatalog.find(({ id }) => file.includes(id.split('-')[0] ?? id)))?.user ?? ''
 }
 
-const hasMirror = (id: string, image: CloudImage | null): boolean =>
-  image?.builds !== undefined && image.builds !== null && mirrorUrlOf(id, { url: image.builds.url, build: '' }) !== null
-
-/** The vendors' servers are slow from China. */
-const inChina = /^Asia\/(Shanghai|Urumqi|Chongqing|Harbin|Kashgar)$/
-function nearMirror(about: FormContext): string {
-  const [near] = inChina.test(Intl.DateTimeFormat().resolvedOptions().timeZone) ? imageMirrors : []
-  return near && hasMirror(near.id, imageOf(about)) ? near.id : 'vendor'
-}
+const hasOwnFiles = (about: FormContext): boolean => fieldValueOf(about, 'cicustom').trim() !== ''
 
 /** PVE reads an appliance's disks one by one, not the file as a whole. */
 const isAppliance = (volid: string) => /\.ova$/i.test(volid)
@@ -83,22 +79,7 @@ export const TemplateInput = z
         url === '' ? say('template.url-rule') : imageFileNameOf(url) === null ? say('template.url-ending') : null,
     }).optional(),
     checksum: checksum({ shown: isOwn('url') }).optional(),
-    mirror: choice(
-      [
-        { value: 'vendor', label: 'template.mirror-vendor' },
-        { value: 'nju', label: 'template.mirror-nju' },
-        { value: 'ustc', label: 'template.mirror-ustc' },
-        { value: 'tuna', label: 'template.mirror-tuna' },
-      ],
-      {
-        label: 'template.mirror',
-        rare: true,
-        shown: (about) => imageOf(about) !== null,
-        suggest: nearMirror,
-        refused: (id, about) =>
-          id !== 'vendor' && !hasMirror(id, imageOf(about)) ? say('template.mirror-lacks') : null,
-      },
-    ).default('vendor'),
+    ...mirrorShape,
 
     node: node({ suggest: bestNode, help: 'template.node-why' }),
     source: storage({
@@ -175,6 +156,7 @@ export const TemplateInput = z
       why: (user) => (user === '' ? say('template.user-own') : null),
     }).optional(),
     keys: sshKeys({
+      suggest: lastUsedKeys,
       refused: (_, about) =>
         ['keys', 'github', 'gitlab', 'password'].every((name) => fieldValueOf(about, name).trim() === '')
           ? say('template.no-access')
@@ -196,8 +178,28 @@ export const TemplateInput = z
     agent: toggle({
       label: 'template.agent',
       help: 'template.agent-why',
-      shown: (about) => canInstallAgent(fieldValueOf(about, 'image')),
+      shown: (about) => canInstallAgent(fieldValueOf(about, 'image')) && !hasOwnFiles(about),
+      // Scripts have to ask for it, because a token cannot run the shell command.
+      first: () => true,
     }).default(false),
+    ...customSettingsShape({
+      nodeOf: (about) => fieldValueOf(about, 'node'),
+      shown: (about) => runsCloudInit(fieldValueOf(about, 'image')) && !hasOwnFiles(about),
+      usesApt: (about) => /^(debian|ubuntu|url|file)/.test(fieldValueOf(about, 'image')),
+      suggestMirror: suggestPackageMirror,
+      suggestStorage: (about) =>
+        bestSnippetStorage(
+          about.storages.filter((row) => row.node === fieldValueOf(about, 'node') && acceptsData(row)),
+          fieldValueOf(about, 'storage'),
+        ),
+    }),
+    cicustom: text({
+      label: 'snippet.existing',
+      help: 'snippet.existing-why',
+      form: /^(?:(?:^|\b,)(?:user|vendor|network|meta)=[A-Za-z][\w.-]*:snippets\/[^\s,/=]+)+$/,
+      rule: say('snippet.existing-rule'),
+      rare: true,
+    }).optional(),
     dns: nameservers({ label: 'template.dns', help: 'template.dns-why', rare: true }).optional(),
     domain: guestName({ label: 'template.domain', remark: () => null, rare: true }).optional(),
     upgrade: toggle({ label: 'template.upgrade', rare: true }).default(true),
@@ -213,6 +215,10 @@ export const TemplateInput = z
   .refine(
     ({ image: id, file: volid }) => id !== 'file' || volid !== undefined,
     refinementError(say('rule.file'), 'file'),
+  )
+  .refine(
+    ({ mirror, mirrorUrl }) => mirror !== 'other' || mirrorUrl !== undefined,
+    refinementError(say('template.mirror-rule'), 'mirrorUrl'),
   )
   .refine(({ file: volid = '' }) => !isAppliance(volid), refinementError(say('template.url-ova'), 'file'))
   .refine(

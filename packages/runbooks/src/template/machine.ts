@@ -1,5 +1,6 @@
 import { findImage, formatTemplateNotes, type Firmware } from '@steward/images'
-import { agentSnippet, installsAgent } from './agent-snippet.ts'
+import { withSnippet } from '../cloud-init/snippet.ts'
+import { installsAgent } from './first-boot.ts'
 import type { ImageSource } from './image-source.ts'
 import type { TemplateInput } from './input.ts'
 import { chooseCpuType, type TemplateReadings } from './read.ts'
@@ -23,6 +24,7 @@ export function templateVmOptions(
   const image = findImage(input.image)
   const firmware = firmwareOf(input)
   const byClones = installsAgent(input)
+  const cicustom = withSnippet(input.cicustom ?? '', readings.snippet)
   const all = [...new Set([...keys, ...readings.keys])]
   return {
     name,
@@ -37,7 +39,7 @@ export function templateVmOptions(
     serial0: 'socket',
     ...(image?.console === 'serial' && { vga: 'serial0' }),
     ...((image?.agent !== false || byClones) && { agent: '1' }),
-    ...(byClones && { cicustom: agentSnippet(input.source) }),
+    ...(cicustom !== '' && { cicustom }),
     net0: ['virtio', `bridge=${bridge}`, ...(vlan === undefined ? [] : [`tag=${vlan}`])].join(','),
     ipconfig0: 'ip=dhcp',
     ...(firmware !== 'bios' && {
@@ -48,7 +50,7 @@ export function templateVmOptions(
     ...(all.length > 0 && { sshkeys: encodedKeys(all) }),
     ...(dns !== undefined && { nameserver: dns }),
     ...(domain !== undefined && { searchdomain: domain }),
-    ...(!upgrade && { ciupgrade: '0' }),
+    ...((!upgrade || readings.writesUpgrade) && { ciupgrade: upgrade ? '1' : '0' }),
     description: formatTemplateNotes({
       template: name,
       image: source.image,

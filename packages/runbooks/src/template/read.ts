@@ -8,6 +8,8 @@ import { say } from '../say.ts'
 import { mayDownloadAt } from '../storage/download-permission.ts'
 import { findImageSource, withUniqueFileName, type ImageSource } from './image-source.ts'
 import type { TemplateInput } from './input.ts'
+import { hasSnippet, readSnippet, snippetVolumes, type SnippetReadings } from '../cloud-init/snippet.ts'
+import { snippetSettingsOf } from './first-boot.ts'
 
 /** The features of a node's CPU. */
 export type NodeCpu = { node: string; level: CpuLevel; aes: boolean }
@@ -32,6 +34,11 @@ export type TemplateReadings = {
   number: VmidReadings | null
   /** The user may download from the network on this node. */
   mayFetch: boolean
+  snippet: SnippetReadings | null
+  /** Files of `cicustom` that were not found on the node. */
+  missingFiles: string[]
+  /** Earlier releases left `ciupgrade` out where it is PVE's default. */
+  writesUpgrade: boolean
   /** Today's date, as YYYY-MM-DD. */
   today: string
 }
@@ -51,6 +58,10 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
     const one = storages.find(({ storage }) => storage === name)
     return one ? { ...one, content: [...one.content] } : null
   }
+  const missingFiles: string[] = []
+  for (const volid of isOnline ? snippetVolumes(input.cicustom) : [])
+    if (!(await hasSnippet(pve, input.node, volid))) missingFiles.push(volid)
+  const snippetPlace = { node: input.node, storage: input.snippetStorage ?? input.source }
   return {
     source,
     trouble: 'trouble' in found ? found.trouble : null,
@@ -66,6 +77,9 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
     hvm: nodes.find(({ name }) => name === input.node)?.hvm ?? null,
     number: isOnline ? await readVmid(input.newid, pve) : null,
     mayFetch: mayDownloadAt(pve, `/nodes/${input.node}`),
+    snippet: isOnline ? await readSnippet(snippetSettingsOf(input), snippetPlace, pve) : null,
+    missingFiles,
+    writesUpgrade: true,
     today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
   }
 }

@@ -56,6 +56,7 @@ const synchronous = new Set([
   'backup.timeZone',
   'storage.kind',
   'safety.knownConfigs',
+  'safety.forecast',
   'guestUpdate.webPage',
   'guestUpdate.isUpdating',
 ])
@@ -165,6 +166,7 @@ function nodeAnswers(situation: Situation): Answers {
     'safety.ha': { resources: [], watched: [] },
     'safety.ceph': 'none',
     'safety.entryNodes': ['alder'],
+    'safety.forecast': () => [],
     'safety.problemsOf': [],
     'safety.problems': { open: [], unchecked: [] },
   }

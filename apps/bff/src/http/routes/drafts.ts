@@ -1,23 +1,34 @@
 import type { FastifyRequest } from 'fastify'
-import { findRunbook, formOf, withoutSecrets } from '@steward/runbooks'
+import { findRunbook, formOf, isPublicKey, say, withoutSecrets } from '@steward/runbooks'
 import type { DraftOwner, DraftStore } from '../../data/store/tables/drafts.ts'
+import type { ChoiceStore } from '../../data/store/tables/remembered-choices.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Names = 'listDrafts' | 'readDraft' | 'saveDraft' | 'removeDraft'
-type Deps = { requestAuth: RequestAuth; clock: Clock; drafts: DraftStore }
+type Names = 'listDrafts' | 'readDraft' | 'saveDraft' | 'removeDraft' | 'readChoices' | 'changeChoices'
+type Deps = { requestAuth: RequestAuth; clock: Clock; drafts: DraftStore; choices: ChoiceStore }
 
 /** The largest draft of a wizard is a tenth of this size. */
 const largest = 64 * 1024
 
-export function draftHandlers({ requestAuth, clock, drafts }: Deps): Pick<Handlers, Names> {
+export function draftHandlers({ requestAuth, clock, drafts, choices }: Deps): Pick<Handlers, Names> {
   const ownerOf = (request: FastifyRequest, id: string): DraftOwner => {
     const { cluster, user } = requestAuth.ticket(request, id)
     return { cluster: cluster.record.id, user }
   }
   return {
+    readChoices: ({ params }, { request }) => choices.read(ownerOf(request, params.cluster)),
+    changeChoices({ params, body }, { request }) {
+      const owner = ownerOf(request, params.cluster)
+      if (body.usedKeys?.every(isPublicKey) === false)
+        throw new AppError('bad-input', 'Only public SSH keys can be saved.', {
+          fields: { usedKeys: 'is no public key' },
+          says: { usedKeys: say('rule.keys') },
+        })
+      return choices.change(owner, body)
+    },
     listDrafts: ({ params }, { request }) => drafts.list(ownerOf(request, params.cluster)),
     async readDraft({ params }, { request }) {
       const draft = await drafts.find(ownerOf(request, params.cluster), params.draft)

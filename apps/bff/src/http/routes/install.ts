@@ -7,6 +7,7 @@ import type { BackupDownloads } from '../../data/store/backup/backup-downloads.t
 import type { Database } from '../../data/store/database.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { DraftStore } from '../../data/store/tables/drafts.ts'
+import type { ChoiceStore } from '../../data/store/tables/remembered-choices.ts'
 import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
@@ -88,6 +89,7 @@ type Parts = {
   backupHistory: BackupHistoryStore
   versionReads: VersionQueries
   drafts: DraftStore
+  choices: ChoiceStore
   uploads: UploadService
   consoles: ConsoleProxy
   outside: WebClient

@@ -144,14 +144,12 @@ export async function createGuestIdentities<Source extends Poller>(
     const isNewer = read && read !== doubt?.stale && !watch.compared.has(read)
     // PVE empties the configuration of a guest that it is removing.
     const config = isNewer && read.value.values['lock'] !== 'destroyed' ? read : null
-    // The configurations of templates are not read.
-    if (!last || (!config && !(doubt && row.template))) return
+    if (!last || !config) return
     // PVE's list keeps the removed guest's name for some seconds, and findings made meanwhile would show it.
     const hasFormerName = last.config !== null && name === configuredGuestName(JSON.parse(last.config))
-    if (doubt?.cause === 'removed' && hasFormerName && config && name !== configuredGuestName(config.value.values))
-      return
-    if (config) watch.compared.add(config)
-    const text = config && serializeGuestIdentity(config.value.values)
+    if (doubt?.cause === 'removed' && hasFormerName && name !== configuredGuestName(config.value.values)) return
+    watch.compared.add(config)
+    const text = serializeGuestIdentity(config.value.values)
     if (!doubt && text === last.config) return
     watch.doubts.delete(id)
     const edited = beforeEdit.get(id)
@@ -161,7 +159,7 @@ export async function createGuestIdentities<Source extends Poller>(
     if (isNew || doubt?.cause === 'removed') beforeEdit.delete(id)
     else if (!recent && (last.config === null ? last.name !== name : text !== last.config))
       beforeEdit.set(id, { identity: last, atMs: clock.monotonic() })
-    const since = isNew ? Math.min(doubt?.at ?? Infinity, config?.readAt ?? Infinity) : last.since
+    const since = isNew ? Math.min(doubt?.at ?? Infinity, config.readAt) : last.since
     const next = {
       ...last,
       kind,

@@ -1,6 +1,7 @@
-import type { FindingRow, DiagnosisStatus, RuleSettings, RulesReply } from '@steward/contracts'
+import type { FindingRow, DiagnosisStatus, PlannedGuest, RuleSettings, RulesReply } from '@steward/contracts'
 import {
   classifyAbsence,
+  forecastProblems,
   groupByCause,
   rules,
   runRule,
@@ -57,6 +58,8 @@ export type Diagnosis = {
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
   outcomeForPlans(rule: AnyRule): RuleOutcome | undefined
+  /** The problems that a planned change of a guest would add. */
+  forecast(guest: PlannedGuest): DetectedProblem[]
   /** The nodes that runs have told to reboot or shut down. PVE only shows that some seconds later. */
   stoppingNodes(): string[]
   rules(): RulesReply
@@ -138,6 +141,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   const loggedCrashes = new Set<string>()
   /** Runs a rule on the newest inputs, including ignored subjects; null if nothing is ignored. */
   let withoutIgnores: ((rule: AnyRule) => RuleOutcome) | null = null
+  let newest: [RuleInputs, RuleRunSettings] | null = null
 
   /** Runs the rules whose input has changed, and returns whether a result has. */
   function run(inputs: RuleInputs, runSettings: RuleRunSettings, all: boolean): boolean {
@@ -190,6 +194,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     const inputs = ruleInputsOf(poller, observed, memory, ownInput, reused)
     const hasChanged = run(inputs, runSettings, all)
     withoutIgnores = settings.ignores.length === 0 ? null : runOnce(inputs, { ...runSettings, ignores: () => false })
+    newest = [inputs, runSettings]
     checkedAt = now
     const absenceOf = (row: FindingRow): Absence => {
       const rule = byId.get(row.rule)
@@ -274,6 +279,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       lastAllMs = -Infinity
     },
     outcomeForPlans: (rule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
+    forecast: (guest) => (newest ? forecastProblems(rules, ...newest, guest) : []),
     stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed, meters }),

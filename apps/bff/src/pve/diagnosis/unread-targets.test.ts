@@ -86,11 +86,12 @@ const readings = {
   reportedAddresses: new Map(),
 }
 
-test('guests whose configuration was not read are named with the reason, except templates', () => {
+test('guests whose configuration was not read are named with the reason, templates too', () => {
   const unread = findUnreadTargets('guestConfigs', gatheredWith({ 100: config() }), lab)
   expect([...unread]).toEqual([
     ['101', { reason: 'not-read-yet', message: 'not read yet' }],
     ['102', { reason: 'read-failed', message: 'birch does not answer' }],
+    ['900', { reason: 'not-read-yet', message: 'not read yet' }],
   ])
 })
 
@@ -124,7 +125,7 @@ test('an input has the values that were read and the names of missing ones', () 
   ])
   expect(
     'missing' in readingSet && readingSet.missing instanceof Map ? [...readingSet.missing.keys()] : readingSet,
-  ).toEqual(['101', '102'])
+  ).toEqual(['101', '102', '900'])
 })
 
 test('an input without any reading counts as not read yet, unless there is nothing to read', () => {

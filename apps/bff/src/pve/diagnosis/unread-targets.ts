@@ -13,7 +13,7 @@ export const notReadYet: MissingInput = { reason: 'not-read-yet', message: 'not 
 
 /**
  * The guests, nodes or storages that are missing from a reading set, each with the reason, so that a rule can say how
- * many it could not check. Templates have no configuration that a rule needs, and removed nodes have none at all.
+ * many it could not check. Of templates only the configuration is read, and of removed nodes nothing.
  */
 export function findUnreadTargets(
   name: ReadingName,
@@ -32,7 +32,7 @@ export function findUnreadTargets(
       note(storage, row ? notReadYet : { reason: 'read-failed', message: `${storage} is not available` })
   } else if (per === 'guest') {
     for (const guest of clusterState.guests.values())
-      if (!guest.template) note(guest.id, whyUnread(clusterState.nodes.get(guest.node)))
+      if (!guest.template || name === 'guestConfigs') note(guest.id, whyUnread(clusterState.nodes.get(guest.node)))
     if (name === 'guestConfigs')
       for (const id of outdatedConfigs(clusterState, gathered)) if (readingSet.read.has(id)) unread.set(id, notReadYet)
   } else if (per !== 'some-guests')
@@ -72,6 +72,6 @@ export function isNothingToRead(name: ReadingName, gathered: RoundResults, clust
 
 function hasCloudInit({ inputs: store }: RoundResults): boolean {
   for (const { value } of store.guestConfigs.read.values())
-    if (disksOf(value).some(({ role }) => role === 'cloudinit')) return true
+    if (value.values['template'] !== '1' && disksOf(value).some(({ role }) => role === 'cloudinit')) return true
   return false
 }

@@ -85,7 +85,7 @@ function configOf(row: GuestRow, context: Context): WorldEntry {
 }
 
 /**
- * Configurations of templates, and of guests on a node that is off, are not read. The list of guests provides enough
+ * Configurations of guests on a node that is off are not read. The list of guests provides enough
  * for one in which no rule finds a problem.
  */
 function usualConfig(row: GuestRow, { names, storages }: Context): WorldEntry {

@@ -121,3 +121,25 @@ test('a private key that an earlier release stored is removed at the start', asy
     keys: publicKey,
   })
 })
+
+test('saved keys are private to their user, and only the last used ones are preselected', async () => {
+  const [laptop = '', desk = ''] = ['laptop', 'desk'].map(
+    (name) => `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 ${name}`,
+  )
+  const user = world.steward.browser()
+  await user.signIn(cluster, 'auditor@pve')
+  const change = (body: object) => user.call('changeChoices', { params, body })
+  await change({ usedKeys: [laptop], mirror: 'ustc' })
+  await change({ usedKeys: [desk] })
+  expect(await change({ usedKeys: [] })).toMatchObject({
+    mirror: 'ustc',
+    keys: [
+      { line: desk, isPreselected: true },
+      { line: laptop, isPreselected: false },
+    ],
+  })
+  expect((await change({ forgetKey: desk })).keys).toEqual([{ line: laptop, isPreselected: false }])
+  expect((await world.root.call('readChoices', { params })).keys).toEqual([])
+  const body = { usedKeys: ['-----BEGIN OPENSSH PRIVATE KEY-----'] }
+  expect((await user.refusal('changeChoices', { params, body })).code).toBe('bad-input')
+})

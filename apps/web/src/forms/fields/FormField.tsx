@@ -164,7 +164,14 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
         <ChoiceField
           {...choosing}
           takesFirst
-          options={withCurrentValueOption(choiceOptions(field.choices, t), field, about)}
+          options={withCurrentValueOption(
+            choiceOptions(
+              field.choices.filter((choice) => field.offers?.(choice.value, about) ?? true),
+              t,
+            ),
+            field,
+            about,
+          )}
         />
       )
     case 'guest':
@@ -240,10 +247,12 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'image':
       return <ImageField {...frame} more={field.more} value={written.value} onChange={onChange} />
     case 'keys':
-      return <KeysField {...written} onChange={onChange} />
+      return <KeysField {...written} saved={about.remembered?.keys} onChange={onChange} />
     case 'text':
       if (field.scan)
         return <ScanField key={field.scan} type={field.scan} about={about} input={written} onChoose={onChange} />
+      if (field.code)
+        return <TextAreaField {...written} rows={field.lines} mono spellCheck={false} autoCapitalize="none" />
       return (field.lines ?? 1) > 1 ? <TextAreaField {...written} rows={field.lines} /> : <TextField {...written} />
     case 'secret':
       if (field.holds)

@@ -3,18 +3,20 @@ import { type ComponentProps, useId, useRef, useState } from 'react'
 import { type T, useT } from '../../messages/index.ts'
 import { TextAreaField, Button, StatusLabel } from '../../ui/index.ts'
 import { type KeyFileProblem, readKeyFile } from './key-files.ts'
+import { SavedKeys } from './SavedKeys.tsx'
 
 /** The file size limit. No list of public keys is this long, so a larger file was chosen by mistake. */
 const mostBytes = 256 * 1024
 const mostProblems = 5
 
 type Props = Omit<ComponentProps<typeof TextAreaField>, 'value' | 'onChange'> & {
+  saved?: ComponentProps<typeof SavedKeys>['saved'] | undefined
   value: string
   onChange: (value: string) => void
 }
 
-/** Public SSH keys, pasted or read from files. Private keys in a file are ignored. */
-export function KeysField({ value, onChange, ...rest }: Props) {
+/** Public SSH keys: saved, pasted or read from files. Private keys in a file are ignored. */
+export function KeysField({ saved, value, onChange, ...rest }: Props) {
   const t = useT()
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
@@ -28,6 +30,9 @@ export function KeysField({ value, onChange, ...rest }: Props) {
   }
   return (
     <>
+      {saved && saved.length > 0 && (
+        <SavedKeys saved={saved} chosen={linesOf(value)} onChange={(keys) => onChange(keys.join('\n'))} />
+      )}
       <TextAreaField
         {...rest}
         value={value}

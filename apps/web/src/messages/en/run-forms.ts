@@ -34,6 +34,8 @@ export const runForms = {
   keysFileSsh2: 'This key is in SSH2 format. Convert it and choose the new file: {{command}}',
   keysFileEncoding: 'This file is not UTF-8 text. Save it as UTF-8.',
   keysFileSkipped: 'Line {{line}} of {{file}} is not a complete public key and was left out',
+  keysSaved: 'Saved SSH keys',
+  keysForget: 'Forget',
   keysFileNone: 'No public SSH key in this file. Its name usually ends in .pub.',
   uploadStart: 'Upload',
   uploadSum: 'SHA-256 checksum',

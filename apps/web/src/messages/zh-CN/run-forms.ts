@@ -34,6 +34,8 @@ export const runForms = translationOf<typeof english>()({
   keysFileSsh2: '此密钥为 SSH2 格式。请先转换，再选择新文件：{{command}}',
   keysFileEncoding: '此文件不是 UTF-8 文本，请另存为 UTF-8。',
   keysFileSkipped: '{{file}} 的第 {{line}} 行不是完整的公钥，已跳过',
+  keysSaved: '已保存的 SSH 密钥',
+  keysForget: '不再保存',
   keysFileNone: '此文件中没有 SSH 公钥，公钥文件名通常以 .pub 结尾。',
   uploadStart: '上传',
   uploadSum: 'SHA-256 校验和',

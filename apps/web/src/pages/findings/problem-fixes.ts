@@ -42,6 +42,8 @@ const offerLabels: Record<OfferedRun['runbook'], Label> = {
   'guest-agent': 'findings:verb-setUpAgent',
   'guest-update': 'actions:guest-update',
   'guest-cloudinit': 'findings:verb-regenerate',
+  'guest-cloudinit-move': 'findings:verb-fix',
+  'guest-cloudinit-custom': 'findings:verb-setUpAgent',
   'guest-boot-order': 'findings:verb-fix',
   'guest-like-template': 'findings:verb-fix',
   'guest-fix': 'findings:verb-fix',

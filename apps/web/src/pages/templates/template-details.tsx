@@ -1,13 +1,15 @@
 import type { TemplateClone, TemplateOrigin, TemplateRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import { apiQuery, useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { daysBetween, formatAge, formatDay } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { translateRunMessage } from '../../runs/index.ts'
-import { CopyButton, Disclosure, UntrustedText, StatusLabel, UnknownValue } from '../../ui/index.ts'
+import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink, CopyButton, Disclosure, UntrustedText, StatusLabel, UnknownValue } from '../../ui/index.ts'
+import { buildDayOf } from './build-day.ts'
 
 type Props = { row: TemplateRow }
 
@@ -52,14 +54,35 @@ const notInNotes = { words: 'guessed', guest: 'fromGuest', address: 'noBuild', n
 /**
  * Shows whether a newer image exists. The vendor is only queried for shown rows, and the server caches its response.
  */
-export function NewerImageNote({ row: { origin } }: Props) {
+export function NewerImageNote({ row: { id, kind, origin } }: Props) {
   const t = useT()
   if (origin?.by === 'guest') return <span className="text-ink-3">{t('templates:news-guest')}</span>
   if (!origin?.image) return <UnknownValue why={t('templates:news-unknown')} />
-  return <Asked origin={origin} image={origin.image} />
+  return <Asked origin={origin} image={origin.image} rebuild={kind === 'qemu' && <Rebuild id={id} />} />
 }
 
-function Asked({ origin: { build, sum }, image }: { origin: TemplateOrigin; image: string }) {
+function Rebuild({ id }: { id: string }) {
+  const t = useT()
+  const cluster = useClusterId()
+  if (!useOfferedRunbooks().has('template-create')) return null
+  return (
+    <span className="block pt-1.5">
+      <ButtonLink size="small" data-apart {...paths.askRun(cluster, { runbook: 'template-create', from: id })}>
+        {t('templates:rebuild')}
+      </ButtonLink>
+    </span>
+  )
+}
+
+function Asked({
+  origin: { build, sum },
+  image,
+  rebuild,
+}: {
+  origin: TemplateOrigin
+  image: string
+  rebuild: ReactNode
+}) {
   const { t, locale } = useLocale()
   const now = useNow()
   const cluster = useClusterId()
@@ -72,6 +95,8 @@ function Asked({ origin: { build, sum }, image }: { origin: TemplateOrigin; imag
   if (!news.data) return <UnknownValue why={t('templates:news-unknown')} />
   const { state, build: newest, askedAt, trouble } = news.data
   if (trouble) return <UnknownValue why={translateRunMessage(t, trouble)} />
+  const builtAt = buildDayOf(newest)
+  const day = builtAt === null ? null : formatDay(builtAt, locale, now)
   const asked = (
     <span className="block text-xs text-ink-3">
       {t('templates:askedAgo', { age: formatAge(Math.max(1, now - askedAt), locale) })}
@@ -87,15 +112,15 @@ function Asked({ origin: { build, sum }, image }: { origin: TemplateOrigin; imag
   if (state === 'unknown')
     return (
       <UnknownValue
-        why={newest === null ? t('templates:news-unknown') : t('templates:news-compare', { build: newest })}
+        why={newest === null ? t('templates:news-unknown') : t('templates:news-compare', { build: day ?? newest })}
       />
     )
   return (
     <>
       <StatusLabel mark="notice" tone="notice" wrap>
-        {newest === null ? t('templates:news-outdated') : t('templates:news-build', { build: newest })}
+        {day === null ? t('templates:news-outdated') : t('templates:news-day', { day })}
       </StatusLabel>
-      {asked}
+      {rebuild}
     </>
   )
 }

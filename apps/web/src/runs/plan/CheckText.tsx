@@ -35,6 +35,15 @@ export function CheckText({ check }: Props) {
 /** The server names the rule by its id, because the strings of rules are only known here. */
 function WithRule({ says, problem }: Required<Props['check']>) {
   const t = useT()
+  const wrapped = (rule: string) => translateRunMessage(t, { key: says.key, params: { rule } })
+  if (says.key === 'clone.fixed') return wrapped(translateRuleString(t, problem.rule, 'title'))
+  if (says.key === 'safety.new-problem')
+    return (
+      <>
+        {wrapped(translateRuleString(t, problem.rule, 'title'))}
+        <span className="block text-sm text-ink-2">{translateRuleString(t, problem.rule, 'cost', problem.params)}</span>
+      </>
+    )
   return says.key === 'safety.unchecked'
     ? t('run:problemUnchecked', { title: translateRuleString(t, problem.rule, 'title') })
     : translateRuleString(t, problem.rule, 'says', problem.params)

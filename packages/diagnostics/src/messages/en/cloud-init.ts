@@ -36,6 +36,15 @@ export const cloudInit = {
   'cloud-init-address-duplicate.detail':
     'Guests {{other}} and {{guest}} have the same static IP {{address}} in the same network',
   'cloud-init-address-duplicate.cost': 'Connections are unreliable while both guests are running',
+  'template-agent-off.title': 'Template without guest agent',
+  'template-agent-off.says': '{{name}}: clones get no guest agent',
+  'template-agent-off.detail': 'The QEMU Guest Agent option is disabled in template {{guest}}',
+  'template-agent-off.cost': 'The DHCP addresses of its clones are unknown, and their backups less reliable',
+  'guest-address-shared.title': 'Two guests use one IP address',
+  'guest-address-shared.says': '{{name}}: another guest also uses {{address}}',
+  'guest-address-shared.detail':
+    'Guests {{other}} and {{guest}} use {{address}} on the same bridge. Likely cause: clones with the same machine ID.',
+  'guest-address-shared.cost': 'Connections break off or reach the wrong guest',
   'cloud-init-nameserver-comma.title': 'DNS servers separated by commas',
   'cloud-init-nameserver-comma.says': '{{name}}: DNS servers separated by commas',
   'cloud-init-nameserver-comma.detail': 'PVE requires spaces between the addresses',

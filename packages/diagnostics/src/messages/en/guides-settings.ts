@@ -63,6 +63,12 @@ export const guidesSettings = {
   'move-cloud-init-drive.title': 'Move the cloud-init drive to SCSI',
   'move-cloud-init-drive.steps':
     'Check the cloud-init drive:\n$ qm config {{guest}}\nShut down the guest. In Hardware, remove the cloud-init drive on IDE and add one on SCSI, for example scsi1. It contains no guest data.\nStart the guest: PVE generates the drive at every start.\nIf the drive was removed intentionally after the first boot, ignore this problem.',
+  'install-agent-in-clones.title': 'Install the guest agent in new clones',
+  'install-agent-in-clones.steps':
+    'If the image already has the agent, enable the option:\n$ qm set {{guest}} --agent 1\nOtherwise let cloud-init install it: in the cloud-init settings of the template, edit Custom data.\nExisting clones stay as they are.',
+  'renew-machine-id.title': 'Give the guest its own address',
+  'renew-machine-id.steps':
+    'In the consoles of both guests, compare the machine ID:\n$ cat /etc/machine-id\nIf it is the same, renew it inside guest {{guest}}, not on the node, and reboot the guest:\n$ rm -f /var/lib/dbus/machine-id && truncate -s 0 /etc/machine-id\nThen replace their template: Convert a VM removes the machine ID.\nIf the IDs differ, change the static address, or take it out of the DHCP range.',
   'set-cloud-init-login.title': 'Set an SSH key or password',
   'set-cloud-init-login.steps':
     'In Cloud-Init of the guest, set a user and an SSH key. In most images, a password works in the console only.\nChoose Regenerate Image, then reboot the guest through PVE:\n$ qm reboot {{guest}}\nIf the image has its own user and password, ignore this problem.',

@@ -65,6 +65,12 @@ export const guidesSettings = translationOf<typeof english>()({
   'move-cloud-init-drive.title': '将 Cloud-Init 盘改为 SCSI',
   'move-cloud-init-drive.steps':
     '检查 Cloud-Init 盘：\n$ qm config {{guest}}\n关闭客户机。在“硬件”中删除 IDE 上的 Cloud-Init 盘，并在 SCSI（例如 scsi1）上添加一个。其中没有客户机数据。\n启动客户机：PVE 每次启动时都会重新生成该盘。\n如果是首次启动后有意删除的，可忽略此问题。',
+  'install-agent-in-clones.title': '在新克隆中安装 Guest Agent',
+  'install-agent-in-clones.steps':
+    '如果镜像已带有 Guest Agent，请启用该选项：\n$ qm set {{guest}} --agent 1\n否则可让 Cloud-Init 安装：在模板的 Cloud-Init 设置中编辑“自定义数据”。\n现有克隆保持不变。',
+  'renew-machine-id.title': '让客户机使用自己的地址',
+  'renew-machine-id.steps':
+    '在两台客户机的控制台中比较 machine-id：\n$ cat /etc/machine-id\n如果相同，请在客户机 {{guest}} 内（不要在节点上）重置，然后重启客户机：\n$ rm -f /var/lib/dbus/machine-id && truncate -s 0 /etc/machine-id\n然后更换它们的模板：“转换虚拟机”会清除 machine-id。\n如果不同，请更改静态地址，或将其移出 DHCP 范围。',
   'set-cloud-init-login.title': '设置 SSH 密钥或密码',
   'set-cloud-init-login.steps':
     '在客户机的 Cloud-Init 中设置用户和 SSH 密钥。多数镜像的密码只能用于控制台。\n点击“重新生成镜像”，然后通过 PVE 重启客户机：\n$ qm reboot {{guest}}\n如果镜像自带用户和密码，可忽略此问题。',

@@ -17,14 +17,18 @@ test('reports both together', () => {
     expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toHaveLength(1)
 })
 
-test('has a lower severity without a drive, and ignores templates and custom network data', () => {
+test('has a lower severity without a drive, and ignores custom network data', () => {
   const ipconfig0 = 'ip=dhcp,gw=192.0.2.1'
   expect(findingsOf(rule, vmInputs({ ipconfig0 }))[0]?.severity).toBe('notice')
-  expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }, template))).toEqual([])
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const ipconfig0 of [...malformedValues, 'ip=dhcp,gw='])
     expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  const ipconfig0 = 'ip=dhcp,gw=192.0.2.1'
+  expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }, template))).toEqual(['guest/100'])
 })

@@ -21,6 +21,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
+  templates: 'too',
   fix: 'mend-cloud-init-network',
   check: (facts) => {
     const driven = new Set(cloudInitVmsOf(facts).map(({ guest }) => guest.id))

@@ -15,8 +15,11 @@ test('reports several servers with commas', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: '192.0.2.1 192.0.2.2,192.0.2.3' }))).toHaveLength(1)
 })
 
-test('ignores templates, containers and odd input', () => {
-  expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: 'a,b' }, template))).toEqual([])
+test('ignores containers and odd input', () => {
   expect(subjectsOf(rule, containerInputs({ nameserver: 'a,b' }))).toEqual([])
   for (const nameserver of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ nameserver }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: 'a,b' }, template))).toEqual(['guest/100'])
 })

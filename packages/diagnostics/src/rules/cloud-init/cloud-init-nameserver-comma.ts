@@ -11,6 +11,7 @@ export const cloudInitNameserverComma = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
+  templates: 'too',
   fix: 'mend-cloud-init-network',
   check: (facts) => joined(facts).map(({ item }) => guestMatch(item, ['nameserver'])),
 })

@@ -17,15 +17,19 @@ test('reports one of two cards without settings', () => {
   })
 })
 
-test('ignores settings without a card, custom data, guests without a drive, and templates', () => {
+test('ignores settings without a card, custom data and guests without a drive', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0: 'ip=dhcp', ipconfig7: 'ip=dhcp' }))).toEqual([])
   const values = { ...twoCards, ipconfig0: 'ip=dhcp' }
   expect(subjectsOf(rule, cloudInitVmInputs({ ...values, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs(values))).toEqual([])
-  expect(subjectsOf(rule, cloudInitVmInputs(values, template))).toEqual([])
 })
 
 test('counts an empty setting as one', () => {
   for (const ipconfig0 of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toEqual([])
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfigx: 'ip=dhcp' }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  const values = { ...twoCards, ipconfig0: 'ip=dhcp' }
+  expect(subjectsOf(rule, cloudInitVmInputs(values, template))).toEqual(['guest/100'])
 })

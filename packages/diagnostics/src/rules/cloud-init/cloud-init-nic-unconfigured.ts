@@ -14,6 +14,7 @@ export const cloudInitNicUnconfigured = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
+  templates: 'too',
   fix: 'mend-cloud-init-network',
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {

@@ -20,7 +20,10 @@ test('reports a drive on IDE with OVMF', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ bios: 'ovmf', machine: 'q35' }))).toHaveLength(1)
 })
 
-test('ignores templates and odd input', () => {
-  expect(subjectsOf(rule, cloudInitVmInputs({ bios: 'ovmf' }, template))).toEqual([])
+test('ignores odd input', () => {
   for (const bios of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ bios }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, cloudInitVmInputs({ bios: 'ovmf' }, template))).toEqual(['guest/100'])
 })

@@ -9,6 +9,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
+  templates: 'too',
   fix: 'move-cloud-init-drive',
   check: (facts) =>
     cloudInitVmsOf(facts)

@@ -13,13 +13,16 @@ test('reports a guest without one', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({}))).toEqual(['guest/100'])
 })
 
-test('ignores guests without a cloud-init drive, Windows, and templates', () => {
+test('ignores guests without a cloud-init drive and Windows', () => {
   expect(subjectsOf(rule, vmInputs({ ostype: 'l26' }))).toEqual([])
   expect(subjectsOf(rule, cloudInitVmInputs({ ostype: 'win11' }))).toEqual([])
-  expect(subjectsOf(rule, cloudInitVmInputs({}, template))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const ostype of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ostype }))).toEqual([])
   for (const ide2 of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ide2 }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, cloudInitVmInputs({}, template))).toEqual(['guest/100'])
 })

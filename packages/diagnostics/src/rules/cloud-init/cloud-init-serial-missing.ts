@@ -8,6 +8,7 @@ export const cloudInitSerialMissing = defineRule({
   area: 'cloud-init',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'add-serial-console',
   check: (facts) =>
     cloudInitVmsOf(facts)

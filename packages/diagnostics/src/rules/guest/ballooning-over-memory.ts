@@ -17,6 +17,7 @@ export const ballooningOverMemory = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'size-guest',
   check: (facts) => overfull(facts).map(({ item, held }) => guestMatch(item, ['balloon', 'memory'], { params: held })),
 })

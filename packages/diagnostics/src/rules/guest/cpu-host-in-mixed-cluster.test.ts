@@ -30,12 +30,15 @@ test('ignores single nodes, offline nodes and unknown CPU models', () => {
   }
 })
 
-test('ignores guests that cannot migrate anyway, templates and containers', () => {
+test('ignores guests that cannot migrate anyway and containers', () => {
   expect(subjectsOf(rule, { ...vmInputs({ cpu: 'host', hostpci0: '0000:01:00.0' }), ...mixed })).toEqual([])
-  expect(subjectsOf(rule, { ...vmInputs({ cpu: 'host' }, template), ...mixed })).toEqual([])
   expect(subjectsOf(rule, { ...containerInputs({ cpu: 'host' }), ...mixed })).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const cpu of malformedValues) expect(subjectsOf(rule, { ...vmInputs({ cpu }), ...mixed })).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, { ...vmInputs({ cpu: 'host' }, template), ...mixed })).toEqual(['guest/100'])
 })

@@ -14,6 +14,7 @@ export const cpuHostInMixedCluster = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs', 'nodes'],
   impact: 'advice',
+  templates: 'too',
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => {

@@ -15,14 +15,17 @@ test('reports kvm64, which is also the default', () => {
   expect(subjectsOf(rule, vmInputs({ cpu: 'flags=+aes' }))).toHaveLength(1)
 })
 
-test('ignores ARM, guests without KVM, types set in args, containers and templates', () => {
+test('ignores ARM, guests without KVM, types set in args and containers', () => {
   expect(subjectsOf(rule, vmInputs({ arch: 'aarch64' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ kvm: '0' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ args: '-cpu Haswell-noTSX' }))).toEqual([])
   expect(subjectsOf(rule, containerInputs({}))).toEqual([])
-  expect(subjectsOf(rule, vmInputs({}, template))).toEqual([])
 })
 
 test('treats garbage as another type', () => {
   expect(subjectsOf(rule, vmInputs({ cpu: '<b>' }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({}, template))).toEqual(['guest/100'])
 })

@@ -20,6 +20,7 @@ export const cpuKvm64 = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => onDefault(facts).map(({ item }) => guestMatch(item, ['cpu'])),

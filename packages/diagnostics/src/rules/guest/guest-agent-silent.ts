@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { parseProperty } from '@steward/pve-format'
+import { installsAgentAtBoot, parseProperty } from '@steward/pve-format'
 import { memoizeByObject } from '../../engine/memoize.ts'
 import type { RuleInput, GuestConfig } from '../../engine/rule-input.ts'
 import { agentEnabled, disksOf } from '../../helpers/guest-config.ts'
@@ -9,6 +9,8 @@ import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const startUpSec = 180
+/** Cloud-init upgrades all packages before it installs the agent. */
+const firstBootSec = 900
 /** A new VM with an image in its CD drive is being installed, and has no agent yet. */
 const installSec = 86_400
 const enabled = scanVms((config) => (agentEnabled(config) ? { installingUntil: installingUntil(config) } : null))
@@ -44,7 +46,11 @@ export const guestAgentSilent = defineRule({
       if (!agent || !isRunning(item) || now < held.installingUntil) return []
       // A frozen QEMU passes nothing on to the agent, and has its own problem.
       if (item.guest.frozen) return []
-      if (startedAt === null || agent.readAt - startedAt <= startUpSec) return []
+      if (
+        startedAt === null ||
+        agent.readAt - startedAt <= (installsAgentAtBoot(item.config.values) ? firstBootSec : startUpSec)
+      )
+        return []
       // The guest was not running at the time of the ping, which says nothing about its agent.
       if (/VM \d+ (is )?not running/.test(agent.value.message ?? '')) return []
       // A guest stops its agent early in a shutdown, even if the shutdown then hangs.

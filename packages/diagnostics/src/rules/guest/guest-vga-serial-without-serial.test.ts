@@ -18,8 +18,11 @@ test('reports a missing port, also if another one exists', () => {
   expect(subjectsOf(rule, vmInputs({ vga: 'type=serial1', serial0: 'socket' }))).toHaveLength(1)
 })
 
-test('ignores templates, containers and odd input', () => {
-  expect(subjectsOf(rule, vmInputs({ vga: 'serial0' }, template))).toEqual([])
+test('ignores containers and odd input', () => {
   expect(subjectsOf(rule, containerInputs({ vga: 'serial0' }))).toEqual([])
   for (const vga of [...malformedValues, 'serial9', 'serial']) expect(subjectsOf(rule, vmInputs({ vga }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ vga: 'serial0' }, template))).toEqual(['guest/100'])
 })

@@ -16,6 +16,7 @@ export const guestVgaSerialWithoutSerial = defineRule({
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
+  templates: 'too',
   fix: 'add-serial-console',
   check: (facts) =>
     portMissing(facts).map(({ item, held: port }) => guestMatch(item, ['vga', port], { params: { port } })),

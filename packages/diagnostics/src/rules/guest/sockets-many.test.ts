@@ -13,11 +13,14 @@ test('reports several sockets without NUMA', () => {
   expect(subjectsOf(rule, vmInputs({ sockets: '4', numa: '0' }))).toHaveLength(1)
 })
 
-test('ignores guests with NUMA, for which sockets matter, and templates', () => {
+test('ignores guests with NUMA, for which sockets matter', () => {
   expect(subjectsOf(rule, vmInputs({ sockets: '2', numa: '1' }))).toEqual([])
-  expect(subjectsOf(rule, vmInputs({ sockets: '2' }, template))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const sockets of malformedValues) expect(subjectsOf(rule, vmInputs({ sockets }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ sockets: '2' }, template))).toEqual(['guest/100'])
 })

@@ -15,6 +15,7 @@ export const socketsMany = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'size-guest',
   check: (facts) =>
     several(facts).map(({ item, held: sockets }) =>

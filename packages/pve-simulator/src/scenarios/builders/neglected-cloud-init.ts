@@ -48,4 +48,16 @@ export const neglectedCloudInit: readonly GuestDescription[] = [
   cloud([213, 'web.home.arpa']),
   cloud([214, 'first'], { ipconfig0: 'ip=192.168.1.214/24,gw=192.168.1.1' }),
   cloud([215, 'cloned'], { ipconfig0: 'ip=192.168.1.214/24,gw=192.168.1.1' }),
+  cloud(
+    [216, 'tutorial-template'],
+    {
+      template: 1,
+      ide2: 'local-lvm:vm-216-cloudinit,media=cdrom',
+      onboot: 0,
+      bios: 'ovmf',
+      efidisk0: 'local-lvm:base-216-disk-1,efitype=4m,size=4M',
+      scsi0: 'local-lvm:base-216-disk-0,discard=on,size=8G',
+    },
+    { run: 'stopped', without: ['agent', 'serial0', 'vga'] },
+  ),
 ]

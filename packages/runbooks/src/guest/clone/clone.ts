@@ -1,6 +1,7 @@
 import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import { findImage, parseTemplateNotes } from '@steward/images'
 import {
+  installsAgentAtBoot,
   isAgentEnabled,
   staticIpv4Of,
   isSettingEnabled,
@@ -12,6 +13,8 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
+import { detachAgentFileSteps } from '../../cloud-init/detach-agent-file.ts'
+import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../../cloud-init/move-drive.ts'
 import { defineRunbook, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
@@ -39,6 +42,9 @@ const Input = z.object({
   pool: z.string().optional(),
   /** Configuration lines that differ from the source. */
   lines: z.record(z.string(), z.string()).default({}),
+  /** With `start` and `wait`: remove `cicustom` once the agent that it installs answers. */
+  detachAgentFile: z.boolean().optional(),
+  moveDrive: DriveMove.optional(),
   password: secret().optional(),
   /** The size of the clone's boot disk. */
   gib: z.number().int().optional(),
@@ -91,10 +97,14 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
       ...(Object.keys(wanted.lines).length > 0 || wanted.password || isSettingEnabled(config, 'protection')
         ? [configureStep(made, wanted, config)]
         : []),
+      ...(wanted.moveDrive
+        ? moveDriveSteps(made, wanted.moveDrive).map((step): Step => ({ ...step, undo: 'nothing-to-undo' }))
+        : []),
       ...(wanted.gib !== undefined && disk !== null
         ? [growStep(made, { disk, gib: wanted.gib, now: diskGibOf(config[disk]) })]
         : []),
       ...(wanted.start ? [startStep(made, signInLater(wanted, config)), ...addressStep(made, wanted, config)] : []),
+      ...(wanted.detachAgentFile ? detachAgentFileSteps(made) : []),
     ]
   },
   // The wizard counts the space of all its clones together.
@@ -144,7 +154,7 @@ export function cloneSourcePermissions(vmid: number, config: ConfigValues, to?: 
 }
 
 export function clonePermissions(
-  { vmid, newid, full, lines, password, gib, start, pool }: CloneInput,
+  { vmid, newid, full, lines, password, gib, start, pool, moveDrive }: CloneInput,
   readings: CloneReadings,
 ): Permission[] {
   const { config, guest } = readings
@@ -154,6 +164,7 @@ export function clonePermissions(
     ...(pool === undefined
       ? [{ path: `/vms/${newid}`, privilege: 'VM.Allocate' }]
       : [{ path: `/pool/${pool}`, privilege: 'VM.Allocate', orOn: `/vms/${newid}` }]),
+    ...(moveDrive && pool === undefined ? moveDrivePermissions(newid, moveDrive) : []),
     // In a pool, the pool's permissions apply to the new guest.
     ...(pool === undefined
       ? [
@@ -294,9 +305,13 @@ const sshLine = (user: string | undefined, address: string): string =>
   user === undefined ? `ssh ${address}` : `ssh ${user}@${address}`
 
 /** With a static address, there is no need to ask the guest agent. */
-function addressStep(made: GuestNow, { lines, wait }: CloneInput, config: CloneReadings['config']): Step[] {
+function addressStep(
+  made: GuestNow,
+  { lines, wait, detachAgentFile }: CloneInput,
+  config: CloneReadings['config'],
+): Step[] {
   const values = { ...config, ...lines }
-  if (staticIpv4Of(values) !== null || !wait || !isAgentEnabled(values['agent'])) return []
+  if ((staticIpv4Of(values) !== null && !detachAgentFile) || !wait || !isAgentEnabled(values['agent'])) return []
   const address = async (pve: PveReader) => (await pve.guest.addresses(made))?.[0] ?? null
   return [
     {
@@ -308,7 +323,8 @@ function addressStep(made: GuestNow, { lines, wait }: CloneInput, config: CloneR
         const found = await address(pve)
         return found === null ? null : say('clone.sign-in', { line: sshLine(values['ciuser'], found) })
       },
-      waitSec: 180,
+      // Cloud-init upgrades all packages before it installs the agent.
+      waitSec: installsAgentAtBoot(values) ? 600 : 180,
       abortReason: async (pve) => ((await pve.guest.find(made.vmid)) === null ? say('migrate.nowhere') : null),
       optional: true,
       undo: 'nothing-to-undo',

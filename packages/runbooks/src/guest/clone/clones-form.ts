@@ -1,11 +1,11 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { parseTemplateNotes } from '@steward/images'
-import { parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
+import { decodeSshKeys, parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import * as field from '../../form/fields.ts'
 import type { FormContext } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
-import { fieldValueOf } from '../../form/suggest.ts'
+import { fieldValueOf, lastUsedKeys } from '../../form/suggest.ts'
 import { say } from '../../say.ts'
 import { diskGibOf } from '../config/disk.ts'
 import { isCloudInitDrive } from '../config/drive-line.ts'
@@ -54,6 +54,15 @@ function isShared({ guest, config, storages }: FormContext): boolean {
   return guest !== null && config !== null && allStoragesUsed(config).every((storage) => shared.has(storage))
 }
 
+const canSpread = (about: FormContext): boolean => about.nodes.length > 1 && isShared(about)
+
+/** A linked clone on local storage can never migrate, except on LVM-thin, and `linked-clone-pinned` reports it. */
+const wouldBePinned = ({ nodes, storages, config }: FormContext): boolean =>
+  nodes.length > 1 &&
+  storages.some(
+    ({ storage, shared, kind }) => !shared && kind !== 'lvmthin' && linkedStorages(config ?? {}).includes(storage),
+  )
+
 /** Below this size the rule `cloud-init-disk-tiny` reports a problem for each clone. */
 const enoughGib = 4
 
@@ -88,7 +97,7 @@ export const ClonesInput = z
           { value: 'linked', label: 'clone.linked', help: 'clone.linked-why' },
           { value: 'full', label: 'clone.full', help: 'clone.full-why' },
         ],
-        { label: 'clone.mode', shown: canLink },
+        { label: 'clone.mode', shown: canLink, suggest: (about) => (wouldBePinned(about) ? 'full' : 'linked') },
       )
       .optional(),
     storage: field
@@ -100,7 +109,17 @@ export const ClonesInput = z
           row.node === guest?.node && row.content.includes(guest.kind === 'qemu' ? 'images' : 'rootdir'),
       })
       .optional(),
-    target: field.node({ label: 'clone.target', none: 'clone.target-same', shown: isShared }).optional(),
+    spread: field.toggle({ label: 'clone.spread', shown: canSpread }).optional(),
+    /** With `spread`: the node of each clone, as the plan has chosen it. */
+    nodes: z.array(z.string().max(63)).max(50).optional(),
+    target: field
+      .node({
+        label: 'clone.target',
+        none: 'clone.target-same',
+        shown: (about) => isShared(about) && about.typed['spread'] !== true,
+      })
+      .optional(),
+    fix: field.toggle({ label: 'clone.fix', help: 'clone.fix-why', rare: true, first: () => true }).optional(),
     pool: field.pool({ none: 'clone.pool-none' }).optional(),
     cores: field
       .number({
@@ -144,7 +163,13 @@ export const ClonesInput = z
       .userName({ shown: takesAccess, now: ({ ciuser }) => ciuser ?? '' })
       .nullable()
       .optional(),
-    keys: field.sshKeys({ ...access, shown: takesAccess }).optional(),
+    keys: field
+      .sshKeys({
+        ...access,
+        shown: takesAccess,
+        suggest: (about) => decodeSshKeys(about.config?.['sshkeys']) || lastUsedKeys(about),
+      })
+      .optional(),
     password: field.secret({ min: 5, ...access, shown: takesAccess }).optional(),
     ip: field.address({ prefix: true, label: 'clone.ip', help: 'clone.ip-why', shown: takesAddress }).optional(),
     gateway: field
@@ -203,6 +228,10 @@ export const ClonesInput = z
       .optional(),
     start: field.toggle({ label: 'clone.start-after' }).default(true),
   })
+  .refine(
+    ({ spread, target }) => !spread || target === undefined,
+    refinementError(say('clone.spread-target'), 'target'),
+  )
   .refine(({ ip, gateway }) => !isGatewayOutsideSubnet({ address: ip, gateway }), outsideGatewayError)
   .refine(
     ({ ip6, gateway6 }) => !isGatewayOutsideSubnet({ address: ip6, gateway: gateway6 }),

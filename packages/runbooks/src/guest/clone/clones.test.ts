@@ -5,6 +5,8 @@ import { findRunbook } from '../../registry.ts'
 import { guest } from '../testing/guest.ts'
 import { noAddressReadings } from './addresses.ts'
 import { guestClones } from './clones.ts'
+import { noFixes } from './inherited-faults.ts'
+import { notPlaced } from './placement.ts'
 
 test('a full clone on a file-based storage gets the format that supports snapshots', () => {
   const place = { free: null, shared: true, linkable: false }
@@ -14,6 +16,8 @@ test('a full clone on a file-based storage gets the format that supports snapsho
     self: false,
     stuck: null,
     disk: 'scsi0',
+    placement: notPlaced,
+    fixes: noFixes,
     config: { scsi0: 'local-lvm:vm-101-disk-0,size=8G' },
     vmids: [200],
     storages: { 'local-lvm': { ...place, qcow2: false }, nas: { ...place, qcow2: true } },
@@ -35,6 +39,8 @@ test('each clone gets the next address of both families, with a warning about a 
     self: false,
     stuck: null,
     disk: 'scsi0',
+    placement: notPlaced,
+    fixes: noFixes,
     config,
     vmids: [200, 201],
     storages: {},
@@ -62,6 +68,8 @@ test('the second card’s address is checked like the first one, and a typed IPv
     self: false,
     stuck: null,
     disk: 'scsi0',
+    placement: notPlaced,
+    fixes: noFixes,
     config: { net0: 'virtio,bridge=vmbr0', net1: 'virtio,bridge=vmbr1' },
     vmids: [200],
     storages: {},
@@ -92,6 +100,8 @@ test('only an unused cloud image needs a key or a password: an installed system 
       self: false,
       stuck: null,
       disk: 'scsi0',
+      placement: notPlaced,
+      fixes: noFixes,
       config,
       vmids: [200],
       storages: {},
@@ -141,6 +151,8 @@ test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => 
     self: false,
     stuck: null,
     disk: 'scsi0',
+    placement: notPlaced,
+    fixes: noFixes,
     vmids: [200],
     storages: {},
     addresses: noAddressReadings,

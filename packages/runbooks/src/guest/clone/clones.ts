@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
+import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
 import type { VmidReferences } from '../../pve-reader.ts'
@@ -19,6 +19,7 @@ import {
   allowsSignIn,
   clonePermissions,
   disksToCopy,
+  guestClone,
   imageIgnoringFirstAddress,
   type CloneReadings,
   type CloneInput,
@@ -36,6 +37,8 @@ import {
 import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
 import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
+import { findCloneFixes, fixChecks, localSnippetRule, noFixes, type CloneFixes } from './inherited-faults.ts'
+import { notPlaced, placementChecks, readPlacement, type Placement } from './placement.ts'
 
 type Readings = CloneReadings & {
   vmids: readonly number[]
@@ -48,6 +51,8 @@ type Readings = CloneReadings & {
   dns: readonly string[] | null
   /** The tags of the clones, in PVE's format. */
   tags: string | null
+  placement: Placement
+  fixes: CloneFixes
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -59,9 +64,12 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   form: {
     title: 'clone.form',
     steps: [
-      { title: 'clone.step-what', fields: ['vmid', 'name', 'count', 'first', 'copy', 'storage', 'target'] },
-      { title: 'clone.step-machine', fields: ['cores', 'memory', 'gib', 'tags', 'pool', 'start'] },
-      { title: 'clone.step-access', fields: ['ip', 'gateway', 'user', 'password', 'keys', ...more] },
+      { title: 'clone.step-what', fields: ['vmid', 'name', 'count', 'spread', 'target', 'keys', 'user', 'password'] },
+      {
+        title: 'clone.step-machine',
+        fields: ['cores', 'memory', 'gib', 'first', 'copy', 'storage', 'tags', 'pool', 'start', 'fix'],
+      },
+      { title: 'clone.step-access', fields: ['ip', 'gateway', ...more] },
     ],
   },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -84,11 +92,22 @@ export const guestClones = defineRunbook<Wanted, Readings>({
         addresses: noAddressReadings,
         dns: null,
         tags: null,
+        placement: notPlaced,
+        fixes: noFixes,
       }
     const { values } = await pve.guest.config(guest)
     const vmids = await pve.cluster.freeVmids(count, first, { isChosen: true })
+    const resized = { ...values, ...(wanted.memory !== undefined && { memory: String(wanted.memory) }) }
     return {
       ...readings,
+      placement: await readPlacement(wanted, guest, values, pve),
+      fixes: wanted.fix
+        ? findCloneFixes(
+            { ...guest, vmid: vmids[0] ?? 0, awaitsBoot: wanted.start && count <= atOnceMost },
+            resized,
+            pve,
+          )
+        : noFixes,
       disk: systemDisk(values),
       config: values,
       vmids: [...vmids],
@@ -109,8 +128,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     }
   },
   stored: {
-    version: 2,
-    upgrade: (old: WithOptional<Readings, 'dns' | 'tags'>, { input }) => ({
+    version: 3,
+    upgrade: (old: WithOptional<Readings, 'dns' | 'tags' | 'placement' | 'fixes'>, { input }) => ({
+      placement: notPlaced,
+      fixes: noFixes,
       dns: null,
       // Before the tags were read in PVE's format, they were sent as typed.
       tags: input.tags?.join(';') ?? null,
@@ -125,7 +146,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
   checks: (wanted, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
+  resolveInput: (wanted, { placement: { nodes } }) => (nodes.length > 0 ? { ...wanted, nodes } : wanted),
   steps: () => [],
+  childSteps: (wanted, readings, known) =>
+    readings.vmids.flatMap((_, at) => guestClone.steps(cloneOf(wanted, readings, at), forecastOf(readings), known)),
   effects: effectsOf,
   batch: (wanted, readings) => ({
     // PVE locks a running guest, and any container, while it is cloned.
@@ -172,7 +196,9 @@ function formatFor(storage: string | undefined, { config, storages }: Readings):
 }
 
 function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
-  const { vmid, storage, target, pool, password, gib, start } = wanted
+  const { vmid, storage, pool, password, gib, start } = wanted
+  const target = readings.placement.nodes[at] ?? wanted.target
+  const { move, rules } = readings.fixes
   return {
     vmid,
     newid: readings.vmids[at] ?? 0,
@@ -181,6 +207,8 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
     ...(target !== undefined && { target }),
     ...(pool !== undefined && { pool }),
     lines: linesOf(wanted, readings, at),
+    ...(rules.includes(localSnippetRule) && { detachAgentFile: true }),
+    ...(move && { moveDrive: { ...move, storage: storage ?? move.storage } }),
     ...(password && { password }),
     ...(gib !== undefined && { gib }),
     start,
@@ -189,7 +217,7 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
   }
 }
 
-function linesOf(wanted: Wanted, { config, tags }: Readings, at: number): Record<string, string> {
+function linesOf(wanted: Wanted, { config, tags, fixes }: Readings, at: number): Record<string, string> {
   const { cores, memory, user, keys, nameserver, domain } = wanted
   const lines = {
     cores: cores?.toString(),
@@ -197,13 +225,18 @@ function linesOf(wanted: Wanted, { config, tags }: Readings, at: number): Record
     tags: tags ?? undefined,
     ciuser: user ?? undefined,
     // Encoded here because PVE stores the value percent-encoded; the form encodes it once more.
-    sshkeys: keys && keys.length > 0 ? encodeURIComponent(keys.join('\n')) : undefined,
+    sshkeys:
+      keys?.length && keys.join('\n') !== decodeSshKeys(config['sshkeys'])
+        ? encodeURIComponent(keys.join('\n'))
+        : undefined,
     nameserver,
     searchdomain: domain,
-    ...networkLine(wanted, config, at),
+    ...networkLine(wanted, { ...config, ...fixes.lines }, at),
   }
   return Object.fromEntries(
-    Object.entries(lines).flatMap(([key, line]) => (line === undefined || line === '' ? [] : [[key, line]])),
+    [...Object.entries(fixes.lines), ...Object.entries(lines)].flatMap(([key, line]) =>
+      line === undefined || line === '' ? [] : [[key, line]],
+    ),
   )
 }
 
@@ -222,6 +255,8 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     ...unlockedChecks(readings),
     ...qemuRespondsChecks(readings),
     ...copyChecks(wanted, readings),
+    ...placementChecks(wanted, readings.placement),
+    ...fixChecks(readings.fixes),
     ...vmidReferenceChecks(readings.references, requireGuest(readings).kind),
     ...(tiny ? [warn('disk-tiny', tiny)] : []),
     ...accessChecks(wanted, readings),
@@ -233,18 +268,19 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
 function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
   const { storage: to, count, gib, cores, start } = wanted
   const { node } = requireGuest(readings)
+  const targets = new Set(wanted.spread ? readings.placement.nodes : [wanted.target ?? node])
   const disks = disksToCopy(readings.config, gib === undefined ? {} : { [readings.disk ?? '']: gib * 1024 ** 3 })
   const values = { ...readings.config, ...(cores !== undefined && { cores: String(cores) }) }
   return [
     ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, readings) }),
     ...spaceForCloudInit(readings.config, { node, to }),
-    {
+    ...[...targets].map((target): Effect => ({
       kind: 'starts-guest',
-      node: wanted.target ?? node,
+      node: target,
       guest: null,
       config: { values },
       ...(!start && { optional: true }),
-    },
+    })),
   ]
 }
 
@@ -257,7 +293,7 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
   const full = isFull(wanted, readings)
   const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
   return [
-    ...(away && snippet !== undefined
+    ...(away && snippet !== undefined && !readings.placement.withSnippets.includes(target)
       ? [block('snippet', say('clone.snippet-local', { storage: snippet, node: source.node }))]
       : []),
     ...(away && local !== undefined
@@ -283,10 +319,13 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */
 function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): RunCheck[] {
-  if (!hasCloudInitDrive(config) || allowsSignIn(config) || password || (keys && keys.length > 0)) return []
-  return isUntouchedImage(guest?.template ?? false, config)
-    ? [block('access', say('clone.no-access'))]
-    : [warn('access', say('clone.access-kept'))]
+  if (!hasCloudInitDrive(config)) return []
+  if (config['cicustom']?.includes('user=')) return [{ ...warn('access', say('snippet.replaces')), advisory: true }]
+  if ('sshkeys' in config || keys?.length) return []
+  const isImage = isUntouchedImage(guest?.template ?? false, config)
+  if (allowsSignIn(config) || password)
+    return isImage ? [{ ...warn('no-key', say('template.no-key')), advisory: true }] : []
+  return isImage ? [block('access', say('clone.no-access'))] : [warn('access', say('clone.access-kept'))]
 }
 
 function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readings): RunCheck[] {

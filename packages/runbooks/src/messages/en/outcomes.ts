@@ -67,6 +67,8 @@ export const outcomes = {
   'done.cloudinit.title-settings': 'The Cloud-Init settings of {{name}} were saved',
   'done.cloudinit.title': 'The cloud-init image of {{name}} was regenerated',
   'done.boot.title': '{{name}} was set to boot from its disk',
+  'done.snippet.title': 'The own cloud-init settings of {{name}} were saved',
+  'done.snippet.move-title': 'The cloud-init drive of {{name}} is no longer on IDE',
   'done.like.title': '{{name}} was set to the hardware of its template',
   'done.ha-error.title': 'The HA error of {{name}} was cleared',
   'done.guest-update.title': 'The update of {{name}} has finished',

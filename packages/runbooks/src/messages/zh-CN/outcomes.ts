@@ -53,6 +53,8 @@ export const outcomes = translationOf<typeof english>()({
   'done.cloudinit.title-settings': '{{name}} 的 Cloud-Init 设置已保存',
   'done.cloudinit.title': '{{name}} 的 cloud-init 镜像已重新生成',
   'done.boot.title': '{{name}} 已设为从磁盘引导',
+  'done.snippet.title': '{{name}} 的自定义 Cloud-Init 设置已保存',
+  'done.snippet.move-title': '{{name}} 的 Cloud-Init 盘已移出 IDE',
   'done.like.title': '{{name}} 已设为与模板相同的硬件',
   'done.ha-error.title': '{{name}} 的 HA 错误已清除',
   'done.guest-update.title': '{{name}} 的更新已完成',

@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import type { FindingRow, PlannedGuest } from '@steward/contracts'
 import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
 import type { EffectTarget, ProblemNow, ProblemsNow, TouchedObject } from '@steward/runbooks'
@@ -60,6 +60,12 @@ export function problemsOf(view: ReaderView, touched: readonly TouchedObject[]):
       .flatMap((finding) => toProblem(finding, rule, { blocks: false, view }) ?? [])
   })
 }
+
+export const forecastOf = (view: ReaderView, guest: PlannedGuest): Pick<ProblemNow, 'rule' | 'params'>[] =>
+  (view.diagnosis.forecast?.(guest) ?? []).map(({ id, rule, severity, subject, params }) => ({
+    rule,
+    params: { ...withoutHiddenNames({ ...unlisted, id, rule, severity, subject, params }, view).params },
+  }))
 
 export function storagesOfGuest({ poller }: ReaderView, vmid: string): TouchedObject[] {
   const node = poller.clusterState().guests.get(vmid)?.node ?? ''

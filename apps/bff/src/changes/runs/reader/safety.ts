@@ -8,7 +8,7 @@ import { unixSeconds } from '../../../runtime/clock.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
-import { problemsOf, readProblems } from './problems.ts'
+import { forecastOf, problemsOf, readProblems } from './problems.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
 
@@ -31,6 +31,7 @@ export function safetyReader(
       const row = look.picture().storages.get(`${place.node}/${place.storage}`)
       return isInLargeBatch || row?.unknown !== null ? null : probeStorage(api(), place).catch(() => null)
     },
+    forecast: (guest) => forecastOf(problemView(), guest),
     problemsOf: async (objects) => problemsOf(problemView(), objects),
     config: async (guest) =>
       isInLargeBatch

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { reachableAgentAddresses, type GuestInterface } from '@steward/pve-format'
+import { installsAgentAtBoot, reachableAgentAddresses, type GuestInterface } from '@steward/pve-format'
 import type { RoundResults } from '../round-results.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
@@ -9,7 +9,12 @@ import { isNodeReadable } from '../sources/node-views.ts'
 const hour = 3600
 /** A guest is asked at these times after its start, because its agent and its DHCP lease take a while. */
 const afterStartSec = [5, 20, 60, 300]
-const bootedSec = Math.max(...afterStartSec)
+/** Cloud-init upgrades all packages before it installs the agent. */
+const afterFirstStartSec = [5, 20, 60, 120, 300, 600, 900]
+const stagesOf = (id: string, { gathered }: RoundContext): readonly number[] =>
+  installsAgentAtBoot(gathered.inputs.guestConfigs.read.get(id)?.value.values ?? {})
+    ? afterFirstStartSec
+    : afterStartSec
 /**
  * The pause after a failed or refused query. A dead agent blocks a worker of its node for three seconds, and
  * permissions rarely change.
@@ -63,7 +68,7 @@ function addressTargets(context: RoundContext): PollTarget[] {
       !isNodeReadable(clusterState.nodes.get(guest.node))
     )
       continue
-    const stage = afterStartSec.findLastIndex((sec) => now - startedAt >= sec)
+    const stage = stagesOf(id, context).findLastIndex((sec) => now - startedAt >= sec)
     if (stage < 0 || (guest.kind === 'qemu' && !mayAskAgent(guest, context))) continue
     const list = guest.address === null ? first : later
     list.push({ id, due: `${startedAt} ${stage}${isRefused(id, context) ? ' with a ticket' : ''}` })
@@ -76,6 +81,7 @@ function mayAskAgent({ id, startedAt }: GuestRow, context: RoundContext): boolea
   if (!agentEnabled.has(id)) return false
   const pinged = store.agents.read.get(id)
   const failedAt = Math.max(agentFailedAt.get(id) ?? 0, pinged && !pinged.value.answers ? pinged.readAt : 0)
+  const bootedSec = Math.max(...stagesOf(id, context))
   const isDead = failedAt >= (startedAt ?? 0) + bootedSec && context.nowSec() - failedAt < pauseSec
   return !isDead && (!isRefused(id, context) || Boolean(context.agentViewerOf?.(id)))
 }

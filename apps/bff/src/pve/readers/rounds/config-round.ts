@@ -66,13 +66,13 @@ async function readConfig({ id, due = '' }: PollTarget, { api, signal, clusterSt
   })
   gathered.configReadAs.set(id, due)
   gathered.guestConfigs.set(id, {
-    startsAtBoot: isSettingEnabled(values, 'onboot'),
-    addresses: staticIpsOf(values).map((text) => ({ text, toldAt: null })),
-    webPage: webPageHints(values),
+    startsAtBoot: !guest.template && isSettingEnabled(values, 'onboot'),
+    addresses: (guest.template ? [] : staticIpsOf(values)).map((text) => ({ text, toldAt: null })),
+    webPage: guest.template ? undefined : webPageHints(values),
     runsSteward: isGuestRunningSteward(values),
     readAt: nowSec(),
   })
-  if (agentEnabled(config)) gathered.agentEnabled.add(id)
+  if (agentEnabled(config) && !guest.template) gathered.agentEnabled.add(id)
   else gathered.agentEnabled.delete(id)
 }
 
@@ -114,8 +114,7 @@ function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: Ro
     )
       changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
   const readable = [...clusterState.guests.values()].filter(
-    (guest) =>
-      !guest.template && !isIncompleteConfigLock(guest.lock) && isNodeReadable(clusterState.nodes.get(guest.node)),
+    (guest) => !isIncompleteConfigLock(guest.lock) && isNodeReadable(clusterState.nodes.get(guest.node)),
   )
   return [
     ...readable.filter((guest) => guest.state === 'stopped'),

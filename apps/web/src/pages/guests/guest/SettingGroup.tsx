@@ -99,10 +99,15 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
   const { guest, config, pending, open, onOpen } = shared
   const { label, keys } = row
   const [first, ...others] = row.edits.filter(({ runbook }) => mayRun(runbook))
-  const choose = ({ id, runbook, given, opensPlan }: SettingEdit) =>
+  const choose = ({ id, runbook, given, opensPlan, opensForm }: SettingEdit) =>
     opensPlan
       ? void navigate(
-          paths.planRun(cluster, toPlanSearch(uncheckedRequest({ runbook, input: { vmid: guest.vmid, ...given } }))),
+          opensForm
+            ? paths.askRun(cluster, { runbook, vmid: String(guest.vmid) })
+            : paths.planRun(
+                cluster,
+                toPlanSearch(uncheckedRequest({ runbook, input: { vmid: guest.vmid, ...given } })),
+              ),
         )
       : onOpen(id)
   if (open && row.edits.includes(open))

@@ -18,8 +18,11 @@ test('reports a missing device, with a higher severity if no other one can boot'
   expect(findingsOf(rule, vmInputs({ virtio0: scsi0, boot: 'order=scsi0' }))).toMatchObject([{ severity: 'warning' }])
 })
 
-test('ignores templates and odd input', () => {
-  expect(subjectsOf(rule, vmInputs({ boot: 'order=scsi0' }, template))).toEqual([])
+test('ignores odd input', () => {
   for (const boot of malformedValues) expect(subjectsOf(rule, vmInputs({ boot }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ scsi0, boot: 'order=;;<b>;scsi0' }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ boot: 'order=scsi0' }, template))).toEqual(['guest/100'])
 })

@@ -17,6 +17,7 @@ export const bootOrderDeviceMissing = defineRule({
   severity: 'notice',
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'mend-boot-order',
   check: (facts) =>
     gone(facts).map(({ item, held: { missing, boots } }) =>

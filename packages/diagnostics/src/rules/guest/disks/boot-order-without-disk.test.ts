@@ -22,14 +22,17 @@ test('reports an empty order, and one with only the network or a CD', () => {
   expect(subjectsOf(rule, vmInputs({ ...base, ...cd }))).toHaveLength(1)
 })
 
-test('ignores guests without disks, passed-through disks, missing devices, templates and containers', () => {
+test('ignores guests without disks, passed-through disks, missing devices and containers', () => {
   expect(subjectsOf(rule, vmInputs({ net0: base.net0, boot: 'order=net0' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ ...base, hostpci0: '0000:01:00.0', boot: 'order=hostpci0' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ ...base, boot: 'order=scsi9' }))).toEqual([])
-  expect(subjectsOf(rule, vmInputs({ ...base, boot: 'order=net0' }, template))).toEqual([])
   expect(subjectsOf(rule, containerInputs({ ...base, boot: 'order=net0' }))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const boot of malformedValues) expect(subjectsOf(rule, vmInputs({ ...base, boot }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ ...base, boot: 'order=net0' }, template))).toEqual(['guest/100'])
 })

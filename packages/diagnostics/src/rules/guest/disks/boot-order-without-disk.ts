@@ -18,6 +18,7 @@ export const bootOrderWithoutDisk = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'mend-boot-order',
   check: (facts) =>
     disksPassedOver(facts).map(({ item, held: keys }) =>

@@ -13,13 +13,16 @@ test('reports the mode unsafe', () => {
   expect(paramsOf(rule, vmInputs(values))).toMatchObject({ guest: '100', name: 'guest-100', disks: 'scsi0, virtio1' })
 })
 
-test('ignores drives without the guest’s data, templates and containers', () => {
+test('ignores drives without the guest’s data and containers', () => {
   expect(subjectsOf(rule, vmInputs({ ide2: 'local:iso/a.iso,media=cdrom,cache=unsafe' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ ide2: 'local-lvm:vm-100-cloudinit,media=cdrom,cache=unsafe' }))).toEqual([])
-  expect(subjectsOf(rule, vmInputs({ scsi0: 'a:vm-100-disk-0,cache=unsafe' }, template))).toEqual([])
   expect(subjectsOf(rule, containerInputs({ rootfs: 'a:vm-100-disk-0,cache=unsafe' }))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0 }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ scsi0: 'a:vm-100-disk-0,cache=unsafe' }, template))).toEqual(['guest/100'])
 })

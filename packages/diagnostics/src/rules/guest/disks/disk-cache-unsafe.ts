@@ -14,6 +14,7 @@ export const diskCacheUnsafe = defineRule({
   area: 'guest',
   severity: 'warning',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'adjust-disk-options',
   learnMore: 'https://pve.proxmox.com/wiki/Performance_Tweaks#Disk_Cache',
   check: (facts) =>

@@ -30,7 +30,7 @@ test('reports disabled discard on every type of thin storage', () => {
     ).toHaveLength(1)
 })
 
-test('ignores TPM, EFI and cloud-init drives, unused disks, templates and containers', () => {
+test('ignores TPM, EFI and cloud-init drives, unused disks and containers', () => {
   const values = {
     tpmstate0: 'local-lvm:vm-100-disk-1,size=4M,version=v2.0',
     efidisk0: 'local-lvm:vm-100-disk-2,size=4M',
@@ -38,7 +38,6 @@ test('ignores TPM, EFI and cloud-init drives, unused disks, templates and contai
     unused0: 'local-lvm:vm-100-disk-3',
   }
   expect(subjectsOf(rule, { ...vmInputs(values), ...storages })).toEqual([])
-  expect(subjectsOf(rule, of('local-lvm:base-100-disk-0', template))).toEqual([])
   expect(subjectsOf(rule, { ...containerInputs({ rootfs: 'local-lvm:vm-100-disk-0' }), ...storages })).toEqual([])
 })
 
@@ -47,4 +46,8 @@ test('handles unknown storages, unknown types and garbage', () => {
   const unknown = { storages: testReading([storage('alder', 'local-lvm', { kind: null })]) }
   expect(subjectsOf(rule, { ...of('local-lvm:vm-100-disk-0'), ...unknown })).toEqual([])
   for (const scsi0 of malformedValues) expect(subjectsOf(rule, of(scsi0))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, of('local-lvm:base-100-disk-0', template))).toEqual(['guest/100'])
 })

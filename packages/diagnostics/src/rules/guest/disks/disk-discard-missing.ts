@@ -16,6 +16,7 @@ export const diskDiscardMissing = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'storages'],
+  templates: 'too',
   fix: 'adjust-disk-options',
   check: (facts) =>
     keeping(facts).flatMap(({ item, held }) => {

@@ -19,13 +19,16 @@ test('reports it with another controller, and with the default one', () => {
   expect(subjectsOf(rule, vmInputs({ scsi0 }))).toHaveLength(1)
 })
 
-test('ignores VirtIO disks, which need no controller, and templates', () => {
+test('ignores VirtIO disks, which need no controller', () => {
   expect(subjectsOf(rule, vmInputs({ virtio0: scsi0, scsihw: 'lsi' }))).toEqual([])
-  expect(subjectsOf(rule, vmInputs({ scsi0 }, template))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const value of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0: value }))).toEqual([])
   for (const value of malformedValues)
     expect(subjectsOf(rule, vmInputs({ scsi0: `a:vm-100-disk-0,iothread=${value}` }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs({ scsi0 }, template))).toEqual(['guest/100'])
 })

@@ -23,6 +23,7 @@ export const diskIothreadIneffective = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'adjust-disk-options',
   check: (facts) =>
     sharing(facts).map(({ item, held: keys }) =>

@@ -16,13 +16,16 @@ test('reports an ISO image on local storage', () => {
   expect(paramsOf(rule, of(iso))).toMatchObject({ guest: '100', name: 'guest-100', drives: 'ide2' })
 })
 
-test('ignores cloud-init drives, single nodes and templates', () => {
+test('ignores cloud-init drives and single nodes', () => {
   expect(subjectsOf(rule, of('local:100/vm-100-cloudinit.qcow2,media=cdrom'))).toEqual([])
   expect(subjectsOf(rule, { ...of(iso), ...singleNodeInputs })).toEqual([])
-  expect(subjectsOf(rule, of(iso, template))).toEqual([])
 })
 
 test('handles unknown storages and garbage', () => {
   expect(subjectsOf(rule, of('gone:iso/debian.iso,media=cdrom'))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of(value))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, of(iso, template))).toEqual(['guest/100'])
 })

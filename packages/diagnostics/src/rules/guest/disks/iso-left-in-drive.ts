@@ -18,6 +18,7 @@ export const isoLeftInDrive = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
+  templates: 'too',
   fix: 'eject-iso',
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []

@@ -20,14 +20,17 @@ test('reports LSI, which is also the default', () => {
   expect(subjectsOf(rule, vmInputs(base))).toHaveLength(1)
 })
 
-test('ignores controllers without disks, unknown systems and templates', () => {
+test('ignores controllers without disks and unknown systems', () => {
   expect(subjectsOf(rule, vmInputs({ ostype: 'l26', virtio0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ ostype: 'l26', scsi1: 'local:iso/a.iso,media=cdrom' }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({ ...base, ostype: 'other' }))).toEqual([])
-  expect(subjectsOf(rule, vmInputs(base, template))).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const scsihw of malformedValues) expect(subjectsOf(rule, vmInputs({ ...base, scsihw }))).toEqual([])
   for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype: 'l26', scsi0 }))).toEqual([])
+})
+
+test('reports a template too', () => {
+  expect(subjectsOf(rule, vmInputs(base, template))).toEqual(['guest/100'])
 })

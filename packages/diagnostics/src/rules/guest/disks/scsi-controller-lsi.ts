@@ -16,6 +16,7 @@ export const scsiControllerLsi = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  templates: 'too',
   fix: 'adjust-disk-options',
   check: (facts) =>
     onLsi(facts).map(({ item, held: keys }) =>

@@ -22,7 +22,7 @@ export function hiddenFields(
   const { guests, nodes, storages } = poller.clusterState()
   const guest = guests.get(String(toTyped(parsed['vmid']))) ?? null
   const config = (guest && poller.gathered().inputs.guestConfigs.read.get(guest.id)?.value.values) ?? null
-  // The configurations of templates are not polled, so the form may have known more than is known here.
+  // The configuration may not have been polled yet, so the form may have known more than is known here.
   let isUncertain = false
   const context: FormContext = {
     typed: Object.fromEntries(fields.map(({ name }) => [name, toTyped(parsed[name]) ?? ''])),

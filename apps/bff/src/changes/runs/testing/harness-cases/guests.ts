@@ -66,6 +66,13 @@ export const guestCases: readonly HarnessCase[] = [
     scenario: 'healthy',
     input: { vmid: 101, lines: { memory: '3072', tags: null, onboot: '0' }, replaced: { memory: '1' } },
   },
+  { runbook: 'guest-cloudinit-move', scenario: 'neglected', input: { vmid: 216 } },
+  {
+    runbook: 'guest-cloudinit-custom',
+    scenario: 'neglected',
+    input: { vmid: 216, agent: true },
+    prepare: [{ type: 'snippet-write', storage: 'local', node: 'rusty', file: 'steward-guest-agent.yaml' }],
+  },
   {
     runbook: 'guest-cloudinit-settings',
     scenario: 'neglected',

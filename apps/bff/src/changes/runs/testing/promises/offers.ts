@@ -91,6 +91,7 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     const disks = parseDisks(world.configs.get(guest.id) ?? {}).filter(isDataDisk)
     return { vmid: Number(guest.id), disk: draw.one(disks).key }
   },
+  'guest-cloudinit-move': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-like-template': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-cloudinit': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-agent': (draw, world) => ({ vmid: anyGuest(draw, world) }),
@@ -124,6 +125,7 @@ const forms = [
   'guest-network',
   'guest-network-remove',
   'guest-cloudinit-settings',
+  'guest-cloudinit-custom',
   'vm-create',
   'container-create',
   'template-create',

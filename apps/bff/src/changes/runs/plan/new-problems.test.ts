@@ -1,0 +1,44 @@
+import type { RunPlan } from '@steward/contracts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expectEventually } from '../../../testing/expect-eventually.ts'
+import { openWorld, params, type RunWorld } from '../testing/world.ts'
+
+let world: RunWorld
+const vmid = 900
+const rulesIn = ({ checks }: RunPlan, kind: 'new' | 'fixed') =>
+  checks.flatMap(({ id, problem }) => (id.startsWith(`${kind}-`) ? [problem?.rule] : []))
+const problemsOfTemplate = async () =>
+  (await world.root.call('listFindings', { params })).rows.flatMap(({ subject, rule, state }) =>
+    subject.id === String(vmid) && state === 'open' ? [rule] : [],
+  )
+
+beforeAll(async () => {
+  world = await openWorld('home-lab')
+  await world.run('guest-config', { vmid, set: { bios: 'ovmf' }, remove: ['serial0', 'vga', 'agent'] })
+})
+afterAll(() => world.end())
+
+test('a change names the problems that it adds, and not those that the guest has', async () => {
+  expect(rulesIn(await world.plan('guest-config', { vmid, set: { cpu: 'kvm64' } }), 'new')).toEqual(['cpu-kvm64'])
+  expect(rulesIn(await world.plan('guest-config', { vmid, set: { memory: '1024' } }), 'new')).toEqual([])
+})
+
+test('clones are made without the faults that are safe to fix, and the plan names the others', async () => {
+  const input = { vmid, name: 'web', first: 300, gib: 8, password: 'correct horse', start: false }
+  const fixable = ['cloud-init-on-ide-with-ovmf', 'cloud-init-serial-missing']
+  expect(rulesIn(await world.plan('guest-clones', input), 'new')).toEqual(expect.arrayContaining(fixable))
+  const plan = await world.plan('guest-clones', { ...input, fix: true })
+  expect(rulesIn(plan, 'fixed')).toEqual(fixable)
+  expect(rulesIn(plan, 'new')).toEqual(['efi-disk-missing', 'guest-agent-off'])
+  expect(await world.run('guest-clones', { ...input, fix: true })).toMatchObject({ state: 'succeeded' })
+  const { guests } = await world.simulator.ask<{ guests: { vmid: number; config: object }[] }>('/world')
+  const clone = guests.find((guest) => guest.vmid === 300)?.config
+  expect(clone).toMatchObject({ serial0: 'socket', scsi1: expect.stringContaining('cloudinit') })
+  expect(clone).not.toHaveProperty('ide2')
+})
+
+test('a template has problems of its own', async () => {
+  await expectEventually(problemsOfTemplate).toEqual(
+    expect.arrayContaining(['cloud-init-on-ide-with-ovmf', 'template-agent-off']),
+  )
+})

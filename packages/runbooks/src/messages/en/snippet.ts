@@ -1,0 +1,72 @@
+/** Own cloud-init settings, and the files and drives that carry them. */
+export const snippet = {
+  'snippet.title': 'Set own cloud-init settings of {{name}}',
+  'snippet.agent-offer': 'Install the guest agent in new clones of {{name}}',
+  'snippet.packages': 'Packages',
+  'snippet.packages-why': 'Installed on the first boot, for example git htop',
+  'snippet.packages-rule': 'Enter package names, separated by spaces',
+  'snippet.commands': 'Commands',
+  'snippet.commands-why': 'Run once as root, after the packages are installed',
+  'snippet.timezone': 'Time zone',
+  'snippet.timezone-why': 'For example Europe/Berlin. Images use UTC.',
+  'snippet.timezone-rule': 'Enter a time zone such as Europe/Berlin, with its capitals',
+  'snippet.mirror': 'Package mirror',
+  'snippet.mirror-why': 'For Debian and Ubuntu, such as https://mirror.example.org/debian. Empty: the image’s own.',
+  'snippet.keep-hosts': 'Keep host name and /etc/hosts after the first boot',
+  'snippet.keep-hosts-why': 'Otherwise cloud-init rewrites /etc/hosts at every boot',
+  'snippet.yaml': 'Own YAML',
+  'snippet.yaml-why': 'Cloud-config, joined with the settings above and checked before it is written',
+  'snippet.as': 'The YAML',
+  'snippet.as-vendor': 'Adds to PVE’s settings',
+  'snippet.as-vendor-why': 'Vendor data: host name, user, keys and password still come from PVE',
+  'snippet.as-user': 'Replaces PVE’s settings',
+  'snippet.as-user-why': 'User data: only the network and DNS still come from PVE',
+  'snippet.storage': 'Storage for the cloud-init file',
+  'snippet.storage-why': 'Content type Snippets is enabled if needed',
+  'snippet.every-node': 'Write the file on every node',
+  'snippet.every-node-why': 'Only needed if its storage is not shared',
+  'snippet.existing': 'Existing cloud-init files',
+  'snippet.existing-why':
+    'Used instead of new settings, such as vendor=local:snippets/base.yaml. Empty the field to enter new ones.',
+  'snippet.existing-rule': 'Enter files such as vendor=local:snippets/base.yaml, separated by commas',
+  'snippet.existing-missing':
+    'Not found on {{node}}, or no permission to list it: {{files}}. Clones do not start without it.',
+  'snippet.not-config': 'The YAML must be cloud-config with keys such as “packages:”. Put a script under Commands.',
+  'snippet.syntax': 'The YAML is invalid: {{words}}',
+  'snippet.needs-list': 'In the YAML, {{key}} must be a list: start each item with “- ”',
+  'snippet.needs-map': 'In the YAML, {{key}} needs indented keys below it',
+  'snippet.needs-quotes': 'In the YAML, a command in {{key}} contains “: ”. Put the whole command in quotes.',
+  'snippet.twice': '{{key}} is set both in the YAML and in a field. Remove one.',
+  'snippet.private-key': 'The settings contain a private key. Remove it: the file is not secret.',
+  'snippet.control': 'The settings contain control characters. Remove them.',
+  'snippet.unknown-keys': 'Unknown in cloud-config, check the spelling: {{keys}}',
+  'snippet.overridden':
+    'PVE’s settings win over these keys of the YAML: {{keys}}. To use them, let the YAML replace PVE’s settings.',
+  'snippet.no-login': 'The YAML has no user, key or password to sign in with',
+  'snippet.secret':
+    'The YAML seems to contain a secret. It is stored unencrypted, on the storage and with this change.',
+  'snippet.no-storage':
+    'Storage {{storage}} is unavailable or cannot hold files. Choose another for the cloud-init file.',
+  'snippet.adds': 'Own cloud-init settings checked. Host name, user, keys and network still come from PVE.',
+  'snippet.replaces':
+    'Own user data replaces PVE’s host name, user, password, SSH keys and package upgrade. Network and DNS still come from PVE.',
+  'snippet.on-all': 'The cloud-init file is needed at every start. Storage {{storage}} will have it on {{nodes}}.',
+  'snippet.on-some':
+    'Storage {{storage}} will have the cloud-init file only on {{nodes}}, so guests that use it cannot start on {{others}}. Choose a shared storage, or write it on every node.',
+  'snippet.write': 'Write the cloud-init file to {{storage}} on {{node}}',
+  'snippet.manual':
+    'PVE’s API cannot write the cloud-init file. Without SSH access, the change waits for you to run one command as root on {{node}}.',
+  'snippet.agent-manual':
+    'Installing the guest agent needs a file that PVE’s API cannot write. Without SSH access, the change waits for you to run one command as root on {{node}}. Later templates reuse the file.',
+  'snippet.dropped': 'The settings in {{files}} no longer apply. The file stays on its storage.',
+  'snippet.user-wins': 'Packages, commands and other keys in {{file}} win over these settings',
+  'snippet.new-clones': 'Applies to clones made from now on',
+  'snippet.first-boot':
+    'These settings apply on a first boot only. If the VM has booted before, run “cloud-init clean” in it and reboot it through PVE, which also renews its SSH host keys.',
+  'snippet.detach': 'Detach the cloud-init file that has installed the guest agent',
+  'snippet.move-title': 'Move the cloud-init drive of {{name}} off IDE',
+  'snippet.move-remove': 'Remove the cloud-init drive {{drive}}',
+  'snippet.move-add': 'Add the cloud-init drive as {{drive}}',
+  'snippet.move-runs': 'Shut down the VM first: an IDE drive cannot be unplugged',
+  'snippet.move-protected': 'Turn off Protection first: it prevents removing a drive',
+} as const
