@@ -37,8 +37,11 @@ const clusterOf = (member: Partial<MemberNow>, quorate = true): Situation => {
   const members = [{ name: 'cedar', votes: 1, links: {}, address: null, fingerprint, online: true, ...member }]
   return { 'cluster.membership': { name: 'home', version: 4, quorate, members } }
 }
+const hosts = (text: string): Situation => ({ 'node.hosts': { text, digest: 'd1' } })
 const withAddress = (address: string) =>
-  onNewcomer({ 'node.addresses': [{ address, prefix: 24, on: 'vmbr0', gateway: true, changes: false }] })
+  onNewcomer(hosts(`${address} cedar`), {
+    'node.addresses': [{ address, prefix: 24, on: 'vmbr0', gateway: true, changes: false }],
+  })
 
 const leftBehind = await readerFor({}).node.filedGuests('alder')
 
@@ -63,6 +66,8 @@ testChecks('cluster-join', join, [
   ['the node refuses the password', refusing('192.0.2.3'), 'join.away'],
   ['the node is in another cluster', onNewcomer(clusterOf({})), 'cluster.member'],
   ['it was removed from this one', onNewcomer(clusterOf({ name: 'alder', links: { 0: '192.0.2.1' } })), 'join.former'],
+  ['its /etc/hosts has an old address', onNewcomer(hosts('192.0.2.99 cedar.lan Cedar')), 'join.hosts-foreign'],
+  ['its /etc/hosts has the right address too', onNewcomer(hosts('192.0.2.3 cedar\n192.0.2.99 cedar')), null],
   ['it runs corosync', onNewcomer({ 'node.service': 'running' }), 'join.corosync'],
   ['a member has its name', onNewcomer({ 'cluster.ownName': 'Beech' }), 'join.name-taken'],
   ['a former node of its name left guests', { 'node.leftGuests': ['web'] }, 'join.name-left'],
@@ -134,4 +139,12 @@ testGuard('cluster-join', 'remove-cedar-101', bring, [
 
 test('the user types the name of the node that joins', async () => {
   expect((await planIn('cluster-join', bring)).plan.confirm).toBe('cedar')
+})
+
+test('a node whose name only has a loopback address is warned about, with the line to add', async () => {
+  const { plan } = await planIn('cluster-join', combine(join, onNewcomer(hosts('127.0.1.1 cedar\n# 192.0.2.3 cedar'))))
+  expect(plan.checks.find(({ says }) => says.key === 'join.hosts-missing')).toMatchObject({
+    level: 'warning',
+    says: { params: { own: '192.0.2.3' } },
+  })
 })

@@ -1,5 +1,6 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { getOwnProperty } from '@steward/pve-format'
+import { normalizeAddress } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { guestsToMoveChecks, formatGuestList } from './guests-to-move.ts'
@@ -36,7 +37,12 @@ export function joiningNodeChecks({ address }: JoinInput, readings: JoinReadings
   // For a former member, the name and addresses need no check.
   if (former) return [block('member', say('join.former', { node }))]
   if (member !== null) return [block('member', say('cluster.member', { node, cluster: member }))]
-  return [...nameChecks(joining, readings), ...nodeChecks(joining, readings), ...linkChecks(joining, readings)]
+  return [
+    ...nameChecks(joining, readings),
+    ...hostsChecks(joining, readings),
+    ...nodeChecks(joining, readings),
+    ...linkChecks(joining, readings),
+  ]
 }
 
 function nameChecks({ name }: JoiningNodeReadings, { members, left }: JoinReadings): RunCheck[] {
@@ -48,6 +54,28 @@ function nameChecks({ name }: JoiningNodeReadings, { members, left }: JoinReadin
     alike
       ? warn('name', say('join.name-alike', { node: name, member: alike.name }))
       : ok('name', say('join.name-free', { node: name })),
+  ]
+}
+
+/**
+ * The members call a node at the address of its name, and PVE refuses the join if the node does not have that address
+ * (pve-cluster: src/PVE/Cluster/Setup.pm, assert_joinable).
+ */
+function hostsChecks(joining: JoiningNodeReadings, readings: JoinReadings): RunCheck[] {
+  const { name: node, addresses, inHostsFile } = joining
+  if (inHostsFile === null) return []
+  const own = (addresses.find(({ gateway }) => gateway) ?? chooseJoinLinks(joining, readings)[0]?.own)?.address ?? '?'
+  // A DNS server may still know the name.
+  if (inHostsFile.length === 0) return [warn('hosts', say('join.hosts-missing', { node, own }))]
+  const foreign = inHostsFile.filter(
+    (listed) => !addresses.some(({ address }) => normalizeAddress(address) === normalizeAddress(listed)),
+  )
+  if (foreign.length === 0) return [ok('hosts', say('join.hosts-fits', { node, address: inHostsFile.join(', ') }))]
+  const params = { node, own, address: foreign.join(', ') }
+  // PVE does not report addresses from DHCP, nor which of several lines it uses.
+  const isCertain = foreign.length === inHostsFile.length && !addresses.some(({ changes }) => changes)
+  return [
+    isCertain ? block('hosts', say('join.hosts-foreign', params)) : warn('hosts', say('join.hosts-foreign', params)),
   ]
 }
 

@@ -1,4 +1,5 @@
 import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
+import { addressesInHostsFile } from '../network/hosts-file.ts'
 import type {
   AddressNow,
   MemberNow,
@@ -30,6 +31,8 @@ export type JoiningNodeReadings = {
   former: boolean | null
   corosync: 'running' | 'stopped' | 'unknown'
   addresses: AddressNow[]
+  /** The addresses that its /etc/hosts gives its own name; null if the file was not read. */
+  inHostsFile: string[] | null
   guests: { vmid: number; name: string }[]
   /** Guests of former members whose files remain on the node: PVE counts them as guests. */
   filed: number[]
@@ -75,9 +78,10 @@ export const upgradeJoin = (old: JoinReadings): JoinReadings => ({
 })
 
 const upgradeJoining = (
-  old: WithOptional<JoiningNodeReadings, 'former' | 'filed' | 'restricted' | 'settings'>,
+  old: WithOptional<JoiningNodeReadings, 'former' | 'filed' | 'restricted' | 'settings' | 'inHostsFile'>,
 ): JoiningNodeReadings => ({
   former: null,
+  inHostsFile: null,
   filed: [],
   restricted: [],
   settings: {},
@@ -146,6 +150,7 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
     former: member !== null && !members.some((one) => one.name === name) && remembers(member.members, members),
     corosync: await there.node.service(name, 'corosync'),
     addresses,
+    inHostsFile: addressesInHostsFile((await there.node.hosts(name)).text, name),
     guests: (await there.node.guests(name)).map(({ vmid, name: guest }) => ({ vmid, name: guest })),
     filed: (await there.node.filedElsewhere(name)).map(({ vmid }) => vmid),
     luggage: input.bring ? await readGuestsToMove({ joining: there, cluster: pve, node: name, taken }) : null,

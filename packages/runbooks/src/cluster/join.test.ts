@@ -32,6 +32,7 @@ const joining = (more: Fields = {}) => ({
   guests: [],
   former: false,
   filed: [],
+  inHostsFile: null,
   luggage: null,
   storages: [],
   restricted: [],

@@ -72,7 +72,7 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
       (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
     ),
   read: readJoin,
-  stored: { version: 2, upgrade: upgradeJoin },
+  stored: { version: 3, upgrade: upgradeJoin },
   title: ({ address }, readings) =>
     say('join.title', { node: namesIn(readings) || address, cluster: readings.cluster ?? '?' }),
   checks: (input, readings) => [

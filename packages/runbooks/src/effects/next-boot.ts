@@ -2,6 +2,7 @@ import { normalizeAddress, parseNetworkDiff } from '@steward/pve-format'
 import { warn } from '../define-runbook.ts'
 import { nullIfUnreadable } from '../engine/ports.ts'
 import { addressOf, pendingAddressChecks } from '../network/corosync-addresses.ts'
+import { addressesInHostsFile } from '../network/hosts-file.ts'
 import { readNetwork, type NetworkReadings } from '../network/readings.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -38,13 +39,7 @@ function checkPendingNetwork(node: string, network: NetworkReadings): SafetyChec
 
 /** pmxcfs exits unless the node's name resolves to a non-loopback address (pve-cluster: src/pmxcfs/pmxcfs.c). */
 function checkHostsFile(node: string, text: string, network: NetworkReadings | null): SafetyCheck[] {
-  const addresses = text
-    .toLowerCase()
-    .split('\n')
-    .flatMap((line) => {
-      const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/)
-      return names.includes(node.toLowerCase()) && !address.startsWith('127.') && address !== '::1' ? address : []
-    })
+  const addresses = addressesInHostsFile(text, node)
   if (addresses.length === 0) return [warn('boot-hosts', say('safety.boot-hosts', { node }))]
   return network && addresses.every((address) => isForeignToMember(address, network))
     ? [warn('boot-hosts', say('safety.boot-hosts-foreign', { node, address: addresses.join(', ') }))]

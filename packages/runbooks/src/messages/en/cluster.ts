@@ -57,6 +57,11 @@ export const cluster = {
     'A removed node {{node}} left guest configurations that would appear on the new node: {{names}}. Clean them up first.',
   'join.name-alike': '{{node}} and {{member}} are easily confused in commands',
   'join.name-free': 'The name {{node}} is free in the cluster',
+  'join.hosts-fits': '/etc/hosts on {{node}} has its own address, {{address}}',
+  'join.hosts-missing':
+    '/etc/hosts on {{node}} has no network address for its name, so it depends on DNS. Add the line “{{own}} {{node}}” in PVE under System, Hosts.',
+  'join.hosts-foreign':
+    '/etc/hosts on {{node}} gives its name the address {{address}}, which it does not have. Change it to {{own}} in PVE under System, Hosts.',
   'join.corosync':
     'Corosync is running on {{node}}: it has files of a former cluster. Remove them or reinstall the node.',
   'join.no-guests': '{{node}} has no guests',

@@ -54,6 +54,11 @@ export const cluster = translationOf<typeof english>()({
   'join.name-left': '已移除的节点 {{node}} 留有客户机配置，会出现在新节点上：{{names}}。请先清理。',
   'join.name-alike': '{{node}} 与 {{member}} 在命令中容易混淆',
   'join.name-free': '集群中没有名为 {{node}} 的节点',
+  'join.hosts-fits': '{{node}} 的 /etc/hosts 中是其自身地址 {{address}}',
+  'join.hosts-missing':
+    '{{node}} 的 /etc/hosts 中没有其名称对应的网络地址，因此依赖 DNS。请在 PVE 的“系统”、“主机”中添加一行“{{own}} {{node}}”。',
+  'join.hosts-foreign':
+    '{{node}} 的 /etc/hosts 将其名称指向 {{address}}，但该节点没有此地址。请在 PVE 的“系统”、“主机”中将其改为 {{own}}。',
   'join.corosync': '{{node}} 上正在运行 Corosync，留有旧集群的文件。请清除这些文件或重新安装节点。',
   'join.no-guests': '{{node}} 上没有客户机',
   'join.filed': '{{node}} 上仍有原集群的客户机配置，PVE 会拒绝它加入：{{vmids}}。请先重新安装 PVE。',
