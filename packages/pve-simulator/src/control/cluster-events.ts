@@ -1,3 +1,4 @@
+import { publishNodeMetrics } from '../stats/publish.ts'
 import { hasLiveAddress } from '../world/interfaces.ts'
 import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import {
@@ -115,6 +116,11 @@ export const clusterEvents: Readonly<Record<string, WorldEvent>> = {
   'node-folder-remove': removeFolder,
   'network-cut': cutNetwork,
   'network-heal': cutNetwork,
+  // Skips the seconds until corosync and pvestatd notice a change.
+  'status-refresh': (world) => {
+    updateMembershipNow(world)
+    for (const node of world.nodes.values()) publishNodeMetrics(world, node)
+  },
   'quorum-expected': expectVotes,
   'cluster-create': (world, body) => {
     createCluster(world, nodeOf(world, body), { name: stringField(body, 'name') ?? 'cluster' })

@@ -53,8 +53,19 @@ function startTask(world: World, body: JsonFields): { upid: string } {
       else await worker.sleep(seconds)
       if (endsAs !== undefined) throw new Error(endsAs)
     },
+    startTimeOf(world, body),
   )
   return { upid }
+}
+
+/** `age` seconds ago, but after the other tasks of the same guest. */
+function startTimeOf(world: World, body: JsonFields): number {
+  const earlier = [...world.tasks.byUpid.values()].filter(({ id }) => id === stringField(body, 'id'))
+  const wanted = world.seconds() - (numberField(body, 'age') ?? 0)
+  return Math.min(
+    world.seconds(),
+    earlier.reduce((time, { starttime }) => Math.max(time, starttime + 1), wanted),
+  )
 }
 
 function killTask(world: World, body: JsonFields): void {

@@ -3,6 +3,7 @@ import { isSimulatedPveVersion } from '../options.ts'
 import { listen } from '../protocol/ports.ts'
 import { simulatedPrograms, type ProgramResult } from '../shell/programs.ts'
 import type { Simulator } from '../simulator.ts'
+import { runLine } from '../terminal/run-line.ts'
 import { UsageError } from '../usage-error.ts'
 import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
 import { dumpWorld } from './dump.ts'
@@ -41,6 +42,8 @@ const routes: Readonly<Record<string, Route>> = {
   'GET /world': (simulator) => dumpWorld(simulator.world),
   'GET /truth': (simulator) => readTruth(simulator.world),
   'POST /world': changeWorld,
+  'POST /terminal': ({ world }, body) =>
+    runLine({ world, node: world.node(stringField(body, 'node') ?? '') }, stringField(body, 'line') ?? ''),
 }
 
 /** Runs a program on behalf of a simulated node's shell. */

@@ -57,6 +57,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'node-power-off': (world, body) => {
     const node = nodeOf(world, body)
     node.powerCuts += 1
+    node.isUnplugged = body.unplugged === true
     powerOff(world, node)
   },
   'node-power-on': (world, body) => powerOn(world, nodeOf(world, body)),

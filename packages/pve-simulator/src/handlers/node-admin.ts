@@ -53,7 +53,7 @@ function needService(call: ApiCall): string {
 function wake({ world, params }: ApiCall): string {
   const node = world.node(String(params.node))
   if (!node.description.wakeOnLan) throw serverError(`No wake on LAN MAC address defined for '${node.name}'!`)
-  powerOn(world, node)
+  if (!node.isUnplugged) powerOn(world, node)
   return node.description.wakeOnLan
 }
 

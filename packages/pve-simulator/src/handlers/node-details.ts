@@ -6,6 +6,7 @@ import { serverError } from '../protocol/errors.ts'
 import { hash, seededHex } from '../sim/random.ts'
 import type { DiskDescription, ZfsDescription } from '../world/description.ts'
 import type { Node } from '../world/node.ts'
+import type { World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
@@ -199,14 +200,16 @@ const time = async (call: ApiCall): Promise<Row> => {
   return { time: seconds, localtime: seconds, timezone: call.node.description.timezone ?? 'Etc/UTC' }
 }
 
+export const hostsFileOf = (world: World, node: Node): string =>
+  node.hostsFile ??
+  [
+    '127.0.0.1 localhost.localdomain localhost',
+    ...(node.member ? world.members() : [node]).map(({ ip, name }) => `${ip} ${name}.home.arpa ${name}`),
+    '',
+  ].join('\n')
+
 const hosts = (call: ApiCall): Row => {
-  const data =
-    call.node.hostsFile ??
-    [
-      '127.0.0.1 localhost.localdomain localhost',
-      ...call.world.members().map((node) => `${node.ip} ${node.name}.home.arpa ${node.name}`),
-      '',
-    ].join('\n')
+  const data = hostsFileOf(call.world, call.node)
   return { data, digest: createHash('sha1').update(data).digest('hex') }
 }
 

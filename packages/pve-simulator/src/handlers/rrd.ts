@@ -4,7 +4,7 @@ import { activityFactor } from '../sim/activity.ts'
 import { guestMemoryShare } from '../stats/load.ts'
 import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
-import { totalBytesOn, usedBytesOn, type Storage } from '../world/storage.ts'
+import { totalBytesOn, usedBytesOn, volumesOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, number>
 
@@ -134,9 +134,12 @@ function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean)
 
 function storageSeries(call: ApiCall, storage: Storage): Row[] {
   const used = usedBytesOn(storage, call.node.name)
+  // Backups replace older ones, but an imported file adds to the usage from the moment it arrives.
+  const imports = volumesOn(storage, call.node.name).filter(({ content }) => content === 'import')
   return series(call, 0, (time) => {
+    const later = imports.reduce((sum, { ctime, size }) => sum + (ctime > time ? size : 0), 0)
     const daysAgo = (call.world.seconds() - time) / 86_400
-    return { total: totalBytesOn(storage, call.node.name), used: Math.max(0, used * (1 - daysAgo * 0.0008)) }
+    return { total: totalBytesOn(storage, call.node.name), used: Math.max(0, (used - later) * (1 - daysAgo * 0.0008)) }
   })
 }
 

@@ -143,12 +143,19 @@ export const homeLab: Scenario = () => ({
   cluster: { name: 'homelab', version: 5 },
   nodes: [
     homeNode('alder', {
+      wakeOnLan: 'BC:24:11:00:00:11',
       uptime: 41 * day + 5 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
     }),
-    homeNode('birch', { uptime: 40 * day + 2 * hour, updates: pendingUpdates, guestUpdates: true }),
+    homeNode('birch', {
+      wakeOnLan: 'BC:24:11:00:00:12',
+      uptime: 40 * day + 2 * hour,
+      updates: pendingUpdates,
+      guestUpdates: true,
+    }),
     homeNode('cedar', {
+      wakeOnLan: 'BC:24:11:00:00:13',
       uptime: 12 * day + 7 * hour,
       updates: pendingUpdates,
       guestUpdates: true,

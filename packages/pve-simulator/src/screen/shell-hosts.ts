@@ -1,4 +1,4 @@
-import { type Guest, isRunning, maxMemory, nameOf, uptimeOf } from '../world/guest.ts'
+import { type Guest, maxMemory, nameOf, uptimeOf } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
@@ -8,17 +8,19 @@ export type ShellHost = {
   readonly commands: ReadonlyMap<string, () => string>
   /** The names of the running processes, by id. Only set where a console is a shell that needs no password. */
   readonly processes?: ReadonlyMap<number, string>
+  /** Only on a node, whose shell changes the world. */
+  readonly session?: { readonly world: World; readonly node: Node }
+  /** Set if the shell starts with a login prompt. */
+  readonly password?: string
 }
 
-type Facts = { name: string; kernel: string; memory: number; uptime: () => number }
+type Facts = { name: string; kernel: string; uptime: () => number }
 
 function machineOf(world: World, facts: Facts, more: Record<string, () => string>): ShellHost {
-  const { name, kernel, memory, uptime } = facts
+  const { name, kernel, uptime } = facts
   const commands = {
     date: () => new Date(world.now()).toUTCString(),
-    free: () => `${'total'.padStart(16)}\nMem:${String(Math.round(memory / 1024)).padStart(12)}`,
     hostname: () => name,
-    ls: () => `\u001b[1;34mbackups\u001b[0m  notes.txt  \u001b[1;32mupdate.sh\u001b[0m`,
     uname: () => `Linux ${name} ${kernel} x86_64 GNU/Linux`,
     uptime: () => `up ${Math.floor(uptime() / 86_400)} days, ${Math.floor((uptime() % 86_400) / 60)} min`,
     whoami: () => 'root',
@@ -30,7 +32,16 @@ function machineOf(world: World, facts: Facts, more: Record<string, () => string
 export function guestShellHost(world: World, guest: Guest): ShellHost {
   const { kernel } = world.node(guest.node)
   const uptime = () => uptimeOf(guest, world.now())
-  const machine = machineOf(world, { name: nameOf(guest), kernel, memory: maxMemory(guest), uptime }, {})
+  const machine = machineOf(
+    world,
+    { name: nameOf(guest), kernel, uptime },
+    {
+      free: () => `${'total'.padStart(16)}\nMem:${String(Math.round(maxMemory(guest) / 1024)).padStart(12)}`,
+      ls: () => `\u001b[1;34mbackups\u001b[0m  notes.txt  \u001b[1;32mupdate.sh\u001b[0m`,
+      ps: () => [...containerProcesses].map(([pid, name]) => `${String(pid).padStart(5)} ${name}`).join('\n'),
+      du: () => 'The simulation has no sizes of a guest’s files.',
+    },
+  )
   return guest.config.cmode === 'shell' ? { ...machine, processes: containerProcesses } : machine
 }
 
@@ -43,18 +54,15 @@ const containerProcesses = new Map([
   [162, 'nginx'],
 ])
 
-export function nodeShellHost(world: World, node: Node): ShellHost {
-  const list = (type: Guest['type']) => () =>
-    [
-      'VMID       Status     Name',
-      ...world
-        .guestsOn(node.name)
-        .filter((guest) => guest.type === type)
-        .map(
-          (guest) => `${String(guest.vmid).padEnd(11)}${isRunning(guest) ? 'running' : 'stopped'}    ${nameOf(guest)}`,
-        ),
-    ].join('\n')
+/** PVE signs in only root@pam; everyone else gets a login prompt (pve-manager: PVE/API2/Nodes.pm, get_shell_command). */
+export function nodeShellHost(world: World, node: Node, user: string): ShellHost {
   const uptime = () => (world.now() - node.bootedAt) / 1000
-  const { name, kernel, memory } = node
-  return machineOf(world, { name, kernel, memory, uptime }, { 'pct list': list('lxc'), 'qm list': list('qemu') })
+  return {
+    ...machineOf(world, { name: node.name, kernel: node.kernel, uptime }, {}),
+    session: { world, node },
+    ...(user !== 'root@pam' && { password: world.access.users.get('root@pam')?.password ?? '' }),
+  }
 }
+
+/** A text console. `refusal` is the error that the program behind it prints before exiting. */
+export type Terminal = { readonly user: string; readonly machine: ShellHost; readonly refusal: string | undefined }

@@ -1,3 +1,6 @@
+import { stripVTControlCharacters } from 'node:util'
+import { programNames, runLine } from '../terminal/run-line.ts'
+import { runEditor } from './editor.ts'
 import type { ShellHost } from './shell-hosts.ts'
 
 export type Shell = { type(text: string): void; resize(columns: number, rows: number): void }
@@ -5,7 +8,7 @@ type Output = { write(text: string): void; close(): void }
 
 const csi = '\u001b['
 const clear = `${csi}2J${csi}H`
-const longestLine = 4096
+const longestLine = 262_144
 // oxlint-disable-next-line no-control-regex -- the sequence of a special key begins with ESC
 const keys = /\u001b[[O][\d;]*[A-Z~]|./gsu
 
@@ -20,69 +23,105 @@ const colours = [
   .map((line) => `${line}${csi}0m`)
   .join('\n')
 
-/** A line editor with history and completion, and a few commands that change nothing. */
+/** A line editor with history and completion. In a guest it has a few commands that change nothing. */
 export function startShell(machine: ShellHost, output: Output): Shell {
   const prompt = `${csi}1;32mroot@${machine.name}${csi}0m:${csi}1;34m~${csi}0m# `
   const history: string[] = []
-  let place = 0
-  let line = ''
-  let size = '20 80'
-  const commands = new Map(machine.commands).set('colors', () => colours).set('stty size', () => size)
-  const names = [...commands.keys(), 'clear', 'echo', 'exit', 'help'].toSorted()
+  const { push, readKey } = createKeyQueue()
+  let size = { rows: 20, columns: 80 }
+  const commands = new Map(machine.commands)
+    .set('colors', () => colours)
+    .set('stty size', () => `${size.rows} ${size.columns}`)
+  const names = [
+    ...new Set([...commands.keys(), ...(machine.session ? programNames : []), 'clear', 'echo', 'exit', 'help']),
+  ].toSorted()
+  const write = (text: string) => output.write(text)
+  const edit = (text: string, save: (text: string) => Promise<void>) =>
+    runEditor({ text, save, write, readKey, rows: () => size.rows })
 
-  function answer(command: string): string {
+  async function answer(command: string): Promise<string> {
     const [name = '', ...words] = command.split(/\s+/)
     if (name === 'help') return `Commands: ${names.join(', ')}`
+    if (machine.session && !commands.has(command))
+      return (await runLine({ ...machine.session, edit }, command)).output.replace(/\n$/, '')
     if (name === 'echo') return words.join(' ')
     if (machine.processes && processLoop.test(command))
       return [...[...machine.processes].map(([pid, comm]) => `@@ /proc/${pid} ${comm}`), '@@ END'].join('\n')
     return (commands.get(command) ?? commands.get(name))?.() ?? `${name}: command not found`
   }
 
-  function run(): void {
-    const command = line.trim()
-    line = ''
-    if (command !== '') history.push(command)
-    place = history.length
-    if (command === 'exit') return output.close()
-    if (command === 'clear') return output.write(clear + prompt)
-    output.write(`\n${command === '' ? '' : `${answer(command)}\n`}${prompt}`.replaceAll('\n', '\r\n'))
+  async function readLine(label: string, echoes = true): Promise<string> {
+    let line = ''
+    let place = history.length
+    const show = (text: string, before = '') => {
+      const wrapped =
+        before === '' ? Math.floor((stripVTControlCharacters(label).length + line.length - 1) / size.columns) : 0
+      line = text
+      if (echoes) write(`${before}${wrapped > 0 ? `${csi}${wrapped}A` : ''}\r${csi}J${label}${line}`)
+    }
+    const recall = (step: number) => {
+      place = Math.max(0, Math.min(history.length, place + step))
+      show(history[place] ?? '')
+    }
+    const special = new Map<string, () => void>([
+      ['\t', () => show(names.find((name) => line !== '' && name.startsWith(line)) ?? line)],
+      ['\u007f', () => show(line.replace(/.$/u, ''))],
+      ['\u0003', () => show('', '^C\r\n')],
+      ['\u0004', () => line === '' && output.close()],
+      ['\u000c', () => show(line, clear)],
+      ['\u0015', () => show('')],
+      [`${csi}A`, () => recall(-1)],
+      [`${csi}B`, () => recall(1)],
+    ])
+    write(label)
+    for (let key = await readKey(); key !== '\r'; key = await readKey()) {
+      special.get(key)?.()
+      if (/\p{Cc}/u.test(key) || line.length >= longestLine) continue
+      line += key
+      if (echoes) write(key)
+    }
+    write('\r\n')
+    return line.trim()
   }
 
-  function show(text: string, before = ''): void {
-    line = text
-    output.write(`${before}\r${csi}K${prompt}${line}`)
+  async function serve(): Promise<void> {
+    while (machine.password !== undefined) {
+      const user = await readLine(`${machine.name} login: `)
+      if ((await readLine('Password: ', false)) === machine.password && user === 'root') break
+      write('\r\nLogin incorrect\r\n')
+    }
+    write(`This shell is simulated. Try ${csi}1mhelp${csi}0m.\r\n`)
+    for (let command = await readLine(prompt); command !== 'exit'; command = await readLine(prompt)) {
+      if (command === '') continue
+      history.push(command)
+      const text = command === 'clear' ? null : await answer(command)
+      if (text !== '') write(text === null ? clear : `${text}\n`.replaceAll('\n', '\r\n'))
+    }
+    output.close()
   }
 
-  function recall(step: number): void {
-    place = Math.max(0, Math.min(history.length, place + step))
-    show(history[place] ?? '')
-  }
-
-  const special = new Map<string, () => void>([
-    ['\r', run],
-    ['\t', () => show(names.find((name) => line !== '' && name.startsWith(line)) ?? line)],
-    ['\u007f', () => show(line.replace(/.$/u, ''))],
-    ['\u0003', () => show('', '^C\r\n')],
-    ['\u0004', () => line === '' && output.close()],
-    ['\u000c', () => show(line, clear)],
-    ['\u0015', () => show('')],
-    [`${csi}A`, () => recall(-1)],
-    [`${csi}B`, () => recall(1)],
-  ])
-
-  output.write(`This shell is simulated. Type ${csi}1mhelp${csi}0m for its commands.\r\n\r\n${prompt}`)
+  serve().catch(() => output.close())
   return {
-    type(text) {
-      for (const key of text.match(keys) ?? []) {
-        special.get(key)?.()
-        if (/\p{Cc}/u.test(key) || line.length >= longestLine) continue
-        line += key
-        output.write(key)
-      }
-    },
+    type: (text) => push(text.match(keys) ?? []),
     resize(columns, rows) {
-      size = `${rows} ${columns}`
+      size = { rows, columns }
+    },
+  }
+}
+
+/** Keys that are typed while a command runs wait for the next program that reads. */
+function createKeyQueue(): { push: (typed: readonly string[]) => void; readKey: () => Promise<string> } {
+  const waiting: string[] = []
+  let arrival = Promise.withResolvers<void>()
+  return {
+    push(typed) {
+      for (const key of typed) waiting.push(key)
+      arrival.resolve()
+      arrival = Promise.withResolvers()
+    },
+    async readKey() {
+      while (waiting.length === 0) await arrival.promise
+      return waiting.shift() ?? ''
     },
   }
 }

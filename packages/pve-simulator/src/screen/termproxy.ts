@@ -1,9 +1,7 @@
 import type { WebSocket } from 'ws'
-import type { ShellHost } from './shell-hosts.ts'
+import type { Terminal } from './shell-hosts.ts'
 import { type Shell, startShell } from './small-shell.ts'
 
-/** A text console. `refusal` is the error that the program behind it prints before exiting. */
-export type Terminal = { readonly user: string; readonly machine: ShellHost; readonly refusal: string | undefined }
 type Served = Terminal & { ticket: string; isOn: () => boolean }
 
 /** The server's side of PVE's termproxy; see docs/dev/pve-behaviour.md §15.1. */

@@ -1,5 +1,5 @@
 import type { World } from '../world/world.ts'
-import type { Terminal } from './termproxy.ts'
+import type { Terminal } from './shell-hosts.ts'
 
 /** The content of a console. */
 export interface ConsoleScreen {

@@ -26,7 +26,7 @@ const ok = (output = ''): ProgramResult => ({ status: 0, output })
 /** PVE's command line tools end with 255 after an error (pve-common: src/PVE/CLIHandler.pm). */
 const dies = (output: string): ProgramResult => ({ status: 255, output: `${output}\n` })
 
-const lockFile = (guest: Guest): string =>
+export const lockFile = (guest: Guest): string =>
   guest.type === 'qemu'
     ? `/var/lock/qemu-server/lock-${guest.vmid}.conf`
     : `/run/lock/lxc/pve-config-${guest.vmid}.lock`
@@ -237,7 +237,7 @@ const pvecm: Program = async (world, node, [what = '', first = '', second]) => {
     case 'nodes':
       return world.cluster && node.member ? ok(memberList(node, presentTo(world, node), 'nodes')) : status(world, node)
     case 'expected':
-      if (Number(first) < votesOf(world, node, presentTo(world, node)).present)
+      if (!/^\d+$/.test(first) || Number(first) < votesOf(world, node, presentTo(world, node)).present)
         return dies('Unable to set expected votes: CS_ERR_INVALID_PARAM')
       return event('quorum-expected', world, { node: node.name, votes: Number(first) })
     case 'delnode':

@@ -74,7 +74,7 @@ export class NodeRootDirectory {
       write(this.#at(corosyncShared), node.corosyncShared ?? renderCorosyncConf(world))
       write(this.#at(corosyncLocal), node.corosyncFile ?? renderCorosyncConf(world))
       if (isServiceRunning(node, 'pve-cluster')) write(this.#at('etc/pve/.members'), membersText(world, node))
-      write(this.#at(authorizedKeys), keysText(world))
+      write(this.#at(authorizedKeys), authorizedKeysText(world))
     }
     // The clock file runs at the world's speed, so that the dispatcher's waits get shorter too.
     write(this.#at('now'), `${Math.floor((world.now() / 1000) * world.scheduler.speed)}\n`)
@@ -138,7 +138,7 @@ export class NodeRootDirectory {
     this.#network.takeOver(world, node)
     await this.#takeGuests(world)
     const keys = this.#at(authorizedKeys)
-    const kept = existsSync(keys) ? readFileSync(keys, 'utf8') : keysText(world)
+    const kept = existsSync(keys) ? readFileSync(keys, 'utf8') : authorizedKeysText(world)
     for (const name of world.nodes.keys()) if (!kept.includes(` root@${name}\n`)) world.keysRemoved.add(name)
     const lists = listed(this.#at('etc/apt/sources.list.d')).map((file) => `/etc/apt/sources.list.d/${file}`)
     for (const file of ['/etc/apt/sources.list', ...lists])
@@ -248,7 +248,7 @@ function membersText(world: World, node: Node): string {
 }
 
 /** Each node adds root's key when it joins, and PVE does not remove it with the node. */
-const keysText = (world: World): string =>
+export const authorizedKeysText = (world: World): string =>
   [...world.nodes.keys()]
     .filter((name) => !world.keysRemoved.has(name))
     .map((name) => `ssh-rsa AAAAB3NzaC1yc2E${name} root@${name}\n`)

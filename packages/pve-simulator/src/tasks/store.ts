@@ -34,8 +34,8 @@ export class TaskStore {
     this.#bootedAt = bootedAt
   }
 
-  start(request: TaskRequest, body: TaskBody): string {
-    const task = this.#make(request, this.#scheduler.seconds())
+  start(request: TaskRequest, body: TaskBody, starttime: number = this.#scheduler.seconds()): string {
+    const task = this.#make(request, starttime)
     const worker = new WorkerProcess(task, this.#scheduler)
     task.worker = worker
     this.onStart(task)

@@ -74,6 +74,8 @@ export interface Node {
   /** For a removed node: the directories of nodes that had been removed before it. */
   formerGhosts: readonly string[]
   power: 'on' | 'off' | 'booting'
+  /** Whether the node has no power at all, so that it ignores Wake-on-LAN. */
+  isUnplugged?: boolean
   hung: boolean
   /** Whether the API's port answers. A node that boots without quorum keeps it closed for 80 s. */
   apiOpen: boolean

@@ -60,7 +60,7 @@ function refusalOf(call: ApiCall, guest: Guest): string | undefined {
 
 function nodeTerminal(call: ApiCall): Row {
   const node = call.world.node(call.needed('node'))
-  const terminal = { user: call.authid, machine: nodeShellHost(call.world, node), refusal: undefined }
+  const terminal = { user: call.authid, machine: nodeShellHost(call.world, node, call.authid), refusal: undefined }
   return vncProxy(call, { name: node.name, isOn: () => node.power === 'on', terminal })
 }
 

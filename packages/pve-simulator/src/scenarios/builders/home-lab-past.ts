@@ -65,7 +65,6 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
   return {
     ...lab,
     // Wake-on-LAN lets a visitor restart a node that they have unplugged.
-    nodes: lab.nodes.map((node, index) => ({ ...node, wakeOnLan: `BC:24:11:00:00:1${index + 1}` })),
     guests: guests.map((guest) => ({
       ...guest,
       uptime: uptimeOf(guest),

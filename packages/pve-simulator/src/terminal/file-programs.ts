@@ -1,0 +1,96 @@
+import { createHash } from 'node:crypto'
+import { hasHostPath } from '../guests/host-paths.ts'
+import { unifiedDiff } from '../world/interfaces.ts'
+import { isUp } from '../world/node.ts'
+import { absolutePath, filesAt, listFiles, moveFile, readFile, removeFile, writeFile } from './files.ts'
+import {
+  hasFlag,
+  operandsOf,
+  type Program,
+  type Programs,
+  type Session,
+  toLines,
+  toText,
+  valueAfter,
+} from './program.ts'
+
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
+const sums = (session: Session, paths: readonly string[]): string =>
+  toText(paths.map((path) => `${sha256(readFile(session, path))}  ${path}`))
+
+function existing(session: Session, path: string): string[] {
+  const files = filesAt(session, path)
+  if (files.length === 0) throw new Error(`${path}: No such file or directory`)
+  return files
+}
+
+/** A program that takes a source and a target as its last words, and prints nothing. */
+const fromTo =
+  (act: (session: Session, from: string, to: string) => Promise<void>): Program =>
+  async (words, session) => {
+    const [from, to] = operandsOf(words).slice(-2)
+    if (from === undefined || to === undefined) throw new Error('missing file operand')
+    await act(session, from, to)
+    return ''
+  }
+
+export const filePrograms: Programs = {
+  cat: (words, session) => (words.length === 0 ? session.input : words.map((path) => readFile(session, path)).join('')),
+  cp: fromTo((session, from, to) => writeFile(session, to, readFile(session, from))),
+  mv: fromTo(moveFile),
+  scp: fromTo((session, from, to) => {
+    const [, host, path = ''] = /^root@(.+):(\/.*)$/.exec(from) ?? []
+    const node = session.world.members().find(({ ip, name }) => ip === host || name === host)
+    if (!node || !isUp(node)) throw new Error(`connect to host ${host ?? from}: No route to host`)
+    return writeFile(session, to, readFile({ ...session, node }, path))
+  }),
+  async rm(words, session) {
+    for (const path of operandsOf(words)) await removeFile(session, path)
+    return ''
+  },
+  ls(words, session) {
+    const path = absolutePath(operandsOf(words)[0] ?? '.')
+    const below = existing(session, path).map((file) => file.slice(path.length).replace(/^\//, '') || file)
+    return toText(hasFlag(words, 'R') ? below : [...new Set(below.map((file) => file.split('/')[0] || file))])
+  },
+  find: ([path = '.', ...words], session) =>
+    words.includes('sha256sum') ? sums(session, existing(session, path)) : toText(existing(session, path)),
+  test(words, session) {
+    const isNegated = words[0] === '!'
+    const [left, middle = '', right] = words.slice(Number(isNegated))
+    const holds = middle === '=' ? left === right : filesAt(session, middle).length > 0
+    return { status: Number(holds === isNegated), output: '' }
+  },
+  sha256sum: (words, session) => (words.length === 0 ? `${sha256(session.input)}  -\n` : sums(session, words)),
+  'sha256sum -c': (_, session) => {
+    const [digest, path = ''] = session.input.trim().split('  ')
+    return digest === sha256(readFile(session, path)) ? `${path}: OK\n` : { status: 1, output: `${path}: FAILED\n` }
+  },
+  async tar(words, session) {
+    const files = existing(session, `${valueAfter(words, '-C') ?? '.'}/${words.at(-1)}`)
+    await writeFile(
+      session,
+      valueAfter(words, '-cf') ?? '',
+      files.map((file) => `${file}\n${readFile(session, file)}`).join(''),
+    )
+    return ''
+  },
+  diff(words, session) {
+    const [before = [], after = []] = operandsOf(words).map((path) => toLines(readFile(session, path)))
+    return unifiedDiff(before, after) ?? ''
+  },
+  stat: (words, { node }) =>
+    toText(
+      words
+        .filter((word) => word.startsWith('/'))
+        .map((path) => {
+          if (!hasHostPath(node, path)) throw new Error(`${path}: No such file or directory`)
+          return path.startsWith('/dev/') ? 'character special file' : 'directory'
+        }),
+    ),
+  async nano([path = ''], session) {
+    if (!session.edit) throw new Error('standard input is not a terminal')
+    await session.edit(listFiles(session).get(absolutePath(path)) ?? '', (text) => writeFile(session, path, text))
+    return ''
+  },
+}

@@ -1,0 +1,87 @@
+import type { ProgramResult } from '../shell/programs.ts'
+import { filePrograms } from './file-programs.ts'
+import { expandGlob, listFiles, writeFile } from './files.ts'
+import type { Session } from './program.ts'
+import { pveTools } from './pve-tools.ts'
+import { storagePrograms } from './storage-programs.ts'
+import { systemPrograms } from './system-programs.ts'
+import { textPrograms } from './text-programs.ts'
+
+const programs = new Map(
+  Object.entries({ ...filePrograms, ...textPrograms, ...systemPrograms, ...storagePrograms, ...pveTools }),
+)
+
+export const programNames: readonly string[] = [...new Set([...programs.keys()].map((name) => name.replace(/ .*/, '')))]
+
+const tokens = /&&|\|\||>>|[|;>]|(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\&|;>])+|\S/g
+const wordParts = /'[^']*'|"[^"]*"|\\.|[^'"\\]+/g
+
+/** Runs a line with the syntax that Steward's commands use: quotes, `"$(…)"`, `*`, pipes, `&&`, `||`, `;`, `>` and `>>`. */
+export async function runLine(session: Session, line: string): Promise<ProgramResult> {
+  const all = line.match(tokens) ?? []
+  const stray = all.find((token) => /^['"\\&]$/.test(token))
+  if (stray !== undefined) return { status: 2, output: `bash: syntax error near ${stray}\n` }
+  let status = 0
+  let output = ''
+  for (const { after, part } of splitAt(all, ['&&', '||', ';'])) {
+    if (part.length === 0 || (after === '&&' && status !== 0) || (after === '||' && status === 0)) continue
+    let piped = ''
+    for (const { part: command } of splitAt(part, ['|'])) {
+      const result = await runCommand(session, command, piped)
+      status = result.status
+      // The output of a failed program stands for its standard error, which bypasses pipes.
+      piped = status === 0 ? result.output : ''
+      if (status !== 0) output += result.output
+    }
+    output += piped
+  }
+  return { status, output }
+}
+
+function splitAt(all: readonly string[], operators: readonly string[]): { after: string; part: string[] }[] {
+  const parts = [{ after: '', part: [] as string[] }]
+  for (const token of all) {
+    if (operators.includes(token)) parts.push({ after: token, part: [] })
+    else parts.at(-1)?.part.push(token)
+  }
+  return parts
+}
+
+async function runCommand(session: Session, command: readonly string[], input: string): Promise<ProgramResult> {
+  const [call, redirection] = splitAt(command, ['>', '>>'])
+  const expanded = await expand(session, call?.part ?? [])
+  const words = expanded.slice(expanded.findIndex((word) => !/^\w+=/.test(word)))
+  try {
+    const result = await runProgram(session, words, input)
+    if (!redirection || result.status !== 0) return result
+    const [path = ''] = await expand(session, redirection.part)
+    const before = redirection.after === '>>' ? (listFiles(session).get(path) ?? '') : ''
+    await writeFile(session, path, before + result.output)
+    return { status: 0, output: '' }
+  } catch (error) {
+    return { status: 1, output: `${words[0]}: ${(error instanceof Error ? error.message : String(error)).trim()}\n` }
+  }
+}
+
+async function runProgram(session: Session, words: readonly string[], input: string): Promise<ProgramResult> {
+  for (const length of [4, 3, 2, 1]) {
+    const result = await programs.get(words.slice(0, length).join(' '))?.(words.slice(length), { ...session, input })
+    if (result !== undefined) return typeof result === 'string' ? { status: 0, output: result } : result
+  }
+  const name = words.slice(0, programNames.includes(words[0] ?? '') ? 2 : 1).join(' ')
+  return { status: 127, output: `${name}: command not found\n` }
+}
+
+async function expand(session: Session, raw: readonly string[]): Promise<string[]> {
+  const words: string[] = []
+  for (const token of raw) {
+    let word = ''
+    for (const part of token.match(wordParts) ?? []) {
+      const inner = /^"\$\((.*)\)"$/.exec(part)?.[1]
+      if (inner !== undefined) word += (await runLine(session, inner)).output.trimEnd()
+      else word += /^['"]/.test(part) ? part.slice(1, -1) : part.replace(/^\\/, '')
+    }
+    words.push(...(word === token && word.includes('*') ? expandGlob(session, word) : [word]))
+  }
+  return words
+}

@@ -1,0 +1,58 @@
+import { isOnNode, pathOf, type Storage, totalBytesOn, usedBytesOn, volumesOn } from '../world/storage.ts'
+import { asOverSsh, listing, readRows, tool } from './api.ts'
+import { gigabytes, operandsOf, type Programs, type Session, table, toText, withoutEffect } from './program.ts'
+
+const storagesOf = ({ world, node }: Session, types: readonly string[]): Storage[] =>
+  [...world.storages.values()].filter((storage) => types.includes(storage.type) && isOnNode(storage, node.name))
+
+const usage = (name: string, total: number, used: number): string[] => [
+  name,
+  ...[total, used, total - used].map(gigabytes),
+  `${Math.round((used / total) * 100)}%`,
+]
+
+const usageOf = (session: Session, types: readonly string[]): string[][] =>
+  storagesOf(session, types).map((storage) =>
+    usage(storage.id, totalBytesOn(storage, session.node.name), usedBytesOn(storage, session.node.name)),
+  )
+
+const usageHead = ['Name', 'Size', 'Used', 'Avail', 'Use%']
+const shares = ['nfs', 'cifs']
+
+export const storagePrograms: Programs = {
+  df: (words, session) =>
+    table([
+      usageHead,
+      usage('/', session.node.root, session.node.rootUsed),
+      ...(words.includes('/') ? [] : usageOf(session, shares)),
+    ]),
+  du: (_, session) =>
+    table([
+      ...storagesOf(session, ['dir']).flatMap((storage) =>
+        volumesOn(storage, session.node.name).map(({ name, size }) => [gigabytes(size), `${pathOf(storage)}/${name}`]),
+      ),
+      [gigabytes(session.node.rootUsed), '/'],
+    ]),
+  mount: (_, session) =>
+    toText(
+      storagesOf(session, shares).map(
+        (storage) => `${storage.config.server} on ${pathOf(storage)} type ${storage.type}`,
+      ),
+    ),
+  lsblk: listing('~/disks/list', 'devpath size model serial'),
+  lvs: listing('~/disks/lvmthin', 'lv vg lv_size used metadata_size metadata_used'),
+  ...asOverSsh('zfs list -H'),
+  'zfs list': (_, session) => table([usageHead, ...usageOf(session, ['zfspool'])]),
+  'zpool iostat': listing('~/disks/zfs', 'name alloc free'),
+  'zpool status': async (words, session) => {
+    if ((await readRows(session, '~/disks/zfs')).length === 0) return 'no pools available\n'
+    const pools = operandsOf(words)
+    return (pools.length > 0 ? tool('GET ~/disks/zfs/*') : listing('~/disks/zfs', 'name health'))(pools, session)
+  },
+  arc_summary: () => 'The simulation has no figures of the ZFS cache.\n',
+  'zpool clear': withoutEffect,
+  'zpool scrub': withoutEffect,
+  lvextend: withoutEffect,
+  fstrim: withoutEffect,
+  chown: withoutEffect,
+}

@@ -1,0 +1,127 @@
+import { jsonFieldsOf } from '../control/input.ts'
+import { setServiceState } from '../handlers/node-admin.ts'
+import { lockFile, simulatedPrograms } from '../shell/programs.ts'
+import { liveInterfaces } from '../world/interfaces.ts'
+import { cpuFlagsOf } from '../world/node.ts'
+import { installUpdates } from '../world/packages.ts'
+import { asOverSsh, callApi, listing, readRows, tool } from './api.ts'
+import {
+  cellText,
+  gigabytes,
+  operandsOf,
+  type Program,
+  type Programs,
+  table,
+  toText,
+  valueAfter,
+  withoutEffect,
+} from './program.ts'
+
+const restart: Program = async (words, { world, node }) => {
+  for (const service of operandsOf(words)) {
+    const result = await simulatedPrograms.systemctl?.(world, node, ['restart', service])
+    if (result?.status) return result
+  }
+  return ''
+}
+
+const upgrade: Program = (_, { node }) => {
+  const count = node.updates.length
+  return toText([...installUpdates(node), `${count} upgraded`])
+}
+
+const journal: Program = async (words, session) => {
+  const service = valueAfter(words, '-u')
+  if (service !== undefined) return simulatedPrograms.journalctl?.(session.world, session.node, [service]) ?? ''
+  if (words.some((word) => word.startsWith('--vacuum'))) return withoutEffect(words, session)
+  const entries = await callApi(session, 'GET ~/journal', { lastentries: valueAfter(words, '-n') ?? '50' })
+  // The first and last entries are cursors.
+  const lines = Array.isArray(entries) ? entries.slice(1, -1).map(cellText) : []
+  return toText(lines.filter((line) => line.includes(valueAfter(words, '-g') ?? ''))) || '-- No entries --\n'
+}
+
+const guestUsage =
+  (columns: readonly string[]): Program =>
+  async (_, session) => {
+    const guests = [...(await readRows(session, '~/qemu')), ...(await readRows(session, '~/lxc'))]
+    const running = guests.filter(({ status }) => status === 'running')
+    return table([columns.map((key) => key.toUpperCase()), ...running.map((guest) => columns.map((key) => guest[key]))])
+  }
+
+const ip: Program = (words, session) => {
+  if (words.includes('replace')) return withoutEffect(words, session)
+  const type = valueAfter(words, 'type')
+  const rows = liveInterfaces(session.node).filter((row) => type === undefined || row.type === type)
+  return words.includes('route')
+    ? table(rows.filter(({ gateway }) => gateway).map(({ gateway, iface }) => ['default via', gateway, 'dev', iface]))
+    : table(rows.map(({ iface, active, cidr }) => [iface, active ? 'UP' : 'DOWN', cidr ?? '']))
+}
+
+const reboot = tool('POST ~/status', [], { command: 'reboot' })
+const poweroff = tool('POST ~/status', [], { command: 'shutdown' })
+
+export const systemPrograms: Programs = {
+  ...asOverSsh('systemctl is-active', 'apt-get update', 'apt-get -s', 'chronyc', 'timedatectl', 'uname -r'),
+  'systemctl start': restart,
+  'systemctl restart': restart,
+  'systemctl reload': tool('POST ~/services/*/reload'),
+  'systemctl stop': (words, { world, node }) => {
+    for (const service of operandsOf(words)) setServiceState(world, node, service, 'dead')
+    return ''
+  },
+  'systemctl status': (words, { node }) =>
+    table(operandsOf(words).map((name) => [`${name}.service`, node.services.get(name) ?? 'not installed'])),
+  'systemctl --failed': (_, { node }) =>
+    table([['UNIT', 'STATE'], ...[...node.services].filter(([, state]) => state === 'failed')]),
+  'systemctl reboot': reboot,
+  'systemctl poweroff': poweroff,
+  reboot,
+  poweroff,
+  journalctl: journal,
+  last: (_, { node }) => `reboot  system boot  ${node.kernel}  ${new Date(node.bootedAt).toUTCString()}\n`,
+  'apt update': tool('POST ~/apt/update'),
+  'apt dist-upgrade': upgrade,
+  'apt-get dist-upgrade': upgrade,
+  async free(_, session) {
+    const status = jsonFieldsOf(await callApi(session, 'GET ~/status'))
+    const columns = ['total', 'used', 'free']
+    const row = (name: string) => [name, ...columns.map((key) => gigabytes(Number(jsonFieldsOf(status[name])[key])))]
+    return table([['', ...columns], row('memory'), row('swap')])
+  },
+  top: guestUsage(['pid', 'name', 'mem', 'cpu']),
+  iostat: guestUsage(['name', 'diskread', 'diskwrite']),
+  async ps(_, session) {
+    const tasks = await readRows(session, '~/tasks', { source: 'active' })
+    return table([['PID', 'CMD'], ...tasks.map(({ pid, upid }) => [pid, `task ${cellText(upid)}`])])
+  },
+  lslocks: (_, { world, node }) =>
+    table([
+      ['TYPE', 'PATH'],
+      ...world
+        .guestsOn(node.name)
+        .filter(({ flock }) => flock.owner)
+        .map((guest) => ['FLOCK', lockFile(guest)]),
+    ]),
+  lscpu: (_, { node }) =>
+    table([
+      ['CPU(s):', node.cpus],
+      ['Flags:', cpuFlagsOf(node)],
+    ]),
+  lsusb: listing('~/hardware/usb', 'vendid prodid manufacturer product'),
+  ip,
+  ifup([name], { node }) {
+    const row = liveInterfaces(node).find(({ iface }) => iface === name)
+    if (!row) throw new Error(`cannot find interface ${name}`)
+    row.active = 1
+    return ''
+  },
+  'openssl x509': listing('~/certificates/info', 'filename fingerprint'),
+  'ssh-keygen': () => 'In the simulation, the fingerprint that Steward shows is the right one.\n',
+  '/usr/local/sbin/steward-dispatch': () => ({ status: 1, output: 'In the simulation, this only runs over SSH.\n' }),
+  'apt install': withoutEffect,
+  'apt clean': withoutEffect,
+  'apt-mark': withoutEffect,
+  ifreload: withoutEffect,
+  'ssh-copy-id': withoutEffect,
+  'pve-network-interface-pinning': withoutEffect,
+}

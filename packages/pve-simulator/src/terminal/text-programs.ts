@@ -1,0 +1,89 @@
+import { filesAt, readFile, writeFile } from './files.ts'
+import { hasFlag, operandsOf, type Program, type Programs, toLines, toText, valueAfter } from './program.ts'
+
+/** In POSIX's basic syntax, brackets and some operators only have their meaning after a backslash. */
+function toRegExp(pattern: string, isExtended: boolean): RegExp {
+  const source = pattern.replaceAll('[:space:]', '\\s')
+  return new RegExp(
+    isExtended
+      ? source
+      : source.replaceAll(/(\\?)([(){}|+?])/g, (_, slash, sign: string) => (slash ? sign : `\\${sign}`)),
+  )
+}
+
+const grep: Program = (words, session) => {
+  const [pattern = '', ...paths] = operandsOf(words)
+  const expression = toRegExp(pattern, hasFlag(words, 'E'))
+  const files = hasFlag(words, 'r') || hasFlag(words, 's') ? paths.flatMap((path) => filesAt(session, path)) : paths
+  const search = (text: string, prefix: string) =>
+    toLines(text).flatMap((line, index) =>
+      expression.test(line) === hasFlag(words, 'v')
+        ? []
+        : `${prefix}${hasFlag(words, 'n') ? `${index + 1}:` : ''}${line}`,
+    )
+  const found =
+    paths.length === 0
+      ? search(session.input, '')
+      : files.flatMap((file) => search(readFile(session, file), files.length > 1 ? `${file}:` : ''))
+  return { status: Number(found.length === 0), output: hasFlag(words, 'q') ? '' : toText(found) }
+}
+
+/** Applies `/…/d` and `s/…/…/`, which `;t` makes the last edit of its line. */
+function editLine(original: string, scripts: readonly string[]): string[] {
+  let line = original
+  for (const script of scripts) {
+    const [kind, pattern = '', replacement = '', flags] = script.split(/(?<!\\)\//)
+    if (kind !== 's' && replacement !== 'd') throw new Error(`${script} is not simulated`)
+    const expression = toRegExp(pattern, false)
+    if (!expression.test(line)) continue
+    if (kind !== 's') return []
+    line = line.replace(expression, replacement.replaceAll(/\\(\d)/g, '$$$1'))
+    if (flags === ';t') break
+  }
+  return [line]
+}
+
+const sed: Program = async (words, session) => {
+  const operands = operandsOf(words)
+  const scripts = operands.slice(0, Math.max(1, words.filter((word) => word === '-e').length))
+  const path = operands[scripts.length]
+  const before = path === undefined ? session.input : readFile(session, path)
+  const after = toText(toLines(before).flatMap((line) => editLine(line, scripts)))
+  const suffix = words.find((word) => word.startsWith('-i'))?.slice(2)
+  if (suffix === undefined || path === undefined) return after
+  if (suffix !== '') await writeFile(session, path + suffix, before)
+  await writeFile(session, path, after)
+  return ''
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\' }
+
+/** Octal escapes stand for bytes, not characters. */
+function unescape(text: string): string {
+  const bytes = Buffer.from(text)
+    .toString('latin1')
+    .replaceAll(
+      /\\(0[0-7]{0,3}|[nt\\])/g,
+      (_, code: string) => escapes[code] ?? String.fromCodePoint(Number.parseInt(code, 8)),
+    )
+  return Buffer.from(bytes, 'latin1').toString()
+}
+
+const someLines =
+  (pick: (lines: string[], count: number) => string[]): Program =>
+  (words, session) => {
+    const path = words.find((word) => /^[^-\d]/.test(word))
+    const text = path === undefined ? session.input : readFile(session, path)
+    return toText(pick(toLines(text), Number(valueAfter(words, '-n') ?? 10)))
+  }
+
+export const textPrograms: Programs = {
+  grep,
+  sed,
+  echo: (words) => `${words.join(' ')}\n`,
+  'printf %b': (words) => unescape(words.join('')),
+  head: someLines((lines, count) => lines.slice(0, count)),
+  tail: someLines((lines, count) => lines.slice(-count)),
+  sort: someLines((lines) => lines.toSorted()),
+  'sort -h': someLines((lines) => lines.toSorted((a, b) => Number.parseFloat(a) - Number.parseFloat(b))),
+}
