@@ -1,5 +1,3 @@
-import type { FindingRow } from '@steward/contracts'
-
 export const healthLayers = ['compute', 'network', 'storage'] as const
 export type HealthLayer = (typeof healthLayers)[number]
 
@@ -12,4 +10,4 @@ const areas: Readonly<Record<string, HealthLayer>> = {
 }
 
 /** Each problem belongs to one column. Those about neither network nor storage concern the machines. */
-export const healthLayerOf = ({ area }: Pick<FindingRow, 'area'>): HealthLayer => areas[area] ?? 'compute'
+export const healthLayerOf = ({ area }: { area: string }): HealthLayer => areas[area] ?? 'compute'

@@ -41,9 +41,12 @@ export function ComputeLines() {
         <Line
           key={node.id}
           name={
-            <Link {...paths.node(cluster, node.name)}>
-              <UntrustedText text={node.name} max={63} />
-            </Link>
+            <>
+              <Link {...paths.node(cluster, node.name)}>
+                <UntrustedText text={node.name} max={63} />
+              </Link>{' '}
+              {node.state === 'online' && <span className="text-ink-3">{t('health:memory')}</span>}
+            </>
           }
         >
           {node.state === 'online' ? (
