@@ -29,10 +29,24 @@ export function mergeAddresses(fixed = none, reported = none): readonly GuestAdd
   return all
 }
 
+const sharedFrom = 3
+
+/** Links that many guests have in their notes, such as the site of the script that installed them. */
+export function findSharedLinks(configs: Iterable<{ webPage?: WebPageHints | undefined }>): Set<string | null> {
+  const counts = new Map<string, number>()
+  for (const { webPage } of configs)
+    if (webPage?.likely) counts.set(webPage.likely, (counts.get(webPage.likely) ?? 0) + 1)
+  return new Set([...counts].filter(([, count]) => count >= sharedFrom).map(([link]) => link))
+}
+
 /** The link to offer for a guest that has no confirmed one. */
-export function suggestWebPage(hints: WebPageHints | undefined, address: GuestAddress | undefined): string | null {
+export function suggestWebPage(
+  hints: WebPageHints | undefined,
+  address: GuestAddress | undefined,
+  shared: ReadonlySet<string | null>,
+): string | null {
   if (!hints) return null
-  const inNotes = hints.written ?? hints.likely
+  const inNotes = hints.written ?? (shared.has(hints.likely) ? null : hints.likely)
   if (inNotes !== null || hints.usual === null || !address) return inNotes
   return hints.usual.replace('*', address.text.includes(':') ? `[${address.text}]` : address.text)
 }

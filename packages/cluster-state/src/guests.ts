@@ -7,7 +7,7 @@ import type {
   OffOnPurpose,
   UnknownReason,
 } from '@steward/contracts'
-import { mergeAddresses, suggestWebPage, type WebPageHints } from './guest-links.ts'
+import { findSharedLinks, mergeAddresses, suggestWebPage, type WebPageHints } from './guest-links.ts'
 import { updateUsageSample, type UsageSample } from './usage-samples.ts'
 import type { PveResource } from '@steward/pve-format'
 import { stabilizeBytes, stabilizeLoad, stabilizeRate } from './hysteresis.ts'
@@ -74,7 +74,8 @@ const isGuest = (raw: PveResource): raw is RawGuest =>
   (raw.type === 'qemu' || raw.type === 'lxc') && raw.vmid !== undefined && raw.node !== undefined
 
 /** Builds the rows of VMs and containers, and the samples to remember for the next poll. */
-export function buildGuestRows(resources: readonly PveResource[], context: GuestContext) {
+export function buildGuestRows(resources: readonly PveResource[], given: GuestContext) {
+  const context = { ...given, sharedLinks: findSharedLinks(given.configs.values()) }
   const listed = resources.filter(isGuest)
   // With thousands of guests, copying the previous maps is much cheaper than building new ones.
   const isSameSet =
@@ -86,7 +87,7 @@ export function buildGuestRows(resources: readonly PveResource[], context: Guest
     const id = String(raw.vmid)
     const held = context.motion.get(id)
     const last = context.before.get(id)
-    if (last && last.name !== null && context.rests(raw, last)) {
+    if (last && last.name !== null && !context.sharedLinks.has(last.proposedWebPage) && context.rests(raw, last)) {
       if (!isSameSet) {
         rows.set(id, last)
         if (held) motion.set(id, held)
@@ -152,7 +153,7 @@ function toGuest(
   identity: Identity,
   raw: PveResource,
   moved: UsageSample | undefined,
-  context: GuestContext,
+  context: GuestContext & { sharedLinks: ReadonlySet<string | null> },
 ): GuestRow {
   const before = context.before.get(identity.id)
   const seen = stateOf(raw, context.nodes.get(identity.node))
@@ -188,7 +189,7 @@ function toGuest(
     address: addresses[0] ?? null,
     addresses,
     webPage: isConfirmed ? written : null,
-    proposedWebPage: isConfirmed ? null : suggestWebPage(config?.webPage, addresses[0]),
+    proposedWebPage: isConfirmed ? null : suggestWebPage(config?.webPage, addresses[0], context.sharedLinks),
     lastBackup: context.extras?.lastBackup(identity.id) ?? null,
     // A restored copy may have the same MAC address, but cannot run at the same time as the original.
     ...(config?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
