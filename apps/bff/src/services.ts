@@ -138,6 +138,7 @@ export async function createServices(deps: AppDeps) {
     suggest: (cluster, node) => demo?.sshAddress(cluster, node) ?? null,
   })
   const runs: Runs = await createRuns({
+    isDemo: config.demoControlUrl !== null,
     ...deps,
     audit,
     sessions,

@@ -71,6 +71,7 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
       id: '110',
       user: 'lena@pve',
       holdsLock: true,
+      age: 70,
       seconds: 3600,
       endsAs: 'VM quit/powerdown failed - got timeout',
     },
@@ -222,7 +223,8 @@ export function createDemo(
     start: async () => enter(await ask('/state')),
     async cause(trouble) {
       if (world?.scenario !== homeLab) throw new AppError('scenario-unknown', 'Only the home lab has this trouble.')
-      for (const event of troubles[trouble]) await send('/event', event)
+      for (const event of [...troubles[trouble], { type: 'status-refresh' }]) await send('/event', event)
+      registry.find(homeLab)?.wake()
     },
     async choose(scenario) {
       if (!world?.scenarios.includes(scenario))

@@ -1,12 +1,12 @@
 import { type DemoInfo, type DemoTrouble, demoTroubles } from '@steward/contracts'
-import { Link, useRouter } from '@tanstack/react-router'
+import { Link, useLocation, useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { createPortal } from 'react-dom'
 import { api, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { toPlanSearch } from '../runs/index.ts'
+import { newIdempotencyKey, toPlanSearch } from '../runs/index.ts'
 import { Button, cx, StatusIcon } from '../ui/index.ts'
 import { scenarioLabel } from './scenario-names.ts'
 
@@ -29,11 +29,19 @@ export function DemoControls({ demo, onDone }: Props) {
     onDone?.()
     await router.navigate(paths.overview(demo.scenario))
   })
-  function breakUpdate() {
-    onDone?.()
+  const breakUpdate = useSubmit(async () => {
+    const params = { cluster: demo.scenario }
     const request = { runbook: 'guest-update', input: { vmid: guestWithBadUpdate } } as const
-    void router.navigate(paths.planRun(demo.scenario, toPlanSearch(request)))
-  }
+    const { blocked, busyWith, confirm, hash, input } = await api.planRun({ params, body: request })
+    const needsPlan = blocked || busyWith !== null || confirm !== null
+    const run = needsPlan
+      ? null
+      : await api.startRun({ params, body: { ...request, input, hash, key: newIdempotencyKey() } })
+    onDone?.()
+    await (run
+      ? router.navigate(paths.run(demo.scenario, run.id))
+      : router.navigate(paths.planRun(demo.scenario, toPlanSearch(request))))
+  })
   const choose = useSubmit(async (scenario: string) => {
     const { cluster } = await api.chooseScenario({ body: { scenario } })
     // Nothing of the old world may be requested again or still be shown.
@@ -60,7 +68,7 @@ export function DemoControls({ demo, onDone }: Props) {
             </Button>
           ))}
         {demo.hasTroubles && (
-          <Button size="small" onClick={breakUpdate}>
+          <Button size="small" busy={breakUpdate.busy} onClick={() => breakUpdate.run()}>
             {t('shell:demoBadUpdate')}
           </Button>
         )}
@@ -81,7 +89,7 @@ export function DemoControls({ demo, onDone }: Props) {
           ))}
         </select>
         {choose.busy && <StatusIcon name="busy" />}
-        <FormError error={cause.error ?? choose.error} />
+        <FormError error={cause.error ?? breakUpdate.error ?? choose.error} />
         {demo.hasTroubles && !onDone && (
           <Link {...paths.boards()} className="link-action ms-auto">
             {t('shell:demoBoard')}
@@ -99,5 +107,28 @@ export function DemoControls({ demo, onDone }: Props) {
           document.body,
         )}
     </>
+  )
+}
+
+/** In narrow windows: one line above the overview, which unfolds the controls. Other pages need the room. */
+export function DemoLine({ demo }: Pick<Props, 'demo'>) {
+  const t = useT()
+  const [isOpen, setOpen] = useState(false)
+  const isOverview = useLocation({ select: ({ pathname }) => /\/c\/[^/]+\/?$/.test(pathname) })
+  if (!isOverview) return null
+  return (
+    <section data-demo aria-label={t('shell:demoSimulated')}>
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        className="flex min-h-touch w-full cursor-pointer items-center gap-2 border-b border-line px-gutter text-sm"
+        onClick={() => setOpen(!isOpen)}
+      >
+        <b className="font-medium">{t('shell:demo')}</b>
+        <span className="truncate text-ink-2">{t('shell:demoSimulated')}</span>
+        <span className="link-action ms-auto flex-none">{t('shell:demoOpen')}</span>
+      </button>
+      {isOpen && <DemoControls demo={demo} onDone={() => setOpen(false)} />}
+    </section>
   )
 }

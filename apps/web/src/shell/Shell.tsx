@@ -16,7 +16,7 @@ import { loadPalette, Palette } from '../palette/index.ts'
 import { RunHost } from '../runs/index.ts'
 import { Banners } from './Banners.tsx'
 import { BottomNavigation } from './BottomNavigation.tsx'
-import { DemoControls } from './DemoControls.tsx'
+import { DemoControls, DemoLine } from './DemoControls.tsx'
 import { pagePaddingClass } from './PageErrorBoundary.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
 import { Sidebar } from './Sidebar.tsx'
@@ -124,7 +124,7 @@ export function Shell() {
         <div className="lg:grid lg:grid-cols-[var(--spacing-rail)_minmax(0,1fr)]">
           <Sidebar cluster={cluster} onSearch={() => setFinding(true)} />
           <div>
-            {demo && hasRail && <DemoControls demo={demo} />}
+            {demo && (hasRail ? <DemoControls demo={demo} /> : <DemoLine demo={demo} />)}
             <Banners cluster={cluster} />
             <main className={pagePaddingClass} id="content" tabIndex={-1} data-side-labels={isSettings || undefined}>
               <Outlet />

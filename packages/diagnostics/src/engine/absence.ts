@@ -30,7 +30,8 @@ export function classifyAbsence(
   }
   const unseen = absenceInOutage(rule, subject, inputs)
   if (unseen) return unseen
-  if (subject.kind !== 'guest' || isMissingInput(guests)) return rule.whenAbsent?.({ subject, inputs }) ?? 'gone'
+  if (subject.kind !== 'guest' || isMissingInput(guests))
+    return rule.whenAbsent?.({ subject, params, inputs }) ?? 'gone'
   const guest = byId(guests).get(first)
   if (!guest) return rule.impact === 'outage' ? 'obsolete' : 'gone'
   if (guest.unknown !== null) return 'unchecked'

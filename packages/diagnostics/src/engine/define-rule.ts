@@ -5,10 +5,10 @@ export type Severity = 'critical' | 'warning' | 'notice'
 /** `outage`: something does not work now. `risk`: it may fail or lose data. `advice`: it could be set up better. */
 export type Impact = 'outage' | 'risk' | 'advice'
 /**
- * Why a problem is no longer reported. Only one that is `gone` counts as resolved. An `unchecked` one stays open, and an
- * `obsolete` one is closed without a notification.
+ * Why a problem is no longer reported. One that is `gone` is resolved unless it returns soon, and a `repaired` one at
+ * once. An `unchecked` one stays open, and an `obsolete` one is closed without a notification.
  */
-export type Absence = 'gone' | 'unchecked' | 'obsolete'
+export type Absence = 'gone' | 'repaired' | 'unchecked' | 'obsolete'
 export type Profile = 'home' | 'production'
 
 /** The subject of a problem. `id` is the row's id (a VMID, a node's name, `node/storage`), or a part of that object. */
@@ -116,7 +116,12 @@ export type Rule<
   /** By default a notice is advice, and anything else a risk. */
   impact?: Impact
   /** For a rule that cannot see its problem in every state of the subject. `absence.ts` has the defaults. */
-  whenAbsent?(about: { subject: ProblemSubject; inputs: RuleInputs; guest?: GuestWithoutMetrics }): Absence
+  whenAbsent?(about: {
+    subject: ProblemSubject
+    params?: MessageParams | undefined
+    inputs: RuleInputs
+    guest?: GuestWithoutMetrics
+  }): Absence
   learnMore?: `https://${string}`
   check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: RuleContext<S>): readonly RuleMatch[]
 }

@@ -257,6 +257,7 @@ export type RuleInput = {
       log: string
       cause?: 'reboot' | 'migration' | 'undecided'
       causeNode?: string
+      isAttended?: boolean
     }[]
     leftBackups?: readonly { vmid: number; volid: string }[]
     securityFixes: readonly { vmid: number; since: number; count: number; packages: string }[]

@@ -54,9 +54,13 @@ const shortestWatchSec = 15
 type Watch = { since: number; worksSince: number | null }
 
 /** Adds a look to a check. Returns the verdict once there is one: a guest that keeps failing in between is broken. */
-export function judge(watch: Watch, seen: Verdict, { now, grace }: { now: number; grace: number }): Verdict | null {
+export function judge(
+  watch: Watch,
+  seen: Verdict,
+  { now, grace, hold = holdSec }: { now: number; grace: number; hold?: number },
+): Verdict | null {
   watch.worksSince = seen.kind === 'works' ? (watch.worksSince ?? now) : null
-  if (watch.worksSince !== null) return now - watch.worksSince >= holdSec ? seen : null
+  if (watch.worksSince !== null) return now - watch.worksSince >= hold ? seen : null
   return now - watch.since >= grace ? seen : null
 }
 
@@ -105,9 +109,11 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     const now = pve.now()
     watch.errorsSince = sample && hasOnlyWebErrors(before, sample) ? (watch.errorsSince ?? now) : null
     const phase = phaseOf(report, sample, seen) ?? (hasBooted ? 'booting' : 'running')
-    const grace = now - (watch.errorsSince ?? now) >= webErrorSec ? 0 : graceSec[phase]
-    const verdict = judge(watch, seen, { now, grace })
-    if (!verdict || now - watch.resumedAt < shortestWatchSec) return null
+    const speed = pve.guestUpdate.watchSpeed ?? 1
+    const grace =
+      now - (watch.errorsSince ?? now) >= webErrorSec ? 0 : graceSec[phase] / (phase === 'givenUp' ? speed : 1)
+    const verdict = judge(watch, seen, { now, grace, hold: holdSec / speed })
+    if (!verdict || now - watch.resumedAt < shortestWatchSec / speed) return null
     // The node may have begun to shut down while the sample was taken.
     return verdict.kind !== 'works' && (await followGuest(update, pve)) === 'busy' ? (watch = null) : verdict
   }

@@ -16,6 +16,8 @@ export type UpdateReport = {
   digest: string
   /** The last update went wrong, and only a user may try again. */
   isHeldBack: boolean
+  /** A user has started this single update, and gets its result on the screen. */
+  isAttended?: boolean
   before: Baseline | null
   /** When the snapshot or backup was begun. A rollback loses everything since. */
   savedAt: number | null

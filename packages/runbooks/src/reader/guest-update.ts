@@ -33,6 +33,8 @@ export type GuestUpdateRecords = {
 export type GuestUpdateReader = GuestUpdateRecords & {
   /** Whether the run belongs to root@pam, the only user for whom Steward runs the script in containers. */
   mayEnterContainers: boolean
+  /** Divides the times for which a guest is watched. Only the demo sets it. */
+  watchSpeed?: number
   /** Refreshes the guest's package lists, which can take minutes. */
   count(guest: GuestLocation): Promise<UpdateCount | null>
   health(guest: GuestLocation): Promise<GuestHealth | null>

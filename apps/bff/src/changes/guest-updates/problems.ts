@@ -75,6 +75,7 @@ export function updateProblemsOf(
         vmid,
         run: stored.run,
         outcome,
+        ...(report.isAttended && { isAttended: true }),
         reason: inEnglish(says),
         broken: joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
         ...(interruption && isUnexplained && { cause: interruption.kind, causeNode: interruption.node }),

@@ -8,19 +8,24 @@ import { checkWebPage } from './web-page.ts'
 /** `id` is null for a plan. */
 export type GuestUpdateSourcesOf = (
   cluster: Cluster,
-  run: Pick<RunRecord, 'user' | 'actor'> & { id: number | null },
+  run: Pick<RunRecord, 'user' | 'actor'> & Partial<Pick<RunRecord, 'parent' | 'planned'>> & { id: number | null },
 ) => GuestUpdateSources
 
 export const createSourcesOf =
-  (records: UpdateRecords): GuestUpdateSourcesOf =>
+  (records: UpdateRecords, isDemo = false): GuestUpdateSourcesOf =>
   (cluster, run) => {
     const rowOf = (vmid: number) =>
       cluster
         .clusterView(run.user)
         ?.view.rows('guests')
         .find((guest) => guest.vmid === vmid)
+    const own = records.forRun(cluster, run.id)
+    const isAttended = run.parent === null && !run.planned && ownerOf(run) === run.user
     return {
-      ...records.forRun(cluster, run.id),
+      ...own,
+      saveReport: (vmid, report) => own.saveReport(vmid, { ...(isAttended && { isAttended }), ...report }),
+      // A visitor would not wait minutes for a simulated guest.
+      ...(isDemo && { watchSpeed: 15 }),
       mayEnterContainers: mayUseSsh(ownerOf(run)),
       // The guest's row lacks the link until its configuration has been polled, for example after a restart.
       webPage(vmid, notes) {

@@ -54,6 +54,7 @@ type Deps = {
   sessions: Sessions
   channel: SshAccessService
   outside: ExternalClient
+  isDemo: boolean
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
   /** The registry is passed as a function, because it is created after the runs. */
@@ -84,7 +85,7 @@ export async function createRuns(deps: Deps) {
     store: guestUpdateStore(database),
     liveRun: (id): RunRecord | null => executor.live(id),
   })
-  const guestUpdatesOf = createSourcesOf(updateRecords)
+  const guestUpdatesOf = createSourcesOf(updateRecords, deps.isDemo)
   const makePlan = createPlanner({
     guestUpdatesOf,
     testActorFor: testToken.actorFor,

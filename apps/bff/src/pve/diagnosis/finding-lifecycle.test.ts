@@ -247,3 +247,17 @@ describe('a problem that cannot pass by itself', () => {
     expect(only(next(next(first, 1040, gone), 1070, gone))).toMatchObject({ state: 'resolved', resolvedAt: 1040 })
   })
 })
+
+test('a repaired finding ends at once, whether or not it was confirmed', () => {
+  const pending = step(nothing, 1000, found(judged()))
+  const repair = (before: FindingsState) =>
+    advanceFindings(before, {
+      now: 1110,
+      outcomes: ok,
+      under: new Map(),
+      ruleOf: () => rule,
+      absenceOf: () => 'repaired',
+    })
+  expect(only(repair(pending))).toBeUndefined()
+  expect(only(repair(step(pending, 1100, found(judged()))))).toMatchObject({ state: 'resolved', unseenSince: null })
+})

@@ -164,12 +164,14 @@ function notSeen(
   const outcome = outcomes.find((item) => item.rule === row.rule)
   // Without the rule there are no findings.
   if (!outcome || outcome.state === 'off') return null
-  const absence = (row.state === 'open' ? absenceOf?.(row) : null) ?? 'gone'
+  const reason = absenceOf?.(row) ?? 'gone'
+  const isRepaired = reason === 'repaired'
+  const absence = row.state === 'open' && !isRepaired ? reason : 'gone'
   if (wasSubjectUnchecked(outcome, row) || (absence === 'unchecked' && !isOver))
     return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }
   const since = absentSince ?? now
   const wasBrief = isProvisional(row, since) && row.onPurpose === null && row.snooze === null
-  if (now - since < resolveAfterSec && !isOver && !wasBrief && !ruleOf(row.rule)?.atOnce)
+  if (now - since < resolveAfterSec && !isOver && !isRepaired && !wasBrief && !ruleOf(row.rule)?.atOnce)
     return { row, absentSince: since }
   // A finding that was never confirmed leaves no trace.
   if (row.state === 'pending' || wasBrief)

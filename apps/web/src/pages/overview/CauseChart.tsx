@@ -51,12 +51,14 @@ export function CauseChart(props: Props) {
   const { locale } = useLocale()
   const measure = chartMetricByRule[row.rule]
   const { readings, isAvailable } = useReadings(props)
+  const current = row.rule === 'storage-filling' ? Number(row.params['percent']) / 100 : null
   const table = useMemo(() => {
     const { times, values } = toChartTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
     const [used = [], total] = values
     const shares = used.map((value, at) => (!total || value === null ? value : total[at] ? value / total[at] : null))
-    return { times, values: [shares] }
-  }, [readings, measure])
+    // PVE's averages over a month take hours to show a storage that has just filled.
+    return { times, values: [current === null || shares.length === 0 ? shares : [...shares.slice(0, -1), current]] }
+  }, [readings, measure, current])
   if (!measure || !isAvailable) return null
   const subject = sanitizeInlineName(subjectNameOf(row), 40)
   const name = t(`overview:${measure.name}`, { node: subject, storage: subject })

@@ -41,10 +41,14 @@ export const maintenance = {
   'guest-update-failed.says_undecided': '{{name}} is not as before its update: {{broken}}',
   'guest-update-failed.says_migration': 'A migration to {{causeNode}} interrupted the update of {{name}}',
   'guest-update-failed.says_reboot': 'A reboot of {{causeNode}} interrupted the update of {{name}}',
-  'guest-update-failed.says_rolled-back': 'Update of {{name}} broke {{broken}} and was rolled back',
-  'guest-update-failed.says_broken': 'Update of {{name}} broke {{broken}}',
+  'guest-update-failed.says_rolled-back': 'An update broke {{name}} and was rolled back',
+  'guest-update-failed.says_broken': 'An update broke {{name}}',
   'guest-update-failed.says_check-failed': '{{name}} could not be checked after its update',
   'guest-update-failed.detail': 'Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
+  'guest-update-failed.detail_rolled-back':
+    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
+  'guest-update-failed.detail_broken':
+    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
   'guest-update-failed.cost': 'Some packages may be half installed',
   'guest-update-failed.cost_undecided': 'The guest may be broken, and Steward leaves the decision to you',
   'guest-update-failed.cost_rolled-back':

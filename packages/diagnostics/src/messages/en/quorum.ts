@@ -12,8 +12,9 @@ export const quorum = {
   'quorum-lost.says_apart': 'No quorum: {{nodes}} run, but cannot reach each other',
   'quorum-lost.detail_one': '{{needed, plural}} vote is needed. Until it is present, the configuration is read-only.',
   'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
-  'quorum-lost.cost':
-    'Nothing can be started, changed or backed up, and after a boot all guests wait. Those that run are not stopped, but nodes with HA guests reset themselves after a minute (fencing).',
+  'quorum-lost.cost_ha':
+    'Nothing can be started, changed or backed up. Nodes with HA guests reset themselves after a minute (fencing).',
+  'quorum-lost.cost': 'Nothing can be started, changed or backed up, and after a boot all guests wait',
   'corosync-restarting.title': 'Corosync restarted by a change',
   'corosync-restarting.says': 'Corosync is restarting on all nodes (R-{{run}})',
   'corosync-restarting.detail': 'The nodes lose contact until all of them use the new address',
@@ -79,9 +80,10 @@ export const quorum = {
   'cluster-link-single.title': 'Single corosync link',
   'cluster-link-single.says': 'Single corosync link on {{nodes}}',
   'cluster-link-single.detail': '{{count}} nodes with a single corosync link: {{nodes}}',
-  'cluster-link-single.detail_one': '{{count}} node with a single corosync link: {{nodes}}',
-  'cluster-link-single.cost':
+  'cluster-link-single.cost_ha':
     'A network failure breaks quorum. Nodes with HA guests reset themselves after a minute (fencing).',
+  'cluster-link-single.detail_one': '{{count}} node with a single corosync link: {{nodes}}',
+  'cluster-link-single.cost': 'A network failure breaks quorum',
   'cluster-views-unasked.title': 'Node address unknown',
   'cluster-views-unasked.says': 'Address of {{nodes}} unknown',
   'cluster-views-unasked.detail':

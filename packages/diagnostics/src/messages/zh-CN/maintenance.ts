@@ -39,10 +39,14 @@ export const maintenance = translationOf<typeof english>()({
   'guest-update-failed.says_undecided': '{{name}} 与更新前不同：{{broken}}',
   'guest-update-failed.says_migration': '迁移到 {{causeNode}} 中断了 {{name}} 的更新',
   'guest-update-failed.says_reboot': '{{causeNode}} 的重启中断了 {{name}} 的更新',
-  'guest-update-failed.says_rolled-back': '{{name}} 的更新损坏了 {{broken}}，已回滚',
-  'guest-update-failed.says_broken': '{{name}} 的更新损坏了 {{broken}}',
+  'guest-update-failed.says_rolled-back': '更新损坏了 {{name}}，已回滚',
+  'guest-update-failed.says_broken': '更新损坏了 {{name}}',
   'guest-update-failed.says_check-failed': '{{name}} 更新后无法检查',
   'guest-update-failed.detail': 'R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
+  'guest-update-failed.detail_rolled-back':
+    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
+  'guest-update-failed.detail_broken':
+    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
   'guest-update-failed.cost': '部分软件包可能只安装了一半',
   'guest-update-failed.cost_undecided': '客户机可能已损坏，Steward 将决定权留给你',
   'guest-update-failed.cost_rolled-back': '客户机已恢复正常，但更新期间写入的内容已丢失。计划任务会跳过这些版本。',

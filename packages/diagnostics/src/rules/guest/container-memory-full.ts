@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { percentOf } from '../../helpers/numbers.ts'
+import { percentOf, roundPercent } from '../../helpers/numbers.ts'
 
 /** Unlike a VM’s, a container’s memory usage is exact; at the limit, the kernel kills processes inside. */
 export const containerMemoryFull = defineRule({
@@ -21,7 +21,7 @@ export const containerMemoryFull = defineRule({
       return [
         {
           subject: guestSubject(guest, 'memory'),
-          params: { ...guestParams(guest), percent: Math.floor(percent) },
+          params: { ...guestParams(guest), percent: roundPercent(percent) },
           evidence: [
             evidenceFrom(guestUsage, 'mem', guest.memory),
             evidenceFrom(guestUsage, 'maxmem', guest.memoryMax),

@@ -1,6 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
+import { roundPercent } from '../../helpers/numbers.ts'
 
 export const nodeCpuHigh = defineRule({
   id: 'node-cpu-high',
@@ -22,7 +23,7 @@ export const nodeCpuHigh = defineRule({
         {
           subject: nodeSubject(name, 'cpu'),
           severity: percent >= settings.veryHigh ? ('warning' as const) : ('notice' as const),
-          params: { node: name, percent: Math.floor(percent), cores: cpuMax ?? 0 },
+          params: { node: name, percent: roundPercent(percent), cores: cpuMax ?? 0 },
           evidence: [evidenceFrom(nodeUsage, 'cpu', cpu), evidenceFrom(nodeUsage, 'maxcpu', cpuMax)],
         },
       ]

@@ -1,6 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
+import { roundPercent } from '../../helpers/numbers.ts'
 
 export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
@@ -19,7 +20,7 @@ export const nodeIowaitHigh = defineRule({
       return [
         {
           subject: nodeSubject(name, 'iowait'),
-          params: { node: name, percent: Math.floor(percent) },
+          params: { node: name, percent: roundPercent(percent) },
           evidence: [evidenceFrom({ call: `GET /nodes/${name}/status`, readAt: nodeUsage.readAt }, 'wait', ioWait)],
         },
       ]

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveNodeStatus } from '../../engine/rule-input.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
-import { gib, percentOf } from '../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 
 export const nodeMemoryHigh = defineRule({
   id: 'node-memory-high',
@@ -29,7 +29,7 @@ export const nodeMemoryHigh = defineRule({
           severity: percent >= settings.veryHigh ? ('critical' as const) : ('warning' as const),
           params: {
             node: node.name,
-            percent: Math.floor(percent),
+            percent: roundPercent(percent),
             used: gib(used),
             total: gib(memory?.total ?? 0),
             ...(arc !== undefined && { context: 'without-arc' }),

@@ -4,7 +4,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { memoizeByObject } from '../../engine/memoize.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
-import { gib, percentOf } from '../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 
 const mib = 1024 ** 2
 
@@ -38,7 +38,7 @@ export const nodeMemoryOvercommitted = defineRule({
             node: name,
             promised: gib(promised),
             total: gib(memoryMax ?? 0),
-            percent: Math.floor(percent),
+            percent: roundPercent(percent),
             guests: count,
           },
           evidence: [

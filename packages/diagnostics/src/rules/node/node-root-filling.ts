@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
-import { gib, percentOf } from '../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 
 /** A full root file system stops pmxcfs, and with it all changes and sign-ins. */
 export const nodeRootFilling = defineRule({
@@ -26,7 +26,7 @@ export const nodeRootFilling = defineRule({
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
           params: {
             node: name,
-            percent: Math.floor(percent),
+            percent: roundPercent(percent),
             free: gib((rootMax ?? 0) - (rootUsed ?? 0)),
             total: gib(rootMax ?? 0),
           },

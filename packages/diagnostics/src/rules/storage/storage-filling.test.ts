@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { classifyAbsence } from '../../engine/absence.ts'
 import { keyedTestReadings, config, findingsOf, guest, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageFilling } from './storage-filling.ts'
 
@@ -43,4 +44,20 @@ test('explains the guests that it has paused, if it is full and their disks are 
 
 test('also works without guests and configurations', () => {
   expect(findingsOf(storageFilling, facts(at(100)))).toMatchObject([{ explains: [] }])
+})
+
+test.each([
+  [97.6, 98],
+  [99.8, 99],
+  [100, 100],
+])('a usage of %d is reported as %d, as on its meter', (used, percent) => {
+  expect(findingsOf(storageFilling, facts(at(used)))).toMatchObject([{ params: { percent } }])
+})
+
+test.each([
+  [84, 'gone'],
+  [76, 'repaired'],
+])('after a drop from 86 to %d the problem is %s', (used, absence) => {
+  const [finding] = findingsOf(storageFilling, facts(at(86)))
+  expect(classifyAbsence(storageFilling, finding!, facts(at(used)) as never)).toBe(absence)
 })

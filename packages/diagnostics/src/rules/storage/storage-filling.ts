@@ -5,7 +5,7 @@ import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { guestSubject } from '../../helpers/guests.ts'
-import { gib, percentOf } from '../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { uniqueStorages, storageParams, storageSubject, guestsUsingStorage } from '../../helpers/storages.ts'
 
 /**
@@ -13,6 +13,8 @@ import { uniqueStorages, storageParams, storageSubject, guestsUsingStorage } fro
  * full storage.
  */
 const full = 99.5
+/** A drop by this many percentage points is no wavering around the threshold. */
+const clearDrop = 10
 
 /**
  * The guests that QEMU paused after a failed write. PVE does not say which disk failed, so a disk on a full storage is
@@ -44,6 +46,12 @@ export const storageFilling = defineRule({
   },
   confirmSec: 60,
   fix: 'free-storage',
+  whenAbsent({ subject, params, inputs: { storages } }) {
+    const rows = isMissingInput(storages) ? [] : uniqueStorages(storages.value)
+    const row = rows.find((storage) => storageSubject(storage).id === subject.id)
+    const percent = row ? percentOf(usageRatio(row), 1) : null
+    return percent !== null && percent <= Number(params?.['percent']) - clearDrop ? 'repaired' : 'gone'
+  },
   check: ({ storages, guests, guestConfigs }, { settings }) =>
     uniqueStorages(storages.value).flatMap((row) => {
       const percent = row.state === 'available' ? percentOf(usageRatio(row), 1) : null
@@ -55,7 +63,7 @@ export const storageFilling = defineRule({
           ...(storageVerdict(row).state === 'full' && { impact: 'outage' as const }),
           params: {
             ...storageParams(row),
-            percent: Math.floor(percent),
+            percent: roundPercent(percent),
             free: gib(row.free ?? (row.max ?? 0) - (row.used ?? 0)),
           },
           evidence: [

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
-import { percentOf } from '../../helpers/numbers.ts'
+import { percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
 
 /** A full thin pool pauses the VMs that write to it, and fails the writes of containers. */
@@ -27,7 +27,7 @@ export const thinPoolDataFilling = defineRule({
           {
             subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
-            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
+            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: roundPercent(percent) },
             evidence: [evidenceFrom(part, 'used', pool.used), evidenceFrom(part, 'lv_size', pool.lv_size)],
             explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
           },

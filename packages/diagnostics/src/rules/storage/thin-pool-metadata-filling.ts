@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
-import { percentOf } from '../../helpers/numbers.ts'
+import { percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
 
 /**
@@ -31,7 +31,7 @@ export const thinPoolMetadataFilling = defineRule({
             subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
             ...(percent >= 100 && { impact: 'outage' as const }),
-            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
+            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: roundPercent(percent) },
             evidence: [
               evidenceFrom(part, 'metadata_used', pool.metadata_used),
               evidenceFrom(part, 'metadata_size', pool.metadata_size),

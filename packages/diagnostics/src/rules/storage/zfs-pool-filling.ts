@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
-import { gib, percentOf } from '../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { storagesOnZfsPool } from '../../helpers/pool-storages.ts'
 
 /** ZFS never overwrites blocks, so a pool becomes slow long before it is full. */
@@ -29,7 +29,7 @@ export const zfsPoolFilling = defineRule({
             params: {
               node: node.name,
               pool: name,
-              percent: Math.floor(percent),
+              percent: roundPercent(percent),
               free: gib((size ?? 0) - (alloc ?? 0)),
             },
             evidence: [evidenceFrom(part, `alloc of ${name}`, alloc), evidenceFrom(part, `size of ${name}`, size)],

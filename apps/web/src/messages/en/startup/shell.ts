@@ -137,6 +137,7 @@ export const shell = {
   demo: 'Demo',
   demoSimulated: 'Everything is simulated',
   demoTry: 'Everything is simulated. Try:',
+  demoOpen: 'Try a failure',
   allScenarios: 'All scenarios',
   demoBoard: 'Household board',
   demoBadUpdate: 'Install a bad update',
@@ -144,6 +145,6 @@ export const shell = {
   'trouble-hang-shutdown': 'Hang a shutdown',
   'trouble-unplug-node': 'Unplug a node',
   'caused-fill-storage': 'Someone has copied a huge file to nas. Steward will notice in a moment.',
-  'caused-hang-shutdown': 'minecraft ignores its shutdown. Steward waits half a minute before it reports that.',
+  'caused-hang-shutdown': 'minecraft was asked to shut down, and ignores it',
   'caused-unplug-node': 'cedar has lost power. Steward will notice in a moment.',
 } as const

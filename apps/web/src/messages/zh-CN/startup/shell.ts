@@ -134,6 +134,7 @@ export const shell = translationOf<typeof english>()({
   demo: '演示',
   demoSimulated: '一切均为模拟',
   demoTry: '一切均为模拟。试一试：',
+  demoOpen: '试试故障',
   allScenarios: '所有场景',
   demoBoard: '家庭看板',
   demoBadUpdate: '安装有问题的更新',
@@ -141,6 +142,6 @@ export const shell = translationOf<typeof english>()({
   'trouble-hang-shutdown': '让关机卡住',
   'trouble-unplug-node': '拔掉节点电源',
   'caused-fill-storage': '一个大文件被复制到了 nas，Steward 很快就会发现。',
-  'caused-hang-shutdown': 'minecraft 没有响应关机，Steward 会在半分钟后报告。',
+  'caused-hang-shutdown': 'minecraft 收到了关机请求，但没有响应',
   'caused-unplug-node': 'cedar 已断电，Steward 很快就会发现。',
 })

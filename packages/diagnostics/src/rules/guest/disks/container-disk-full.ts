@@ -3,7 +3,7 @@ import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
-import { percentOf } from '../../../helpers/numbers.ts'
+import { percentOf, roundPercent } from '../../../helpers/numbers.ts'
 
 /** PVE can read the usage of a container’s root disk, but not of a VM’s. */
 export const containerDiskFull = defineRule({
@@ -33,7 +33,7 @@ export const containerDiskFull = defineRule({
           subject: guestSubject(guest, 'disk'),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
           ...(percent >= 100 && { impact: 'outage' as const }),
-          params: { ...guestParams(guest), percent: Math.floor(percent) },
+          params: { ...guestParams(guest), percent: roundPercent(percent) },
           evidence: [
             evidenceFrom(guestUsage, 'disk', guest.diskUsed),
             evidenceFrom(guestUsage, 'maxdisk', guest.diskMax),

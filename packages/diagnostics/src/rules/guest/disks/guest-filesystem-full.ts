@@ -3,7 +3,7 @@ import { evidenceFrom } from '../../../engine/evidence.ts'
 import { memoizeByObject } from '../../../engine/memoize.ts'
 import { isMissingInput, type GuestAgentStatus, type RuleInput, type InputReading } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
-import { gib, percentOf } from '../../../helpers/numbers.ts'
+import { gib, percentOf, roundPercent } from '../../../helpers/numbers.ts'
 
 /** The lowest threshold that a user can set. Emptier file systems are filtered out once per reading of the agents. */
 const least = 50
@@ -45,7 +45,7 @@ export const guestFilesystemFull = defineRule({
           subject: guestSubject(guest, mount),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
           ...(percent >= 100 && { impact: 'outage' as const }),
-          params: { ...guestParams(guest), mount, percent: Math.floor(percent), free: gib(max - used) },
+          params: { ...guestParams(guest), mount, percent: roundPercent(percent), free: gib(max - used) },
           evidence: [
             evidenceFrom(agent, `used-bytes of ${mount}`, used),
             evidenceFrom(agent, `total-bytes of ${mount}`, max),

@@ -27,3 +27,15 @@ test.each([
   const inputs = { guests: testReading([guest(101, { brokenByUpdate })]), guestUpdates }
   expect(guestUpdateFailed.check(inputs as never, {} as never).map((match) => match.impact)).toEqual([impact])
 })
+
+test.each([
+  ['rolled-back', true, 'notice'],
+  ['rolled-back', false, undefined],
+  ['broken', true, 'critical'],
+])('the outcome %s of an update that a user has started (%s) has the severity %s', (outcome, isAttended, severity) => {
+  const inputs = {
+    guests: testReading([guest(101)]),
+    guestUpdates: testReading({ failed: [{ vmid: 101, outcome, isAttended }] }),
+  }
+  expect(guestUpdateFailed.check(inputs as never, {} as never).map((match) => match.severity)).toEqual([severity])
+})

@@ -20,7 +20,7 @@ export const guestUpdateFailed = defineRule({
     return guest.brokenByUpdate ? 'unchecked' : endOfOutage(guest)
   },
   check: ({ guests, guestUpdates }) =>
-    guestUpdates.value.failed.flatMap(({ vmid, outcome, cause, reason, ...params }) => {
+    guestUpdates.value.failed.flatMap(({ vmid, outcome, cause, reason, isAttended, ...params }) => {
       const guest = guests.value.find((one) => one.vmid === vmid)
       if (!guest) return []
       return [
@@ -28,6 +28,8 @@ export const guestUpdateFailed = defineRule({
           subject: guestSubject(guest),
           params: { ...guestParams(guest), ...params, context: cause ?? outcome },
           evidence: [evidenceFrom(guestUpdates, `R-${params.run}`, reason)],
+          // The guest works again, and its user has been told.
+          ...(outcome === 'rolled-back' && isAttended && { severity: 'notice' as const }),
           ...(outcome === 'broken' && { severity: 'critical' as const }),
           ...(outcome === 'broken' && guestVerdict(guest).state === 'down' && { impact: 'outage' as const }),
         },
