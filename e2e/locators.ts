@@ -14,3 +14,6 @@ export const inGuestList = (page: Page, name: string): Locator =>
 
 /** The command that a run waits for. Its plan, on the previous page, shows the same text. */
 export const manualStep = (page: Page): Locator => page.getByRole('region', { name: 'Manual step' })
+
+/** Enabled once the command of a manual step has been typed into the terminal. */
+export const runCommand = (page: Page): Locator => page.getByRole('button', { name: 'Run command' })

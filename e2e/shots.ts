@@ -28,6 +28,7 @@ const shots: readonly Shot[] = [
   { name: 'clones', open: planClones },
   { name: 'board', open: pairBoard },
   { name: 'problem', scenario: 'three-nodes-one-dead', open: (page) => page.getByText('What to do').first().waitFor() },
+  { name: 'repair', scenario: 'two-nodes-one-down', open: repairQuorum },
   { name: 'force-stop', scenario: 'hung-shutdown', open: openHangingGuest },
 ]
 
@@ -68,6 +69,14 @@ async function openHangingGuest(page: Page) {
   await page.goto('/c/hung-shutdown/guests/101')
   await page.getByRole('button', { name: 'Force stop' }).first().click()
   await page.getByRole('dialog').getByRole('button', { name: 'Force stop web' }).waitFor()
+}
+
+async function repairQuorum(page: Page) {
+  await page.goto('/c/two-nodes-one-down/quorum')
+  await page.getByRole('button', { name: 'Let north work alone' }).click()
+  await page.getByLabel('Type south to confirm').fill('south')
+  await page.getByRole('button', { name: 'Confirm and lower the votes' }).click()
+  await page.getByText('or press Enter in the terminal').waitFor()
 }
 
 async function startDemo(scenario: string) {

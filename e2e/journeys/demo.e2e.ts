@@ -4,7 +4,7 @@ test.use({ withPast: true, withBackgroundActivity: true })
 
 const soon = { timeout: 90_000 }
 
-test('a visitor enters with one press, breaks three things and repairs each', async ({ page }) => {
+test('a visitor enters with one press, breaks four things and repairs each', async ({ page }) => {
   const headline = page.getByRole('heading', { level: 1 })
   const toOverview = () => page.getByRole('link', { name: 'Overview', exact: true }).click()
   await page.goto('/')
@@ -29,9 +29,17 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('button', { name: 'Unplug a node' }).click()
   await expect(headline).toContainText('cedar is offline', soon)
   await page.getByRole('link', { name: 'What to do' }).first().click()
-  await page.getByRole('link', { name: /Wake/ }).click()
-  await page.getByRole('button', { name: /^(Wake|Start cedar)/ }).click()
-  await expect(headline).toHaveText('Wake-on-LAN was sent to cedar', soon)
+  await page.getByRole('button', { name: 'Start by Wake-on-LAN' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Start cedar/ })
+    .click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await toOverview()
+  await expect(headline).toHaveText('No problems', soon)
+
+  await page.getByRole('button', { name: 'Install a bad update' }).click()
+  await expect(headline).toContainText('rolled back', soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 })

@@ -1,71 +1,6 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { headline, manualStep } from '../locators.ts'
-import { navigate } from '../navigate.ts'
+import { headline, manualStep, runCommand } from '../locators.ts'
 import { expect, phone, test } from '../world.ts'
-
-test.describe('a node is dead, on a phone', () => {
-  test.use({ scenario: 'three-nodes-one-dead', ...phone })
-
-  test('one of its guests is started on another node by hand, once the node is declared off', async ({
-    page,
-    signIn,
-    simulator,
-  }) => {
-    await signIn(page)
-    await expect(headline(page)).toHaveText('blue is offline')
-    await page.getByRole('link', { name: 'What to do' }).tap()
-    await expect(headline(page)).toHaveText('blue')
-    await expect(page.getByText('local-lvm:vm-303-disk-0 exists only on blue')).toBeVisible()
-    expect(await fitsViewportWidth(page)).toBe(true)
-    expect(await accessibilityViolations(page)).toEqual([])
-    const mail = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })
-    const start = mail.getByRole('link', { name: /^Start on / })
-    const target = ((await start.textContent()) ?? '').replace('Start on ', '')
-    await start.tap()
-    await expect(headline(page)).toHaveText(`Start mail on ${target}`)
-    // Silence proves nothing; only a user can confirm that the node is off.
-    await expect(page.getByText('blue does not answer, which does not prove that it is off')).toBeVisible()
-    await expect(page.getByText('blue is powered off and stays off')).toBeVisible()
-    const go = page.getByRole('button', { name: `Start mail on ${target}` })
-    await expect(go).toHaveAttribute('aria-disabled', 'true')
-    await page.getByLabel('Type blue to confirm').fill('blue')
-    expect(await fitsViewportWidth(page)).toBe(true)
-    await go.tap()
-    await expect(headline(page)).toHaveText(`Run one command on ${target} to continue`)
-    const moved = `mv /etc/pve/nodes/blue/qemu-server/301.conf /etc/pve/nodes/${target}/qemu-server/301.conf`
-    await expect(manualStep(page)).toContainText(moved)
-    await simulator.event('guest-set', { vmid: 301, node: target })
-    await expect(headline(page)).toHaveText(`mail was started on ${target}`, { timeout: 90_000 })
-    await navigate(page, '/c/three-nodes-one-dead/nodes/blue')
-    await expect(page.getByRole('region', { name: 'Changed since it failed' })).toContainText(`Start mail on ${target}`)
-  })
-})
-
-test.describe('one of two nodes is off', () => {
-  test.use({ scenario: 'two-nodes-one-down' })
-
-  test(
-    'the other node regains quorum alone once the first is declared off',
-    { tag: '@main' },
-    async ({ page, signIn, simulator }) => {
-      await signIn(page)
-      await page
-        .getByRole('link', { name: /^(Open quorum|What to do)$/ })
-        .first()
-        .click()
-      await expect(headline(page)).toHaveText('No quorum: nothing can be started or changed')
-      await page.getByRole('link', { name: 'Lower expected votes' }).click()
-      await expect(headline(page)).toHaveText('Lower expected votes to 1')
-      await page.getByLabel('Type south to confirm').fill('south')
-      await page.getByRole('button', { name: 'Lower expected votes to 1' }).click()
-      await expect(headline(page)).toHaveText('Run one command on north to continue')
-      await expect(manualStep(page)).toContainText('pvecm expected 1')
-      await simulator.event('quorum-expected', { node: 'north', votes: 1 })
-      await expect(headline(page)).toHaveText('Quorum is back, with 1 expected vote', { timeout: 60_000 })
-      await expect(page.getByText('Do not restart corosync on north').first()).toBeVisible()
-    },
-  )
-})
 
 test.describe('a node is permanently dead', () => {
   test.use({ scenario: 'three-nodes-one-dead' })
@@ -76,6 +11,7 @@ test.describe('a node is permanently dead', () => {
     await page.getByRole('link', { name: 'Remove from cluster' }).click()
     await expect(headline(page)).toHaveText('Remove blue from the cluster')
     await expect(page.getByText('The configurations of 3 guests remain: mail, camera, photos')).toBeVisible()
+    await expect(page.getByText('Cannot be undone').first()).toBeVisible()
     await page.getByLabel('Type blue to confirm').fill('blue')
     await page.getByRole('button', { name: 'Remove blue from the cluster' }).click()
     await expect(headline(page)).toHaveText('blue was removed from the cluster', { timeout: 90_000 })
@@ -85,7 +21,7 @@ test.describe('a node is permanently dead', () => {
 test.describe('a removed node has left guests', () => {
   test.use({ scenario: 'ghost-node' })
 
-  test('one is removed, the rest goes with the directory', async ({ page, signIn, simulator }) => {
+  test('one is removed, the rest goes with the directory', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'What to do' }).click()
     await expect(headline(page)).toHaveText('walnut')
@@ -96,8 +32,7 @@ test.describe('a removed node has left guests', () => {
     await page.getByLabel('Type “walnut old-mail” to confirm').fill('walnut old-mail')
     await page.getByRole('button', { name: 'Remove old-mail' }).click()
     await expect(headline(page)).toHaveText(/^Run one command on \w+ to continue$/)
-    const target = /on (\w+) to/.exec((await headline(page).textContent()) ?? '')?.[1]
-    await simulator.event('guest-set', { vmid: 301, node: target })
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('old-mail (301) was removed', { timeout: 60_000 })
     await page.goBack()
     await page.goBack()
@@ -105,9 +40,12 @@ test.describe('a removed node has left guests', () => {
     await expect(page.getByText('The configuration of old-wiki (302) is deleted')).toBeVisible()
     await page.getByLabel('Type walnut to confirm').fill('walnut')
     await page.getByRole('button', { name: 'Remove the directory of walnut' }).click()
+    await runCommand(page).click()
+    await expect(manualStep(page)).toContainText('302.conf')
+    await page.getByRole('button', { name: 'Next command' }).click()
     await expect(manualStep(page)).toContainText('rm -r /etc/pve/nodes/walnut')
     await expect(page.getByText('continues automatically')).toBeVisible()
-    await simulator.event('node-folder-remove', { node: 'walnut' })
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('The directory of walnut was removed', { timeout: 60_000 })
   })
 })
@@ -115,7 +53,7 @@ test.describe('a removed node has left guests', () => {
 test.describe('a node needs maintenance', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn, simulator }) => {
+  test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/maintenance/nodes/alder')
     await page.getByRole('button', { name: 'More actions: alder' }).click()
     await page.getByRole('menuitem', { name: 'Migrate all guests' }).click()
@@ -124,7 +62,7 @@ test.describe('a node needs maintenance', () => {
     await expect(page.getByText('HA moves 1 guest: shop')).toBeVisible()
     await page.getByRole('button', { name: 'Migrate all guests off alder' }).click()
     await expect(page.getByText('2 of 3 finished')).toBeVisible({ timeout: 60_000 })
-    await simulator.event('node-maintenance', { node: 'alder', on: true })
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('The guests were migrated off alder', { timeout: 90_000 })
     await page.getByRole('link', { name: 'Migrate guests back to alder' }).click()
     const start = page.getByRole('button', { name: 'Migrate guests back to alder' })
@@ -133,7 +71,7 @@ test.describe('a node needs maintenance', () => {
       if (await start.isVisible()) await start.click()
       await expect(page.getByText('waiting for a command')).toBeVisible({ timeout: 20_000 })
     }).toPass({ timeout: 90_000 })
-    await simulator.event('node-maintenance', { node: 'alder', on: false })
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('The guests are back on alder', { timeout: 90_000 })
   })
 })
@@ -141,11 +79,7 @@ test.describe('a node needs maintenance', () => {
 test.describe('corosync.conf', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('votes and links are edited in a form, and the plan shows the difference', async ({
-    page,
-    openSignedIn,
-    simulator,
-  }) => {
+  test('votes and links are edited in a form, and the plan shows the difference', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/maintenance/quorum')
     await page.getByRole('button', { name: 'Edit links and votes' }).click()
     const alder = page.getByRole('group', { name: 'alder' })
@@ -158,8 +92,20 @@ test.describe('corosync.conf', () => {
     await page.getByRole('button', { name: 'Change corosync links and votes' }).click()
     await expect(manualStep(page)).toContainText('nano /etc/pve/corosync.conf.new')
     await expect(page.getByText('continues automatically')).toBeVisible()
-    const text = 'nodelist {\n  node {\n name: alder\n quorum_votes: 2\n }\n}\ntotem {\n config_version: 4\n}\n'
-    await simulator.event('corosync-write', { text })
+    await runCommand(page).click()
+    await manualStep(page).getByText('^X Exit').waitFor()
+    await manualStep(page).getByRole('textbox').focus()
+    // Down to the votes of the first node, then to the version.
+    for (const [lines, digit] of [
+      [9, '2'],
+      [23, '4'],
+    ] as const) {
+      for (let line = 0; line < lines; line += 1) await page.keyboard.press('ArrowDown')
+      for (const key of ['End', 'Backspace', digit]) await page.keyboard.press(key)
+    }
+    for (const key of ['Control+x', 'y']) await page.keyboard.press(key)
+    await page.getByRole('button', { name: 'Next command' }).click()
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('The corosync links and votes were changed', { timeout: 60_000 })
   })
 })
@@ -180,8 +126,7 @@ test.describe('corosync does not start', () => {
     await page.getByRole('button', { name: 'Repair corosync.conf on hazel' }).click()
     await expect(manualStep(page)).toContainText(/scp -o .* root@\S+:\/etc\/pve\/corosync\.conf/)
     await expect(page.getByText('continues automatically')).toBeVisible()
-    await simulator.event('corosync-file-set', { node: 'hazel' })
-    await simulator.event('corosync-start', { node: 'hazel' })
+    await runCommand(page).click()
     await expect(headline(page)).toHaveText('corosync.conf on hazel is repaired', { timeout: 60_000 })
   })
 })

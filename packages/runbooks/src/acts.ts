@@ -58,14 +58,24 @@ export type PveAct = {
 }
 
 /** A command from the allowlist, run over SSH or by the user in a shell of that node. */
-export type ShellAct = { kind: 'shell'; node: string; command: ShellCommand }
+export type ShellAct = {
+  kind: 'shell'
+  node: string
+  command: ShellCommand
+  /** Replaces the general warning that a user gets before running this command. */
+  risk?: TranslatableMessage
+}
+
+/** Only commands with `nodes` are typed into a node's terminal: a node may have the name of an operating system. */
+export type ManualCommands = { on: string; nodes?: readonly string[] | 'any'; lines: readonly string[] }
 
 /** An action that only a user can take, mostly inside the guest's own system; Steward waits for its effect. */
 export type ManualAct = {
   kind: 'person'
   says: TranslatableMessage
   /** Exact commands, grouped by the system that they are for. */
-  commands: readonly { on: string; lines: readonly string[] }[]
+  commands: readonly ManualCommands[]
+  risk?: TranslatableMessage
 }
 
 export type Act = PveAct | ShellAct | ManualAct
@@ -185,7 +195,11 @@ export function toPlannedAct(
   if (act.kind === 'shell')
     return { kind: 'shell', node: act.node, command: commandText(act.command), by: wayOf(act.node) }
   if (act.kind === 'person')
-    return { ...act, commands: act.commands.map(({ on, lines }) => ({ on, lines: [...lines] })) }
+    return {
+      kind: 'person',
+      says: act.says,
+      commands: act.commands.map(({ on, lines }) => ({ on, lines: [...lines] })),
+    }
   const shown = (text: ActText) => toPlannedText(text, numberOf)
   return {
     kind: 'pve',

@@ -110,6 +110,8 @@ type Planning<Input, Readings> = {
 type Execution<Input, Readings> = {
   /** Objects besides the subject that other runs must not change meanwhile, such as a template or new VMIDs. */
   locks?(input: Input, readings: Readings): readonly RunLock[]
+  /** Not even its subject, because no other run can conflict with it. */
+  locksNothing?: true
   /** Acts refer to results of earlier steps with `output(step, name)`; a step's functions get them from `known`. */
   steps(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Child runs, for a runbook that has no steps of its own. */

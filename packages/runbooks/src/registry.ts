@@ -81,7 +81,7 @@ import { nodeRemove } from './repair/remove-node.ts'
 import { guestRestoreElsewhere } from './repair/restore-elsewhere.ts'
 import { nodeStartElsewhere } from './repair/start-all-elsewhere.ts'
 import { guestStartElsewhere } from './repair/start-elsewhere.ts'
-import { nodeWake } from './repair/wake.ts'
+import { clusterWake, nodeWake } from './repair/wake.ts'
 import { replicationCreate } from './replication/create.ts'
 import { replicationEdit } from './replication/edit.ts'
 import { replicationRemove } from './replication/remove.ts'
@@ -221,6 +221,7 @@ export const runbooks: readonly Runbook[] = [
   corosyncRepair,
   nodeRemove,
   nodeWake,
+  clusterWake,
   nodeDirectoryRemove,
   guestDiscard,
   storageContent,

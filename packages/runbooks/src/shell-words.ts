@@ -7,3 +7,20 @@ export const shellLine = (words: readonly string[]): string => words.map(shellWo
 /** Parameters of an API call as options of the equivalent command. */
 export const optionWords = (parameters: Readonly<Record<string, string>>): string[] =>
   Object.entries(parameters).flatMap(([name, value]) => [`--${name}`, value])
+
+const shortEscapes: Readonly<Record<string, string>> = { '\\': '\\\\', '\n': '\\n', '\t': '\\t' }
+
+const octalBytes = (character: string): string =>
+  encodeURIComponent(character).replaceAll(
+    /%(..)/g,
+    (_, hex: string) => `\\0${Number.parseInt(hex, 16).toString(8).padStart(3, '0')}`,
+  )
+
+/**
+ * A command that prints exactly this text, in printable ASCII. In a terminal a line break would send the command, a tab
+ * would complete it, and other bytes may be bound to keys.
+ */
+export function printCommand(text: string): string {
+  const escaped = text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? octalBytes(character))
+  return `printf %b ${shellWord(escaped)}`
+}

@@ -25,7 +25,7 @@ export function StepCall({ act }: { act: PlannedAction }) {
       <>
         <p className="text-ink-2">{translateRunMessage(t, act.says)}</p>
         {act.commands.map(({ on, lines }) => (
-          <div key={on}>
+          <div key={`${on} ${lines[0]}`}>
             <p className="mt-2 text-xs text-ink-3">{on}</p>
             {lines.map((line) => (
               <CodeLine key={line} command={line} />

@@ -1,7 +1,7 @@
 export { Badge, Tag } from './Badge.tsx'
 export { Button, buttonClass, ButtonLink, IconButton } from './Button.tsx'
 export { cleanText, sanitizeInlineName, truncateAtWord } from './clean-text.ts'
-export { execCopyCommand } from './clipboard.ts'
+export { copyText, execCopyCommand } from './clipboard.ts'
 export { AddressLine, CallLine, CodeBlock, CodeLine, CodeLines, CopyButton } from './CodeLine.tsx'
 export { HeadlineClauses, Crumbs } from './page/Crumbs.tsx'
 export { cx } from './cx.ts'

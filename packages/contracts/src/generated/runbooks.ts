@@ -17,6 +17,7 @@ export type RunbookInputs = {
   'cluster-expected': { node: string }
   'cluster-join': { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string } }
   'cluster-update': { guests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
+  'cluster-wake': { nodes: ReadonlyArray<string> }
   'container-create': { node: string; from?: "list" | "file" | undefined; source: string; listed?: string | undefined; file?: string | undefined; name: string; newid?: number | undefined; password?: string | { secret: string; id: string } | undefined; keys?: ReadonlyArray<string> | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; network?: "dhcp" | "fixed" | undefined; address?: string | undefined; gateway?: string | undefined; privileged?: boolean | undefined; nesting?: boolean | undefined; start?: boolean | undefined }
   'corosync-edit': { members: ReadonlyArray<{ name: string; votes: number; links: { [key: string]: string } }> }
   'corosync-repair': { node: string }

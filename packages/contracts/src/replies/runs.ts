@@ -211,6 +211,10 @@ export type PlannedStep = z.infer<typeof PlannedStep>
 export const RunImpact = z
   .object({
     downtime: z.enum(['none', 'restart', 'off', 'paused', 'for-good', 'maybe']),
+    irreversible: z
+      .literal(true)
+      .exactOptional()
+      .describe('The change cannot be undone, although it destroys no data.'),
     data: z
       .enum(['none', 'identity', 'settings', 'unsaved-work', 'old-backups', 'if-rolled-back', 'if-alive', 'lost'])
 
@@ -388,6 +392,27 @@ export const ChangedSince = z
   .describe('A value that has changed since the run set it, so that undoing the run would overwrite a later change.')
 export type ChangedSince = z.infer<typeof ChangedSince>
 
+export const ManualStep = z
+  .object({
+    run: z.int().describe('The run that waits: this one, or one of its child runs.'),
+    title: TranslatableMessage,
+    says: TranslatableMessage.nullable().describe('Instructions, if running the command is not all.'),
+    risk: TranslatableMessage.nullable(),
+    change: PlannedStep.shape.change,
+    commands: z.array(
+      z.discriminatedUnion('kind', [
+        z
+          .object({ kind: z.literal('node'), node: z.string().nullable(), line: z.string() })
+          .describe("One line for a node's root shell. `node` is null if any node with quorum will do."),
+        z
+          .object({ kind: z.literal('other'), on: z.string(), lines: z.array(z.string()) })
+          .describe('Commands for a guest or another host.'),
+      ]),
+    ),
+  })
+  .describe('A step or an undo that the user has to carry out. Steward notices its effect.')
+export type ManualStep = z.infer<typeof ManualStep>
+
 export const RunResult = z
   .object({
     outcome: TranslatableMessage.nullable().describe('What the run has achieved; null unless all of it has succeeded.'),
@@ -418,6 +443,7 @@ export type RunResult = z.infer<typeof RunResult>
 
 export const RunReply = RunRow.extend({
   result: RunResult,
+  manual: ManualStep.exactOptional(),
   input: z.unknown(),
   checks: z.array(RunCheck),
   steps: z.array(RunStepView),

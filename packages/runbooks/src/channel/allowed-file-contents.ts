@@ -61,9 +61,6 @@ const listLine = new RegExp(`^(?:#[^\\p{Cc}]*|deb(?:-src)? (?:\\[signed-by=${key
 export const isSafeAptSources = (file: string, text: string): boolean =>
   linesFit(text, file.endsWith('.list') ? listLine : sourcesLine)
 
-/**
- * Whether the text is cloud-init data and not a script. The command that a user copies ends the text with the line
- * `STEWARD`.
- */
+/** Whether the text is cloud-init data and not a script. */
 export const isSafeSnippet = (text: string): boolean =>
-  linesFit(text, /^(?!STEWARD$)(?:\P{Cc}|\t)*$/u) && !text.startsWith('#!') && text.isWellFormed()
+  linesFit(text, /^(?:\P{Cc}|\t)*$/u) && !text.startsWith('#!') && text.isWellFormed()

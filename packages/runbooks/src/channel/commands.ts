@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { guestReportMaxBytes } from '../guest-update/script/frame.ts'
-import { shellLine } from '../shell-words.ts'
+import { printCommand, shellLine } from '../shell-words.ts'
 import { outputOrValue } from '../text.ts'
 import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './allowed-file-contents.ts'
 import { pveServices } from './services.ts'
@@ -324,7 +324,7 @@ const localCorosync = '/etc/corosync/corosync.conf'
 /** Escapes UTF-8 bytes, because that is how the text is sent. */
 const bytesOf = (text: string) => String(encodeURIComponent(text).replaceAll(/%../g, '.').length)
 
-/** The command for a root shell of the node, ready to be copied; may have several lines. */
+/** The command for a root shell of the node, as one line that can be typed into its terminal. */
 export function commandText(command: ShellCommand): string {
   const words = dispatcherArguments(command)
   switch (command.name) {
@@ -468,5 +468,5 @@ const unchanged = ({ file, digest }: Write) =>
  * pvecm.adoc).
  */
 const rewrite = (write: Write) =>
-  `${unchanged(write)} && cat > ${write.file}.new <<'STEWARD' && mv ${write.file}.new ${write.file}\n${write.content}STEWARD`
-const append = (write: Write) => `${unchanged(write)} && cat >> ${write.file} <<'STEWARD'\n${write.content}STEWARD`
+  `${unchanged(write)} && ${printCommand(write.content)} > ${write.file}.new && mv ${write.file}.new ${write.file}`
+const append = (write: Write) => `${unchanged(write)} && ${printCommand(write.content)} >> ${write.file}`

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ManualAct } from '../acts.ts'
+import { onAnyNode, onNodes } from '../channel/manual-step.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { seemsOff } from '../repair/node-off.ts'
@@ -204,7 +205,7 @@ const shared = '/etc/pve/corosync.conf'
 const shareByHand: ManualAct = {
   kind: 'person',
   says: say('corosync-alone.share-by-hand'),
-  commands: [{ on: 'PVE', lines: [`cp ${own} ${shared}.new && mv ${shared}.new ${shared}`] }],
+  commands: [onAnyNode([`cp ${own} ${shared}.new && mv ${shared}.new ${shared}`])],
 }
 
 /**
@@ -217,15 +218,13 @@ const handStep = (wanted: readonly LinkedMember[], alone: DirectEditReadings): S
   act: {
     kind: 'person',
     says: say('corosync-alone.by-hand', { nodes: alone.reached.join(', ') }),
+    risk: say('corosync.costs'),
     commands: [
-      {
-        on: alone.reached.join(', '),
-        lines: [
-          `cp -p ${own} ${own}.bak`,
-          `sed ${corosyncEditCommands(wanted, alone)} ${shared} > ${own}`,
-          'systemctl restart corosync',
-        ],
-      },
+      onNodes(alone.reached, [
+        `test ! -e ${own} || cp -p ${own} ${own}.bak`,
+        `sed ${corosyncEditCommands(wanted, alone)} ${shared} > ${own}`,
+        'systemctl restart corosync',
+      ]),
     ],
   },
   async verify(pve) {

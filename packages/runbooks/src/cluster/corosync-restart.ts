@@ -1,6 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { nodesResetWithout } from '@steward/verdicts'
 import { pveshAct } from '../acts.ts'
+import { onNodes } from '../channel/manual-step.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -119,10 +120,11 @@ function byHandStep(wanted: readonly LinkedMember[], restart: CorosyncRestartRea
     act: {
       kind: 'person',
       says: say('corosync.restart-by-hand'),
+      risk: say('risk.restart'),
       commands: [
-        ...(cutOff.length > 0 ? [{ on: cutOff.join(', '), lines: [edit] }] : []),
-        ...(moved.length > 0 ? [{ on: moved.join(', '), lines: ['systemctl stop corosync'] }] : []),
-        { on: restartOrder(reached, moved).join(', '), lines: ['systemctl restart corosync'] },
+        ...(cutOff.length > 0 ? [onNodes(cutOff, [edit])] : []),
+        ...(moved.length > 0 ? [onNodes(moved, ['systemctl stop corosync'])] : []),
+        onNodes(restartOrder(reached, moved), ['systemctl restart corosync']),
       ],
     },
     async verify(pve) {

@@ -1,6 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
+import { onAnyNode } from '../channel/manual-step.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
@@ -233,11 +234,11 @@ function actFor(wanted: readonly LinkedMember[], file: File | null, version: num
   return {
     kind: 'person',
     says: say('corosync.by-hand'),
+    risk: say('corosync.costs'),
+    // Two commands, so that leaving the editor does not put an unfinished file in place.
     commands: [
-      {
-        on: 'PVE',
-        lines: [`cp ${conf} ${conf}.new`, `nano ${conf}.new`, `cp ${conf} ${conf}.bak`, `mv ${conf}.new ${conf}`],
-      },
+      onAnyNode([`cp ${conf} ${conf}.new`, `nano ${conf}.new`]),
+      onAnyNode([`cp ${conf} ${conf}.bak`, `mv ${conf}.new ${conf}`]),
     ],
   }
 }

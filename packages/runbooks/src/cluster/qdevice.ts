@@ -1,5 +1,6 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
+import { onNodes } from '../channel/manual-step.ts'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -135,10 +136,10 @@ function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
         kind: 'person',
         says: say('qdevice.prepare-why', { address }),
         commands: [
-          { on: names.join(', '), lines: ['apt install corosync-qdevice'] },
+          onNodes(names, ['apt install corosync-qdevice']),
           // Without the key, the set-up asks for a password that cannot be given over SSH (pve-cluster:
           // src/PVE/CLI/pvecm.pm).
-          { on: runner, lines: [`ssh-copy-id -i /root/.ssh/id_rsa root@${address}`] },
+          onNodes([runner], [`ssh-copy-id -i /root/.ssh/id_rsa root@${address}`]),
           // This command comes last, because the run continues as soon as the service is running.
           { on: address, lines: ['apt install corosync-qnetd'] },
         ],

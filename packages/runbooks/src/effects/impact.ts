@@ -23,5 +23,10 @@ export function worstImpact(first: RunImpact, ...others: readonly RunImpact[]): 
   const all = [first, ...others]
   const [worst = first] = all.toSorted((a, b) => byLoss(a, b) || byDowntime(a, b))
   const [longest = first] = all.toSorted(byDowntime)
-  return { downtime: longest.downtime, data: worst.data, says: worst.says ?? longest.says ?? first.says }
+  return {
+    ...(all.some(({ irreversible }) => irreversible) && { irreversible: true }),
+    downtime: longest.downtime,
+    data: worst.data,
+    says: worst.says ?? longest.says ?? first.says,
+  }
 }

@@ -58,7 +58,11 @@ const repairs: readonly Repair[] = [
   ],
   [
     ['bring-node-back', 'wait-for-node'],
-    ['node-wake', 'node-remove'],
+    ['node-wake', 'cluster-wake', 'node-remove'],
+  ],
+  [
+    ['restore-quorum', 'raise-expected-votes'],
+    ['node-wake', 'cluster-wake'],
   ],
   [
     ['restore-quorum', 'raise-expected-votes', 'correct-corosync-address', 'heal-split'],

@@ -136,7 +136,9 @@ export function planFromReadings(
     ...(saves.length > 0 && { saves }),
     ...listed(blocked ? [] : effectsOf(steps, book.effects?.(input, readings) ?? [])),
     readings,
-    locks: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
+    locks: book.locksNothing
+      ? []
+      : withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: permissionsForPlan(book, input, readings),
     settled,
     identity: serializePlanIdentity([
@@ -232,7 +234,8 @@ function riskyConfirm(steps: readonly Step[]): string | null {
   const unproven = risky.find((step) => step.guard === undefined)
   if (unproven) throw new Error(`the step ${unproven.id} runs a risky command without a guard`)
   const [act] = risky.map((step) => step.act)
-  return act?.kind === 'shell' ? (commandText(act.command).split('\n')[0] ?? null) : null
+  // The content of a file is too long to type.
+  return act?.kind === 'shell' ? (commandText(act.command).split(' && printf ')[0] ?? null) : null
 }
 
 /** An act that refers to an output which no earlier step has is a bug in its runbook, and is refused. */

@@ -1,5 +1,6 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
+import { onNodes } from '../channel/manual-step.ts'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
@@ -165,16 +166,16 @@ const byHandStep = ({ node }: Wanted, members: MembershipNow['members']): Step =
   act: {
     kind: 'person',
     says: say('corosync-repair.by-hand', { node }),
+    risk: say('risk.restart'),
     commands: [
-      {
-        on: node,
-        lines: [
-          'cp -p /etc/corosync/corosync.conf /etc/corosync/corosync.conf.bak',
+      onNodes(
+        [node],
+        [
+          'test ! -e /etc/corosync/corosync.conf || cp -p /etc/corosync/corosync.conf /etc/corosync/corosync.conf.bak',
           `scp ${source(members)}:/etc/pve/corosync.conf /etc/corosync/corosync.conf`,
-          'systemctl restart corosync',
-          'journalctl -u corosync -n 20',
+          'systemctl restart corosync || journalctl --no-pager -u corosync -n 20',
         ],
-      },
+      ),
     ],
   },
 })

@@ -11,7 +11,7 @@ async function planFor({ online, members = 3, device }: World) {
     ha: [],
   }
   const pve = {
-    node: { side: async () => side, life: async () => 'silent' },
+    node: { side: async () => side, life: async () => 'silent', filedGuests: async () => [] },
     storage: { on: async () => [] },
     cluster: {
       nodes: async () => [],

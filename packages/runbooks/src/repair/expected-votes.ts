@@ -1,8 +1,8 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import type { ClusterPartition, NodeLiveness, PveReader } from '../pve-reader.ts'
+import { block, defineRunbook, type NextRun, ok, warn } from '../define-runbook.ts'
+import type { ClusterPartition, ConfiguredGuest, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
@@ -22,6 +22,8 @@ type Readings = {
   shared: readonly string[]
   /** All remaining nodes are in HA's maintenance mode. */
   inMaintenance: boolean | null
+  /** Guests that ran on the missing nodes, and have all their disks on shared storage. */
+  movable: readonly { vmid: number; node: string }[]
 }
 
 /**
@@ -34,23 +36,29 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
   subject: () => membershipLock,
   async read({ node }, pve) {
     const side = await pve.node.side(node)
-    if (!side) return { side, missing: [], votes: 0, shared: [], inMaintenance: null }
+    if (!side) return { side, missing: [], votes: 0, shared: [], inMaintenance: null, movable: [] }
     const gone = missingFrom(side)
-    const [lives, device, storages, nodes] = await Promise.all([
+    const [lives, device, storages, nodes, guests] = await Promise.all([
       Promise.all(gone.map((name) => pve.node.life(name))),
       votesOfDevice(pve, node, side),
       pve.storage.on(node),
       pve.cluster.nodes(),
+      Promise.all(gone.map((name) => pve.node.filedGuests(name))),
     ])
+    const shared = storages.filter((storage) => storage.shared).map(({ storage }) => storage)
     return {
       side: { ...side },
       missing: gone.map((name, at) => ({ node: name, life: lives[at] ?? 'silent' })),
       votes: votesOf(side) + device,
-      shared: storages.filter(({ shared }) => shared).map(({ storage }) => storage),
+      shared,
+      movable: guests
+        .flat()
+        .filter((guest) => isMovable(guest, shared))
+        .map((guest) => ({ vmid: guest.vmid, node: guest.node })),
       inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
     }
   },
-  stored: upgradeWithDefaults(2, { inMaintenance: null }),
+  stored: upgradeWithDefaults(3, { inMaintenance: null, movable: [] }),
   title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
   checks: (input, readings) =>
     readings.side ? checksFor(readings, readings.side) : [block('node', say('expected.silent', { node: input.node }))],
@@ -60,11 +68,33 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
   confirm: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).text,
   declaration: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
-  next: ({ node }, { inMaintenance }) =>
-    inMaintenance
-      ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]
-      : [],
+  next: nextRuns,
 })
+
+const isMovable = ({ ran, ha, disks }: ConfiguredGuest, shared: readonly string[]): boolean =>
+  ran === true &&
+  !ha.managed &&
+  disks !== null &&
+  disks.every(({ volid, cdrom }) => cdrom || shared.some((storage) => volid.startsWith(`${storage}:`)))
+
+/** Quorum is only the means: the guests of the missing nodes are still down, and the nodes must return or go. */
+function nextRuns({ node: target }: Wanted, { inMaintenance, missing, movable }: Readings): NextRun[] {
+  const next: NextRun[] = []
+  if (inMaintenance)
+    next.push({
+      runbook: 'node-maintenance',
+      input: { node: target, on: false },
+      title: say('maintenance.title-end', { node: target }),
+    })
+  for (const { node } of missing) {
+    const guests = movable.filter((guest) => guest.node === node).map(({ vmid }) => ({ vmid, target }))
+    const title = say('elsewhere.title-all', { node, count: guests.length })
+    if (guests.length > 0) next.push({ runbook: 'node-start-elsewhere', input: { node, guests }, title })
+  }
+  for (const { node } of missing)
+    next.push({ runbook: 'node-remove', input: { node }, title: say('expected.remove', { node }) })
+  return next
+}
 
 const missingFrom = ({ members, online }: ClusterPartition): string[] =>
   members.map(({ node }) => node).filter((node) => !online.includes(node))
@@ -113,7 +143,12 @@ function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: C
   return {
     id: 'expected',
     title: say('expected.step', { count: votes }),
-    act: { kind: 'shell', node, command: { name: 'pvecm-expected', votes } },
+    act: {
+      kind: 'shell',
+      node,
+      command: { name: 'pvecm-expected', votes },
+      risk: say('risk.runs-twice', { nodes: gone.join(', '), count: gone.length }),
+    },
     isAlreadyDone: decides,
     guard: async (pve) => (await nodeBackReason(pve, gone)) ?? (await sameSide(pve, node, planned)),
     verify: async (pve) => ((await decides(pve)) ? null : say('expected.still-none')),

@@ -2,6 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
+import { onAnyNode } from '../channel/manual-step.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
@@ -141,8 +142,10 @@ const actFor = (node: string, folder: Folder | null): Act =>
     : {
         kind: 'person',
         says: say('folder.by-hand'),
+        risk: say('risk.directory', { node }),
         commands: [
-          { on: 'PVE', lines: [`ls -R /etc/pve/nodes/${node}`, `rm -r /etc/pve/nodes/${node}`, keysLine(node)] },
+          onAnyNode([`ls -R /etc/pve/nodes/${node}`]),
+          onAnyNode([`rm -r /etc/pve/nodes/${node}`, keysLine(node)]),
         ],
       }
 

@@ -11,6 +11,7 @@ import type { WithOptional } from '../stored-readings.ts'
 import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
 import { removeNodeReferenceSteps } from './node-references.ts'
 import { suggestDirectoryRemoval } from './remove-directory.ts'
+import { hasDisksOn } from './start-elsewhere.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })
@@ -21,6 +22,8 @@ type Readings = {
   life: NodeLiveness
   mentions: NodeReferences
   left: readonly ConfiguredGuest[]
+  /** The VMIDs of those guests whose disks no online node has. */
+  withoutDisks: readonly number[]
   qdevice: boolean
   /** The cluster has HA resources. */
   hasHa: boolean | null
@@ -53,17 +56,19 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
       life,
       mentions,
       left: left.map((one) => ({ ...one })),
+      withoutDisks: await findWithoutDisks(pve, left, membership?.members ?? []),
       qdevice: qdevice !== null,
     }
   },
   stored: {
-    version: 2,
+    version: 3,
     upgrade: (
-      old: Omit<WithOptional<Readings, 'hasHa'>, 'mentions'> & {
+      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks'>, 'mentions'> & {
         mentions: WithOptional<Readings['mentions'], 'orphans'>
       },
     ) => ({
       hasHa: null,
+      withoutDisks: [],
       ...old,
       mentions: { orphans: [], ...old.mentions },
       left: old.left.map(upgradeConfiguredGuest),
@@ -84,17 +89,37 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     ...removeNodeReferenceSteps(node, { ...mentions, replications: [], rules: [], groups: [] }),
     mentionedStep(node),
   ],
-  impact: (input) => ({ downtime: 'none', data: 'none', says: say('remove.costs', input) }),
+  impact: (input) => ({ downtime: 'none', data: 'none', irreversible: true, says: say('remove.costs', input) }),
   confirm: ({ node }) => nodesOffDeclaration([node]).text,
   declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   // The node's directory and its SSH key remain, and without guests in the directory no page would mention them.
-  next: ({ node }, { left, members }) =>
-    left.length === 0 ? [suggestDirectoryRemoval(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),
+  next: ({ node }, { left, members, withoutDisks }) =>
+    left.length === 0
+      ? [suggestDirectoryRemoval(node)]
+      : left.flatMap((guest) => leftoverNext(guest, members ?? [], withoutDisks)),
 })
 
-/** Each guest that remains in the node's directory is moved to another node, or removed. */
-function leftoverNext({ vmid, name, template }: ConfiguredGuest, members: MembershipNow['members']): NextRun[] {
+async function findWithoutDisks(
+  pve: PveReader,
+  guests: readonly ConfiguredGuest[],
+  members: MembershipNow['members'],
+): Promise<number[]> {
+  const found: number[] = []
+  const online = members.filter((member) => member.online)
+  for (const guest of guests) {
+    const answers = await Promise.all(online.map(({ name }) => hasDisksOn(pve, guest, name)))
+    if (answers.every((hasDisks) => hasDisks === false)) found.push(guest.vmid)
+  }
+  return found
+}
+
+/** Each guest that remains in the node's directory is moved to another node, restored, or removed. */
+function leftoverNext(
+  { vmid, name, template }: ConfiguredGuest,
+  members: MembershipNow['members'],
+  withoutDisks: readonly number[],
+): NextRun[] {
   const by = members.find(({ online }) => online)?.name
   const moved = {
     runbook: 'guest-start-elsewhere' as const,
@@ -103,6 +128,14 @@ function leftoverNext({ vmid, name, template }: ConfiguredGuest, members: Member
     ask: true as const,
   }
   if (by === undefined) return template ? [] : [moved]
+  const discard: NextRun = { runbook: 'guest-discard', input: { vmid, by }, title: say('delete.title', { name }) }
+  const restore: NextRun = {
+    runbook: 'guest-restore-elsewhere',
+    input: { vmid },
+    title: say('restore.form', { name }),
+    ask: true,
+  }
+  if (withoutDisks.includes(vmid)) return template ? [discard] : [restore, discard]
   return [
     template
       ? {
@@ -111,7 +144,7 @@ function leftoverNext({ vmid, name, template }: ConfiguredGuest, members: Member
           title: say('elsewhere.title-move', { name, target: by }),
         }
       : moved,
-    { runbook: 'guest-discard' as const, input: { vmid, by }, title: say('delete.title', { name }) },
+    discard,
   ]
 }
 

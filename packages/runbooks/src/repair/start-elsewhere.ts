@@ -1,6 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { commandText } from '../channel/commands.ts'
+import { onNodes } from '../channel/manual-step.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'
 import { bestNode } from '../form/suggest.ts'
@@ -157,6 +158,12 @@ async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Pro
   }
 }
 
+/** Whether a node has all disks of another node's guest; null if they are not known. */
+export async function hasDisksOn(pve: PveReader, guest: ConfiguredGuest, name: string): Promise<boolean | null> {
+  const disks = guest.disks?.filter(({ cdrom }) => !cdrom)
+  return disks ? (await missingOn(pve, guest, { node: name, disks })).length === 0 : null
+}
+
 /** Read on the target itself: a volume that is listed there can be used there, whether shared or replicated. */
 async function missingOn(
   pve: PveReader,
@@ -274,7 +281,7 @@ function moveBack({ vmid, kind, node: home, name }: ConfiguredGuest, target: str
   const says = say('elsewhere.move-back', { name, node: home })
   return {
     says,
-    act: () => ({ kind: 'person', says, commands: [{ on: target, lines: [`${isStopped} && ${move}`] }] }),
+    act: () => ({ kind: 'person', says, commands: [onNodes([target], [`${isStopped} && ${move}`])] }),
     async guard(pve) {
       if ((await pve.guest.filed(vmid))?.node === home) return null
       const now = await pve.guest.find(vmid)

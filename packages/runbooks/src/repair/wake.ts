@@ -13,6 +13,8 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
   id: 'node-wake',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
+  // The wait for a node that stays off must not hold up the recovery of its guests.
+  locksNothing: true,
   read: async ({ node }, pve) => ({ life: await pve.node.life(node) }),
   title: (input) => say('wake.title', input),
   checks: ({ node }, { life }) => [
@@ -25,10 +27,37 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
       act: pveAct('POST /nodes/{node}/wakeonlan', { node }),
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
       isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
+      explainFailure: ({ words }) => (/no wake on LAN MAC/i.test(words) ? say('wake.no-address', { node }) : null),
       waitSec: 600,
       undo: 'nothing-to-undo',
     },
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath }],
+})
+
+const SeveralInput = z.object({
+  nodes: z
+    .array(nodeName)
+    .min(1)
+    .max(32)
+    .refine((nodes) => new Set(nodes).size === nodes.length, 'names a node twice'),
+})
+
+/** Wakes several nodes at once. One that cannot be woken does not hold up the others. */
+export const clusterWake = defineRunbook<z.infer<typeof SeveralInput>, null>({
+  id: 'cluster-wake',
+  input: SeveralInput,
+  subject: () => ({ kind: 'cluster', id: 'wake' }),
+  locksNothing: true,
+  read: () => Promise.resolve(null),
+  title: ({ nodes }) => say('wake.title', { node: nodes.join(', ') }),
+  checks: () => [],
+  steps: () => [],
+  batch: ({ nodes }) => ({
+    runs: nodes.map((node) => ({ runbook: 'node-wake', input: { node }, lanes: [`node/${node}`] })),
+    atOnce: nodes.length,
+  }),
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [{ privilege: 'Sys.PowerMgmt' }],
 })

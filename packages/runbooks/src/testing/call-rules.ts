@@ -1,5 +1,7 @@
 import type { RunbookId } from '@steward/contracts'
 import { expect } from 'vitest'
+import type { ManualAct, ShellAct } from '../acts.ts'
+import { describeManualAct } from '../channel/manual-step.ts'
 import type { Step } from '../step.ts'
 
 /** Parameters that turn off one of PVE's own protections. */
@@ -35,6 +37,7 @@ export function expectSafeCalls(id: RunbookId, steps: readonly Step[]): void {
       [act, ''],
       [undoAct, 'undo '],
     ] as const) {
+      if (call && call.kind !== 'pve') expectTypableCommands(id, call)
       if (call?.kind !== 'pve') continue
       const { parameters, path, shell } = call
       const used = bypasses
@@ -49,4 +52,10 @@ export function expectSafeCalls(id: RunbookId, steps: readonly Step[]): void {
       if (vmid && (shell?.[0] === 'qm' || shell?.[0] === 'pct')) expect(shell, `a command of ${id}`).toContain(vmid)
     }
   }
+}
+
+/** A control character would reach the terminal as a key, and could send the command without its user. */
+function expectTypableCommands(id: RunbookId, act: ShellAct | ManualAct): void {
+  for (const command of describeManualAct(act).commands)
+    if (command.kind === 'node') expect(command.line, `a command of ${id}`).toMatch(/^[ -~]+$/)
 }

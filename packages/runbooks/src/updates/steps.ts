@@ -1,4 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import { onNodes } from '../channel/manual-step.ts'
 import { parsePackagePreview, parseUpgradeState, type UpgradeState } from '../channel/output-parsers.ts'
 import { migrateStep } from '../guest/migrate/migrate.ts'
 import { powerStep } from '../guest/power/step.ts'
@@ -174,7 +175,8 @@ const byHandStep = (node: string): Step => ({
   act: {
     kind: 'person',
     says: say('update.type', { node }),
-    commands: [{ on: node, lines: ['apt-get dist-upgrade'] }],
+    risk: say('risk.upgrade'),
+    commands: [onNodes([node], ['apt-get dist-upgrade'])],
   },
   effects: [{ kind: 'installs-packages', node }],
   isAlreadyDone: async (pve) => (await pve.node.updates(node)).length === 0,

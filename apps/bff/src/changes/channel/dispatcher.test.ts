@@ -1,7 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
+  commandRisk,
   commandText,
+  describeManualAct,
   dispatcherArguments,
   pveServices,
   shellCommandNames,
@@ -67,6 +69,28 @@ describe('the list of allowed commands', () => {
   test('contains only words that a user can type in a shell', () => {
     for (const command of all)
       expect(spawnSync('sh', ['-n'], { input: commandText(command) }).stderr.toString(), commandText(command)).toBe('')
+  })
+
+  test('is one line of printable characters, with a warning if it is risky', () => {
+    for (const command of all) {
+      expect(commandText(command)).toMatch(/^[ -~]+$/)
+      const { risk } = describeManualAct({ kind: 'shell', node: 'attic', command })
+      expect(risk === null && commandRisk(command) === 'risky', command.name).toBe(false)
+    }
+  })
+
+  test.each(['sh', 'bash'])('writes the exact text of a file in %s', (shell) => {
+    const content = `#cloud-config\n\tit's "$HOME" \`id\` !! 100%s \\n \\c 时区1 😀\n\nSTEWARD\n`
+    const line = commandText({
+      name: 'snippet-write',
+      storage: 'local',
+      file: 'steward-a.yaml',
+      digest: 'none',
+      content,
+    })
+    expect(line).toMatch(/^[ -~]+$/)
+    const input = `pvesm() { echo ${shell}.yaml; }\n${line}\ncat ${shell}.yaml`
+    expect(spawnSync(shell, { input, cwd: node.root, encoding: 'utf8' }).stdout).toBe(content)
   })
 
   test('gets more time from Steward than from the dispatcher', () => {

@@ -25,6 +25,7 @@ import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { canSeeRun, ownerOf, type Viewer } from './actor.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
+import { waitingManualStep } from './manual-step.ts'
 import { canRepeat, readBatchProgress, type BatchProgress } from './result/batch-items.ts'
 import { remainderOf } from './result/remainder.ts'
 import { readRunResult } from './result/run-result.ts'
@@ -135,6 +136,7 @@ export async function toRunReply(
     changedSince: record.since ?? [],
     cancelling: record.cancelling,
     ...askingOf(record, steps),
+    ...waitingManualStep([record, ...children.map((child) => child.record)]),
     steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
       const { startedAt, endedAt, upid, problem, words, unanswered, unneeded, outputs, ...held } = heldOf(step.id)
       // A failed step remains failed, even if it cannot be undone.

@@ -220,9 +220,7 @@ export const run = {
 
   yourTurn: 'Manual step',
   yourTurnSmall: 'continues automatically afterwards',
-  runThis: 'Run this in a root shell on {{node}}',
-  watching: 'The next step starts as soon as the command has taken effect',
-  openShell: 'Open shell of {{node}}',
+  watching: 'Steward notices the effect, even if you use a terminal of your own',
   bySsh: 'Steward can run such commands itself in future:',
   bySshNow: 'SSH access is ready. To let Steward run the command, cancel this change and start it again.',
   bySshLink: 'set up SSH access',
@@ -336,6 +334,7 @@ export const run = {
   'data-if-rolled-back': 'After a rollback, data written during the update is lost',
   'data-if-alive': 'Data is destroyed if an offline node is in fact still running',
   'data-lost': 'Data is lost permanently',
+  irreversible: 'Cannot be undone',
   missing: 'Missing permissions',
   missingOf: '{{privilege}} on {{path}}',
   needsRoot: 'Some steps need root@pam. Its sign-in is used for this change only and is not stored.',

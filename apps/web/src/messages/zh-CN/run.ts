@@ -206,9 +206,7 @@ export const run = translationOf<typeof english>()({
 
   yourTurn: '手动步骤',
   yourTurnSmall: '之后自动继续',
-  runThis: '在 {{node}} 的 root Shell 中执行',
-  watching: '命令生效后会自动开始下一步',
-  openShell: '打开 {{node}} 的 Shell',
+  watching: '即使您使用自己的终端，Steward 也会发现命令已生效',
   bySsh: '今后可由 Steward 执行这类命令：',
   bySshNow: 'SSH 访问已就绪。如需由 Steward 执行该命令，请取消此操作后重新开始。',
   bySshLink: '设置节点 SSH 访问',
@@ -314,6 +312,7 @@ export const run = translationOf<typeof english>()({
   'data-if-rolled-back': '如发生回滚，更新期间写入的数据会丢失',
   'data-if-alive': '如果离线的节点实际仍在运行，数据会被破坏',
   'data-lost': '数据会永久丢失',
+  irreversible: '无法撤销',
   missing: '缺少的权限',
   missingOf: '{{path}} 上的 {{privilege}}',
   needsRoot: '部分步骤需要 root@pam。该登录仅用于本次操作，不会保存。',

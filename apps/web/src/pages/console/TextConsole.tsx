@@ -13,11 +13,9 @@ type Props = ConsoleProps & { isStopped: boolean; isSerial: boolean }
 export function TextConsole({ cluster, open, isOn, isStopped, isSerial }: Props) {
   const t = useT()
   const frame = useRef<HTMLDivElement>(null)
-  const { place, terminal, state, ending, error, again, holdsControl, setHoldsControl } = useTerminal(
-    cluster,
-    open,
+  const { place, terminal, state, ending, error, again, holdsControl, setHoldsControl } = useTerminal(cluster, open, {
     isStopped,
-  )
+  })
   const [pastes, setPastes] = useState(false)
   const [shownText, setShownText] = useState<string | null>(null)
   const [isCopied, setCopied] = useState(false)

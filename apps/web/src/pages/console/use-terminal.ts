@@ -9,6 +9,8 @@ import { connectTermproxy, type DisconnectReason, type Termproxy } from './termp
 
 type Status = { state: ConnectionState; ending?: DisconnectReason; error?: ApiError }
 
+type Options = { isStopped?: boolean; takesFocus?: boolean }
+
 const encoder = new TextEncoder()
 /**
  * Resets the modes that the previous program enabled, without clearing the text: mouse reporting off, then a soft
@@ -18,7 +20,11 @@ const resetModes = '\u001b[?1000l\u001b[!p'
 const leaveFullScreen = '\u001b[?1049l'
 
 /** A terminal in the element, connected to a text console. Its text stays when the connection ends. */
-export function useTerminal(cluster: string, open: () => Promise<ConsoleReply>, isStopped: boolean) {
+export function useTerminal(
+  cluster: string,
+  open: () => Promise<ConsoleReply>,
+  { isStopped = false, takesFocus = true }: Options,
+) {
   const place = useRef<HTMLDivElement>(null)
   const proxy = useRef<Termproxy | null>(null)
   const [terminal, setTerminal] = useState<Terminal | null>(null)
@@ -53,7 +59,7 @@ export function useTerminal(cluster: string, open: () => Promise<ConsoleReply>, 
           if (terminal.buffer.active.type === 'alternate') terminal.write(leaveFullScreen)
           if (round > 0) terminal.write(`${resetModes}\r\n`)
           proxy.current?.resize(terminal.cols, terminal.rows)
-          terminal.focus()
+          if (takesFocus) terminal.focus()
           setStatus({ state: 'connected' })
         },
         output: (data) => terminal.write(data),
@@ -65,7 +71,7 @@ export function useTerminal(cluster: string, open: () => Promise<ConsoleReply>, 
       isOver = true
       proxy.current?.close()
     }
-  }, [terminal, cluster, open, round])
+  }, [terminal, cluster, open, round, takesFocus])
 
   // termproxy does not always notice that its guest has stopped.
   useEffect(() => {

@@ -7,8 +7,8 @@ import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toPlanSearch } from '../../runs/index.ts'
-import { ButtonLink, sanitizeInlineName, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
+import { confirmRun, toPlanSearch } from '../../runs/index.ts'
+import { Button, ButtonLink, sanitizeInlineName, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
 import { useNetworkChange } from '../findings/index.ts'
 import { ChangesWhileOffline } from './ChangesWhileOffline.tsx'
 import { HaRecovery } from './HaRecovery.tsx'
@@ -125,9 +125,13 @@ function WhatToDo({ node, loss }: Props) {
           )}
           {life === 'silent' && (
             <div className="pt-3">
-              <ButtonLink wrap {...paths.planRun(cluster, toPlanSearch({ runbook: 'node-wake', input: { node } }))}>
+              <Button
+                wrap
+                variant="primary"
+                onClick={() => confirmRun(cluster, { runbook: 'node-wake', input: { node } }, t('node:lostWake'))}
+              >
                 {t('node:lostWake')}
-              </ButtonLink>
+              </Button>
             </div>
           )}
         </Step>
@@ -142,7 +146,6 @@ function WhatToDo({ node, loss }: Props) {
             <div className="pt-3">
               <ButtonLink
                 wrap
-                variant="primary"
                 {...paths.planRun(
                   cluster,
                   toPlanSearch({

@@ -1,1 +1,2 @@
 export { ChartSpanPicker, useChartTime } from './NodeCharts.tsx'
+export { canStartElsewhere, isHaManaged } from './lost-guest.ts'

@@ -3,8 +3,8 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pveQuery, useSession } from '../../api/index.ts'
 import { PveQueryBoundary, clusterAuditPermission, useClusterId } from '../../cluster/index.ts'
-import { type T, useT } from '../../messages/index.ts'
-import { Button, CodeLine, type Column, DataTable, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
+import { useT } from '../../messages/index.ts'
+import { Button, CodeLine, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
 import { type LinkedNode, corosyncLinksOf, linkRedundancyOf } from './links.ts'
 import { LinksEditor } from './LinksEditor.tsx'
 import { listNames } from './names.ts'
@@ -29,22 +29,17 @@ function Links({ rows }: { rows: readonly PveConfigNode[] }) {
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const [editing, setEditing] = useState(false)
   const { nodes, numbers } = useMemo(() => corosyncLinksOf(rows), [rows])
-  const columns = useMemo(() => toColumns(numbers, t), [numbers, t])
   return (
     <div className="grid content-start gap-4">
       <Redundant nodes={nodes} />
       {editing ? (
         <LinksEditor rows={rows} />
       ) : (
-        numbers.length > 0 && (
-          <>
-            <DataTable label={t('quorum:links')} columns={columns} rows={nodes} keyOf={({ node }) => node} />
-            {signedIn && (
-              <div>
-                <Button onClick={() => setEditing(true)}>{t('quorum:linksEdit')}</Button>
-              </div>
-            )}
-          </>
+        numbers.length > 0 &&
+        signedIn && (
+          <div>
+            <Button onClick={() => setEditing(true)}>{t('quorum:linksEdit')}</Button>
+          </div>
         )
       )}
       <TotemLines />
@@ -73,32 +68,6 @@ function Redundant({ nodes }: { nodes: readonly LinkedNode[] }) {
     case 'uneven':
       return <Remark mark="notice">{t('quorum:linksUneven', { names: listNames(redundancy.fewer) })}</Remark>
   }
-}
-
-function toColumns(numbers: readonly number[], t: T): Column<LinkedNode>[] {
-  return [
-    { id: 'node', head: t('cluster:node'), width: '12rem', cell: ({ node }) => <UntrustedText text={node} max={63} /> },
-    {
-      id: 'id',
-      head: t('quorum:nodeId'),
-      width: '5rem',
-      onPhone: 'never',
-      cell: ({ id }) => <UntrustedText text={id} max={12} />,
-    },
-    ...numbers.map((number): Column<LinkedNode> => ({
-      id: `link ${number}`,
-      head: t('quorum:link', { number }),
-      onPhone: number === 0 ? 'beside' : 'below',
-      cell: ({ links }) => {
-        const address = links.get(number)
-        return address === undefined ? (
-          <span className="text-ink-3">–</span>
-        ) : (
-          <UntrustedText text={address} max={80} mono />
-        )
-      },
-    })),
-  ]
 }
 
 function TotemLines() {

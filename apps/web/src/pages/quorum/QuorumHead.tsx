@@ -1,9 +1,10 @@
 import type { ClusterStatus } from '@steward/contracts'
-import { StaleNote, useNodes, VotesDiagram, unknownReasonLabel } from '../../cluster/index.ts'
-import { formatClock } from '../../format/index.ts'
-import { useT } from '../../messages/index.ts'
-import { HeadlineClauses, Crumbs, StatusIcon, sanitizeInlineName, PageHead } from '../../ui/index.ts'
-import { quorumHeadlineOf, isNodeResponding } from './quorum-analysis.ts'
+import { StaleNote, useFindings, useNodes, VotesDiagram, unknownReasonLabel } from '../../cluster/index.ts'
+import { formatClock, formatDateTime } from '../../format/index.ts'
+import { localeOf, useT } from '../../messages/index.ts'
+import { Badge, HeadlineClauses, Crumbs, StatusIcon, sanitizeInlineName, PageHead } from '../../ui/index.ts'
+import { joinNames } from '../quorum-repair/index.ts'
+import { quorumHeadlineOf, isNodeResponding, offlineNodesOf } from './quorum-analysis.ts'
 
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 
@@ -16,22 +17,47 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
   const head = quorumHeadlineOf(clusterStatus)
   // Stale values may be shown, but must not be reported as healthy.
   const level = isOld && head.level === 'fine' ? 'unknown' : head.level
-  const lastKnown = t(`quorum:head-${head.key}`)
+  const offline = offlineNodesOf(quorum)
+  const online = quorum.votes.filter(({ present }) => present).map(({ node }) => node)
+  const isLost = head.key === 'lost' && offline.length > 0
+  const isAlone = head.key === 'lowered' && offline.length > 0
+  const since = useQuorumLoss()?.since
+  const named = isLost ? offline : online
+  const lastKnown =
+    isLost || isAlone
+      ? t(isLost ? 'quorum:headOffline' : 'quorum:headAlone', { names: joinNames(t, named), count: named.length })
+      : t(`quorum:head-${head.key}`)
   const isAway =
     clusterStatus.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'
   const title = isAway ? t('quorum:head-unknown') : lastKnown
   return (
     <>
       <Crumbs label={t('cluster:title')}>
-        <span role="img" aria-label={t(`overview:${levels[level]}`)}>
-          <StatusIcon name={level === 'fine' ? 'run' : level} />
-        </span>
-        {t('cluster:title')}
+        {isLost && !isAway ? (
+          <Badge kind="critical">{t('quorum:critical')}</Badge>
+        ) : (
+          <>
+            <span role="img" aria-label={t(`overview:${levels[level]}`)}>
+              <StatusIcon name={level === 'fine' ? 'run' : level} />
+            </span>
+            {t('cluster:title')}
+          </>
+        )}
+        {isLost && since && <span>{t('quorum:since', { time: formatDateTime(since, localeOf(t)) })}</span>}
       </Crumbs>
       <PageHead
+        hidesAside={!isOld && (level === 'critical' || offline.length > 0)}
         title={title}
         size="headline"
-        lead={isAway ? t('quorum:lead-away', { lastKnown }) : <Lead clusterStatus={clusterStatus} />}
+        lead={
+          isAway ? (
+            t('quorum:lead-away', { lastKnown })
+          ) : isLost ? (
+            <LostLead online={online} />
+          ) : (
+            <Lead clusterStatus={clusterStatus} />
+          )
+        }
         aside={
           <>
             {quorum.votes.length > 0 && <Votes clusterStatus={clusterStatus} />}
@@ -44,6 +70,17 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
     </>
   )
 }
+
+/** Guests do not keep running on a node that HA is about to reset. */
+function LostLead({ online }: { online: readonly string[] }) {
+  const t = useT()
+  const params = useQuorumLoss()?.params
+  if (params?.['context'] === 'ha') return t('quorum:leadReset', { names: sanitizeInlineName(String(params['nodes'])) })
+  return t('quorum:leadOffline', { names: joinNames(t, online) })
+}
+
+const useQuorumLoss = () =>
+  useFindings().rows.find(({ rule, resolvedAt }) => rule === 'quorum-lost' && resolvedAt === null)
 
 function Lead({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const t = useT()

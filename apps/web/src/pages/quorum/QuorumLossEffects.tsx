@@ -77,6 +77,9 @@ export function QuorumLossEffects({ split, isBlind }: Props) {
             <StatusListItem mark="critical" small={side}>
               {t('quorum:not-remove')}
             </StatusListItem>
+            <StatusListItem mark="critical" small={side}>
+              {t('quorum:not-reboot')}
+            </StatusListItem>
           </StatusList>
         </div>
       </div>

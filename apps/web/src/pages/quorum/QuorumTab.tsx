@@ -3,15 +3,16 @@ import { Link } from '@tanstack/react-router'
 import { sectionOf, clusterAuditPermission, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Forbidden } from '../../ui/index.ts'
+import { Forbidden, Loading, WithRunStrings } from '../../ui/index.ts'
+import { QuorumRepair } from '../quorum-repair/index.ts'
 import { LinksSection } from './LinksSection.tsx'
 import { MembersSection } from './MembersSection.tsx'
 import { MixedVersions } from './MixedVersions.tsx'
 import { QdeviceSection } from './QdeviceSection.tsx'
+import { offlineNodesOf } from './quorum-analysis.ts'
 import { QuorumLossEffects } from './QuorumLossEffects.tsx'
 import { QuorumNotes } from './QuorumNotes.tsx'
 import { StepsSection } from './StepsSection.tsx'
-import { ViewsSection } from './ViewsSection.tsx'
 import { VotersSection } from './VotersSection.tsx'
 
 export function QuorumTab({ clusterStatus }: { clusterStatus: ClusterStatus }) {
@@ -26,16 +27,22 @@ export function QuorumTab({ clusterStatus }: { clusterStatus: ClusterStatus }) {
     )
   if (quorum.state === 'unknown' || quorum.unknown === 'no-right') return <NotKnown clusterStatus={clusterStatus} />
   const isCut = quorum.state === 'lost' || quorum.state === 'split'
+  const offline = offlineNodesOf(quorum)
   return (
     <>
+      {offline.length > 0 ? (
+        <WithRunStrings fallback={<Loading rows={8} />}>
+          <QuorumRepair quorum={quorum} offline={offline} />
+        </WithRunStrings>
+      ) : (
+        <StepsSection quorum={quorum} />
+      )}
       {isCut && !guests.isLoading && (
         <QuorumLossEffects split={quorum.state === 'split'} isBlind={guests.rows.length === 0} />
       )}
-      <StepsSection quorum={quorum} />
       <QuorumNotes clusterStatus={clusterStatus} />
-      <VotersSection quorum={quorum} />
+      {(offline.length === 0 || !isCut) && <VotersSection quorum={quorum} />}
       <MembersSection quorum={quorum} />
-      <ViewsSection quorum={quorum} />
       <QdeviceSection quorum={quorum} isRead={(sectionOf(clusterStatus, 'qdevice')?.readAt ?? null) !== null} />
       <LinksSection />
       <MixedVersions />
@@ -58,7 +65,7 @@ function NotKnown({ clusterStatus: { quorum } }: { clusterStatus: ClusterStatus 
     )
   return (
     <>
-      <ViewsSection quorum={quorum} />
+      <VotersSection quorum={quorum} />
       <LinksSection />
     </>
   )

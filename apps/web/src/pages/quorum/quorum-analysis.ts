@@ -127,3 +127,11 @@ function lastOf(quorum: QuorumStatus, missing: readonly string[]): RecoveryStep 
 /** A node that replies to Steward is certainly up. No reply proves nothing. */
 const doubtsOf = ({ views }: QuorumStatus, missing: readonly string[]): MissingNode[] =>
   missing.map((node) => ({ node, up: views.some((view) => view.node === node && isNodeResponding(view)) }))
+
+/** The missing nodes, if none of them shows a sign of life. A node that is running calls for another repair. */
+export function offlineNodesOf(quorum: QuorumStatus): string[] {
+  if ((quorum.state !== 'lost' && quorum.state !== 'quorate') || quorum.unheard.length > 0) return []
+  const missing = quorum.votes.filter(({ present }) => present === false).map(({ node }) => node)
+  const mayRun = (view: View) => isNodeResponding(view) || view.notAsked === 'not-yet'
+  return quorum.views.some((view) => missing.includes(view.node) && mayRun(view)) ? [] : missing
+}

@@ -1,30 +1,30 @@
 import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import {
-  currentAppPath,
-  apiQuery,
-  useIsClusterAdmin,
-  useMayOpenConsole,
-  useNow,
-  useSession,
-  openSignInDialog,
-} from '../../api/index.ts'
+import { currentAppPath, apiQuery, useIsClusterAdmin, useNow, useSession, openSignInDialog } from '../../api/index.ts'
 import { useCluster, useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { currentStepIndex, translateRunMessage, StepCall, TestTokenSetUp } from '../../runs/index.ts'
-import { ButtonLink, CodeLine, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { translateRunMessage, TestTokenSetUp } from '../../runs/index.ts'
+import { ButtonLink, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { ManualStep, useManualStep } from '../manual-step/index.ts'
 import { RollbackCountdown } from './RollbackCountdown.tsx'
 import { RootSignInForm } from './RootSignInForm.tsx'
 import { describeFreeze } from './run-headline.ts'
 
 /** The reason why a run is paused, and what this user can do about it. */
 export function PausedRunNotice({ run }: { run: RunReply }) {
+  return (
+    <>
+      <YourTurn run={run} />
+      <OtherReason run={run} />
+    </>
+  )
+}
+
+function OtherReason({ run }: { run: RunReply }) {
   if (run.state !== 'paused') return null
   switch (run.pausedFor) {
-    case 'person':
-      return <YourTurn run={run} />
     case 'confirmation':
       return <RollbackCountdown run={run} />
     case 'root-sign-in':
@@ -35,6 +35,7 @@ export function PausedRunNotice({ run }: { run: RunReply }) {
       return <Frozen />
     case 'pve':
       return <Away returnsAt={run.returnsAt} />
+    case 'person':
     case 'busy':
     case 'time':
     case null:
@@ -44,41 +45,24 @@ export function PausedRunNotice({ run }: { run: RunReply }) {
 
 function YourTurn({ run }: { run: RunReply }) {
   const t = useT()
-  const step = run.steps[currentStepIndex(run)]
-  if (step?.act.kind !== 'shell' && step?.act.kind !== 'person') return null
-  const { act } = step
+  const { manual, onRunning } = useManualStep(run)
+  if (!manual) return null
+  const [command] = manual.commands
   return (
     <Section label={t('run:yourTurn')} small={t('run:yourTurnSmall')} heavy>
-      <div className="grid content-start gap-4">
-        <div>
-          {act.kind === 'shell' && (
-            <h3 className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-              {t('run:runThis', { node: act.node })}
-            </h3>
-          )}
-          <p className="text-sm text-ink-2">{translateRunMessage(t, step.title)}</p>
-        </div>
-        {act.kind === 'shell' ? <CodeLine command={act.command} /> : <StepCall act={act} />}
-        {act.kind === 'shell' && <OpenShell node={act.node} />}
+      <div className="grid max-w-224 grid-cols-1 content-start gap-3">
+        <h3 className="text-lg leading-snug font-medium wrap-anywhere sm:text-xl">
+          {translateRunMessage(t, manual.title)}
+        </h3>
+        <ManualStep manual={manual} owner={run.user} onRunning={onRunning} />
         <div className="text-sm text-ink-2">
           <StatusLabel mark="busy" wrap>
             {t('run:watching')}
           </StatusLabel>
         </div>
-        {run.user === 'root@pam' && <BySsh node={act.kind === 'shell' ? act.node : null} />}
+        {run.user === 'root@pam' && command?.kind === 'node' && <BySsh node={manual.says ? null : command.node} />}
       </div>
     </Section>
-  )
-}
-
-function OpenShell({ node }: { node: string }) {
-  const t = useT()
-  const cluster = useClusterId()
-  if (!useMayOpenConsole('shells', cluster)) return null
-  return (
-    <div className="flex flex-wrap items-center gap-2">
-      <ButtonLink {...paths.shell(cluster, node)}>{t('run:openShell', { node })}</ButtonLink>
-    </div>
   )
 }
 

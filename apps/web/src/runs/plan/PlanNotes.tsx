@@ -11,15 +11,14 @@ import { needsTestToken, TestTokenSetUp } from '../tokens/TestTokenSetUp.tsx'
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
   const sentences = [t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)]
+  const isSafe = impact.data === 'none' && !impact.irreversible
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (
     <div className="grid content-start gap-1">
-      <StatusLabel
-        mark={impact.data === 'none' ? (costs ? 'notice' : 'ok') : 'warn'}
-        tone={impact.data === 'none' ? 'plain' : 'warn'}
-        wrap
-      >
-        {joinSentences(impact.data === 'none' ? sentences : sentences.toReversed())}
+      <StatusLabel mark={isSafe ? (costs ? 'notice' : 'ok') : 'warn'} tone={isSafe ? 'plain' : 'warn'} wrap>
+        {impact.irreversible && !costs
+          ? t('run:irreversible')
+          : joinSentences(impact.data === 'none' ? sentences : sentences.toReversed())}
       </StatusLabel>
       {impact.says && <p className="ps-4.75 text-sm text-ink-2">{translateRunMessage(t, impact.says)}</p>}
     </div>

@@ -18,6 +18,8 @@ type Props = {
   aside?: ReactNode
   /** The aside is small enough to stay beside the title on a phone. */
   keepsAside?: boolean
+  /** On a phone the aside gives way to something urgent below it. */
+  hidesAside?: boolean
 }
 
 export function useWindowTitle(title: string): void {
@@ -27,7 +29,15 @@ export function useWindowTitle(title: string): void {
 }
 
 /** The page's one h1, which takes the focus after a change of page, and the window's title. */
-export function PageHead({ title, children, size = 'title', lead, aside, keepsAside = false }: Props) {
+export function PageHead({
+  title,
+  children,
+  size = 'title',
+  lead,
+  aside,
+  keepsAside = false,
+  hidesAside = false,
+}: Props) {
   useWindowTitle(title)
   return (
     <div
@@ -50,7 +60,14 @@ export function PageHead({ title, children, size = 'title', lead, aside, keepsAs
         )}
       </div>
       {aside !== undefined && (
-        <div className="min-h-control text-sm empty:hidden leading-[1.55] text-ink-3 sm:text-end">{aside}</div>
+        <div
+          className={cx(
+            'min-h-control text-sm empty:hidden leading-[1.55] text-ink-3 sm:text-end',
+            hidesAside && 'max-sm:hidden',
+          )}
+        >
+          {aside}
+        </div>
       )}
     </div>
   )

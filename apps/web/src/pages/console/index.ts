@@ -1,0 +1,2 @@
+export { TerminalKeys } from './TerminalKeys.tsx'
+export { useTerminal } from './use-terminal.ts'

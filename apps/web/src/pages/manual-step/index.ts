@@ -1,0 +1,2 @@
+export { ManualStep } from './ManualStep.tsx'
+export { useManualStep } from './use-manual-step.ts'

@@ -1,0 +1,65 @@
+import type { RunRow } from '@steward/contracts'
+import { useState } from 'react'
+import { formatClock } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { LazyPlanDialog, type RunRequest, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { Button, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
+import { joinNames } from './join-names.ts'
+import { RepairStep } from './RepairStep.tsx'
+
+/** `isPassed`: the user has gone on to the next step. */
+type Props = { nodes: readonly string[]; wakes: readonly RunRow[]; isPassed: boolean; note: string }
+
+/** The harmless way: switch the missing nodes on. */
+export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
+  const t = useT()
+  const [request, setRequest] = useState<RunRequest | null>(null)
+  const isOffered = useOfferedRunbooks().has('node-wake')
+  const names = joinNames(t, nodes)
+  const [first] = wakes
+  const title = t(first ? 'quorum:wakeTried' : 'quorum:wakeStep', { names })
+  if (isPassed)
+    return (
+      <RepairStep
+        number={1}
+        state={first ? 'done' : 'wait'}
+        title={title}
+        note={first ? t('quorum:wakeNoAnswer', { time: formatClock(first.startedAt) }) : t('quorum:wakeSkipped')}
+      />
+    )
+  const asleep = nodes.filter((node) => !wakes.some(({ subject, state }) => subject.id === node && state === 'running'))
+  const label = t('quorum:wake', { names: joinNames(t, asleep) })
+  return (
+    <RepairStep number={1} state="now" title={title} note={note}>
+      {wakes.map(({ id, subject, state, told, startedAt }) => (
+        <div key={id} role="status">
+          <StatusLabel mark={state === 'running' ? 'busy' : 'warn'} wrap>
+            {told
+              ? translateRunMessage(t, told)
+              : t('quorum:wakeWaiting', { node: sanitizeInlineName(subject.id), time: formatClock(startedAt) })}
+          </StatusLabel>
+        </div>
+      ))}
+      {isOffered && asleep.length > 0 && (
+        <div className="max-sm:grid">
+          <Button wrap variant={first ? 'plain' : 'primary'} onClick={() => setRequest(wakeRequest(asleep))}>
+            {label}
+          </Button>
+        </div>
+      )}
+      {request && (
+        <LazyPlanDialog
+          runRequest={request}
+          title={label}
+          onClose={() => setRequest(null)}
+          onStarted={() => setRequest(null)}
+        />
+      )}
+    </RepairStep>
+  )
+}
+
+const wakeRequest = ([node = '', ...others]: readonly string[]): RunRequest =>
+  others.length === 0
+    ? { runbook: 'node-wake', input: { node } }
+    : { runbook: 'cluster-wake', input: { nodes: [node, ...others] } }

@@ -1,0 +1,2 @@
+export { QuorumRepair } from './QuorumRepair.tsx'
+export { joinNames } from './join-names.ts'
