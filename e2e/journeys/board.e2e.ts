@@ -26,7 +26,7 @@ test(
     expect(await accessibilityViolations(page)).toEqual([])
     expect(await fitsViewportWidth(page)).toBe(true)
     await page.getByLabel('Name for the household').first().fill('Films')
-    await page.getByText('Details').first().click()
+    await page.getByRole('button', { name: 'Edit Films' }).click()
     await page.getByLabel('start it', { exact: true }).check()
     await page.getByLabel('PIN for actions').fill('2468')
 
@@ -54,7 +54,14 @@ test(
     const first = guests.filter(({ state }) => state === 'running').map(({ vmid }) => vmid)
     for (const vmid of first) await simulator.event('guest-power-off-inside', { vmid })
     await expect(films).toContainText('Does not work', { timeout: 60_000 })
+    const row = page.getByRole('region', { name: 'Tiles' }).getByRole('listitem').first()
+    await expect(row).toContainText(/\(\d+\).*Does not work.*Stopped unexpectedly/)
 
+    await films.getByRole('button').click()
+    await tablet.keyboard.press('Shift+Tab')
+    await expect(tablet.getByRole('button', { name: 'Close' })).toBeFocused()
+    await tablet.keyboard.press('Escape')
+    await expect(films.getByRole('button')).toBeFocused()
     await films.getByRole('button').click()
     await tablet.getByRole('button', { name: 'Start' }).click()
     expect(await accessibilityViolations(tablet)).toEqual([])
@@ -80,6 +87,11 @@ test(
     await page.getByRole('button', { name: 'Remove device Kitchen tablet' }).click()
     await expect(tablet.getByText('This screen was removed in Steward, or')).toBeVisible()
     await tablet.close()
+
+    // The demo's link pairs this browser by itself.
+    await page.getByRole('link', { name: 'Overview' }).click()
+    await page.getByRole('button', { name: 'Household board' }).click()
+    await expect(page.getByRole('button', { name: 'Films: what can be done' })).toBeVisible()
   },
 )
 

@@ -1,5 +1,5 @@
 import { type DemoInfo, type DemoTrouble, demoTroubles } from '@steward/contracts'
-import { Link, useLocation, useRouter } from '@tanstack/react-router'
+import { useLocation, useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { createPortal } from 'react-dom'
 import { api, useSubmit } from '../api/index.ts'
@@ -8,6 +8,7 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { newIdempotencyKey, toPlanSearch } from '../runs/index.ts'
 import { Button, cx, StatusIcon } from '../ui/index.ts'
+import { DemoBoardLink } from './DemoBoardLink.tsx'
 import { scenarioLabel } from './scenario-names.ts'
 
 const hintMs = 15_000
@@ -90,11 +91,7 @@ export function DemoControls({ demo, onDone }: Props) {
         </select>
         {choose.busy && <StatusIcon name="busy" />}
         <FormError error={cause.error ?? breakUpdate.error ?? choose.error} />
-        {demo.hasTroubles && !onDone && (
-          <Link {...paths.boards()} className="link-action ms-auto">
-            {t('shell:demoBoard')}
-          </Link>
-        )}
+        {demo.hasTroubles && <DemoBoardLink />}
       </aside>
       {caused !== null &&
         createPortal(

@@ -10,7 +10,15 @@ export { Dialog, Sheet } from './Dialog.tsx'
 export { Disclosure } from './Disclosure.tsx'
 export { Entries, Entry } from './Entries.tsx'
 export { PveErrorNotice } from './page/PveErrorNotice.tsx'
-export { TextAreaField, CheckField, SelectField, SwitchField, TextField } from './Field.tsx'
+export {
+  TextAreaField,
+  CheckField,
+  innerInputClass,
+  inputBoxClass,
+  SelectField,
+  SwitchField,
+  TextField,
+} from './Field.tsx'
 export {
   FilterBar,
   FilterSelect,

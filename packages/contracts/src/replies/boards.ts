@@ -112,6 +112,38 @@ export const BoardView = Board.pick({ name: true, locale: true, notices: true })
 })
 export type BoardView = z.infer<typeof BoardView>
 
+export const TileCause = z
+  .object({
+    subject: TileSubject,
+    reason: z.enum([
+      'node-offline',
+      'stopped',
+      'paused',
+      'io-error',
+      'crashed',
+      'frozen',
+      'storage',
+      'update',
+      'page-error',
+      'page-silent',
+      'page-unchecked',
+      'unavailable',
+      'cut-off',
+      'full',
+      'backup',
+      'off',
+      'changing',
+      'gone',
+      'no-data',
+    ]),
+    detail: z.string().exactOptional().describe('The node for `node-offline`, and the HTTP status for `page-error`.'),
+  })
+  .describe('Why a tile does not work. Only administrators are told, never a device.')
+export type TileCause = z.infer<typeof TileCause>
+
+export const BoardPreview = BoardView.extend({ causes: z.record(z.string(), TileCause).describe('By tile ID.') })
+export type BoardPreview = z.infer<typeof BoardPreview>
+
 export const BoardReply = z
   .discriminatedUnion('state', [
     z.object({ build: z.string(), state: z.literal('waiting'), code: z.string() }),

@@ -142,7 +142,7 @@ export const boards = {
     summary: 'Preview a board without saving it',
     access: 'admin',
     body: typedBoard,
-    response: (r) => r.BoardView,
+    response: (r) => r.BoardPreview,
   },
   readEmbed: {
     summary: 'Read an embedded board',

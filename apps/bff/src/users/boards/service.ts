@@ -2,6 +2,7 @@ import type {
   Board,
   BoardAccess,
   BoardDevice,
+  BoardPreview,
   BoardReply,
   BoardSummary,
   BoardTile,
@@ -30,7 +31,7 @@ import type { BoardEmbedService } from './embeds.ts'
 import { hashPin, verifyPin } from './pin.ts'
 import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from './replaced-guests.ts'
 import type { TileActionService } from './tile-actions.ts'
-import { tileBackupTimeOf, tileOutageStartOf, tileStateOf } from './tiles.ts'
+import { tileBackupTimeOf, tileCauseOf, tileOutageStartOf, tileStateOf } from './tiles.ts'
 import type { BoardTokens } from './tokens.ts'
 
 export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
@@ -47,7 +48,7 @@ export type BoardService = {
   save(board: Saved, actor: Requester): Promise<Board>
   remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
   /** A preview of a board that is being edited, without actions. */
-  view(board: BoardInput): Promise<BoardView>
+  view(board: BoardInput): Promise<BoardPreview>
   tryUrl: PageMonitor['tryUrl']
   access(id: string): Promise<BoardAccess[]>
   makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<CreateBoardTokenReply>
@@ -123,16 +124,12 @@ export function createBoardService(deps: Deps): BoardService {
     return { found, stopped, isMaintained: [...nodes.values()].some((work) => work !== null) }
   }
 
-  /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
-  async function view(
-    { name, locale, notices, tiles }: BoardInput,
-    board: StoredBoard | null,
-    photos?: number,
-  ): Promise<BoardView> {
+  async function questionFor(tiles: BoardInput['tiles']) {
     const { found, stopped, isMaintained } = await workOn(tiles)
     const now = unixSeconds(clock)
     const workNow = (subject: TileSubject) => found.get(subject) ?? null
-    const question = {
+    return {
+      isMaintained,
       seen,
       pageCheckOf: pages.resultOf,
       backups,
@@ -140,6 +137,16 @@ export function createBoardService(deps: Deps): BoardService {
       stopsNode: (subject: TileSubject) => stopped.has(subject),
       now,
     }
+  }
+
+  /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
+  async function view(
+    { name, locale, notices, tiles }: BoardInput,
+    board: StoredBoard | null,
+    photos?: number,
+  ): Promise<BoardView> {
+    const question = await questionFor(tiles)
+    const { now, isMaintained } = question
     const mayAct = board !== null && board.pinHash !== null
     return {
       name,
@@ -193,9 +200,15 @@ export function createBoardService(deps: Deps): BoardService {
   })
 
   return {
-    view(board) {
+    async view(board) {
       pages.preview(board.tiles)
-      return view(markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince), null)
+      const bound = markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince)
+      const question = await questionFor(bound.tiles)
+      const causes = bound.tiles.flatMap((tile) => {
+        const cause = tileCauseOf(tile, question)
+        return cause ? [[tile.id, cause] as const] : []
+      })
+      return { ...(await view(bound, null)), causes: Object.fromEntries(causes) }
     },
     async open(key, address) {
       const opened = await devices.open(key, address)

@@ -1,7 +1,7 @@
 import type { GuestRow, NodeRow, PageCheck, RunImpact, StorageRow, TileSubject } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { tileStateOf } from './tiles.ts'
+import { tileCauseOf, tileStateOf } from './tiles.ts'
 
 const now = 1_800_000_000
 const guest = (id: string, more: Partial<GuestRow> = {}) => guestRow(Number(id), more)
@@ -9,18 +9,18 @@ const page = (result: PageCheck['state']) => ({ state: result, status: null, sin
 const of = (kind: 'guest' | 'node' | 'storage', id: string): TileSubject => ({ cluster: 'home', kind, id })
 const url = (id: string): TileSubject => ({ cluster: '', kind: 'url', id, isOpened: false })
 
-function state(
+function tileAndQuestion(
   watches: TileSubject[],
   more: { readAt?: number | null; work?: RunImpact['downtime']; isCaredFor?: boolean; isRebooted?: boolean } = {},
-) {
+): Parameters<typeof tileStateOf> {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
   const guests = [
     guest('1', { webPage: 'https://films.example', pageCheck: page('up') }),
-    guest('7', { webPage: 'https://wiki.example', pageCheck: page('down') }),
+    guest('7', { webPage: 'https://wiki.example', pageCheck: { ...page('down'), status: 502 } }),
     guest('8', { state: 'stopped', beingChanged: true }),
     guest('6', { webPage: null, proposedWebPage: 'https://films.example' }),
     guest('2', { state: 'stopped' }),
-    guest('3', { lostWithNode: true, unknown: 'node-offline' }),
+    guest('3', { node: 'ash', lostWithNode: true, unknown: 'node-offline' }),
     guest('5', { lostWithNode: true, unknown: 'starting' }),
     guest('4', { state: 'stopped', offOnPurpose: 'stopped-by-person' }),
   ]
@@ -33,7 +33,7 @@ function state(
     ]),
     readAt,
   }
-  return tileStateOf(
+  return [
     { id: 'tile', name: 'Tile', watches, isCaredFor },
     {
       seen: (cluster) => (cluster === 'home' ? seen : null),
@@ -43,8 +43,9 @@ function state(
       backups: () => null,
       now,
     },
-  )
+  ]
 }
+const state = (...args: Parameters<typeof tileAndQuestion>) => tileStateOf(...tileAndQuestion(...args))
 
 test('the web page of a guest is only requested while it is confirmed', () => {
   const pageOf = (vmid: string, id: string) =>
@@ -107,4 +108,19 @@ test('what has failed with its node is broken during any change, except the rebo
 
 test('a guest of a node that has just returned is not known to be broken', () => {
   expect(state([of('guest', '5')])).toBe('unknown')
+})
+
+test.each([
+  [of('guest', '2'), { reason: 'stopped' }],
+  [of('guest', '3'), { reason: 'node-offline', detail: 'ash' }],
+  [of('guest', '7'), { reason: 'page-error', detail: '502' }],
+  [of('guest', '4'), { reason: 'off' }],
+  [of('guest', '8'), { reason: 'changing' }],
+  [of('guest', '9'), { reason: 'gone' }],
+  [of('storage', 'ash/pool'), { reason: 'unavailable' }],
+  [of('storage', 'ash/nas'), { reason: 'no-data' }],
+  [url('https://photos.example'), { reason: 'page-silent' }],
+  [url('https://slow.example'), { reason: 'page-unchecked' }],
+])('beside a working guest, %j is named as the cause: %j', (subject, cause) => {
+  expect(tileCauseOf(...tileAndQuestion([of('guest', '1'), subject]))).toEqual({ subject, ...cause })
 })

@@ -1,4 +1,4 @@
-import type { BoardTile, PageCheck, RunImpact, TileState, TileSubject } from '@steward/contracts'
+import type { BoardTile, PageCheck, RunImpact, TileCause, TileState, TileSubject } from '@steward/contracts'
 import { guestVerdict, storageVerdict, type GuestVerdict, nodeVerdict } from '@steward/verdicts'
 import {
   ownerOfTileUrl,
@@ -27,14 +27,82 @@ const freshSec = 90
 
 const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
+type Reason = Omit<TileCause, 'subject'>
+
+const stateOfSubject = (subject: TileSubject, tile: WatchedTile, question: Question): TileState =>
+  subject.kind === 'url' ? stateOfUrl(subject, tile, question) : stateOfOne(subject, question)
+
+function worstSubjectOf(tile: WatchedTile, question: Question) {
+  return tile.watches
+    .map((subject) => ({ subject, state: stateOfSubject(subject, tile, question) }))
+    .toSorted((a, b) => worst.indexOf(a.state) - worst.indexOf(b.state))[0]
+}
+
 /** A tile has the worst state of its objects. A broken object that is being repaired counts as under maintenance. */
 export function tileStateOf(tile: WatchedTile, question: Question): TileState {
-  const { watches, isCaredFor } = tile
-  const states = watches.map((subject) =>
-    subject.kind === 'url' ? stateOfUrl(subject, tile, question) : stateOfOne(subject, question),
-  )
-  const state: TileState = worst.find((one) => states.includes(one)) ?? 'unknown'
-  return isCaredFor && state !== 'works' ? 'cared-for' : state
+  const state = worstSubjectOf(tile, question)?.state ?? 'unknown'
+  return tile.isCaredFor && state !== 'works' ? 'cared-for' : state
+}
+
+/** The object that decides a tile's state, and what is wrong with it; null if the tile works. */
+export function tileCauseOf(tile: WatchedTile, question: Question): TileCause | null {
+  const found = worstSubjectOf(tile, question)
+  if (!found || found.state === 'works') return null
+  const { subject, state } = found
+  if (state === 'broken') return { subject, ...failureOf(subject, tile, question) }
+  if (state !== 'unknown') return { subject, reason: state === 'off' ? 'off' : 'changing' }
+  if (subject.kind === 'url') return { subject, reason: 'page-unchecked' }
+  const cluster = question.seen(subject.cluster)
+  const isMissing = subject.kind === 'guest' && cluster?.readAt && !cluster.guests.has(subject.id)
+  return { subject, reason: isMissing || isReplacedGuest(subject) ? 'gone' : 'no-data' }
+}
+
+function failureOf(subject: TileSubject, tile: WatchedTile, { seen, pageCheckOf }: Question): Reason {
+  const cluster = seen(subject.cluster)
+  switch (subject.kind) {
+    case 'guest':
+      return guestFailureOf(cluster, subject.id)
+    case 'url': {
+      const owner = ownerOfTileUrl(subject, tile.watches, (id, vmid) => seen(id)?.guests.get(vmid))
+      return owner
+        ? guestFailureOf(seen(owner.cluster), owner.vmid)
+        : pageFailureOf(pageCheckOf(tilePageId(tile.id, subject)))
+    }
+    case 'node': {
+      const node = cluster?.nodes.get(subject.id)
+      return { reason: node && nodeVerdict(node).reason === 'cut-off' ? 'cut-off' : 'unavailable' }
+    }
+    case 'storage': {
+      const storage = cluster?.storages.get(subject.id)
+      return { reason: storage && storageVerdict(storage).state === 'full' ? 'full' : 'unavailable' }
+    }
+    case 'backup':
+      return { reason: 'backup' }
+  }
+}
+
+const pageFailureOf = (check: PageCheck | null): Reason =>
+  check?.status ? { reason: 'page-error', detail: String(check.status) } : { reason: 'page-silent' }
+
+function guestFailureOf(cluster: BoardClusterState | null, vmid: string): Reason {
+  const guest = cluster?.guests.get(vmid)
+  if (!guest) return { reason: 'gone' }
+  const { reason } = guestVerdict(guest, cluster?.quorum)
+  switch (reason) {
+    case 'node-offline':
+      return { reason, detail: guest.node }
+    case 'web-page':
+      return pageFailureOf(guest.pageCheck)
+    case 'internal-error':
+    case 'guest-panicked':
+      return { reason: 'crashed' }
+    case 'prelaunch':
+      return { reason: 'paused' }
+    case 'shutdown':
+      return { reason: 'stopped' }
+    default:
+      return { reason: reason ?? 'no-data' }
+  }
 }
 
 /** When the earliest outage of a tile's guests, storages and URLs began; null if that is not known. */

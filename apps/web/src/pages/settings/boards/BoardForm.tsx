@@ -9,7 +9,7 @@ import { newIdempotencyKey } from '../../../runs/index.ts'
 import { Button, CheckField, FormBar, Loading, Section, SelectField, TextField } from '../../../ui/index.ts'
 import { NoticeList } from './NoticeList.tsx'
 import { PairFields, usePairing } from './PairFields.tsx'
-import { Preview } from './Preview.tsx'
+import { Preview, useBoardPreview } from './Preview.tsx'
 import { suggestTiles } from './suggest.ts'
 import { TileList } from './TileList.tsx'
 import { useTileSubjects } from './use-subjects.ts'
@@ -47,6 +47,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
         hasPin: false,
       },
   )
+  const preview = useBoardPreview(board)
   const [pin, setPin] = useState('')
   const pairing = usePairing(useSearch({ strict: false }).code)
   const [makesToken, setMakesToken] = useState(true)
@@ -84,7 +85,16 @@ export function BoardForm({ saved, first = () => [] }: Props) {
   }
   return (
     <form onSubmit={onSubmit}>
-      <Section label={t('boards:board')} heavy>
+      <Section label={t('boards:preview')} heavy>
+        <Preview preview={preview} />
+      </Section>
+      <Section label={t('boards:tiles')}>
+        <TileList preview={preview} tiles={board.tiles} onChange={(tiles) => change({ tiles })} />
+      </Section>
+      <Section label={t('boards:notices')}>
+        <NoticeList notices={board.notices} onChange={(notices) => change({ notices })} />
+      </Section>
+      <Section label={t('boards:board')}>
         <div className="grid max-w-136 content-start gap-4 sm:grid-cols-2">
           <OwnFields board={board} onChange={change} pin={allowsActions ? pin : null} onPin={setPin} />
         </div>
@@ -96,15 +106,6 @@ export function BoardForm({ saved, first = () => [] }: Props) {
           </div>
         </Section>
       )}
-      <Section label={t('boards:preview')}>
-        <Preview board={board} isWhole={isWhole} />
-      </Section>
-      <Section label={t('boards:tiles')}>
-        <TileList tiles={board.tiles} onChange={(tiles) => change({ tiles })} />
-      </Section>
-      <Section label={t('boards:notices')}>
-        <NoticeList notices={board.notices} onChange={(notices) => change({ notices })} />
-      </Section>
       {saved === null && allowsActions && (
         <Section label={t('boards:access')}>
           <p className="py-1.5 text-sm text-ink-2">{t('boards:accessLead')}</p>

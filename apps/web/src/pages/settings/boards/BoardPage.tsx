@@ -37,10 +37,10 @@ export function BoardPage() {
       )}
       {board && name !== undefined && (
         <>
+          <BoardForm key={id} saved={board} />
           <Devices boards={[board]} />
           <PairForm key={`pair ${id}`} boards={[board]} />
           {board.tiles.some(({ actions }) => actions.length > 0) && <BoardTokenSection board={board} />}
-          <BoardForm key={id} saved={board} />
           <Embeds board={board} />
           <Section label={t('boards:remove')}>
             <ConfirmDialog

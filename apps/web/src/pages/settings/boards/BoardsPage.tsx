@@ -1,33 +1,55 @@
 import type { Board } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { getRouteApi, Link } from '@tanstack/react-router'
+import { getRouteApi } from '@tanstack/react-router'
 import { apiQuery, toApiError } from '../../../api/index.ts'
 import { ClusterFrame } from '../../../cluster/index.ts'
-import { type T, useT } from '../../../messages/index.ts'
+import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, Icon, PageHead, UntrustedText, Section } from '../../../ui/index.ts'
+import { ButtonLink, cleanText, Icon, PageHead, UntrustedText, Section } from '../../../ui/index.ts'
 import { NewBoard } from './BoardForm.tsx'
 import { Devices, PairForm } from './Devices.tsx'
+import { Preview, useBoardPreview } from './Preview.tsx'
+import { TileStatus } from './TileStatus.tsx'
+import { useTileSubjects } from './use-subjects.ts'
 
 const route = getRouteApi('/inside/settings/boards')
 
-const boardColumns = (t: T): readonly Column<Board>[] => [
-  {
-    id: 'name',
-    head: t('boards:name'),
-    cell: ({ id, name }) => (
-      <Link {...paths.board(id)}>
-        <UntrustedText text={name} max={60} />
-      </Link>
-    ),
-  },
-  {
-    id: 'tiles',
-    head: t('boards:tiles'),
-    onPhone: 'beside',
-    cell: ({ tiles }) => t('boards:tilesCount', { count: tiles.length }),
-  },
-]
+function SavedBoard({ board }: { board: Board }) {
+  const t = useT()
+  const { choices } = useTileSubjects()
+  const preview = useBoardPreview(board)
+  return (
+    <Section
+      label={<UntrustedText text={board.name} max={60} />}
+      small={t('boards:tilesCount', { count: board.tiles.length })}
+      heavy
+    >
+      <div className="grid gap-3">
+        <Preview preview={preview} />
+        <ul className="empty:hidden">
+          {board.tiles
+            .filter(({ id }) => preview?.causes[id])
+            .map((tile) => (
+              <li
+                key={tile.id}
+                className="grid grid-cols-[8rem_minmax(0,1fr)] gap-x-3 border-t border-line py-2 text-sm"
+              >
+                <span className="font-medium">
+                  <UntrustedText text={tile.name} max={40} />
+                </span>
+                <TileStatus tile={tile} choices={choices} preview={preview} />
+              </li>
+            ))}
+        </ul>
+        <div>
+          <ButtonLink {...paths.board(board.id)} icon="pencil">
+            {t('boards:detailsOf', { name: cleanText(board.name, 60).plain })}
+          </ButtonLink>
+        </div>
+      </div>
+    </Section>
+  )
+}
 
 export function BoardsPage() {
   const t = useT()
@@ -58,11 +80,13 @@ export function BoardsPage() {
           <NewBoard />
         ) : (
           <>
-            <Section label={t('boards:boards')} heavy>
-              <DataTable label={t('boards:boards')} columns={boardColumns(t)} rows={boards} keyOf={({ id }) => id} />
-            </Section>
+            {/* Whoever has scanned a tablet's code has come to pair it. */}
+            {code !== undefined && <PairForm boards={boards} code={code} />}
+            {boards.map((board) => (
+              <SavedBoard key={board.id} board={board} />
+            ))}
             <Devices boards={boards} />
-            <PairForm boards={boards} code={code} />
+            {code === undefined && <PairForm boards={boards} />}
           </>
         )}
       </ClusterFrame>

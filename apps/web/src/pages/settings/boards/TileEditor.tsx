@@ -1,81 +1,76 @@
 import { useSortable } from '@dnd-kit/sortable'
-import { type BoardTile, type TileAction, tileActions, tilePictures } from '@steward/contracts'
+import { type BoardPreview, type BoardTile, type TileAction, tileActions, tilePictures } from '@steward/contracts'
+import { useState } from 'react'
 import { useT } from '../../../messages/index.ts'
 import {
   TextAreaField,
   CheckField,
   cleanText,
   cx,
-  Disclosure,
+  innerInputClass,
+  inputBoxClass,
   IconButton,
   SelectField,
-  TextField,
 } from '../../../ui/index.ts'
 import { offeredActions } from './offered-actions.ts'
 import { PhotoField } from './PhotoField.tsx'
+import { TileStatus } from './TileStatus.tsx'
 import { type TileSubjectChoices, TileSubjectsField } from './TileSubjectsField.tsx'
 
 type Props = {
   tile: BoardTile
   choices: TileSubjectChoices
+  preview: BoardPreview | undefined
   onChange: (tile: BoardTile) => void
   onRemove: () => void
 }
 
-export function TileEditor({ tile, choices, onChange, onRemove }: Props) {
+export function TileEditor({ tile, choices, preview, onChange, onRemove }: Props) {
   const t = useT()
   const { setNodeRef, setActivatorNodeRef, attributes, listeners, transform, transition, isDragging } = useSortable({
     id: tile.id,
   })
   const name = cleanText(tile.name, 40).plain
   const change = (patch: Partial<BoardTile>) => onChange({ ...tile, ...patch })
-  const isPicture = (text: string) => tilePictures.find((one) => one === text)
+  const [isOpen, setOpen] = useState(tile.watches.length === 0)
   return (
     <li
       ref={setNodeRef}
-      className={cx('border-t border-line bg-ground py-3 first:border-t-0', isDragging && 'relative z-1 shadow-pop')}
+      className={cx('border-t border-line bg-ground py-1.5 first:border-t-0', isDragging && 'relative z-1 shadow-pop')}
       style={{ transform: transform ? `translate3d(0, ${transform.y}px, 0)` : undefined, transition }}
     >
-      <div className="grid max-w-160 content-start gap-2">
-        <div className="grid grid-cols-[auto_minmax(0,1fr)_8rem_auto] items-end gap-3 max-sm:grid-cols-[auto_minmax(0,1fr)_auto]">
-          <button
-            type="button"
-            ref={setActivatorNodeRef}
-            {...attributes}
-            {...listeners}
-            className="grid size-9 cursor-grab touch-none place-items-center rounded-md text-ink-3 hover:bg-hover touch:size-11"
-            aria-label={t('boards:move', { name })}
-          >
-            <span aria-hidden>⠿</span>
-          </button>
-          <TextField
-            label={t('boards:tileName')}
+      <div className="grid grid-cols-[auto_minmax(0,1fr)_auto_auto] items-center gap-x-3 gap-y-1 max-sm:gap-x-1 md:grid-cols-[auto_12rem_minmax(0,1fr)_auto_auto]">
+        <button
+          type="button"
+          ref={setActivatorNodeRef}
+          {...attributes}
+          {...listeners}
+          className="grid size-9 cursor-grab touch-none place-items-center rounded-md text-ink-3 hover:bg-hover touch:size-11"
+          aria-label={t('boards:move', { name })}
+        >
+          <span aria-hidden>⠿</span>
+        </button>
+        <div className={inputBoxClass}>
+          <input
+            className={innerInputClass}
+            aria-label={t('boards:tileName')}
+            placeholder={t('boards:tileName')}
             value={tile.name}
             maxLength={40}
             required
             onChange={(event) => change({ name: event.target.value })}
           />
-          <div className="max-sm:order-last max-sm:col-start-2">
-            <SelectField
-              label={t('boards:picture')}
-              value={tile.picture}
-              onChange={(event) => change({ picture: isPicture(event.target.value) ?? tile.picture })}
-            >
-              {tilePictures.map((picture) => (
-                <option key={picture} value={picture}>
-                  {t(`boards:picture-${picture}`)}
-                </option>
-              ))}
-            </SelectField>
-          </div>
-          <IconButton icon="x" label={t('boards:removeTile', { name })} onClick={onRemove} />
         </div>
-        <div className="ps-12">
-          <Disclosure summary={t('boards:details')} open={tile.watches.length === 0}>
-            <TileDetails tile={tile} choices={choices} change={change} />
-          </Disclosure>
-        </div>
+        <TileStatus tile={tile} choices={choices} preview={preview} />
+        <IconButton
+          icon="pencil"
+          label={t('boards:detailsOf', { name })}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        />
+        <IconButton icon="x" label={t('boards:removeTile', { name })} onClick={onRemove} />
       </div>
+      {isOpen && <TileDetails tile={tile} choices={choices} change={change} />}
     </li>
   )
 }
@@ -88,7 +83,7 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
     change({ actions: tileActions.filter((one) => (one === action ? isAllowed : tile.actions.includes(one))) })
   const hasGuests = tile.watches.some(({ kind }) => kind === 'guest')
   return (
-    <div className="grid content-start gap-3">
+    <div className="grid max-w-160 content-start gap-3 py-3 ps-12">
       <TileSubjectsField
         watches={tile.watches}
         choices={choices}
@@ -111,6 +106,19 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
           </div>
         </fieldset>
       )}
+      <SelectField
+        label={t('boards:picture')}
+        value={tile.picture}
+        onChange={(event) =>
+          change({ picture: tilePictures.find((name) => name === event.target.value) ?? tile.picture })
+        }
+      >
+        {tilePictures.map((picture) => (
+          <option key={picture} value={picture}>
+            {t(`boards:picture-${picture}`)}
+          </option>
+        ))}
+      </SelectField>
       <PhotoField photo={tile.photo} onChange={(photo) => change({ photo })} />
       <TextAreaField
         label={t('boards:help')}

@@ -1,6 +1,6 @@
 import { closestCenter, DndContext, KeyboardSensor, PointerSensor, useSensor, useSensors } from '@dnd-kit/core'
 import { arrayMove, SortableContext, sortableKeyboardCoordinates, verticalListSortingStrategy } from '@dnd-kit/sortable'
-import type { BoardTile } from '@steward/contracts'
+import type { BoardPreview, BoardTile } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { newIdempotencyKey } from '../../../runs/index.ts'
 import { Button, cleanText } from '../../../ui/index.ts'
@@ -18,10 +18,10 @@ const empty: Omit<BoardTile, 'id'> = {
   actions: [],
 }
 
-type Props = { tiles: readonly BoardTile[]; onChange: (tiles: BoardTile[]) => void }
+type Props = { tiles: readonly BoardTile[]; preview: BoardPreview | undefined; onChange: (tiles: BoardTile[]) => void }
 
 /** The tiles in their order, which is changed by dragging, or with the space bar and the arrow keys. */
-export function TileList({ tiles, onChange }: Props) {
+export function TileList({ tiles, preview, onChange }: Props) {
   const t = useT()
   const { choices, running } = useTileSubjects()
   const taken = new Set(tiles.flatMap(({ watches }) => watches.map(tileSubjectKey)))
@@ -62,6 +62,7 @@ export function TileList({ tiles, onChange }: Props) {
                 <TileEditor
                   key={tile.id}
                   tile={tile}
+                  preview={preview}
                   choices={choices}
                   onChange={(changed) => onChange(tiles.map((one) => (one.id === tile.id ? changed : one)))}
                   onRemove={() => onChange(tiles.filter((one) => one.id !== tile.id))}
