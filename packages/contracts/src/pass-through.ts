@@ -18,7 +18,10 @@ export const passThrough = {
   guestAgentNetwork: { path: '/nodes/{node}/qemu/{vmid}/agent/network-get-interfaces' },
   guestAgentOs: { path: '/nodes/{node}/qemu/{vmid}/agent/get-osinfo' },
   containerInterfaces: { path: '/nodes/{node}/lxc/{vmid}/interfaces' },
-  guestTasks: { path: '/nodes/{node}/tasks', query: ['vmid', 'limit', 'start', 'source', 'errors', 'typefilter'] },
+  guestTasks: {
+    path: '/nodes/{node}/tasks',
+    query: ['vmid', 'limit', 'start', 'source', 'errors', 'typefilter', 'since', 'until'],
+  },
   nodeStatus: { path: '/nodes/{node}/status' },
   nodeConfig: { path: '/nodes/{node}/config' },
   nodeServices: { path: '/nodes/{node}/services' },

@@ -133,6 +133,7 @@ export const routes = {
 
   /** The console itself is a WebSocket at `/api/clusters/:cluster/consoles/:console`. */
   openConsole: { method: 'POST', path: '/api/clusters/:cluster/consoles' },
+  readGuestUsage: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/guest-usage' },
   readNodeLog: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/log' },
   // boards: requests of shared tablets, and their administration
   openBoard: { method: 'POST', path: '/api/board' },

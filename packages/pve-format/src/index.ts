@@ -104,3 +104,4 @@ export { canRevert, checkGuestRevert, parseExcludedPaths, revertibleKeys, type R
 export { suggestCalendarEvent, suggestCron } from './schedule-spelling.ts'
 export { toAscii } from './typed-text.ts'
 export { installsAgentAtBoot } from './snippets.ts'
+export { averageRrdPoints, rrdStepSec } from './rrd.ts'

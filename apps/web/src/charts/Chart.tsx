@@ -12,7 +12,7 @@ import {
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
 import { roundScaleMax } from './scale.ts'
-import { lastRowWithData, nearestRow, type ChartTable, downsampleTable } from './series.ts'
+import { lastRowWithData, nearestRow, peakNear, type ChartTable, downsampleTable } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
@@ -43,19 +43,29 @@ type Props = {
 /** The most points to plot: about one per five minutes of a day. */
 const pointsAtMost = 300
 
-type Cursor = readonly [time: number | null, move: (time: number | null) => void]
-const CursorContext = createContext<Cursor | null>(null)
+/** The time that the charts show; null for the newest. With `pin`, a press or an arrow key makes it stay. */
+export type ChartCursor = {
+  time: number | null
+  move: (time: number | null) => void
+  pin?: (time: number | null) => void
+}
+export const ChartCursorContext = createContext<ChartCursor | null>(null)
 
-/** Lays out several charts of one object in two columns (three if `wide`), with a shared cursor. */
-export function ChartGrid({ wide = false, children }: { wide?: boolean; children: ReactNode }) {
+function useCursor(): ChartCursor {
   const [time, move] = useState<number | null>(null)
-  const cursor = useMemo(() => [time, move] as const, [time])
+  return useMemo(() => ({ time, move }), [time])
+}
+
+/** How far a finger may miss a peak. */
+const touchRadiusPx = 12
+
+/** Lays out several charts of one object in two columns, with a shared cursor. */
+export function ChartGrid({ children }: { children: ReactNode }) {
+  const cursor = useCursor()
   return (
-    <CursorContext value={cursor}>
-      <div className={cx('grid grid-cols-2 items-end gap-x-9 gap-y-4.5 max-sm:gap-x-5', wide && 'xl:grid-cols-3')}>
-        {children}
-      </div>
-    </CursorContext>
+    <ChartCursorContext value={cursor}>
+      <div className="grid grid-cols-2 items-end gap-x-9 gap-y-4.5 max-sm:gap-x-5">{children}</div>
+    </ChartCursorContext>
   )
 }
 
@@ -63,8 +73,8 @@ export function ChartGrid({ wide = false, children }: { wide?: boolean; children
 export function Chart(props: Props) {
   const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
   const table = useMemo(() => downsampleTable(props.table, pointsAtMost), [props.table])
-  const ownCursor = useState<number | null>(null)
-  const [cursor, move] = use(CursorContext) ?? ownCursor
+  const ownCursor = useCursor()
+  const { time: cursor, move, pin } = use(ChartCursorContext) ?? ownCursor
   const top = useMemo(() => max || roundScaleMax(table, isBinary), [max, table, isBinary])
   const { times, values } = table
   const [from = 0] = times
@@ -76,9 +86,19 @@ export function Chart(props: Props) {
     const found = values[line]?.[row] ?? null
     return found === null ? notRead : format(found)
   }
-  const point = ({ currentTarget, clientX }: PointerEvent) => {
+  const timeUnder = ({ currentTarget, clientX, pointerType }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect()
-    move(from + ((clientX - left) / width) * (to - from))
+    const nearest = nearestRow(table, from + ((clientX - left) / width) * (to - from)) ?? 0
+    const radius = pointerType === 'touch' ? Math.round((touchRadiusPx / width) * times.length) : 0
+    return times[peakNear(values[0] ?? [], nearest, radius)] ?? null
+  }
+  const point = (event: PointerEvent) => move(timeUnder(event))
+  // Browsers limit how often the address may change, so a key that is held down pins only at its release.
+  const pinByKey = ({ key }: KeyboardEvent) => {
+    if (key === 'Escape') {
+      move(null)
+      pin?.(null)
+    } else if (stepped(key, row, times.length) !== null) pin?.(cursor)
   }
   const walk = (event: KeyboardEvent) => {
     const next = times[stepped(event.key, row, times.length) ?? -1]
@@ -91,7 +111,7 @@ export function Chart(props: Props) {
       <figcaption className="flex items-baseline justify-between gap-x-3 whitespace-nowrap">
         <span className="truncate text-ink-2">{name}</span>
         <span className="flex items-baseline gap-x-3 text-ink-3" aria-live={cursor === null ? 'off' : 'polite'}>
-          {time !== undefined && <time className="max-sm:sr-only">{formatTime(time)}</time>}
+          {time !== undefined && <time className="sr-only">{formatTime(time)}</time>}
           {(lines.length === 0 ? [null] : lines).map((word, line) => (
             <span key={word}>
               {word !== null && (
@@ -113,7 +133,7 @@ export function Chart(props: Props) {
               >
                 {value(line)}
               </span>
-              {limit !== undefined && <span className="max-sm:hidden"> {limit}</span>}
+              {limit !== undefined && <span className={cx(!pin && 'max-sm:hidden')}> {limit}</span>}
             </span>
           ))}
         </span>
@@ -122,12 +142,15 @@ export function Chart(props: Props) {
       <div
         className={cx(
           'relative ms-13.5 mt-3.5 mb-5.5 touch-pan-y border-b border-line-2',
-          props.low ? 'h-19' : 'h-27 max-sm:h-18',
+          props.low ? 'h-19' : pin ? 'h-31 max-sm:h-24' : 'h-27 max-sm:h-18',
+          pin && 'cursor-crosshair',
         )}
         tabIndex={0}
         role="application"
         aria-label={help}
         onKeyDown={walk}
+        onKeyUp={pinByKey}
+        onPointerUp={(event) => event.button === 0 && pin?.(timeUnder(event))}
         onBlur={() => move(null)}
         onPointerDown={point}
         onPointerMove={point}
@@ -138,7 +161,14 @@ export function Chart(props: Props) {
             <Plot table={table} top={top} />
           </Suspense>
         )}
-        <ChartMarks {...props} from={from} to={to} top={times.length === 0 && !max ? null : top} cursor={time} />
+        <ChartMarks
+          {...props}
+          from={from}
+          to={to}
+          top={times.length === 0 && !max ? null : top}
+          cursor={time}
+          value={values[0]?.[row ?? -1] ?? null}
+        />
       </div>
     </figure>
   )

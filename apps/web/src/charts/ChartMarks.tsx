@@ -11,6 +11,8 @@ type Props = {
   to: number
   top: number | null
   cursor: number | undefined
+  /** The first line's value at the cursor. */
+  value: number | null
   format: (value: number) => string
   formatTime: (time: number) => string
   events?: readonly ChartEvent[]
@@ -27,7 +29,17 @@ const timeClasses = [
 ]
 
 /** The scale, times, events and cursor of a chart. They are text, so they follow the theme and need no library. */
-export function ChartMarks({ from, to, top, cursor, format, formatTime, events = [], namesEvents = true }: Props) {
+export function ChartMarks({
+  from,
+  to,
+  top,
+  cursor,
+  value,
+  format,
+  formatTime,
+  events = [],
+  namesEvents = true,
+}: Props) {
   const { t, locale } = useLocale()
   const share = (time: number) => (time - from) / (to - from)
   const at = (time: number) => ({ left: `${share(time) * 100}%` })
@@ -65,7 +77,11 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
           <span
             key={time}
             aria-hidden="true"
-            className={cx('absolute top-full mt-1', timeClasses[index])}
+            className={cx(
+              'absolute top-full mt-1',
+              timeClasses[index],
+              cursor !== undefined && Math.abs(share(time) - share(cursor)) < 0.17 && 'invisible',
+            )}
             style={at(time)}
           >
             {time === from && isDay && `${new Date(from * 1000).toLocaleDateString(locale, { weekday: 'short' })} `}
@@ -92,7 +108,22 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
         </div>
       ))}
       {cursor !== undefined && to > from && (
-        <div className="absolute inset-y-0 border-s border-ink" style={at(cursor)} />
+        <div aria-hidden="true" className="absolute inset-y-0 border-s border-accent" style={at(cursor)}>
+          {value !== null && top !== null && (
+            <i
+              className="absolute -left-1 size-1.75 translate-y-1/2 rounded-[50%] bg-accent"
+              style={{ bottom: `${Math.min(1, value / top) * 100}%` }}
+            />
+          )}
+          <span
+            className={cx(
+              'absolute top-full mt-0.75 rounded-sm bg-accent px-1.5 py-px font-medium text-on-ink',
+              share(cursor) > 0.88 ? '-translate-x-full' : '-translate-x-1/2',
+            )}
+          >
+            {formatTime(cursor)}
+          </span>
+        </div>
       )}
     </div>
   )

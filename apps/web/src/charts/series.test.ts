@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { gapsOf, downsampleTable, toChartTable } from './series.ts'
+import { gapsOf, downsampleTable, toChartTable, peakNear } from './series.ts'
 
 test('absent keys are gaps', () => {
   const table = toChartTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
@@ -33,4 +33,9 @@ test('many rows are averaged, and a gap stays a gap', () => {
     times: [1, 5, 8],
     values: [[2, null, 7]],
   })
+})
+
+test('a press just beside a peak selects the peak, and any other press its own row', () => {
+  const values = [2, 3, 2, 2, 90, 100, null]
+  expect([0, 2, 4, 6].map((row) => peakNear(values, row, 3))).toEqual([0, 4, 4, 5])
 })

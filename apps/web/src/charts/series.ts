@@ -101,3 +101,15 @@ export function downsampleTable(table: ChartTable, rowsAtMost: number): ChartTab
     values: table.values.map((column) => starts.map((row) => mean(column.slice(row, row + size)))),
   }
 }
+
+/** The nearest row within `radius` that belongs to a peak, or `row` itself if nothing there stands out. */
+export function peakNear(values: readonly (number | null)[], row: number, radius: number): number {
+  const valueAt = (index: number) => values[index] ?? 0
+  const near = [...values.keys()].filter((index) => Math.abs(index - row) <= radius)
+  const highest = Math.max(...near.map(valueAt))
+  if (highest <= 2 * valueAt(row)) return row
+  return (
+    near.toSorted((a, b) => Math.abs(a - row) - Math.abs(b - row)).find((index) => valueAt(index) >= 0.8 * highest) ??
+    row
+  )
+}

@@ -26,7 +26,7 @@ export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')
-/** `unit`, `q` and `at` (Unix seconds) belong to the log. */
+/** `unit` and `q` belong to the log, `at` (Unix seconds) to the log and the charts. */
 export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at')
 /** `view`: `screen`, `text` or a serial port. */
 export const consoleSearch = picked('view')

@@ -105,3 +105,22 @@ export const RecentEvents = z.object({
     .describe('Storages whose usage has changed most, in bytes.'),
 })
 export type RecentEvents = z.infer<typeof RecentEvents>
+
+const usageColumn = z.array(z.number().nullable())
+
+export const NodeGuestUsage = z
+  .object({
+    times: z.array(z.number()).describe('The start of each interval (Unix seconds).'),
+    guests: z.array(
+      z.object({
+        id: z.string(),
+        cpu: usageColumn.describe('Cores.'),
+        memory: usageColumn.describe('Bytes.'),
+        disk: usageColumn.describe('Bytes read and written per second.'),
+      }),
+    ),
+    seesAll: z.boolean().describe('Whether the user may see all guests. If not, others may have used the node too.'),
+    unread: z.int().describe('The number of further guests, which were too many or could not be read.'),
+  })
+  .describe('The average usage of each guest in each interval; null without data, or while it was on another node.')
+export type NodeGuestUsage = z.infer<typeof NodeGuestUsage>

@@ -18,6 +18,10 @@ export const UpdatesSummary = z
         'Nodes without a usable list of updates. `not-refreshed`: the list is empty, but no refresh is known to ' +
           'have succeeded.',
       ),
+    byNode: z
+      .record(z.string(), z.object({ packages: z.int(), security: z.int() }))
+      .exactOptional()
+      .describe('The numbers of each node that has a usable list.'),
     isReading: z.boolean().describe('More data is being read; poll again in a few seconds.'),
   })
   .describe('Pending package updates. A package counts once, however many nodes need it.')
@@ -48,6 +52,12 @@ export const ClusterSummary = z
     updates: UpdatesSummary,
     guestUpdates: GuestUpdatesSummary,
     jobs: z.array(JobSummary).nullable().describe('null: not known.'),
+    disks: z
+      .record(z.string(), z.object({ total: z.int(), passed: z.int() }))
+      .describe('By node, where known: its disks, and how many of them passed their last SMART check.'),
+    forecasts: z
+      .array(z.object({ id: z.string(), days: z.number() }))
+      .describe('The days until each of the fullest storages is full, if it grows steadily; the earliest first.'),
     fillsFirst: z
       .object({ id: z.string(), days: z.number() })
       .nullable()

@@ -94,6 +94,15 @@ export const clusters = {
     query: z.object({ id: z.string().min(1).max(200), days: z.coerce.number().int().min(1).max(366) }),
     response: (r) => r.ObjectHistory.nullable(),
   },
+  readGuestUsage: {
+    summary: 'Read what each guest has used of a node over time',
+    access: 'session',
+    params: nodeParams,
+    query: z.object({
+      span: z.enum(['hour', 'day', 'week', 'month', 'year']).optional().describe('A day if omitted.'),
+    }),
+    response: (r) => r.NodeGuestUsage,
+  },
   listEvents: {
     summary: 'List what has changed in recent days',
     access: 'token',

@@ -1,7 +1,7 @@
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { activityFactor } from '../sim/activity.ts'
-import { guestMemoryShare } from '../stats/load.ts'
+import { guestMemoryShare, peakUsage } from '../stats/load.ts'
 import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { totalBytesOn, usedBytesOn, volumesOn, type Storage } from '../world/storage.ts'
@@ -53,8 +53,11 @@ function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: nu
   let cpu = node.load * node.cpus * activityFactor(node.seed, time)
   let memory = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   let netin = 0
+  let peakDiskRate = 0
   for (const guest of guests.slice(0, 200)) {
-    cpu += guest.load * maxCpu(guest) * activityFactor(guest.seed, time)
+    const peak = peakUsage(guest, time)
+    cpu += (guest.load * activityFactor(guest.seed, time) + peak.load) * maxCpu(guest)
+    peakDiskRate += peak.diskRate
     memory += maxMemory(guest) * guestMemoryShare(guest, time)
     netin += guest.netRate
   }
@@ -64,7 +67,7 @@ function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: nu
     cpu: share,
     maxcpu: node.cpus,
     loadavg: round(cpu * 0.9),
-    iowait: round(share * 0.02),
+    iowait: round(share * 0.02 + peakDiskRate / 2e9),
     memtotal: node.memory,
     memused: used,
     swaptotal: node.description.swap ?? 8 * 1024 ** 3,
@@ -106,9 +109,10 @@ function guestSeries(call: ApiCall, type: Guest['type']): Row[] {
 
 function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean): Row {
   const busy = running ? activityFactor(guest.seed, time) : 0
+  const peak = running ? peakUsage(guest, time) : { load: 0, diskRate: 0 }
   const mem = running ? maxMemory(guest) * guestMemoryShare(guest, time) : 0
   const base: Row = {
-    cpu: Math.min(0.99, guest.load * busy),
+    cpu: Math.min(0.99, guest.load * busy + peak.load),
     maxcpu: maxCpu(guest),
     mem,
     maxmem: maxMemory(guest),
@@ -116,7 +120,7 @@ function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean)
     disk: guest.type === 'lxc' ? bootDiskBytes(guest) * guest.diskUsed : 0,
     netin: guest.netRate * busy,
     netout: guest.netRate * busy * 0.4,
-    diskread: guest.diskRate * busy * 0.5,
+    diskread: guest.diskRate * busy * 0.5 + peak.diskRate,
     diskwrite: guest.diskRate * busy,
   }
   if (call.world.pve === '8.4') return base

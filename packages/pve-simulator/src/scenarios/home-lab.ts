@@ -48,12 +48,18 @@ const guests = [
   describeVm(
     [103, 'jellyfin', 'birch'],
     { memory: 8192, cores: 4, disk: 64 },
-    { config: { tags: 'media' }, load: 0.15, netRate: 600_000, diskRate: 900_000 },
+    {
+      config: { tags: 'media' },
+      load: 0.15,
+      netRate: 600_000,
+      diskRate: 900_000,
+      dailyPeak: { hour: 3, load: 0.7, diskRate: 38e6 },
+    },
   ),
   describeContainer(
     [104, 'paperless', 'birch'],
     { memory: 2048, cores: 2, disk: 24 },
-    { config: { tags: 'family' }, load: 0.04 },
+    { config: { tags: 'family' }, load: 0.04, dailyPeak: { hour: 3, load: 0.5, diskRate: 100e6 } },
   ),
   describeVm(
     [105, 'nextcloud', 'cedar'],

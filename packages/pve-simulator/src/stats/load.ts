@@ -20,3 +20,13 @@ export const nodeCpuBase = (node: Node, seconds: number): number => node.load * 
 /** The variation of each counter: bursts that last for a while and differ between guests. */
 export const burstFactor = (guest: Guest, counter: number, seconds: number): number =>
   0.2 + 1.6 * smoothNoise(guest.seed ^ (0x100 + counter), seconds / 25)
+
+/** What a guest's daily peak adds at a moment. It lasts from a quarter before its hour to 35 minutes after it. */
+export function peakUsage({ dailyPeak, seed }: Guest, seconds: number): { load: number; diskRate: number } {
+  if (!dailyPeak) return { load: 0, diskRate: 0 }
+  const date = new Date(seconds * 1000)
+  const minutes = (date.getHours() - dailyPeak.hour) * 60 + date.getMinutes()
+  const ramp = Math.max(0, Math.min(1, (minutes + 15) / 10, (35 - minutes) / 10))
+  const share = ramp * (0.95 + 0.1 * smoothNoise(seed, seconds / 300))
+  return { load: dailyPeak.load * share, diskRate: dailyPeak.diskRate * share }
+}

@@ -197,6 +197,10 @@ const Guest = z.strictObject({
   diskUsed: nonNegativeNumber.exactOptional(),
   netRate: nonNegativeNumber.exactOptional(),
   diskRate: nonNegativeNumber.exactOptional(),
+  /** Extra work every day, around this hour of the simulator's time zone. Only the charts show it. */
+  dailyPeak: z
+    .strictObject({ hour: nonNegativeNumber, load: nonNegativeNumber, diskRate: nonNegativeNumber })
+    .exactOptional(),
   /** Seconds since the guest was created. */
   age: nonNegativeNumber.exactOptional(),
   fsinfo: z.array(optionValuesSchema).exactOptional(),

@@ -45,6 +45,7 @@ export interface Guest {
   diskUsed: number
   netRate: number
   diskRate: number
+  dailyPeak: { hour: number; load: number; diskRate: number } | undefined
   counters: { netin: number; netout: number; diskread: number; diskwrite: number; at: number }
   failedWrites: number
   readonly createdAt: number
@@ -96,6 +97,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     state,
     netRate,
     diskRate,
+    dailyPeak: given.dailyPeak,
     pending: { ...given.pending },
     pendingDelete: new Set(given.pendingDelete),
     snapshots: (given.snapshots ?? []).map((one) => ({

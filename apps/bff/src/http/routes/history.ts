@@ -1,6 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import { listEvents } from '../../pve/history/events.ts'
+import { readGuestUsage } from '../../pve/history/guest-usage.ts'
 import { readHistory } from '../../pve/history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { RequestAuth } from './auth.ts'
@@ -8,7 +9,11 @@ import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore }
 
-export function historyHandlers({ requestAuth, clock, store }: Deps): Pick<Handlers, 'readHistory' | 'listEvents'> {
+export function historyHandlers({
+  requestAuth,
+  clock,
+  store,
+}: Deps): Pick<Handlers, 'readHistory' | 'listEvents' | 'readGuestUsage'> {
   const deps = async (request: FastifyRequest, cluster: string) => ({
     clock,
     store,
@@ -18,6 +23,10 @@ export function historyHandlers({ requestAuth, clock, store }: Deps): Pick<Handl
   return {
     readHistory: async ({ params: { cluster, kind }, query }, { request }) =>
       readHistory(await deps(request, cluster), { kind, ...query }),
+    async readGuestUsage({ params, query }, { request }) {
+      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      return readGuestUsage(await deps(request, params.cluster), cluster.api(auth), params.node, query.span ?? 'day')
+    },
     listEvents: async ({ params: { cluster }, query }, { request }) =>
       listEvents(await deps(request, cluster), query.days),
   }

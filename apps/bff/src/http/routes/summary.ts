@@ -3,7 +3,7 @@ import type { Runs } from '../../changes/runs/area.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { firstStorageToFill, backupJobSummariesOf, summaryStateOf } from '../../pve/summary/lookups.ts'
+import { diskCountsOf, storageForecastsOf, backupJobSummariesOf, summaryStateOf } from '../../pve/summary/lookups.ts'
 import { createUpdatesWatch } from '../../pve/summary/updates.ts'
 import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
@@ -50,11 +50,14 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
     async readSummary({ params: { cluster }, query }, { request }) {
       const { clusterView } = requestAuth.clusterView(request, cluster)
       const user = requestAuth.require(request).holders.get(cluster)?.user ?? ''
+      const forecasts = await storageForecastsOf({ clock, store, cluster, clusterView })
       return {
         updates: updatesOf(request, cluster, clusterView, query.updatedAt),
         guestUpdates: runs.guestUpdates.summary({ user, clusterView, cluster: registry.get(cluster) }),
         jobs: backupJobSummariesOf(clusterView),
-        fillsFirst: await firstStorageToFill({ clock, store, cluster, clusterView }),
+        disks: diskCountsOf(clusterView),
+        forecasts,
+        fillsFirst: forecasts[0] ?? null,
       }
     },
     listClusterLines(_, { request }) {

@@ -78,3 +78,21 @@ test('a user who may see one guest sees its history, but no names of others', as
   const seen = await other.call('listEvents', { params, query: { days: 1 } })
   expect(seen).toMatchObject({ changes: [], problems: null, storages: [] })
 })
+
+test('the past usage of a migrated guest stays with its former node, and only visible guests are listed', async () => {
+  const usage = (node: string, browser = world.root) =>
+    browser.call('readGuestUsage', { params: { cluster, node }, query: { span: 'week' } })
+  const firstOf = async (node: string) => (await usage(node)).guests.find(({ id }) => id === '105')?.memory[1]
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: '/nodes/cedar/qemu/105/migrate',
+    args: { target: 'alder', online: 1 },
+  })
+  await until('the migration', '105', ({ states }) => states[0]?.node === 'alder')
+  expect(await firstOf('cedar')).toBeGreaterThan(2 ** 30)
+  expect(await firstOf('alder')).toBeNull()
+
+  const other = world.steward.browser()
+  await other.signIn(cluster, 'mia@pve')
+  expect(await usage('cedar', other)).toEqual({ times: [], guests: [], unread: 0, seesAll: false })
+})

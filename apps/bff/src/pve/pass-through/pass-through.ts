@@ -66,6 +66,8 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
       vmid: whole(query['vmid'], 999_999_999),
       source: (['archive', 'active', 'all'] as const).find((name) => name === query['source']),
       errors: query['errors'] === '1' ? true : undefined,
+      since: whole(query['since'], 99_999_999_999),
+      until: whole(query['until'], 99_999_999_999),
       typefilter: query['typefilter'],
     }),
   nodeStatus: (api, { node }) => api.call('nodeStatus', { node }),

@@ -26,10 +26,27 @@ export function backupJobSummariesOf(clusterView: ClusterView): JobSummary[] | n
     }))
 }
 
+/** PVE lists disks only to users with Sys.Audit. */
+export function diskCountsOf(clusterView: ClusterView): ClusterSummary['disks'] {
+  if (clusterView.status().quorum.unknown === 'no-right') return {}
+  const { read } = clusterView.poller.gathered().inputs.nodeDisks
+  const counts = clusterView.view.rows('nodes').flatMap(({ name, unknown }) => {
+    const disks = unknown === null ? read.get(name)?.value : undefined
+    if (!disks) return []
+    return [
+      [
+        name,
+        { total: disks.length, passed: disks.filter(({ health }) => /^(PASSED|OK)$/i.test(health ?? '')).length },
+      ] as const,
+    ]
+  })
+  return Object.fromEntries(counts)
+}
+
 /** Each forecast reads a month of history, and a large cluster has a hundred storages. */
 const forecastsAtMost = 8
 
-export async function firstStorageToFill(deps: HistoryDeps): Promise<ClusterSummary['fillsFirst']> {
+export async function storageForecastsOf(deps: HistoryDeps): Promise<ClusterSummary['forecasts']> {
   const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && usageRatio(row) !== null)
   const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
     .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
@@ -40,7 +57,7 @@ export async function firstStorageToFill(deps: HistoryDeps): Promise<ClusterSumm
       return (past?.series ?? []).flatMap(({ full }) => (full ? [{ id, days: full.days }] : []))
     }),
   )
-  return forecasts.flat().toSorted((a, b) => a.days - b.days)[0] ?? null
+  return forecasts.flat().toSorted((a, b) => a.days - b.days)
 }
 
 export function summaryStateOf(

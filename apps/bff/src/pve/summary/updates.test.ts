@@ -44,7 +44,14 @@ function open(packages: number, { isOffline = false } = {}) {
 
 test('lists are read once an hour or after a change, and each changelog only once', async () => {
   const { ask, count } = open(3)
-  expect(await ask()).toEqual({ packages: 3, security: ['p0'], unchecked: 0, unknown: [], isReading: false })
+  expect(await ask()).toEqual({
+    byNode: { alder: { packages: 3, security: 1 }, birch: { packages: 3, security: 1 } },
+    packages: 3,
+    security: ['p0'],
+    unchecked: 0,
+    unknown: [],
+    isReading: false,
+  })
   await ask(3000)
   expect(count('nodeAptUpdates')).toBe(2)
   await ask(600)

@@ -136,6 +136,12 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
           (known.changelogs.get(versionKey(update))?.isSecurity ?? null) === isSecurity ? [update.Package] : [],
         ),
       )
+    const byNode = nodes.flatMap((node) => {
+      const list = known.lists.get(node)
+      if (list?.why !== null) return []
+      const security = list.packages.filter((update) => known.changelogs.get(versionKey(update))?.isSecurity)
+      return [[node, { packages: list.packages.length, security: security.length }] as const]
+    })
     return {
       packages: new Set(updates.map((update) => update.Package)).size,
       security: [...namesWith(true)].toSorted(),
@@ -145,6 +151,7 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
         const why = !mayList(node) ? 'no-right' : state !== 'online' ? 'offline' : list ? list.why : 'not-read-yet'
         return why === null ? [] : [{ node, why }]
       }),
+      byNode: Object.fromEntries(byNode),
       isReading: api !== null && isDue,
     }
   }

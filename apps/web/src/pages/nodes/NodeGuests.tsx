@@ -1,67 +1,39 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import {
-  guestCountBucketOf,
-  countGuests,
-  ClusterFrame,
-  GuestStateText,
-  useClusterId,
-  useGuests,
-  unknownReasonLabel,
-} from '../../cluster/index.ts'
-import { formatCount } from '../../format/index.ts'
+import { guestCountBucketOf, GuestStateText, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { UntrustedText, Section, sortRows, UnknownValue } from '../../ui/index.ts'
+import { UntrustedText, Section, sortRows } from '../../ui/index.ts'
 
 const shownAtMost = 12
-const order = ['trouble', 'unknown', 'busy', 'paused', 'running', 'stopped', 'off', 'templates']
+const order = ['trouble', 'unknown', 'busy', 'paused', 'stopped', 'off']
 
+/** The guests that the charts do not explain. */
 export function NodeGuests({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const source = useGuests()
   const own = useMemo(() => {
-    const here = source.rows.filter((guest) => guest.node === node.name)
+    const here = source.rows.filter((guest) => guest.node === node.name && order.includes(guestCountBucketOf(guest)))
     const byName = sortRows(here, (guest) => guest.name ?? guest.id, false)
     return byName.toSorted((a, b) => order.indexOf(guestCountBucketOf(a)) - order.indexOf(guestCountBucketOf(b)))
   }, [source.rows, node.name])
-  const counts = countGuests(own)
-  const small =
-    own.length === 0
-      ? undefined
-      : [
-          `${formatCount(counts.running)} ${t('node:guestsRun', { all: formatCount(counts.all - counts.templates) })}`,
-          ...(counts.unknown > 0 ? [t('overview:n-unknown', { count: counts.unknown })] : []),
-        ].join(', ')
+  if (own.length === 0) return null
   return (
-    <Section label={t('node:guests')} small={small}>
-      <ClusterFrame source={source}>
-        {own.length === 0 ? (
-          // The node may have guests that this user cannot see.
-          <p className="text-sm text-ink-2">
-            {node.unknown === 'no-right' ? (
-              <UnknownValue why={unknownReasonLabel('no-right', t)} />
-            ) : (
-              t('node:guestsNone')
-            )}
-          </p>
-        ) : (
-          <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(20rem,100%),1fr))] gap-x-8 text-sm">
-            {own.slice(0, shownAtMost).map((guest) => (
-              <Line key={guest.id} guest={guest} />
-            ))}
-            {own.length > shownAtMost && (
-              <li className="flex min-h-row items-center border-b border-line">
-                <Link {...paths.guests(cluster)} search={{ node: node.name }} className="link">
-                  {t('node:guestsMore', { count: own.length - shownAtMost })}
-                </Link>
-              </li>
-            )}
-          </ul>
+    <Section label={t('node:guestsIdle')}>
+      <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(20rem,100%),1fr))] gap-x-8 text-sm">
+        {own.slice(0, shownAtMost).map((guest) => (
+          <Line key={guest.id} guest={guest} />
+        ))}
+        {own.length > shownAtMost && (
+          <li className="flex min-h-row items-center border-b border-line">
+            <Link {...paths.guests(cluster)} search={{ node: node.name }} className="link">
+              {t('node:guestsMore', { count: own.length - shownAtMost })}
+            </Link>
+          </li>
         )}
-      </ClusterFrame>
+      </ul>
     </Section>
   )
 }
@@ -73,7 +45,7 @@ function Line({ guest }: { guest: GuestRow }) {
       <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium">
         <UntrustedText text={guest.name ?? guest.id} max={48} />
       </Link>
-      <span className="text-ink-3">{guest.id}</span>
+      <span className="text-ink-3">{guest.name !== null && guest.id}</span>
       <GuestStateText guest={guest} />
     </li>
   )

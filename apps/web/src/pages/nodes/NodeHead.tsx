@@ -2,8 +2,8 @@ import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { NodeActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
-import { nodeStateDisplay, useClusterId } from '../../cluster/index.ts'
-import { formatDuration, formatDateTime } from '../../format/index.ts'
+import { nodeStateDisplay, useClusterId, useGuests } from '../../cluster/index.ts'
+import { formatDuration, formatDateTime, formatCount, formatSize } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
@@ -17,11 +17,17 @@ import {
   UntrustedText,
   StatusLabel,
 } from '../../ui/index.ts'
+import { toNodeLines } from './node-lines.ts'
+import { UpdateCount } from './node-summaries.tsx'
 
 export function NodeHead({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const { mark, tone, word } = nodeStateDisplay(node, t)
+  const hardware = [
+    node.cpuModel?.replaceAll(/\((R|TM)\)| CPU| @.*| \d+-Core Processor| with .*/g, ''),
+    node.memoryMax && formatSize(node.memoryMax),
+  ]
   const quoted = (text: string | null) => (text === null ? '?' : <UntrustedText text={text} max={60} />)
   return (
     <>
@@ -52,13 +58,28 @@ export function NodeHead({ node }: { node: NodeRow }) {
             ),
             onPhone: true,
           },
-          { label: 'PVE', value: quoted(node.version), onPhone: true },
+          { label: t('node:hardware'), value: quoted(hardware.filter(Boolean).join(t('comma')) || null) },
+          { label: t('node:guests'), value: <GuestCount node={node} />, onPhone: true },
+          { label: 'PVE', value: quoted(node.version) },
           { label: t('node:kernel'), value: quoted(node.kernel) },
-          { label: t('node:cpuModel'), value: quoted(node.cpuModel) },
+          { label: t('updates:title'), value: <UpdateCount node={node} /> },
         ]}
       />
       <Remarks node={node} />
     </>
+  )
+}
+
+function GuestCount({ node }: { node: NodeRow }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { rows, readAt } = useGuests()
+  const [line] = toNodeLines([node], readAt === null || node.unknown === 'no-right' ? null : rows, [])
+  const count = (value: number | null = null) => (value === null ? '?' : formatCount(value))
+  return (
+    <Link {...paths.guests(cluster)} search={{ node: node.name }} className="link-quiet tap">
+      {t('nodes:guestsOf', { running: count(line?.running), all: count(line?.all) })}
+    </Link>
   )
 }
 

@@ -25,13 +25,13 @@ import { CertificatesSection } from './CertificatesSection.tsx'
 import { DisksSection } from './DisksSection.tsx'
 import { LostNode } from './LostNode.tsx'
 import { NetworkSection } from './NetworkSection.tsx'
-import { NodeCharts } from './NodeCharts.tsx'
 import { NodeGuests } from './NodeGuests.tsx'
 import { NodeHead } from './NodeHead.tsx'
 import { NodeKeyMetrics } from './NodeKeyMetrics.tsx'
 import { NodeTasks } from './NodeTasks.tsx'
 import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
+import { NodeCharts } from './usage/NodeCharts.tsx'
 import { type NodeQueries, useNodeQueries } from './use-node-queries.ts'
 
 export function NodePage() {
@@ -131,10 +131,14 @@ function Summary({ node, queries, tabs }: TabProps & { tabs: readonly PageTab[] 
   return (
     <>
       <ObjectProblems rows={findings} />
-      {isLost ? <LostNode node={node} /> : <NodeKeyMetrics node={node} queries={queries} />}
+      {isLost && <LostNode node={node} />}
       <TabRows tabs={tabs} />
-      {queries.mayAsk && <NodeCharts node={node} />}
-      {!isLost && <NodeGuests node={node} />}
+      {!isLost && (
+        <>
+          <NodeCharts node={node} fallback={<NodeKeyMetrics node={node} queries={queries} />} />
+          <NodeGuests node={node} />
+        </>
+      )}
       {queries.mayAsk && <NodeNotes node={node} />}
     </>
   )

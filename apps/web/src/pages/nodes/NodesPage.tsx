@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { Navigate } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { apiQuery } from '../../api/index.ts'
 import { ClusterFrame, useClusterId, useGuests, useNodes, useFindingsBySubject } from '../../cluster/index.ts'
@@ -53,13 +54,10 @@ export function NodesPage() {
   const view = useNodeLines()
   const { source, shown, sort, search, change } = view
   const findings = useFindingsBySubject()
-  // A node outside a cluster has no votes, which is not the same as unknown ones.
-  const isAlone = source.rows.length === 1
-  const columns = useMemo(
-    () => nodeColumns(t, cluster, findings).filter(({ id }) => !isAlone || id !== 'votes'),
-    [t, cluster, findings, isAlone],
-  )
+  const columns = useMemo(() => nodeColumns(t, cluster, findings), [t, cluster, findings])
   const clear = () => change({ q: undefined, state: undefined })
+  const [first, second] = source.rows
+  if (first && !second) return <Navigate {...paths.node(cluster, first.name)} replace />
   return (
     <>
       <PageHead
@@ -72,7 +70,7 @@ export function NodesPage() {
           <EmptyState title={t('nodes:none')}>{t('nodes:noneWhy')}</EmptyState>
         ) : (
           <>
-            <FilterBar>
+            <FilterBar rows={source.rows.length} isActive={Boolean(search.q ?? search.state)}>
               <SearchBox
                 searchText={search.q ?? ''}
                 onSearch={(searchText) => change({ q: searchText })}

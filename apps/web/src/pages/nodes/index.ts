@@ -1,2 +1,2 @@
-export { ChartSpanPicker, useChartTime } from './NodeCharts.tsx'
 export { canStartElsewhere, isHaManaged } from './lost-guest.ts'
+export { ChartSpanPicker, useChartTime } from './usage/chart-span.tsx'

@@ -14,6 +14,7 @@ import {
 } from '../../ui/index.ts'
 import { nodeNameColumn } from '../findings/index.ts'
 import type { NodeLine } from './node-lines.ts'
+import { DiskHealth, UpdateCount } from './node-summaries.tsx'
 
 const sorted = () => null
 // Missing data is drawn as one hatched gap, not as an empty line.
@@ -21,20 +22,20 @@ const unread = [null, null]
 
 export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject): Column<NodeLine>[] {
   const columns: Column<NodeLine>[] = [
-    { ...nodeNameColumn(cluster, findings), head: t('nodes:node'), width: '9rem' },
-    { id: 'state', head: t('nodes:state'), onPhone: 'beside', width: '15rem', cell: (line) => <StateCell {...line} /> },
+    { ...nodeNameColumn(cluster, findings), head: t('nodes:node'), width: '7rem' },
+    { id: 'state', head: t('nodes:state'), onPhone: 'beside', cell: (line) => <StateCell {...line} /> },
     {
       id: 'cpu',
       head: t('nodes:cpu'),
       onPhone: 'below',
-      width: '15rem',
+      width: '11rem',
       cell: ({ node, history }) => (
         <span className="flex items-center gap-3 max-sm:*:[svg]:flex-1">
           <span className="w-19 flex-none text-ink-3 sm:hidden">{t('nodes:cpuShort')}</span>
           <Sparkline
             values={history?.cpu ?? unread}
             label={t('overview:cpuOf', { node: sanitizeInlineName(node.name) })}
-            width={140}
+            width={96}
           />
           <span className="min-w-11 text-end whitespace-nowrap">
             <QuantityText
@@ -49,7 +50,7 @@ export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject):
       id: 'memory',
       head: t('nodes:memory'),
       onPhone: 'below',
-      width: '12rem',
+      width: '9rem',
       cell: ({ node }) => {
         const fraction = usageFraction(node.memory, node.memoryMax)
         return (
@@ -63,14 +64,6 @@ export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject):
           </span>
         )
       },
-    },
-    {
-      id: 'load',
-      from: 'md',
-      head: t('nodes:load'),
-      onPhone: 'never',
-      align: 'end',
-      cell: ({ node }) => (node.load === null ? <span className="text-ink-3">?</span> : node.load.toFixed(2)),
     },
     {
       id: 'guests',
@@ -100,14 +93,6 @@ export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject):
       align: 'end',
       cell: ({ node }) => <Or value={node.version} />,
     },
-    {
-      id: 'votes',
-      from: 'lg',
-      head: t('nodes:votes'),
-      onPhone: 'never',
-      align: 'end',
-      cell: ({ node }) => (node.ghost ? <span className="text-ink-3">–</span> : <Or value={node.votes} />),
-    },
   ]
   const actions: Column<NodeLine> = {
     id: 'actions',
@@ -117,7 +102,18 @@ export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject):
     align: 'end',
     cell: ({ node }) => <NodeRowActions node={node} />,
   }
-  return [...columns.map((column) => ({ ...column, sortBy: sorted })), actions]
+  return [
+    ...columns.map((column) => ({ ...column, sortBy: sorted })),
+    {
+      id: 'updates',
+      head: t('updates:title'),
+      from: 'md',
+      onPhone: 'never',
+      cell: ({ node }) => <UpdateCount node={node} />,
+    },
+    { id: 'disks', head: t('node:disks'), onPhone: 'never', cell: ({ node }) => <DiskHealth node={node} /> },
+    actions,
+  ]
 }
 
 function Or({ value }: { value: string | number | null }) {

@@ -23,7 +23,7 @@ export function StorageFilters({ view: { all, search, grouping, change } }: { vi
     }
   }, [all, t])
   return (
-    <FilterBar>
+    <FilterBar rows={all.length} isActive={Object.keys(search).some((name) => name !== 'sort')}>
       <SearchBox
         searchText={search.q ?? ''}
         onSearch={(q) => change({ q })}

@@ -78,7 +78,8 @@ export const groupOf = (line: StorageLine, grouping: Grouping): string =>
 const values: Readonly<Record<string, (line: StorageLine) => SortValue>> = {
   storage: ({ storage, node }) => `${storage} ${node}`,
   kind: ({ kind }) => kind,
-  filled: ({ fraction }) => fraction,
+  // A storage that has failed has no room at all.
+  filled: ({ fraction, views }) => (failedViewOf(views) ? Number.MAX_VALUE : fraction),
   used: ({ used }) => used,
   content: ({ content }) => content.length,
   seen: (line) => line.views.filter(({ unknown }) => unknown === null).length,

@@ -1,14 +1,14 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageVerdict } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
-import { type FindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
+import { type FindingsBySubject, unknownReasonLabel, useSummary } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
-import { failedViewOf, type StorageLine } from './lines.ts'
+import { failedViewOf, isSortable, type StorageLine } from './lines.ts'
 import { StorageState } from './StorageState.tsx'
 
 const sorted = () => null
@@ -18,7 +18,7 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
     {
       id: 'storage',
       head: t('storage:storage'),
-      width: '11rem',
+      width: '9rem',
       cell: ({ storage, node, shared }) => (
         <>
           <Link {...paths.storage(cluster, node, storage)}>
@@ -37,14 +37,14 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
       id: 'kind',
       head: t('storage:kind'),
       onPhone: 'beside',
-      width: '10rem',
+      width: '7rem',
       cell: ({ kind }) => <span className="text-ink-2">{storageTypeLabel(kind, t)}</span>,
     },
     {
       id: 'filled',
       head: t('storage:filled'),
       onPhone: 'below',
-      width: '17rem',
+      width: '13rem',
       cell: ({ fraction, isExact, storage }) => (
         <MeterWithPercent
           {...findings.meter('storage', fraction)}
@@ -60,6 +60,7 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
       width: '11rem',
       cell: (line) => <Used line={line} />,
     },
+    { id: 'left', head: t('storage:timeLeft'), onPhone: 'below', cell: (line) => <TimeLeft line={line} /> },
     {
       id: 'content',
       from: 'lg',
@@ -80,11 +81,10 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
       id: 'seen',
       head: t('storage:seenBy'),
       onPhone: 'never',
-      width: '13rem',
       cell: ({ views, shared }) => (shared ? <SeenBy views={views} /> : <span className="text-ink-3">–</span>),
     },
   ]
-  return columns.map((column) => ({ ...column, sortBy: sorted }))
+  return columns.map((column) => (isSortable(column.id) ? { ...column, sortBy: sorted } : column))
 }
 
 function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line: StorageLine }) {
@@ -110,6 +110,17 @@ function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line
         </small>
       )}
     </>
+  )
+}
+
+function TimeLeft({ line: { views } }: { line: StorageLine }) {
+  const t = useT()
+  const days = useSummary().summary?.forecasts.find(({ id }) => views.some((view) => view.id === id))?.days
+  if (days === undefined) return <span className="text-ink-3 max-sm:hidden">{t('storage:noForecast')}</span>
+  return (
+    <span className="whitespace-nowrap">
+      {days > 365 ? t('storage:lastsAYear') : t('guestSettings:fullIn', { count: Math.max(1, Math.round(days)) })}
+    </span>
   )
 }
 

@@ -13,7 +13,7 @@ import {
   toStorageLines,
 } from './lines.ts'
 
-const byName = { column: 'storage', descending: false }
+const fullestFirst = { column: 'filled', descending: true }
 
 /** The filtered and sorted storages as the URL asks for them, and functions to change that. */
 export function useStorageView() {
@@ -27,7 +27,7 @@ export function useStorageView() {
       [storageTypeLabel(line.kind, t), ...line.content.map((one) => contentTypeLabel(one, t))].join('\n')
     return filterStorageLines(all, settled, textOf)
   }, [all, settled, t])
-  const sort = useMemo(() => toSort(search.sort, isSortable) ?? byName, [search.sort])
+  const sort = useMemo(() => toSort(search.sort, isSortable) ?? fullestFirst, [search.sort])
   const grouping = groupings.find((one) => one === search.group) ?? 'none'
   const rows = useMemo(() => sortAndGroupStorages(shown, sort, grouping), [shown, sort, grouping])
   return {

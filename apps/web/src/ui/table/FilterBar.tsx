@@ -5,8 +5,18 @@ import { inputBoxClass, innerInputClass } from '../Field.tsx'
 import { Icon } from '../graphics/Icon.tsx'
 import { type Tone, toneTextClasses } from '../graphics/StatusIcon.tsx'
 
+/** A list with no more rows than this is read faster than it is filtered. */
+const shortListRows = 15
+
+/** With `rows`, a short list has no filters until one `isActive`, such as from a link. */
+type Props = { rows?: number; isActive?: boolean; children: ReactNode }
+
 /** Search field and filters above a list. Their values belong in the page's address. */
-export function FilterBar({ children }: { children: ReactNode }) {
+export function FilterBar({ rows = Infinity, isActive = false, children }: Props) {
+  // The field must not vanish while the user empties it.
+  const [wasActive, setWasActive] = useState(isActive)
+  if (isActive && !wasActive) setWasActive(true)
+  if (rows <= shortListRows && !wasActive) return null
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the element search is not known to every supported browser
     <div className="mb-3.5 flex flex-wrap gap-2" role="search">

@@ -159,4 +159,7 @@ export const storage = {
   totalsMore: 'Show all {{count}}',
   ago: '{{age}} ago',
   isAvailable: 'available',
+  timeLeft: 'Time left',
+  noForecast: 'no forecast',
+  lastsAYear: 'room for over a year',
 } as const

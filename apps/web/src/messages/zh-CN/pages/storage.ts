@@ -154,4 +154,7 @@ export const storage = translationOf<typeof english>()({
   totalsMore: '显示全部 {{count}} 台',
   ago: '{{age}}前',
   isAvailable: '可用',
+  timeLeft: '剩余时间',
+  noForecast: '暂无预测',
+  lastsAYear: '可用一年以上',
 })

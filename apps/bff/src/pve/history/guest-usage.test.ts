@@ -1,0 +1,24 @@
+import { averageRrdPoints } from '@steward/pve-format'
+import { expect, test } from 'vitest'
+import { nodeAt, toUsage } from './guest-usage.ts'
+
+test('a guest counts for the node that it was on at the time', () => {
+  const moves = [
+    { at: 100, beforeNode: 'a', node: 'b' },
+    { at: 200, beforeNode: 'b', node: 'c' },
+  ]
+  expect([50, 150, 250].map((time) => nodeAt(time, 'c', moves))).toEqual(['a', 'b', 'c'])
+})
+
+test('usage is in cores and host memory; a stopped guest uses nothing, and a gap stays a gap', () => {
+  const points = [
+    { time: 360, cpu: 0.5, maxcpu: 4, mem: 10, memhost: 30, diskread: 6, diskwrite: 2 },
+    { time: 420, maxcpu: 4 },
+    { time: 600 },
+    { time: 900, cpu: 1, maxcpu: 1, mem: 10, memhost: 0 },
+  ]
+  expect(averageRrdPoints(points.flatMap(toUsage), 300)).toEqual([
+    { time: 300, cpu: 1, memory: 15, disk: 4 },
+    { time: 900, cpu: 1, memory: 10, disk: 0 },
+  ])
+})

@@ -1,0 +1,101 @@
+import type { GuestRow, NodeGuestUsage } from '@steward/contracts'
+import { type PveApi, PveError } from '@steward/pve-client'
+import { averageRrdPoints, type RrdPoint, rrdStepSec } from '@steward/pve-format'
+import type { StateChange } from '../../data/store/tables/history.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
+import type { HistoryDeps } from './read-history.ts'
+
+type Span = keyof typeof rrdStepSec
+type Move = Pick<StateChange, 'at' | 'node' | 'beforeNode'>
+
+/** Each guest costs one call, with a reply of up to half a megabyte. */
+const mostGuests = 40
+/** No span has more steps. */
+const mostSteps = 500
+
+/** What each guest has used of a node over time, from PVE's own charts, read with the user's ticket. */
+export async function readGuestUsage(
+  deps: HistoryDeps,
+  api: PveApi,
+  node: string,
+  span: Span,
+): Promise<NodeGuestUsage> {
+  const { clusterView, clock } = deps
+  const moves = await readMoves(deps, unixSeconds(clock) - mostSteps * rrdStepSec[span])
+  const guests = clusterView.view
+    .rows('guests')
+    .filter(
+      (guest) =>
+        !guest.template && (guest.node === node || moves.get(guest.id)?.some(({ beforeNode }) => beforeNode === node)),
+    )
+    .toSorted((a, b) => (b.memory ?? 0) - (a.memory ?? 0))
+  const series = new Map<string, RrdPoint[]>()
+  // One call at a time: a node has three workers for all its users.
+  for (const guest of guests.slice(0, mostGuests)) {
+    const points = await readPoints(api, node, guest, span)
+    if (points === null) continue
+    const { since } = clusterView.originOf(guest.id)
+    const here = points.filter(
+      ({ time }) => time >= since && nodeAt(time, guest.node, moves.get(guest.id) ?? []) === node,
+    )
+    series.set(guest.id, averageRrdPoints(here.flatMap(toUsage), rrdStepSec[span]))
+  }
+  return { ...toColumns(series), unread: guests.length - series.size, seesAll: clusterView.view.access.seesAll }
+}
+
+/** The migrations of each guest, oldest first. PVE's charts follow a guest, and do not say where it ran. */
+async function readMoves({ store, cluster, clusterView }: HistoryDeps, since: number): Promise<Map<string, Move[]>> {
+  const changes = await store.stateChanges(cluster, since)
+  const moves = Map.groupBy(
+    changes.filter(({ node, beforeNode }) => beforeNode !== null && node !== beforeNode),
+    ({ subject }) => subject,
+  )
+  const subjects = await store.subjects(cluster, [...moves.keys()])
+  return new Map(
+    subjects
+      .filter((subject) => subject.kind === 'guest' && belongsToCurrentObject(clusterView, subject))
+      .map(({ id, subject }) => [subject, moves.get(id) ?? []]),
+  )
+}
+
+export const nodeAt = (time: number, current: string, moves: readonly Move[]): string =>
+  moves.find(({ at }) => at > time)?.beforeNode ?? current
+
+/** null if this guest cannot be read. Other errors concern the node, and end the reading. */
+async function readPoints(
+  api: PveApi,
+  node: string,
+  { kind, vmid }: GuestRow,
+  timeframe: Span,
+): Promise<readonly RrdPoint[] | null> {
+  try {
+    return (await api.call(kind === 'qemu' ? 'qemuRrd' : 'lxcRrd', { node, vmid, timeframe, cf: 'AVERAGE' })).data
+  } catch (error) {
+    if (!(error instanceof PveError) || (error.kind !== 'forbidden' && !error.reason.startsWith('RRD error')))
+      throw error
+    // A new guest has no file yet.
+    return error.reason.includes('No such file') ? [] : null
+  }
+}
+
+/** PVE gives a guest's CPU as a share of its own cores. `mem` is what a VM reports, and `memhost` what it takes. */
+export function toUsage({ time, cpu, maxcpu, mem, memhost, diskread, diskwrite }: RrdPoint): RrdPoint[] {
+  // A stopped guest has only its limits.
+  if (maxcpu === undefined) return []
+  return [{ time, cpu: (cpu ?? 0) * maxcpu, memory: memhost || (mem ?? 0), disk: (diskread ?? 0) + (diskwrite ?? 0) }]
+}
+
+function toColumns(series: ReadonlyMap<string, readonly RrdPoint[]>): Pick<NodeGuestUsage, 'times' | 'guests'> {
+  const times = [...new Set([...series.values()].flat().map(({ time }) => time))].toSorted((a, b) => a - b)
+  const guests = [...series].map(([id, points]) => {
+    const byTime = new Map(points.map((point) => [point.time, point]))
+    const column = (key: string, digits: number) =>
+      times.map((time) => {
+        const value = byTime.get(time)?.[key]
+        return value === undefined ? null : Number(value.toFixed(digits))
+      })
+    return { id, cpu: column('cpu', 4), memory: column('memory', 0), disk: column('disk', 0) }
+  })
+  return { times, guests }
+}
