@@ -12,35 +12,15 @@ import { guestSettings } from '../guest-config/index.ts'
 import type { T } from '../messages/index.ts'
 import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
 import { cleanText, sanitizeInlineName, type PageTab } from '../ui/index.ts'
-import type { SearchResult, ObjectResult } from './result.ts'
+import { pveResultsOf } from './pve-results.ts'
+import type { SearchResult, SearchSource, ObjectResult } from './result.ts'
+import { synonymsOf } from './synonyms.ts'
 
-/** `other` has the strings of the other language, once they are loaded. */
-export type SearchSource = { context: ActionContext; other: T }
-
-const withSynonyms = [
-  'reboot',
-  'shutdown',
-  'delete',
-  'rescue',
-  'migrate',
-  'restore',
-  'snapshots',
-  'console',
-  'memory',
-  'backup',
-  'activity',
-] as const
-
-function synonymsOf(id: string, { context, other }: SearchSource): string[] {
-  const known = withSynonyms.find((name) => name === id.replace(/^node-/, ''))
-  return known ? [context.t, other].flatMap((t) => t(`palette:words-${known}`).split(' ')) : []
-}
-
-type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[] }
+type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[]; inPve?: () => SearchResult[] }
 
 function moreOf(
   { key, name, also: [id = name] }: SearchResult,
-  { actions, tabs }: Lists,
+  { actions, tabs, inPve }: Lists,
   source: SearchSource,
 ): ReturnType<NonNullable<ObjectResult['more']>> {
   const { context, other } = source
@@ -50,7 +30,7 @@ function moreOf(
   const otherTabs = tabs(other)
   return [
     ...actions(context).flatMap(({ id: verb, label, icon, off, target }) => {
-      const also = [label, otherLabels.get(verb) ?? '', id, ...synonymsOf(verb, source)]
+      const also = [label, otherLabels.get(verb) ?? '', id, ...synonymsOf(verb)]
       // The last choice is the form with all options.
       const choices = 'choices' in target && off === null ? target.choices.slice(0, -1) : []
       const last = 'choices' in target ? (target.choices.at(-1)?.target ?? target) : target
@@ -72,6 +52,7 @@ function moreOf(
           : { target: choice.target }),
       }))
     }),
+    ...(inPve?.() ?? []).map((result) => ({ ...result, verb: '' })),
     ...tabs(t).flatMap(({ key: tab, label, link }, index) =>
       tab === 'summary'
         ? []
@@ -82,7 +63,7 @@ function moreOf(
               kind: 'page' as const,
               name: `${plain} › ${label}`,
               subject: name,
-              also: [label, otherTabs[index]?.label ?? '', id, ...synonymsOf(tab, source)],
+              also: [label, otherTabs[index]?.label ?? '', id, ...synonymsOf(tab)],
               icon: 'paper' as const,
               target: { link },
             },
@@ -154,6 +135,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
     thing(guestResult(t, cluster, guest), {
       actions: (context) => guestActions(guest, context),
       tabs: (say) => pagesOfGuest(say, cluster, guest),
+      inPve: () => pveResultsOf(source, { ...guest, name: guest.name ?? guest.id }),
     }),
   )
   const webPages = guests.flatMap((guest) => webPageOf(guest, source))
@@ -178,6 +160,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
       thing(nodeResult(cluster, node), {
         actions: (context) => nodeActions(node, context),
         tabs: (say) => tabsOfNode(say, cluster, node.name),
+        inPve: () => pveResultsOf(source, { kind: 'node', id: node.name, node: node.name, name: node.name }),
       }),
     ),
     ...storages.map(ofStorage),
@@ -196,7 +179,7 @@ export function actionResultsOf(source: SearchSource): SearchResult[] {
   ): Omit<SearchResult, 'icon' | 'kind'> => ({
     key: `verb ${verb}`,
     name: t('palette:verb', { action: label }),
-    also: [label, otherLabel, ...synonymsOf(id, source)],
+    also: [label, otherLabel, ...synonymsOf(id)],
     note: t('palette:chooseGuest'),
     target: { verb },
   })

@@ -6,14 +6,15 @@ import type { T } from '../messages/index.ts'
 import { paths, navItemGroupsOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
 import { toPlanSearch } from '../runs/index.ts'
 import type { IconName, PageTab } from '../ui/index.ts'
-import type { SearchSource } from './object-results.ts'
-import type { SearchResult } from './result.ts'
+import type { SearchResult, SearchSource } from './result.ts'
+import { synonymsOf } from './synonyms.ts'
 
 export type PaletteUser = { administers: boolean; isFrozen: boolean }
 
 function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: PaletteUser): SearchResult[] {
   const { cluster, hasOwnGuests, offered } = context
   const page = (name: string, icon: IconName, link: LinkOptions, kind: SearchResult['kind'] = 'page') => ({
+    id: '',
     kind,
     name,
     icon,
@@ -23,13 +24,13 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     list.map(({ label, link }) => page(`${place} › ${label}`, 'paper', link))
   const setting = (name: string, link: LinkOptions) => page(`${t('shell:settings')} › ${name}`, 'settings', link)
   const run = (runbook: RunbookId, name: string, link: LinkOptions) =>
-    offered.has(runbook) ? [page(name, 'plus', link, 'action')] : []
+    offered.has(runbook) ? [{ ...page(name, 'plus', link, 'action'), id: runbook }] : []
   const own = [
     ...navItemGroupsOf(cluster, hasOwnGuests)
       .flat()
-      .map(({ key, icon, link }) => page(t(`shell:${key}`), icon, link)),
+      .map(({ key, icon, link }) => ({ ...page(t(`shell:${key}`), icon, link), id: key })),
     setting(t('shell:language'), paths.settings()),
-    setting(t('shell:theme'), paths.settings()),
+    { ...setting(t('shell:theme'), paths.settings()), id: 'theme' },
     ...(hasOwnGuests ? [page(t('shell:schedules'), 'calendar', paths.schedules(cluster))] : []),
     page(t('shell:permissions'), 'lock', paths.permissions(cluster)),
     page(t('shell:about'), 'paper', paths.about()),
@@ -46,7 +47,8 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     setting(t('palette:audit'), paths.audit()),
     page(t('palette:allClusters'), 'cluster', paths.clusters()),
     page(t('palette:boards'), 'board', paths.boards()),
-    ...guestCreationActions({ ...context, t }).map(({ label, icon, off, target }) => ({
+    ...guestCreationActions({ ...context, t }).map(({ id, label, icon, off, target }) => ({
+      id,
       kind: 'action' as const,
       name: label,
       icon,
@@ -84,10 +86,10 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
         ]
       : []),
   ]
-  return (hasOwnGuests ? own : [...own, ...others]).map((result, index) => ({
+  return (hasOwnGuests ? own : [...own, ...others]).map(({ id, ...result }, index) => ({
     ...result,
     key: `page ${index}`,
-    also: [],
+    also: synonymsOf(id),
   }))
 }
 
@@ -96,6 +98,6 @@ export function pageResultsOf(source: SearchSource, user: PaletteUser): SearchRe
   const translated = listIn(source.other, source, user)
   return listIn(source.context.t, source, user).map((result, index) => ({
     ...result,
-    also: [translated[index]?.name ?? ''],
+    also: [translated[index]?.name ?? '', ...result.also],
   }))
 }

@@ -1,13 +1,13 @@
 export type Searchable = {
   key: string
-  kind: 'page' | 'node' | 'guest' | 'storage' | 'action'
+  kind: 'page' | 'node' | 'guest' | 'storage' | 'action' | 'pve'
   name: string
   /** The guest, node or storage that an action or a tab belongs to. */
   subject?: string
   also: readonly string[]
 }
 
-const kindBonus = { page: 3, node: 2, guest: 1, storage: 0, action: 4 } as const
+const kindBonus = { page: 3, node: 2, guest: 1, storage: 0, action: 4, pve: -5 } as const
 
 /** Splits the query into terms. Chinese needs no space between a verb and a name. */
 export const splitSearchTerms = (typed: string): string[] =>
@@ -39,12 +39,21 @@ export function scoreSearchTerm({ name, subject = '', also }: Searchable, word: 
   return best
 }
 
+/** Chinese has no spaces between words, so a term that matches nothing may be two that do. */
+function scoreCompound(item: Searchable, term: string): number {
+  if (!/^\p{Script=Han}{4,10}$/u.test(term)) return 0
+  const cuts = Array.from({ length: term.length - 3 }, (_, index) => index + 2)
+  return Math.max(
+    ...cuts.map((cut) => Math.min(scoreSearchTerm(item, term.slice(0, cut)), scoreSearchTerm(item, term.slice(cut)))),
+  )
+}
+
 /** The best results for all search terms: each must match the name or a secondary field. */
 export function rankSearchResults<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
   const terms = splitSearchTerms(typed)
   if (terms.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)
   const scored = items.flatMap((item) => {
-    const points = terms.map((word) => scoreSearchTerm(item, word))
+    const points = terms.map((word) => scoreSearchTerm(item, word) || scoreCompound(item, word))
     if (points.includes(0)) return []
     return [{ item, points: points.reduce((sum, one) => sum + one) + kindBonus[item.kind] - item.name.length / 100 }]
   })

@@ -1,4 +1,5 @@
-import type { ActionTarget } from '../actions/index.ts'
+import type { ActionContext, ActionTarget } from '../actions/index.ts'
+import type { T } from '../messages/index.ts'
 import type { IconName } from '../ui/index.ts'
 import type { Searchable } from './rank.ts'
 
@@ -16,3 +17,6 @@ export type SearchResult = Searchable & {
 
 /** A guest, node or storage as a search result. `more` builds its actions and tabs, lazily, for the few that match. */
 export type ObjectResult = SearchResult & { more?: () => (SearchResult & { verb: string })[] }
+
+/** `other` has the strings of the other language, once they are loaded. */
+export type SearchSource = { context: ActionContext; other: T }

@@ -1,4 +1,4 @@
-import type { GuestRow, NodeRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { guestActions } from '../actions/index.ts'
@@ -6,11 +6,25 @@ import { testContext } from '../actions/testing/context.ts'
 import { loadPageStrings, loadStartupStrings } from '../messages/index.ts'
 import { objectResultsOf, actionResultsOf } from './object-results.ts'
 import { pageResultsOf } from './pages.ts'
+import { pveResultsOf } from './pve-results.ts'
 import { search, searchGuestsFor } from './search.ts'
 
 await Promise.all([loadPageStrings('en'), loadPageStrings('zh-CN')])
 const nodes = ['alder', 'birch'].map((name) => ({ name, state: 'online' }) as NodeRow)
-const source = { context: { ...(await testContext('en')), nodes }, other: await loadStartupStrings('zh-CN') }
+const storages = [
+  {
+    id: 'alder/local',
+    node: 'alder',
+    storage: 'local',
+    kind: 'dir',
+    state: 'available',
+    unknown: null,
+    fault: null,
+  } as StorageRow,
+]
+const context = await testContext('en')
+const offered = new Set([...context.offered, 'backup-prune', 'storage-download'] as const)
+const source = { context: { ...context, offered, nodes, storages }, other: await loadStartupStrings('zh-CN') }
 const jellyfin: GuestRow = {
   ...guestRow(103),
   name: 'jellyfin',
@@ -27,7 +41,11 @@ const things = objectResultsOf(
   [jellyfin, { ...jellyfin, id: '111', vmid: 111, name: 'taxes', state: 'stopped', addresses: [], webPage: null }],
   source,
 )
-const others = [...pageResultsOf(source, { administers: true, isFrozen: false }), ...actionResultsOf(source)]
+const others = [
+  ...pageResultsOf(source, { administers: true, isFrozen: false }),
+  ...actionResultsOf(source),
+  ...pveResultsOf(source),
+]
 const first = (typed: string) => search(typed, things, others)[0]
 
 test.each([
@@ -45,6 +63,15 @@ test.each([
   ['memory', 'Memory …'],
   ['jellyfin ram', 'jellyfin › Memory'],
   ['restore', 'Restore …'],
+  ['rename', 'Name …'],
+  ['rename vm', 'Name …'],
+  ['rename jellyfin', 'jellyfin › Name'],
+  ['重命名', 'Name …'],
+  ['upload iso', 'Upload file: local'],
+  ['delete backup', 'Prune backups'],
+  ['删除备份', 'Prune backups'],
+  ['syslog', 'alder › Log'],
+  ['dark mode', 'Settings › Theme'],
   ['backups', 'Backups'],
   ['仲裁', 'Cluster › Quorum'],
 ])('%s finds %s', (typed, name) => {
@@ -65,4 +92,16 @@ test('even a harmless action opens its plan', () => {
   expect(first('start taxes')?.target).toEqual({
     confirm: { runbook: 'guest-power', input: { vmid: 111, action: 'start' } },
   })
+})
+
+test.each([
+  ['user', '::::::::=users'],
+  ['add user', '::::::::=users'],
+  ['添加用户', '::::::::=users'],
+  ['access', '::::::::=users'],
+  ['firewall', '::::::::=firewall'],
+  ['jellyfin 防火墙', '::::::=firewall'],
+  ['subscription', '::=support'],
+])('%s opens its tab in PVE', (typed, tab) => {
+  expect(first(typed)).toMatchObject({ note: 'Open in PVE', target: { url: `https://pve.test:8006/${tab}` } })
 })

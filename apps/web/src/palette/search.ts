@@ -6,6 +6,14 @@ const expandedAtMost = 5
 /** The minimum score at which a term counts as naming an object: a fragment of its name, or its whole id. */
 const namesThing = 40
 
+/** Words that people add, but that few results have. */
+const generalWords =
+  /(?<!\S)(add|create|new|change|edit|set|open|show|a|an|the|my|vm|guest|container)(?!\S)|添加|创建|新建|修改|查看|虚拟机|客户机|容器/gi
+
+/** A storage is listed once for each node. */
+const withoutRepeats = (results: readonly SearchResult[]): SearchResult[] =>
+  [...Map.groupBy(results, ({ name, about }) => `${name} ${about}`).values()].flatMap((same) => same.slice(0, 1))
+
 /** Searches for an action, an object or both, and groups the results by kind, best first. */
 export function search(
   typed: string,
@@ -23,6 +31,16 @@ export function search(
     .slice(0, expandedAtMost)
   const more = named.flatMap(({ thing }) => thing.more?.() ?? [])
   const found = rankSearchResults([...others, ...things, ...more], typed, shownAtMost)
+  // What belongs to a node or storage, such as uploading an ISO, is also found without its name.
+  if (terms.length > 0 && more.length === 0 && found.every(({ key }) => !things.some((thing) => thing.key === key))) {
+    const some = (kind: string) => things.filter((thing) => thing.kind === kind).slice(0, 2 * expandedAtMost)
+    const ofPlaces = [...some('node'), ...some('storage')].flatMap((thing) => thing.more?.() ?? [])
+    found.push(...rankSearchResults(withoutRepeats(ofPlaces), typed, shownAtMost - found.length))
+  }
+  if (found.length === 0) {
+    const withoutVerb = typed.replace(generalWords, ' ').trim()
+    if (withoutVerb !== '' && withoutVerb !== typed.trim()) return search(withoutVerb, things, others)
+  }
   return [...Map.groupBy(found, ({ kind }) => kind).values()].flat()
 }
 

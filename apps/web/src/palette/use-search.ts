@@ -8,6 +8,7 @@ import { paths } from '../routes/index.ts'
 import { cleanText } from '../ui/index.ts'
 import { guestResult, nodeResult, objectResultsOf, actionResultsOf } from './object-results.ts'
 import { pageResultsOf } from './pages.ts'
+import { pveFallbackOf, pveResultsOf } from './pve-results.ts'
 import type { SearchResult } from './result.ts'
 import { search, searchGuestsFor } from './search.ts'
 
@@ -31,10 +32,12 @@ export function useSearch(isActive: boolean): (typed: string, verb: string | nul
     const found = search(typed, things, [
       ...pageResultsOf(source, user),
       ...actionResultsOf(source),
+      ...pveResultsOf(source),
       ...(typed === '' ? [] : elsewhere),
     ])
     const id = typed.trim()
-    if (!/^[1-9]\d{2,8}$/.test(id) || guests.some((guest) => guest.id === id)) return found
+    if (!/^[1-9]\d{2,8}$/.test(id) || guests.some((guest) => guest.id === id))
+      return found.length > 0 || context.hasOwnGuests ? found : [pveFallbackOf(source)]
     // The page of a removed guest names the backups that are left of it.
     const removed: SearchResult = {
       key: 'removed',

@@ -1,0 +1,66 @@
+import type { SearchResult, SearchSource } from './result.ts'
+import { synonymsOf } from './synonyms.ts'
+
+/**
+ * What only PVE's own interface does, by the names of its tabs. `slot` is the place of that kind's tab in the address,
+ * after the object (pve-manager: www/manager6/StateProvider.js).
+ */
+const places = {
+  root: {
+    slot: 8,
+    tabs: [
+      'users',
+      'permissions',
+      'apitokens',
+      'tfa',
+      'domains',
+      'firewall',
+      'sdn',
+      'ceph',
+      'acme',
+      'metricservers',
+      'resources',
+    ],
+  },
+  node: { slot: 2, tabs: ['firewall', 'ceph', 'zfs', 'lvmthin', 'dns', 'time', 'certificates', 'support'] },
+  qemu: { slot: 6, tabs: ['firewall', 'permissions'] },
+  lxc: { slot: 7, tabs: ['firewall', 'permissions'] },
+} as const
+
+type Place = { kind: keyof typeof places; id: string; node: string; name: string }
+
+function linkTo({ context: { t, pvePage } }: SearchSource, node: string, id: string, suffix = '') {
+  const page = pvePage(node, id)
+  const common = { kind: 'pve', icon: 'out', note: t('actions:open-pve') } as const
+  return 'url' in page
+    ? { ...common, target: { url: `${page.url}${suffix}` } }
+    : { ...common, off: page.off, target: { choices: [] } }
+}
+
+/** Links into PVE for what Steward does not do with a guest or node, or without a place, with the datacenter. */
+export function pveResultsOf(source: SearchSource, place?: Place): SearchResult[] {
+  const {
+    context: { t, hasOwnGuests },
+    other,
+  } = source
+  if (hasOwnGuests) return []
+  const { slot, tabs } = places[place?.kind ?? 'root']
+  const id = place ? `${place.kind}/${place.id}` : 'root'
+  return tabs.map((tab) => ({
+    ...linkTo(source, place?.node ?? '', id, `${':'.repeat(slot)}=${tab}`),
+    key: `pve ${id} ${tab}`,
+    name: t(`palette:pve-${tab}`),
+    about: place?.name ?? t('palette:datacenter'),
+    subject: place?.name ?? '',
+    also: [other(`palette:pve-${tab}`), place?.id ?? '', ...synonymsOf(tab)],
+  }))
+}
+
+/** The way on when nothing matches. */
+export const pveFallbackOf = (source: SearchSource): SearchResult => ({
+  ...linkTo(source, '', 'root'),
+  key: 'pve',
+  name: source.context.t('actions:open-pve'),
+  note: source.context.t('palette:nothing'),
+  also: [],
+})
