@@ -1,7 +1,8 @@
-import type { SchedulePlan } from '@steward/contracts'
+import type { ScheduleDefinition, SchedulePlan } from '@steward/contracts'
 import { hashKey } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useState } from 'react'
+import { invalidate, useSubmit } from '../../api/index.ts'
 import { ClusterFrame, FormError, useClusterId, useGuests, useNodes } from '../../cluster/index.ts'
 import { formatClock, formatDay } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
@@ -14,9 +15,21 @@ import {
   toPlanSearch,
   translateRunMessage,
 } from '../../runs/index.ts'
-import { Button, ButtonLink, EmptyState, Loading, Notice, PageHead, WithRunStrings } from '../../ui/index.ts'
+import {
+  Button,
+  ButtonLink,
+  CheckField,
+  Disclosure,
+  TextField,
+  EmptyState,
+  Loading,
+  Notice,
+  PageHead,
+  WithRunStrings,
+} from '../../ui/index.ts'
 import { ActionFields } from './ActionFields.tsx'
-import { definitionOf, type Draft, draftOf, newDraft, onceRequestOf } from './draft.ts'
+import { definitionOf, type Draft, draftOf, newDraft, onceRequestOf, timingOf } from './draft.ts'
+import { startAfter } from './off-period.ts'
 import { weekdayName } from './timing.ts'
 import { TimingFields } from './TimingFields.tsx'
 import { useSchedulePlan } from './use-schedule-plan.ts'
@@ -57,29 +70,68 @@ function Form({ id, initial }: { id: number | null; initial: Draft }) {
   const change = (values: Partial<Draft>) => setDraft({ ...draft, ...values })
   const parsed = definitionOf(draft, nodes)
   const definition = typeof parsed === 'string' ? null : parsed
-  const { plan, error, busy, save } = useSchedulePlan(definition, id, () => void navigate(paths.schedules(cluster)))
-  const isBlocked = !busy && (plan === undefined || plan.blocked)
-  const off = typeof parsed === 'string' ? t(`schedules:missing-${parsed}`) : isBlocked ? t('run:blockedOff') : null
-  const isRepeated = useSchedules().rows.some(
-    (other) => other.id !== id && definition !== null && hashKey([other.definition]) === hashKey([definition]),
-  )
+  const others = useSchedules().rows.filter((other) => other.id !== id)
+  const exists = (wanted: ScheduleDefinition | null) =>
+    others.some((other) => hashKey([other.definition]) === hashKey([wanted]))
+  const isRepeated = exists(definition)
+
+  const { repeat, time } = timingOf(draft)
+  const offersStart = id === null && draft.kind === 'shutdown' && (repeat === 'daily' || repeat === 'weekly')
+  // A tag or pool may include guests that are meant to stay off.
+  const startsAgain = offersStart && (draft.startsAgain ?? draft.target === 'vmids')
+  const startDefinition = definition && startsAgain ? startAfter(definition, draft.startTime) : null
+  const needsStart = startDefinition !== null && !exists(startDefinition)
+  const main = useSchedulePlan(definition, id)
+  const start = useSchedulePlan(needsStart ? startDefinition : null, null)
+  const submit = useSubmit(async () => {
+    // The start comes first, so that a failure in between leaves no guest off for good.
+    await start.save()
+    await main.save(needsStart)
+    await invalidate('listSchedules')
+    await navigate(paths.schedules(cluster))
+  })
+  const busy = submit.busy || main.busy || start.busy
+  const isBlocked =
+    !busy && (needsStart ? [main, start] : [main]).some(({ plan }) => plan === undefined || plan.blocked)
+  const missing = typeof parsed === 'string' ? parsed : startsAgain && !startDefinition ? 'start' : null
+  const off = missing ? t(`schedules:missing-${missing}`) : isBlocked ? t('run:blockedOff') : null
   const once = definition && id === null ? onceRequestOf(definition.action, guests) : null
   return (
     <form
       className="grid grid-cols-1 items-start gap-x-12 gap-y-6 pt-4 md:grid-cols-2"
       onSubmit={(event) => {
         event.preventDefault()
-        if (off === null && !busy) save()
+        if (off === null && !busy) submit.run()
       }}
     >
       <div className="grid grid-cols-1 gap-4">
         <ActionFields draft={draft} onChange={change} />
-        <TimingFields draft={draft} onChange={change} />
+        <TimingFields draft={draft} onChange={change}>
+          {offersStart && (
+            <div className="col-span-full grid grid-cols-subgrid items-end gap-y-2">
+              <CheckField
+                label={t('schedules:startsAgain')}
+                checked={startsAgain}
+                onChange={() => change({ startsAgain: !startsAgain })}
+              />
+              {startsAgain && (
+                <TextField
+                  type="time"
+                  label={t('schedules:startTime')}
+                  value={draft.startTime}
+                  onChange={({ target }) => change({ startTime: target.value })}
+                />
+              )}
+            </div>
+          )}
+        </TimingFields>
       </div>
       <div className="grid grid-cols-1 gap-4">
-        {plan && <PlanDetails plan={plan} />}
+        {startDefinition && <p className="text-xl">{t('schedules:offPeriod', { from: time, to: draft.startTime })}</p>}
+        {main.plan && <PlanDetails plan={main.plan} />}
+        {start.plan && <PlanDetails plan={start.plan} />}
         {isRepeated && !busy && <Notice tone="warn">{t('schedules:exists')}</Notice>}
-        <FormError error={error} />
+        <FormError error={main.error ?? start.error ?? submit.error} />
         <div className="flex flex-wrap items-center gap-2">
           <Button type="submit" variant="primary" busy={busy} off={off}>
             {t('schedules:save')}
@@ -108,7 +160,15 @@ function PlanDetails({ plan: { title, times, checks, token } }: { plan: Schedule
         </ol>
       </div>
       <Checks checks={checks} small />
-      {token && <TokenDetails plan={token} />}
+      {token && (
+        <Disclosure
+          key={token.adminCommands.length}
+          summary={t('schedules:ownToken')}
+          open={token.adminCommands.length > 0}
+        >
+          <TokenDetails plan={token} />
+        </Disclosure>
+      )}
       {needsTestToken(checks) && <TestTokenSetUp />}
     </>
   )

@@ -19,6 +19,7 @@ import {
   StatusLabel,
   WithRunStrings,
 } from '../../ui/index.ts'
+import { offPeriodOf } from './off-period.ts'
 import { ScheduleMenu } from './ScheduleMenu.tsx'
 import { ScheduleResults } from './ScheduleResults.tsx'
 import { describeRecurrence } from './timing.ts'
@@ -75,7 +76,7 @@ function ScheduleTable() {
           {translateRunMessage(t, schedule.problem)}
         </StatusLabel>
       ) : (
-        noteOf(t, schedule)
+        noteOf(t, schedule, source.rows)
       ),
       when: describeRecurrence(t, locale, schedule.definition.recurrence),
       nextAt: schedule.next?.at ?? null,
@@ -101,7 +102,13 @@ function ScheduleTable() {
   )
 }
 
-function noteOf(t: T, { paused, definition: { action } }: ScheduleRow): string {
+function noteOf(t: T, schedule: ScheduleRow, all: readonly ScheduleRow[]): string {
+  const {
+    paused,
+    definition: { action },
+  } = schedule
+  const period = offPeriodOf(schedule, all)
+  if (period) return t('schedules:offPeriod', period)
   if (paused?.by) return t('schedules:pausedBy', { user: sanitizeInlineName(paused.by, 64) })
   if (action.kind !== 'snapshot') return ''
   const { keepCount, keepDays } = action

@@ -1,14 +1,15 @@
+import type { ReactNode } from 'react'
 import { useLocale } from '../../messages/index.ts'
 import { CheckField, SelectField, TextField } from '../../ui/index.ts'
 import { type Draft, timingOf, toggled } from './draft.ts'
 import { hourIntervals, lastMonthDay, repeats, type Timing, toCron, weekdayName, weekdays } from './timing.ts'
 
-type Props = { draft: Draft; onChange: (change: Partial<Draft>) => void }
+type Props = { draft: Draft; onChange: (change: Partial<Draft>) => void; children: ReactNode }
 
 const monthDays = Array.from({ length: lastMonthDay }, (_, index) => index + 1)
 const optionsOf = (values: readonly (string | number)[]) => values.map((value) => <option key={value}>{value}</option>)
 
-export function TimingFields({ draft, onChange }: Props) {
+export function TimingFields({ draft, onChange, children }: Props) {
   const { t, locale } = useLocale()
   const timing = timingOf(draft)
   const { repeat, days } = timing
@@ -75,6 +76,7 @@ export function TimingFields({ draft, onChange }: Props) {
           {optionsOf(monthDays)}
         </SelectField>
       )}
+      {children}
       <SelectField
         label={t('schedules:timeZone')}
         value={draft.timeZone}

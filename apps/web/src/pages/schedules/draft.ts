@@ -32,6 +32,9 @@ export type Draft = {
   /** null until the user has chosen: the action's usual time. */
   timing: Timing | null
   timeZone: string
+  /** Whether a new shutdown gets a second schedule that starts its guests; null until the user has chosen. */
+  startsAgain: boolean | null
+  startTime: string
 }
 
 const usualTimes: Readonly<Record<Draft['kind'], string>> = {
@@ -60,6 +63,8 @@ export function newDraft({ action, vmids, nodes, guests }: search.ScheduleSearch
     nodes: nodes?.split(',') ?? null,
     runningGuests: guests === 'shutdown' ? guests : 'migrate',
     timing: null,
+    startsAgain: null,
+    startTime: '07:00',
     timeZone: browserTimeZone(),
   }
 }

@@ -1,14 +1,14 @@
 import type { ScheduleDefinition } from '@steward/contracts'
-import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
+import { hashKey, keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { api, invalidate, toApiError, useSubmit } from '../../api/index.ts'
+import { api, toApiError } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { newIdempotencyKey } from '../../runs/index.ts'
 
 const typingMs = 300
 
 /** Plans a schedule while its form is edited, and saves exactly what the plan shows. */
-export function useSchedulePlan(definition: ScheduleDefinition | null, id: number | null, onSaved: () => void) {
+export function useSchedulePlan(definition: ScheduleDefinition | null, id: number | null) {
   const params = { cluster: useClusterId() }
   const [key] = useState(newIdempotencyKey)
   const text = JSON.stringify(definition)
@@ -27,20 +27,21 @@ export function useSchedulePlan(definition: ScheduleDefinition | null, id: numbe
     placeholderData: keepPreviousData,
   })
   const plan = definition && !query.error ? query.data : undefined
-  const submit = useSubmit(async () => {
+  /** `isSecond`: another schedule was saved since the plan was shown, and may have created the role that both use. */
+  const save = async (isSecond = false) => {
     if (!body || !plan) return
-    await api.saveSchedule({ params, body: { ...body, hash: plan.hash } }).catch(async (error: unknown) => {
+    const fresh = isSecond ? await api.planSchedule({ params, body }) : plan
+    const { hash } = hashKey([fresh.token?.permissions]) === hashKey([plan.token?.permissions]) ? fresh : plan
+    await api.saveSchedule({ params, body: { ...body, hash } }).catch(async (error: unknown) => {
       await query.refetch()
       throw error
     })
-    await invalidate('listSchedules')
-    onSaved()
-  })
+  }
   const isOutdated = text !== settledText || query.isPlaceholderData || query.isLoading
   return {
     plan,
-    error: (definition && query.error && toApiError(query.error)) ?? submit.error,
-    busy: submit.busy || (definition !== null && isOutdated),
-    save: () => submit.run(),
+    error: definition && query.error && toApiError(query.error),
+    busy: definition !== null && isOutdated,
+    save,
   }
 }

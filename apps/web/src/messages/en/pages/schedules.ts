@@ -92,4 +92,9 @@ export const schedules = {
   save: 'Save schedule',
   once: 'Only once',
   gone: 'Schedule not found',
+  offPeriod: 'Off from {{from}} to {{to}}',
+  startsAgain: 'Start again afterwards',
+  startTime: 'Start at',
+  'missing-start': 'Choose a start time that differs from the shutdown',
+  ownToken: 'Runs with an API token of its own',
 } as const

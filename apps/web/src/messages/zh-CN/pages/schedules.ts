@@ -90,4 +90,9 @@ export const schedules = translationOf<typeof english>()({
   save: '保存计划任务',
   once: '仅执行一次',
   gone: '未找到计划任务',
+  offPeriod: '{{from}} 至 {{to}} 关机',
+  startsAgain: '之后再次启动',
+  startTime: '启动时间',
+  'missing-start': '请选择与关机时间不同的启动时间',
+  ownToken: '使用专用的 API 令牌运行',
 })
