@@ -5,11 +5,15 @@ test('a nightly shutdown is made from its plan, run once, paused and removed', a
   await page.getByRole('button', { name: 'Shutdown', exact: true }).click()
   await page.getByRole('link', { name: 'Repeatedly' }).click()
   await expect(page.getByRole('heading', { name: 'Shut down minecraft', level: 2 })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Start minecraft', level: 2 })).toBeVisible()
+  await page.getByText('Runs with an API token of its own').first().click()
   await expect(page.getByText('VM.Audit, VM.PowerMgmt')).toBeVisible()
   await page.getByRole('button', { name: 'Save schedule' }).click()
 
   const row = page.getByRole('row', { name: /Shut down minecraft/ })
   await expect(row).toContainText('daily 23:00')
+  await expect(row).toContainText('Off from 23:00 to 07:00')
+  await expect(page.getByRole('row', { name: /Start minecraft/ })).toContainText('daily 07:00')
   await page.getByRole('link', { name: 'Create schedule' }).click()
   await page.getByRole('checkbox', { name: 'minecraft' }).check()
   await expect(page.getByText('A schedule with the same action and times already exists')).toBeVisible()
@@ -27,6 +31,10 @@ test('a nightly shutdown is made from its plan, run once, paused and removed', a
   await page.getByRole('dialog').getByRole('button', { name: 'Remove schedule' }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(row).toBeHidden()
+
+  await page.getByRole('link', { name: 'Activity' }).click()
+  await page.getByRole('searchbox').fill('minecraft shut')
+  await expect(page.getByRole('region', { name: 'Changes' }).getByRole('listitem')).toHaveText([/Shut down minecraft/])
 })
 
 test('a restore test creates its token, and shows what it has proven', async ({ page, openSignedIn }) => {

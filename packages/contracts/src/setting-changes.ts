@@ -30,3 +30,26 @@ export function addedOrRemoved(kind: VersionKind, changes: readonly SettingChang
   const change = changes.find(({ key }) => key === keys[kind])
   return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
 }
+
+const ownHolder = /^steward-(board|test)@pve(!|$)|!steward-schedule-/
+const ownRole = /^(Steward[A-Z]|PVESDNUser|PVEMappingUser)/
+
+/**
+ * Whether a change is of the kind that Steward makes for the tokens of schedules, boards and restore tests. Editing one
+ * of its roles, or giving its tokens another role, is not.
+ */
+export function isOwnAccessChange({
+  kind,
+  subject,
+  changes,
+}: {
+  kind: VersionKind
+  subject: string
+  changes: readonly SettingChange[]
+}): boolean {
+  const hasOwnRoles = (line: string | null) => line === null || line.split(', ').every((role) => ownRole.test(role))
+  if (kind === 'acl')
+    return changes.every(({ key, from, to }) => ownHolder.test(key) && hasOwnRoles(from) && hasOwnRoles(to))
+  if (kind === 'role') return ownRole.test(subject) && changes.every(({ from }) => from === null)
+  return kind === 'user' && ownHolder.test(subject) && addedOrRemoved(kind, changes) === 'added'
+}

@@ -30,8 +30,8 @@ export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')
 export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at')
 /** `view`: `screen`, `text` or a serial port. */
 export const consoleSearch = picked('view')
-export const historySearch = picked('days')
-/** `older` and `newer`: what is compared; `all`: also settings that are the same. */
+export const historySearch = picked('days', 'q')
+/** `older` and `newer`: what is compared; `all`: also settings that are the same, or Steward's own. */
 export const versionsSearch = picked('id', 'part', 'older', 'newer', 'all')
 /** `openid`: the response of an OpenID provider. */
 export const signInSearch = (given: Record<string, unknown>) => ({
@@ -40,7 +40,7 @@ export const signInSearch = (given: Record<string, unknown>) => ({
   ...pickedUpTo(8000)('openid')(given),
 })
 export const clusterSettingsSearch = picked('do')
-export const runsSearch = picked('do')
+export const runsSearch = picked('do', 'q')
 /** The code that a tablet shows, from its QR code. */
 export const boardsSearch = picked('code')
 /** `from`: a template whose settings the form starts with; `given`: further first values, as JSON. */

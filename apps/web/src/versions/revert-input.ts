@@ -1,4 +1,4 @@
-import { addedOrRemoved, type ObjectVersion, type SettingChange } from '@steward/contracts'
+import { addedOrRemoved, isOwnAccessChange, type ObjectVersion, type SettingChange } from '@steward/contracts'
 import { canRevert, maskedValue, checkGuestRevert } from '@steward/pve-format'
 import { toPlanSearch, type RunRequest } from '../runs/index.ts'
 
@@ -29,6 +29,8 @@ export const allowsPartialRevert = ({ kind, changes }: Version): boolean =>
  * revert them, or they are too long for a plan's URL.
  */
 export function revertInput(whole: Version, omitted: readonly string[] = []): RunRequest | null {
+  // These come and go with their schedule or board, which would break without them.
+  if (isOwnAccessChange(whole)) return null
   const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
   if (revertibleChanges(version).length === 0) return null
   const runRequest = runFor(version)

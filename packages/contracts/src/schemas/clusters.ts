@@ -120,6 +120,10 @@ export const clusters = {
         .regex(/^(cluster|(guest|node|storage)\/[^/]{1,200})$/)
         .optional()
         .describe('Only changes that can cause a problem of `guest/101`, `node/pve1`, `storage/nas` or the `cluster`.'),
+      own: z
+        .literal('hide')
+        .optional()
+        .describe('Leaves out the roles and permissions that Steward creates for its own tokens.'),
       group: z.enum(versionGroupNames).optional(),
       before: z.coerce.number().int().min(1).optional().describe('The `id` of the last version on the previous page.'),
       fresh,

@@ -1,4 +1,5 @@
 import {
+  isOwnAccessChange,
   versionGroups,
   type ObjectVersion,
   type SettingsVersion,
@@ -95,6 +96,7 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
       request: ReadOptions & {
         about?: string | undefined
         group?: VersionGroup | undefined
+        hidesOwn?: boolean
         before?: number | undefined
       },
     ): Promise<VersionList> {
@@ -108,21 +110,23 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
         ({ kind }) => kinds?.includes(kind) ?? true,
       )
       if (fresh) await keeper.refresh(asker.cluster, objects.filter(sees), about ? oneWithinSec : allWithinSec)
-      const most = sees({ kind: 'acl' }) ? pageSize * 4 : mostSearched
-      const stored = await store.latest(asker.cluster.record.id, objects, { before, most })
-      const seen = stored
-        .filter((version) => sees(version) && belongsToCurrentObject(asker.clusterView, version))
-        .flatMap((found): ObjectVersion[] => {
-          const { since: _, ...version } = found
-          return realChange(version.kind, version)
-        })
+      const search = async (most: number) => {
+        const stored = await store.latest(asker.cluster.record.id, objects, { before, most })
+        const seen = stored
+          .filter((version) => sees(version) && belongsToCurrentObject(asker.clusterView, version))
+          .flatMap(({ since: _since, ...version }): ObjectVersion[] => realChange(version.kind, version))
+          .filter((version) => !request.hidesOwn || !isOwnAccessChange(version))
+        return { seen, hasOlder: stored.length === most }
+      }
+      const newest = await search(pageSize * 4)
+      const { seen, hasOlder } = newest.hasOlder && newest.seen.length < pageSize ? await search(mostSearched) : newest
       const versions = seen.slice(0, pageSize)
       if (fresh)
         await addNames(
           asker,
           versions.flatMap((version) => (version.kind === 'guest' ? [[version.subject, version] as const] : [])),
         )
-      return { versions, more: seen.length > pageSize || (stored.length === most && versions.length > 0) }
+      return { versions, more: seen.length > pageSize || (hasOlder && versions.length > 0) }
     },
   }
 }

@@ -91,3 +91,19 @@ test('a token sees the versions of users only if it may audit them in PVE', asyn
   }
   expect([await statusWith('PVEAuditor'), await statusWith('NoAccess')]).toEqual([200, 404])
 })
+
+test('the list can leave out the roles of Steward’s own tokens', async () => {
+  const roles = async (query: { own?: 'hide' }) =>
+    (
+      await world.root.call('listVersions', {
+        params: { cluster },
+        query: { ...query, group: 'permissions', fresh: '1' },
+      })
+    ).versions.flatMap(({ kind, subject }) => (kind === 'role' ? subject : []))
+  await roles({})
+  for (const roleid of ['StewardPower', 'Family'])
+    await callAsRoot(world.simulator, { method: 'POST', path: '/access/roles', args: { roleid, privs: 'VM.Audit' } })
+  world.steward.clock.jump(30)
+  await eventually(async () => (await roles({})).length === 2, 'both roles')
+  expect(await roles({ own: 'hide' })).toEqual(['Family'])
+})

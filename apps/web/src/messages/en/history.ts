@@ -88,5 +88,6 @@ export const history = {
   'settings-changed': '{{name}}: {{what}} changed',
   'settings-added': '{{name}} added',
   'settings-removed': '{{name}} removed',
-  runDone: 'Done: {{title}}',
+  incomplete: 'Some changes could not be loaded',
+  olderVersions: 'Older changes of settings',
 } as const

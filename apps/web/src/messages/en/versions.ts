@@ -68,4 +68,5 @@ export const versions = {
   'kind-corosync': 'Nodes in {{name}}',
   packagesOf_one: '{{count}} package',
   packagesOf_other: '{{count}} packages',
+  showOwn: 'Show Steward’s own tokens and roles',
 } as const

@@ -85,5 +85,6 @@ export const history = translationOf<typeof english>()({
   'settings-changed': '{{name}}：{{what}} 已更改',
   'settings-added': '已添加 {{name}}',
   'settings-removed': '已删除 {{name}}',
-  runDone: '已完成：{{title}}',
+  incomplete: '部分变更加载失败',
+  olderVersions: '更早的设置变更',
 })

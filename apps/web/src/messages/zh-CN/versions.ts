@@ -70,4 +70,5 @@ export const versions = translationOf<typeof english>()({
   'kind-options': '{{name}} 中的选项',
   'kind-corosync': '{{name}} 中的节点',
   packagesOf_other: '{{count}} 个软件包',
+  showOwn: '显示 Steward 自己的令牌和角色',
 })

@@ -1,15 +1,14 @@
 import type { RecentEvents, HistoryProblem } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError, useTimeDerivedValue, useNow } from '../../api/index.ts'
+import { apiQuery, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { ProblemLine } from '../../history/index.ts'
-import { loadHistoryStrings, useLocale, useT } from '../../messages/index.ts'
+import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
-import { useRuns } from '../../runs/index.ts'
 import { WithLazyStrings, Loading, WithRuleStrings, WithRunStrings, Section, Segmented } from '../../ui/index.ts'
-import { ActivityHead } from '../activity/index.ts'
-import { RecentEventList } from '../overview/index.ts'
+import { ActivityHead, ActivitySearch } from '../activity/index.ts'
+import { IntentList } from './IntentList.tsx'
 import { StorageGrowth } from './StorageGrowth.tsx'
 
 const periods = [
@@ -61,24 +60,22 @@ function Loaded() {
   )
 }
 
-const shownAtMost = 500
-
 function All({ found, days }: { found: RecentEvents; days: number }) {
   const t = useT()
-  const runs = useRuns().rows
-  const now = useTimeDerivedValue((time) => Math.floor(time / 60) * 60)
+  const isSearching = useUrlSearch().search.q !== undefined
   return (
     <>
-      <Section label={t('history:changes')}>
-        <div className="text-sm">
-          <WithRunStrings>
-            <RecentEventList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} runs={runs} />
-          </WithRunStrings>
-        </div>
+      <ActivitySearch />
+      <Section label={t('history:changes')} bare>
+        <WithRunStrings>
+          <WithLazyStrings load={loadVersionStrings} fallback={null}>
+            <IntentList days={days} />
+          </WithLazyStrings>
+        </WithRunStrings>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
       </Section>
-      {found.problems !== null && found.problems.length > 0 && <Problems problems={found.problems} />}
-      {found.storages.length > 0 && (
+      {!isSearching && found.problems !== null && found.problems.length > 0 && <Problems problems={found.problems} />}
+      {!isSearching && found.storages.length > 0 && (
         <Section label={t('history:storages')}>
           <StorageGrowth storages={found.storages} />
         </Section>

@@ -1,21 +1,19 @@
-import type { RunRow, ScheduleRow } from '@steward/contracts'
+import type { ScheduleRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { Link, type LinkOptions } from '@tanstack/react-router'
+import { Link } from '@tanstack/react-router'
 import { apiQuery } from '../../api/index.ts'
-import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../cluster/index.ts'
+import { OwnTasksNote, useClusterId, useSummary } from '../../cluster/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
-import { describeHistoryEvent } from '../../history/index.ts'
 import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { translateRunMessage, useRuns } from '../../runs/index.ts'
 import { cx, sanitizeInlineName, WithLazyStrings, WithRunStrings } from '../../ui/index.ts'
-import { useVersionedObjectLabels } from '../../versions/index.ts'
-import { type RecentEvent, mergeRecentEvents, describeTask, describeVersion } from './recent.ts'
+import { type EventText, useRecentEvents } from './use-recent-events.ts'
 
 const shownAtMost = 4
 
 /** `at` is null for a job whose next time PVE has not given yet. */
-type Line = { key: string; at: number | null; text: string; aside: string; link: LinkOptions; hasFailed?: boolean }
+type Line = EventText & { at: number | null; aside: string }
 
 /** "08:52" today, "Fri 22:22" within a week. */
 function sayTime(at: number, now: number, locale: ReturnType<typeof useLocale>['locale']): string {
@@ -25,22 +23,12 @@ function sayTime(at: number, now: number, locale: ReturnType<typeof useLocale>['
   return `${weekday}${formatClock(at)}`
 }
 
-function Lines({
-  lines,
-  now,
-  empty,
-  atMost = shownAtMost,
-}: {
-  lines: readonly Line[]
-  now: number
-  empty: string
-  atMost?: number
-}) {
+function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; empty: string }) {
   const { locale } = useLocale()
   if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
   return (
     <ul>
-      {lines.slice(0, atMost).map(({ key, at, text, aside, link, hasFailed }) => (
+      {lines.slice(0, shownAtMost).map(({ key, at, text, aside, link, hasFailed }) => (
         <li key={key}>
           <Link {...link} className="group/line flex min-h-7.5 items-center gap-2 max-sm:min-h-touch">
             <time className="w-19 flex-none whitespace-nowrap text-ink-3 tabular-nums">
@@ -63,106 +51,33 @@ function Lines({
   )
 }
 
-type Props = {
-  now: number
-  since: number
-  days: number
-  atMost: number
-  /** Listed instead of their tasks. The caller has loaded their messages. */
-  runs?: readonly RunRow[]
-}
-
-/** Changed settings, what users did to guests, and other changes of state. `days` reach back to `since` or further. */
-export const RecentEventList = (props: Props) => (
+/** The events since yesterday morning. */
+export const SinceYesterday = ({ now }: { now: number }) => (
   <WithLazyStrings load={loadHistoryStrings} fallback={null}>
     <WithLazyStrings load={loadVersionStrings} fallback={null}>
-      <RecentLines {...props} />
+      <RecentLines now={now} />
     </WithLazyStrings>
   </WithLazyStrings>
 )
 
-/** The events since yesterday morning. */
-export const SinceYesterday = ({ now }: { now: number }) => (
-  <RecentEventList
-    now={now}
-    since={new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000}
-    days={2}
-    atMost={shownAtMost}
-  />
-)
-
-function RecentLines({ now, since, days, atMost, runs }: Props) {
-  const tasks = useTasks().rows
-  const guests = useGuests().rows
+function RecentLines({ now }: { now: number }) {
   const t = useT()
-  const cluster = useClusterId()
-  const params = { cluster }
-  const { nameOf, pageOf } = useVersionedObjectLabels()
-  const versions = useQuery({ ...apiQuery('listVersions', { params, query: {} }), refetchInterval: 120_000 })
-  const changes = useQuery({ ...apiQuery('listEvents', { params, query: { days } }), refetchInterval: 300_000 })
-  if (versions.isPending || changes.isPending) return null
-  const recent = mergeRecentEvents(
-    { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks, ...(runs && { runs }) },
-    since,
+  const { events, describe, hasFailed } = useRecentEvents(
+    new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000,
+    2,
   )
-  const describe = (one: RecentEvent): Omit<Line, 'at' | 'aside'> => {
-    if ('version' in one)
-      return {
-        key: `${one.version.id}`,
-        text: describeVersion(t, one.version, nameOf(one.version)),
-        link: pageOf(one.version),
-      }
-    if ('run' in one) {
-      const { id, title } = one.run
-      return {
-        key: `run ${id}`,
-        text: t('history:runDone', { title: translateRunMessage(t, title) }),
-        link: paths.run(cluster, id),
-      }
-    }
-    if ('task' in one) {
-      const { task } = one
-      return {
-        key: task.id,
-        text: describeTask(t, task, guests, tasks),
-        link: paths.task(cluster, task.id),
-        hasFailed: task.state === 'failed',
-      }
-    }
-    const { kind, id, name, what } = one.change
-    const text = t('history:changeOf', {
-      // PVE lists a new guest before its name.
-      name: sanitizeInlineName(
-        (kind === 'guest' && name === id && guests.find((guest) => guest.id === id)?.name) || name,
-        40,
-      ),
-      what: describeHistoryEvent(one.change, t),
-    })
-    return {
-      key: `${kind} ${id} ${what} ${one.at}`,
-      text,
-      link:
-        kind === 'guest'
-          ? paths.guest(cluster, id, 'activity')
-          : kind === 'node'
-            ? paths.node(cluster, id, 'activity')
-            : paths.storages(cluster),
-    }
-  }
-  const lines = recent.slice(0, atMost).map((one) => ({
-    ...describe(one),
-    at: one.at,
-    aside: sanitizeInlineName(one.user?.replace(/@[^@]*$/, '') ?? '', 30),
+  if (!events) return null
+  const lines = events.slice(0, shownAtMost).map((event) => ({
+    ...describe(event),
+    at: event.at,
+    aside: sanitizeInlineName(event.user?.replace(/@[^@]*$/, '') ?? '', 30),
   }))
   return (
     <>
-      <Lines
-        lines={lines}
-        atMost={atMost}
-        now={now}
-        empty={t(versions.error || changes.error ? 'facts:why-read-failed' : 'history:none')}
-      />
-      {recent.length > atMost && <p className="text-ink-3">{t('history:more', { count: recent.length - atMost })}</p>}
+      <Lines lines={lines} now={now} empty={t(hasFailed ? 'facts:why-read-failed' : 'history:none')} />
+      {events.length > shownAtMost && (
+        <p className="text-ink-3">{t('history:more', { count: events.length - shownAtMost })}</p>
+      )}
       <OwnTasksNote />
     </>
   )

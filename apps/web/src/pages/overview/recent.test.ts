@@ -63,20 +63,3 @@ test('a reboot is listed once with its user, and consoles and older events not a
     [1950, 'lena@pve'],
   ])
 })
-
-test('a successful run replaces its tasks, and is listed after PVE has dropped them', () => {
-  const run = {
-    id: 7,
-    state: 'succeeded',
-    user: 'lena@pve',
-    subject: { kind: 'guest', id: '102' },
-    startedAt: 100,
-    endedAt: 160,
-  }
-  const start = { id: 'start', type: 'vzstart', subject: '102', state: 'ok', startedAt: 150, endedAt: 155 }
-  const later = { ...start, id: 'later', startedAt: 900, endedAt: 905 }
-  const runs = [run, { ...run, id: 8, state: 'failed' }]
-  const listed = (tasks: object[]) => mergeRecentEvents({ versions: [], changes: [], tasks, runs } as never, 0)
-  expect(listed([start, later])).toMatchObject([{ task: { id: 'later' } }, { run: { id: 7 } }])
-  expect(listed([])).toMatchObject([{ at: 160, user: 'lena@pve', run: { id: 7 } }])
-})

@@ -1,21 +1,13 @@
-import {
-  addedOrRemoved,
-  type GuestRow,
-  type ObjectVersion,
-  type HistoryEvent,
-  type TaskRow,
-  type RunRow,
-} from '@steward/contracts'
+import { addedOrRemoved, type GuestRow, type ObjectVersion, type HistoryEvent, type TaskRow } from '@steward/contracts'
 import { guestNames, nameInTask } from '../../cluster/index.ts'
 import { sizeQuantity } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import { changeTimeOf, describeChangedSettings, shownChanges } from '../../versions/index.ts'
 
-/** Something that has happened, from one of four sources. */
+/** Something that has happened, from one of three sources. */
 export type RecentEvent = { at: number; user: string | null } & (
   | { version: ObjectVersion }
-  | { run: RunRow }
   | { task: TaskRow }
   | { change: HistoryEvent }
 )
@@ -46,18 +38,10 @@ type Sources = {
   versions: readonly ObjectVersion[]
   tasks: readonly TaskRow[]
   changes: readonly HistoryEvent[]
-  runs?: readonly RunRow[]
 }
 
-/** Newest first. Omits what another entry explains: a run's tasks, a task's change of state, a reboot's start. */
-export function mergeRecentEvents({ versions, tasks, changes, runs = [] }: Sources, since: number): RecentEvent[] {
-  // PVE lists only the latest 25 tasks of each node, so an older restore is only known from its run.
-  const done = runs.filter(({ state }) => state === 'succeeded')
-  const isByRun = (vmid: string, at: number, marginSec = 0) =>
-    done.some(
-      ({ subject, startedAt, endedAt }) =>
-        subject.kind === 'guest' && subject.id === vmid && at >= startedAt && at <= (endedAt ?? startedAt) + marginSec,
-    )
+/** Newest first. Omits what another entry explains: a task's change of state, a reboot's start. */
+export function mergeRecentEvents({ versions, tasks, changes }: Sources, since: number): RecentEvent[] {
   const isNear = (task: TaskRow, id: string, at: number) =>
     task.subject === id && at >= task.startedAt && at <= (task.endedAt ?? at) + seenWithinSec
   const reboots = tasks.filter((task) => verbOf(task) === 'reboot')
@@ -72,20 +56,14 @@ export function mergeRecentEvents({ versions, tasks, changes, runs = [] }: Sourc
         !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
     )
   const isExplained = ({ kind, id, at, what }: HistoryEvent) =>
-    kind === 'guest' &&
-    what !== 'new' &&
-    what !== 'gone' &&
-    (told.some((task) => isNear(task, id, at)) || isByRun(id, at, 30))
+    kind === 'guest' && what !== 'new' && what !== 'gone' && told.some((task) => isNear(task, id, at))
   return [
     ...versions.map((version) => ({
       at: changeTimeOf(version),
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
-    ...done.map((run) => ({ at: run.endedAt ?? run.startedAt, user: run.user, run })),
-    ...told
-      .filter((task) => task.state === 'failed' || !isByRun(task.subject, task.startedAt))
-      .map((task) => ({ at: task.startedAt, user: task.user, task })),
+    ...told.map((task) => ({ at: task.startedAt, user: task.user, task })),
     ...changes.filter((change) => !isExplained(change)).map((change) => ({ at: change.at, user: null, change })),
   ]
     .filter(({ at }) => at >= since)

@@ -4,9 +4,9 @@ import { useIsClusterAdmin, useSession } from '../../api/index.ts'
 import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
-import { SavePoints, groupRuns, useRuns } from '../../runs/index.ts'
+import { SavePoints, groupRuns, runLabel, translateRunMessage, useRuns } from '../../runs/index.ts'
 import { Button, EmptyState, Loading, WithRunStrings, Section } from '../../ui/index.ts'
-import { ActivityHead } from '../activity/index.ts'
+import { ActivityHead, ActivitySearch, DaySections, useActivityFilter } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
 
 export function RunsPage() {
@@ -43,25 +43,44 @@ const shownAtMost = 50
 
 function WorkList({ rows }: { rows: readonly RunRow[] }) {
   const t = useT()
-  const piles = groupRuns(rows)
+  const matches = useActivityFilter()
+  const children = Map.groupBy(rows, ({ parent }) => parent)
+  const textsOf = ({ id, title, user, subject }: RunRow) => [
+    runLabel(id),
+    translateRunMessage(t, title),
+    user,
+    subject.id,
+  ]
+  const piles = groupRuns(rows.filter((run) => matches([run, ...(children.get(run.id) ?? [])].flatMap(textsOf))))
   return (
     <>
+      <ActivitySearch />
       {piles.needsYou.length > 0 && <Pile label={t('run:needsYou')} runs={piles.needsYou} />}
       <Pile label={t('run:underWay')} runs={piles.underWay} />
       <SavePoints />
       {piles.waiting.length > 0 && <Pile label={t('run:waiting')} small={t('run:waitingSmall')} runs={piles.waiting} />}
-      <Pile label={t('run:finished')} runs={piles.finished} />
+      <Pile label={t('run:finished')} runs={piles.finished} byDay />
     </>
   )
 }
 
-function Pile({ label, small, runs }: { label: string; small?: string; runs: readonly RunRow[] }) {
+type PileProps = { label: string; small?: string; runs: readonly RunRow[]; byDay?: boolean }
+
+function Pile({ label, small, runs, byDay = false }: PileProps) {
   const t = useT()
   const [all, setAll] = useState(false)
   const shown = all ? runs : runs.slice(0, shownAtMost)
   return (
     <Section label={label} small={small}>
-      {runs.length === 0 ? <p className="text-sm text-ink-2">{t('run:nothingHere')}</p> : <RunList runs={shown} />}
+      {runs.length === 0 ? (
+        <p className="text-sm text-ink-2">{t('run:nothingHere')}</p>
+      ) : byDay ? (
+        <DaySections items={shown} timeOf={(run) => run.endedAt ?? run.startedAt}>
+          {(ofDay) => <RunList runs={ofDay} />}
+        </DaySections>
+      ) : (
+        <RunList runs={shown} />
+      )}
       {shown.length < runs.length && (
         <Button onClick={() => setAll(true)}>{t('run:showAll', { count: runs.length })}</Button>
       )}

@@ -4,7 +4,16 @@ import { api, apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { loadVersionStrings, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
-import { Button, EmptyState, Entries, WithLazyStrings, Loading, Section, SelectField } from '../../ui/index.ts'
+import {
+  Button,
+  CheckField,
+  EmptyState,
+  Entries,
+  WithLazyStrings,
+  Loading,
+  Section,
+  SelectField,
+} from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'
 import { ActivityHead } from '../activity/index.ts'
 
@@ -15,13 +24,13 @@ export const AllVersionsPage = () => (
   </WithLazyStrings>
 )
 
-function useVersions(group: VersionGroup | undefined) {
+function useVersions(filter: { group?: VersionGroup; own?: 'hide' }) {
   const cluster = useClusterId()
   return useInfiniteQuery({
-    queryKey: ['listVersions', cluster, group],
+    queryKey: ['listVersions', cluster, filter],
     queryFn: ({ pageParam: before, signal }) =>
       api.listVersions(
-        { params: { cluster }, query: { ...(group && { group }), ...(before === 0 ? { fresh: '1' } : { before }) } },
+        { params: { cluster }, query: { ...filter, ...(before === 0 ? { fresh: '1' } : { before }) } },
         signal,
       ),
     initialPageParam: 0,
@@ -36,10 +45,12 @@ function Loaded() {
   const administers = useIsClusterAdmin(cluster)
   const { search, change } = useUrlSearch()
   const group = versionGroupNames.find((name) => name === search.part)
-  const found = useVersions(group)
+  const showsOwn = search.all !== undefined
+  const filter = { ...(group && { group }), ...(!showsOwn && { own: 'hide' as const }) }
+  const found = useVersions(filter)
   // Reading everything again takes seconds while a node does not respond.
   const stored = useQuery({
-    ...apiQuery('listVersions', { params: { cluster }, query: group ? { group } : {} }),
+    ...apiQuery('listVersions', { params: { cluster }, query: filter }),
     staleTime: 0,
   })
   const versions = found.data?.pages.flatMap((page) => page.versions) ?? stored.data?.versions
@@ -54,7 +65,7 @@ function Loaded() {
           </Button>
         }
       />
-      <div className="w-56 pb-4">
+      <div className="grid items-end gap-x-6 gap-y-2 pb-4 sm:grid-cols-[14rem_auto]">
         <SelectField
           label={t('versions:part')}
           value={group ?? ''}
@@ -67,6 +78,13 @@ function Loaded() {
             </option>
           ))}
         </SelectField>
+        {administers && (
+          <CheckField
+            label={t('versions:showOwn')}
+            checked={showsOwn}
+            onChange={() => change({ all: showsOwn ? undefined : '1' })}
+          />
+        )}
       </div>
       {found.error && <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />}
       {versions === undefined ? (

@@ -186,4 +186,8 @@ export const activity = {
   'type-auth-realm-sync': 'Realm sync',
   'type-acmenewcert': 'Order certificate',
   'type-acmerenew': 'Renew certificate',
+  today: 'Today',
+  yesterday: 'Yesterday',
+  searchChanges: 'Search changes',
+  searchChangesHint: 'Guest, node, user, what was done',
 } as const

@@ -182,4 +182,8 @@ export const activity = translationOf<typeof english>()({
   'type-auth-realm-sync': '领域同步',
   'type-acmenewcert': '申请证书',
   'type-acmerenew': '续期证书',
+  today: '今天',
+  yesterday: '昨天',
+  searchChanges: '搜索变更',
+  searchChangesHint: '客户机、节点、用户、操作',
 })
