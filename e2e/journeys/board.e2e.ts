@@ -87,11 +87,6 @@ test(
     await page.getByRole('button', { name: 'Remove device Kitchen tablet' }).click()
     await expect(tablet.getByText('This screen was removed in Steward, or')).toBeVisible()
     await tablet.close()
-
-    // The demo's link pairs this browser by itself.
-    await page.getByRole('link', { name: 'Overview' }).click()
-    await page.getByRole('button', { name: 'Household board' }).click()
-    await expect(page.getByRole('button', { name: 'Films: what can be done' })).toBeVisible()
   },
 )
 
@@ -114,3 +109,22 @@ async function asHomepageShowsIt(text: string) {
     return remap?.find((one) => one.value === value)?.to ?? value
   })
 }
+
+test.describe('in the demo', () => {
+  test.use({ withPast: true })
+
+  test('the link to the board pairs the browser, and the tiles have buttons', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/settings/boards')
+    await page
+      .getByRole('button', { name: /^Edit / })
+      .first()
+      .click()
+    await page.getByLabel('restart it').check()
+    await page.getByLabel('PIN for actions').fill('2468')
+    await page.getByLabel('Create API token').uncheck()
+    await page.getByRole('button', { name: 'Create board' }).click()
+    await expect(page.getByText('API token missing')).toBeVisible()
+    await page.getByRole('button', { name: 'Household board' }).click()
+    await expect(page.getByRole('button', { name: /what can be done/ })).toBeVisible()
+  })
+})

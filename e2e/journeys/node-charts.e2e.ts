@@ -5,7 +5,8 @@ type Point = { time: number; diskread?: number; diskwrite?: number }
 
 for (const device of [{ viewport: { width: 1440, height: 900 }, hasTouch: false }, phone])
   test.describe(`at ${device.viewport.width} px`, () => {
-    test.use({ ...device, speed: 1 })
+    // The peak is at 03:00 in the simulator's time zone.
+    test.use({ ...device, speed: 1, timezoneId: Intl.DateTimeFormat().resolvedOptions().timeZone })
 
     test('two presses name the guest that kept the disks busy at 03:00, with its rate', async ({ page, signIn }) => {
       await signIn(page)

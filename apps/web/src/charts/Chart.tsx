@@ -131,7 +131,7 @@ export function Chart(props: Props) {
                   word === null ? 'text-xl tracking-snug max-sm:text-lg' : 'max-sm:text-2xs lg:text-lg',
                 )}
               >
-                {value(line)}
+                <Value text={value(line)} />
               </span>
               {limit !== undefined && <span className={cx(!pin && 'max-sm:hidden')}> {limit}</span>}
             </span>
@@ -171,6 +171,19 @@ export function Chart(props: Props) {
         />
       </div>
     </figure>
+  )
+}
+
+/** A formatted value, with its unit in smaller type. */
+function Value({ text }: { text: string }) {
+  const [number, unit] = text.split('\u00a0')
+  return unit ? (
+    <>
+      {number}
+      <span className="text-[min(1em,var(--text-sm))] text-ink-3">&nbsp;{unit}</span>
+    </>
+  ) : (
+    text
   )
 }
 

@@ -51,7 +51,7 @@ export function ChartMarks({
       ? []
       : shown.filter((event) => distance(event) < (to - from) / 30).toSorted((a, b) => distance(a) - distance(b))
   const isNamed = (event: ChartEvent, index: number) => {
-    if (pointed) return event === pointed
+    if (pointed) return namesEvents && event === pointed
     const next = shown[index + 1]
     return namesEvents && (!next || share(next.time) - share(event.time) > 2 * labelRoom)
   }
@@ -118,7 +118,7 @@ export function ChartMarks({
           <span
             className={cx(
               'absolute top-full mt-0.75 rounded-sm bg-accent px-1.5 py-px font-medium text-on-ink',
-              share(cursor) > 0.88 ? '-translate-x-full' : '-translate-x-1/2',
+              share(cursor) > 1 - formatTime(cursor).length / 100 ? '-translate-x-full' : '-translate-x-1/2',
             )}
           >
             {formatTime(cursor)}

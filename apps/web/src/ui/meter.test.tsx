@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
-import { MeterWithPercent } from './graphics/Meter.tsx'
+import { meterQuantity, MeterWithPercent } from './graphics/Meter.tsx'
 
 afterEach(cleanup)
 
@@ -15,4 +15,8 @@ test('a percentage that may be too low is shown as a minimum', () => {
 
 test('less than one percent has only one sign', () => {
   expect(render(<MeterWithPercent fraction={0.004} isMinimum label="Used" />).container.textContent).toBe('<1%')
+})
+
+test('a full storage cannot be any fuller', () => {
+  expect(meterQuantity(1, true).value).toBe('100')
 })

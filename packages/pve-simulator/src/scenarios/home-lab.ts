@@ -114,6 +114,7 @@ const guests = [
         scsi0: 'nas:900/base-900-disk-0.qcow2/113/vm-113-disk-0.qcow2,discard=on,iothread=1,size=100G,ssd=1',
       },
       load: 0.09,
+      diskRate: 4e6,
     },
   ),
   describeVm(

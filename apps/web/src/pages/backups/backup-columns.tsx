@@ -34,7 +34,8 @@ export function backupColumns({ t, cluster, nights, jobs, open, onOpen }: Contex
       width: '18%',
       cell: ({ guest: { id, name } }) => (
         <Link {...paths.guest(cluster, id, 'backups')} data-apart className="tap">
-          <UntrustedText text={name ?? id} max={63} /> <span className="text-xs font-normal text-ink-3">{id}</span>
+          <UntrustedText text={name ?? id} max={63} />{' '}
+          <span className="text-xs font-normal text-ink-3">{name !== null && id}</span>
         </Link>
       ),
     },

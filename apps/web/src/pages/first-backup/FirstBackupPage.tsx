@@ -105,7 +105,9 @@ function BackupStep({ storage = '', guests, guest, backup, change }: Progress) {
             onChange={({ target }) => change({ vmid: target.value })}
           >
             {guests.map(({ id, name }) => (
-              <option key={id} value={id}>{`${sanitizeInlineName(name ?? id, 63)} (${id})`}</option>
+              <option key={id} value={id}>
+                {name === null ? id : `${sanitizeInlineName(name, 63)} (${id})`}
+              </option>
             ))}
           </SelectField>
         </div>

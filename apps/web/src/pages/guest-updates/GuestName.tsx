@@ -9,7 +9,7 @@ export function GuestName({ line: { guest }, cluster }: { line: GuestLine; clust
       <Link {...paths.guest(cluster, guest.id, 'updates')}>
         <UntrustedText text={guest.name ?? guest.id} max={63} />
       </Link>{' '}
-      <span className="text-xs font-normal text-ink-3">{guest.id}</span>
+      <span className="text-xs font-normal text-ink-3">{guest.name !== null && guest.id}</span>
     </>
   )
 }

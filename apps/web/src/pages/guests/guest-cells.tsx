@@ -66,7 +66,7 @@ export function GuestNameCell({ guest }: Props) {
         <UntrustedText text={guest.name ?? guest.id} max={63} />
       </Link>
       <span className="text-xs font-normal text-ink-3 tabular-nums">
-        {t(guest.kind === 'qemu' ? 'guests:vm' : 'guests:ct')} {guest.id}
+        {t(guest.kind === 'qemu' ? 'guests:vm' : 'guests:ct')} {guest.name !== null && guest.id}
       </span>
       {guest.runsSteward && (
         <span className="text-ink-3" role="img" title={t('guests:stewardWhy')} aria-label={t('guests:stewardWhy')}>

@@ -52,7 +52,7 @@ function Guest({ guest, node, loss, ghost }: Props & { guest: LostGuest }) {
           <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium" preload={false}>
             <UntrustedText text={guest.name ?? guest.id} max={63} />
           </Link>{' '}
-          <span className="text-sm text-ink-3">{guest.id}</span>
+          <span className="text-sm text-ink-3">{guest.name !== null && guest.id}</span>
         </p>
         <StatusList>
           <Disks guest={guest} node={node} />

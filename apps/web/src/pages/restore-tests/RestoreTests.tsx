@@ -121,7 +121,8 @@ function useColumns(): Column<Row>[] {
       head: t('cluster:guest'),
       cell: ({ guest: { id, name } }) => (
         <Link {...paths.guest(cluster, id, 'backups')} data-apart className="tap">
-          <UntrustedText text={name ?? id} max={63} /> <span className="text-xs font-normal text-ink-3">{id}</span>
+          <UntrustedText text={name ?? id} max={63} />{' '}
+          <span className="text-xs font-normal text-ink-3">{name !== null && id}</span>
         </Link>
       ),
     },

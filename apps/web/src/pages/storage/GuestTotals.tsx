@@ -54,7 +54,8 @@ const toColumns = (t: T, cluster: string, names: GuestNames): Column<GuestTotal>
       if (name === undefined) return <span className="text-ink-2">{id}</span>
       return (
         <Link {...paths.guest(cluster, id)} preload={false}>
-          <UntrustedText text={name ?? id} max={48} /> <span className="text-ink-3 text-xs font-normal">{id}</span>
+          <UntrustedText text={name ?? id} max={48} />{' '}
+          <span className="text-ink-3 text-xs font-normal">{name !== null && id}</span>
         </Link>
       )
     },

@@ -57,10 +57,16 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
       id: 'used',
       head: t('storage:used'),
       onPhone: 'below',
-      width: '11rem',
+      width: '9.5rem',
       cell: (line) => <Used line={line} />,
     },
-    { id: 'left', head: t('storage:timeLeft'), onPhone: 'below', cell: (line) => <TimeLeft line={line} /> },
+    {
+      id: 'left',
+      width: '10rem',
+      head: t('storage:timeLeft'),
+      onPhone: 'below',
+      cell: (line) => <TimeLeft line={line} />,
+    },
     {
       id: 'content',
       from: 'lg',
@@ -128,7 +134,8 @@ function TimeLeft({ line: { views } }: { line: StorageLine }) {
 function SeenBy({ views }: { views: readonly StorageRow[] }) {
   const t = useT()
   const lost = views.filter((view) => storageVerdict(view).state !== 'usable')
-  if (lost.length === 0) return <span className="text-ink-2">{t('storage:seenAll', { count: views.length })}</span>
+  if (lost.length === 0)
+    return <span className="whitespace-nowrap text-ink-2">{t('storage:seenAll', { count: views.length })}</span>
   return (
     <span>
       {t('storage:seenSome', { seen: views.length - lost.length, all: views.length })}

@@ -20,7 +20,9 @@ const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 
 /** A percentage, with "≥" if the real one may be higher. */
 export function meterQuantity(fraction: number, isMinimum: boolean): ReturnType<typeof percentQuantity> {
   const quantity = percentQuantity(fraction)
-  return isMinimum && !quantity.value.startsWith('<') ? { ...quantity, value: `≥${quantity.value}` } : quantity
+  return isMinimum && fraction < 1 && !quantity.value.startsWith('<')
+    ? { ...quantity, value: `≥${quantity.value}` }
+    : quantity
 }
 
 export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props) {

@@ -36,7 +36,7 @@ export const facts = {
   'off-marked': 'marked as expected',
   'why-node-offline': 'node offline',
   'why-node-silent': 'node not responding',
-  'why-statistics-stalled': 'no updates from its node',
+  'why-statistics-stalled': 'node sends no status',
   'why-starting': 'node is starting',
   'why-no-right': 'no permission',
   'why-not-read-yet': 'not loaded yet',

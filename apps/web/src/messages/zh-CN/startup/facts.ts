@@ -39,7 +39,7 @@ export const facts = translationOf<typeof english>()({
   'off-marked': '已标记为正常',
   'why-node-offline': '节点离线',
   'why-node-silent': '节点无响应',
-  'why-statistics-stalled': '所在节点未更新状态',
+  'why-statistics-stalled': '节点未发送状态',
   'why-starting': '节点启动中',
   'why-no-right': '没有权限',
   'why-not-read-yet': '尚未加载',
