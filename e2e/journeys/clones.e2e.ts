@@ -38,5 +38,9 @@ test(
     })
     await navigate(page, '/c/home-lab/guests?q=web-')
     await expect(page.getByRole('row', { name: /web-2.*192\.168\.1\.151/ })).toBeVisible({ timeout: 60_000 })
+    await navigate(page, '/c/home-lab/history?q=web-')
+    await expect(page.getByRole('region', { name: 'Changes' }).getByRole('listitem')).toHaveText([
+      /Clone debian-13-template/,
+    ])
   },
 )

@@ -3,6 +3,7 @@ import { isOwnAccessChange } from './index.ts'
 
 test.each([
   ['acl', '/vms/101', 'root@pam!steward-schedule-1a', null, 'StewardPower', true],
+  ['acl', '/storage', 'root@pam!steward-schedule-1a', null, 'PVEAuditor', true],
   ['acl', '/vms/101', 'steward-board@pve!b1', 'StewardBoard', null, true],
   ['acl', '/', 'steward-board@pve', null, 'Administrator, StewardBoard', false],
   ['acl', '/', 'steward@pve', 'StewardReader', null, false],

@@ -70,6 +70,7 @@ export const routes = {
   listRunbooks: { method: 'GET', path: '/api/clusters/:cluster/runbooks' },
   listOffers: { method: 'GET', path: '/api/clusters/:cluster/runs/offers' },
   listRuns: { method: 'GET', path: '/api/clusters/:cluster/runs' },
+  listChildRuns: { method: 'GET', path: '/api/clusters/:cluster/child-runs' },
   planRun: { method: 'POST', path: '/api/clusters/:cluster/runs/plan' },
   exportRun: { method: 'POST', path: '/api/clusters/:cluster/runs/export' },
   startRun: { method: 'POST', path: '/api/clusters/:cluster/runs' },

@@ -32,7 +32,7 @@ export function addedOrRemoved(kind: VersionKind, changes: readonly SettingChang
 }
 
 const ownHolder = /^steward-(board|test)@pve(!|$)|!steward-schedule-/
-const ownRole = /^(Steward[A-Z]|PVESDNUser|PVEMappingUser)/
+const ownRole = /^(Steward[A-Z]|PVEAuditor|PVESDNUser|PVEMappingUser)/
 
 /**
  * Whether a change is of the kind that Steward makes for the tokens of schedules, boards and restore tests. Editing one

@@ -33,7 +33,9 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
   return (
     <Modal label={strings.openTile(tile.name)} onClose={onClose}>
       <h2 className="board-title">{tile.name}</h2>
-      {tile.help !== '' && <p className="board-muted">{tile.help}</p>}
+      {tile.help !== '' && (
+        <p className="board-muted">{tile.state === 'works' ? strings.ifBroken(tile.help) : tile.help}</p>
+      )}
       <p className="board-error" role="status">
         {told}
       </p>

@@ -8,6 +8,7 @@ import {
   storageActions,
 } from '../actions/index.ts'
 import { linkHostOf } from '../addresses/index.ts'
+import { mergeSharedStorages } from '../cluster/index.ts'
 import { guestSettings } from '../guest-config/index.ts'
 import type { T } from '../messages/index.ts'
 import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
@@ -19,7 +20,7 @@ import { synonymsOf } from './synonyms.ts'
 type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[]; inPve?: () => SearchResult[] }
 
 function moreOf(
-  { key, name, also: [id = name] }: SearchResult,
+  { key, kind, name, about, also: [id = name] }: SearchResult,
   { actions, tabs, inPve }: Lists,
   source: SearchSource,
 ): ReturnType<NonNullable<ObjectResult['more']>> {
@@ -40,6 +41,8 @@ function moreOf(
         kind: 'action' as const,
         name: t('actions:withReason', { what: choice.label, reason: plain }),
         subject: name,
+        // Each node has its own storage of this name.
+        ...(kind === 'storage' && about !== undefined && { about }),
         also,
         icon,
         off,
@@ -140,6 +143,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
   )
   const webPages = guests.flatMap((guest) => webPageOf(guest, source))
   if (hasOwnGuests) return [...ofGuests, ...webPages]
+  const distinct = new Set(mergeSharedStorages(storages).map(({ storage, node }) => `${node}/${storage}`))
   const ofStorage = (row: StorageRow) =>
     thing(
       {
@@ -148,7 +152,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
         name: row.storage,
         also: [row.storage, row.node],
         icon: 'storage',
-        about: t('palette:storage', { node: row.node }),
+        ...(!row.shared && { about: t('palette:storage', { node: row.node }) }),
         target: { link: paths.storage(cluster, row.node, row.storage) },
       },
       { actions: (context) => storageActions(row, context), tabs: (say) => tabsOfStorage(say, cluster, row) },
@@ -163,7 +167,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
         inPve: () => pveResultsOf(source, { kind: 'node', id: node.name, node: node.name, name: node.name }),
       }),
     ),
-    ...storages.map(ofStorage),
+    ...storages.filter(({ storage, node }) => distinct.has(`${node}/${storage}`)).map(ofStorage),
   ]
 }
 

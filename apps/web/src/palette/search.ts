@@ -10,10 +10,6 @@ const namesThing = 40
 const generalWords =
   /(?<!\S)(add|create|new|change|edit|set|open|show|a|an|the|my|vm|guest|container)(?!\S)|添加|创建|新建|修改|查看|虚拟机|客户机|容器/gi
 
-/** A storage is listed once for each node. */
-const withoutRepeats = (results: readonly SearchResult[]): SearchResult[] =>
-  [...Map.groupBy(results, ({ name, about }) => `${name} ${about}`).values()].flatMap((same) => same.slice(0, 1))
-
 /** Searches for an action, an object or both, and groups the results by kind, best first. */
 export function search(
   typed: string,
@@ -35,7 +31,7 @@ export function search(
   if (terms.length > 0 && more.length === 0 && found.every(({ key }) => !things.some((thing) => thing.key === key))) {
     const some = (kind: string) => things.filter((thing) => thing.kind === kind).slice(0, 2 * expandedAtMost)
     const ofPlaces = [...some('node'), ...some('storage')].flatMap((thing) => thing.more?.() ?? [])
-    found.push(...rankSearchResults(withoutRepeats(ofPlaces), typed, shownAtMost - found.length))
+    found.push(...rankSearchResults(ofPlaces, typed, shownAtMost - found.length))
   }
   if (found.length === 0) {
     const withoutVerb = typed.replace(generalWords, ' ').trim()

@@ -36,7 +36,7 @@ export { StepItem } from './StepItem.tsx'
 export { StepList } from './StepList.tsx'
 export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './plan/use-plan.ts'
-export { useRunNeedsCurrentUser, useOfferedRunbooks, useRuns } from './use-runs.ts'
+export { useRunNeedsCurrentUser, useOfferedRunbooks, useRuns, useRunsWithChildren } from './use-runs.ts'
 export { isHarmless, startIfHarmless, useInlineRun } from './use-inline-run.ts'
 export {
   maxBulkGuests,

@@ -17,6 +17,14 @@ export function useRuns() {
   }
 }
 
+/** Like `useRuns`, which has only those child runs that wait for a user, but with all recent ones. */
+export function useRunsWithChildren(): ReturnType<typeof useRuns> {
+  const runs = useRuns()
+  const { data = none, isPending } = useQuery(apiQuery('listChildRuns', { params: { cluster: useClusterId() } }))
+  const rows = [...new Map([...data, ...runs.rows].map((run) => [run.id, run])).values()]
+  return { ...runs, rows, isLoading: runs.isLoading || isPending }
+}
+
 /** Whether a run waits for this user: their own, or one that they can take over. */
 export function useRunNeedsCurrentUser(): (run: RunRow) => boolean {
   const user = useSession()?.session?.user

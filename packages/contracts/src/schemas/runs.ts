@@ -46,6 +46,12 @@ export const runs = {
     params: cluster,
     response: (r) => z.array(r.RunRow),
   },
+  listChildRuns: {
+    summary: 'List the 500 newest runs that are part of another',
+    access: 'session',
+    params: cluster,
+    response: (r) => z.array(r.RunRow),
+  },
   planRun: {
     summary: 'Plan a change without sending anything',
     access: 'token',

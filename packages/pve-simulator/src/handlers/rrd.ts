@@ -55,6 +55,7 @@ function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: nu
   let netin = 0
   let peakDiskRate = 0
   for (const guest of guests.slice(0, 200)) {
+    if (time < guest.createdAt / 1000) continue
     const peak = peakUsage(guest, time)
     cpu += (guest.load * activityFactor(guest.seed, time) + peak.load) * maxCpu(guest)
     peakDiskRate += peak.diskRate

@@ -64,6 +64,7 @@ export type RunService = {
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
   scheduleCleanUp(actor: Actor, cleanUp: PlanRequest & { at: number; follows: number }): Promise<void>
   list(viewer: Viewer): Promise<RunRow[]>
+  listChildren(viewer: Viewer): Promise<RunRow[]>
   read(viewer: Viewer, id: number): Promise<RunReply>
   decide(actor: Actor, id: number, what: Decision): Promise<void>
   /** The run, or the preview of a scheduled one. Throws unless the viewer may see it. */
@@ -277,6 +278,12 @@ export function createRunService(deps: Deps): RunService {
       const visible = [...byId.values()]
         .filter((run) => canSeeRun(viewer, run))
         .toSorted((a, b) => b.record.id - a.record.id)
+      return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
+    },
+    async listChildren(viewer) {
+      const visible = (await store.newestChildren(viewer.cluster.record.id, 500)).filter((run) =>
+        canSeeRun(viewer, run),
+      )
       return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
     },
     read: async (viewer, id) => toRunReply(await find(viewer, id), { viewer, store, now: unixSeconds(clock) }),

@@ -33,6 +33,7 @@ type Names =
   | 'listRunbooks'
   | 'listOffers'
   | 'listRuns'
+  | 'listChildRuns'
   | 'planRun'
   | 'exportRun'
   | 'startRun'
@@ -122,6 +123,8 @@ export function runHandlers({
       return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
     },
     listRuns: async ({ params }, { request }) => runs.list(await viewerOf(requestAuth, request, params.cluster)),
+    listChildRuns: async ({ params }, { request }) =>
+      runs.listChildren(await viewerOf(requestAuth, request, params.cluster)),
     planRun: async ({ params, body }, { request, sentBody }) =>
       runs.plan(await actorOf(request, params.cluster), {
         ...body,

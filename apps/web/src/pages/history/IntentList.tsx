@@ -6,7 +6,7 @@ import { OwnTasksNote, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runDisplayState, runStateAppearance, translateRunMessage, useRuns } from '../../runs/index.ts'
+import { runDisplayState, runStateAppearance, translateRunMessage, useRunsWithChildren } from '../../runs/index.ts'
 import { Button, cx, Loading, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
 import { DaySections, useActivityFilter } from '../activity/index.ts'
 import { type EventText, useRecentEvents } from '../overview/index.ts'
@@ -21,7 +21,7 @@ type Row = EventText & { at: number; user: string; run?: RunRow; detail?: string
 export function IntentList({ days }: { days: number }) {
   const t = useT()
   const cluster = useClusterId()
-  const runs = useRuns()
+  const runs = useRunsWithChildren()
   const since = useTimeDerivedValue((now) => Math.floor(now / 60) * 60) - days * 86_400
   const { events, describe, hasFailed, hasOlderVersions } = useRecentEvents(since, days)
   const matches = useActivityFilter()

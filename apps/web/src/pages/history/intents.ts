@@ -8,12 +8,14 @@ export type Intent = RecentEvent | { at: number; user: string; run: RunRow; chil
 const noticedWithinSec = 30
 const removalNoticedWithinSec = 300
 
-function explains({ id, subject, title, user, startedAt, endedAt }: RunRow, event: RecentEvent): boolean {
+function explains({ id, subject, title, user, token, startedAt, endedAt }: RunRow, event: RecentEvent): boolean {
   if ('version' in event) return event.version.by?.run === id
   const isDuring = (marginSec: number) => event.at >= startedAt && event.at <= (endedAt ?? Infinity) + marginSec
   const isAbout = (kind: string, objectId: string) => subject.kind === kind && subject.id === objectId
   if ('task' in event) {
     const { task } = event
+    // A restore test works on a copy, but with a token that nothing else uses.
+    if (token?.includes('steward-') && token === `${task.user}!${task.token}`) return isDuring(0)
     return (
       isDuring(0) && task.user === user.split('!')[0] && (isAbout('guest', task.subject) || isAbout('node', task.node))
     )

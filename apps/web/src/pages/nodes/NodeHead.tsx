@@ -61,7 +61,6 @@ export function NodeHead({ node }: { node: NodeRow }) {
           { label: t('node:hardware'), value: quoted(hardware.filter(Boolean).join(t('comma')) || null) },
           { label: t('node:guests'), value: <GuestCount node={node} />, onPhone: true },
           { label: 'PVE', value: quoted(node.version) },
-          { label: t('node:kernel'), value: quoted(node.kernel) },
           { label: t('updates:title'), value: <UpdateCount node={node} /> },
         ]}
       />

@@ -1,4 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
+import type { ReactNode } from 'react'
 import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
 import { nodeStateDisplay, NodeStateText, type FindingsBySubject, usageFraction, Uptime } from '../../cluster/index.ts'
@@ -107,14 +108,34 @@ export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject):
     {
       id: 'updates',
       head: t('updates:title'),
-      from: 'md',
-      onPhone: 'never',
-      cell: ({ node }) => <UpdateCount node={node} />,
+      onPhone: 'below',
+      cell: ({ node }) => (
+        <Labelled label={t('updates:title')}>
+          <UpdateCount node={node} />
+        </Labelled>
+      ),
     },
-    { id: 'disks', head: t('node:disks'), onPhone: 'never', cell: ({ node }) => <DiskHealth node={node} /> },
+    {
+      id: 'disks',
+      head: t('node:disks'),
+      onPhone: 'below',
+      cell: ({ node }) => (
+        <Labelled label={t('node:disks')}>
+          <DiskHealth node={node} />
+        </Labelled>
+      ),
+    },
     actions,
   ]
 }
+
+/** A card on a phone has no column heads, and is one link as a whole. */
+const Labelled = ({ label, children }: { label: string; children: ReactNode }) => (
+  <span className="flex gap-3 max-sm:pointer-events-none">
+    <span className="w-19 flex-none text-ink-3 sm:hidden">{label}</span>
+    {children}
+  </span>
+)
 
 function Or({ value }: { value: string | number | null }) {
   if (value === null) return <span className="text-ink-3">?</span>

@@ -4,7 +4,7 @@ import { useIsClusterAdmin, useSession } from '../../api/index.ts'
 import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
-import { SavePoints, groupRuns, runLabel, translateRunMessage, useRuns } from '../../runs/index.ts'
+import { SavePoints, groupRuns, runLabel, translateRunMessage, useRunsWithChildren } from '../../runs/index.ts'
 import { Button, EmptyState, Loading, WithRunStrings, Section } from '../../ui/index.ts'
 import { ActivityHead, ActivitySearch, DaySections, useActivityFilter } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
@@ -19,7 +19,7 @@ export function RunsPage() {
 
 function Runs() {
   const t = useT()
-  const { rows, isLoading, error, again } = useRuns()
+  const { rows, isLoading, error, again } = useRunsWithChildren()
   return (
     <>
       <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezeControl />} />

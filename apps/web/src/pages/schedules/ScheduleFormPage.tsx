@@ -108,7 +108,7 @@ function Form({ id, initial }: { id: number | null; initial: Draft }) {
         <ActionFields draft={draft} onChange={change} />
         <TimingFields draft={draft} onChange={change}>
           {offersStart && (
-            <div className="col-span-full grid grid-cols-subgrid items-end gap-y-2">
+            <div className="col-span-full grid items-end gap-3 sm:grid-cols-2">
               <CheckField
                 label={t('schedules:startsAgain')}
                 checked={startsAgain}

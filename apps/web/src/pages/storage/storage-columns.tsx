@@ -85,6 +85,7 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
     },
     {
       id: 'seen',
+      width: '9rem',
       head: t('storage:seenBy'),
       onPhone: 'never',
       cell: ({ views, shared }) => (shared ? <SeenBy views={views} /> : <span className="text-ink-3">–</span>),

@@ -59,6 +59,7 @@ export type RunStore = {
    * unless a child is waiting separately.
    */
   list(cluster: string): Promise<StoredRun[]>
+  newestChildren(cluster: string, most: number): Promise<StoredRun[]>
   childrenOf(parent: number): Promise<StoredRun[]>
   /** The newest run that does the remainder of this one. */
   continuationOf(run: Pick<RunRecord, 'cluster' | 'id'>): Promise<StoredRun | null>
@@ -253,6 +254,10 @@ export function runStore(database: Database): RunStore {
         .where('active', '=', lockState.waiting)
         .execute()
       return rows.map(read)
+    },
+    async newestChildren(cluster, most) {
+      const children = select().where('cluster', '=', cluster).where('parent', 'is not', null)
+      return (await children.orderBy('id', 'desc').limit(most).execute()).map(read)
     },
     async childrenOf(parent) {
       return (await select().where('parent', '=', parent).orderBy('id').execute()).map(read)

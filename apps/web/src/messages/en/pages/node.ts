@@ -248,7 +248,6 @@ export const node = {
   eventBackup: 'Backup',
   eventBoot: 'Boot',
   address: 'IP address',
-  kernel: 'Kernel',
   upFor: 'for {{age}}',
   pending: 'Available updates',
   'chart-cpu': 'CPU',

@@ -147,5 +147,5 @@ export const boards = translationOf<typeof en>()({
   'reason-changing': '正在启动或变更',
   'reason-gone': '集群中找不到',
   'reason-no-data': '没有最新数据',
-  detailsOf: '编辑{{name}}',
+  detailsOf: '编辑 {{name}}',
 })

@@ -238,7 +238,6 @@ export const node = translationOf<typeof english>()({
   eventBackup: '备份',
   eventBoot: '开机',
   address: 'IP 地址',
-  kernel: '内核',
   upFor: '{{age}}',
   pending: '可用更新',
   'chart-cpu': 'CPU',
