@@ -109,9 +109,10 @@ function guestSeries(call: ApiCall, type: Guest['type']): Row[] {
 }
 
 function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean): Row {
-  const busy = running ? activityFactor(guest.seed, time) : 0
-  const peak = running ? peakUsage(guest, time) : { load: 0, diskRate: 0 }
-  const mem = running ? maxMemory(guest) * guestMemoryShare(guest, time) : 0
+  if (!running) return { maxcpu: maxCpu(guest), maxmem: maxMemory(guest), maxdisk: bootDiskBytes(guest) }
+  const busy = activityFactor(guest.seed, time)
+  const peak = peakUsage(guest, time)
+  const mem = maxMemory(guest) * guestMemoryShare(guest, time)
   const base: Row = {
     cpu: Math.min(0.99, guest.load * busy + peak.load),
     maxcpu: maxCpu(guest),

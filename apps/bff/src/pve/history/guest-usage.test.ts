@@ -19,6 +19,6 @@ test('usage is in cores and host memory; a stopped guest uses nothing, and a gap
   ]
   expect(averageRrdPoints(points.flatMap(toUsage), 300)).toEqual([
     { time: 300, cpu: 1, memory: 15, disk: 4 },
-    { time: 900, cpu: 1, memory: 10, disk: 0 },
+    { time: 900, cpu: 1, memory: 10 },
   ])
 })

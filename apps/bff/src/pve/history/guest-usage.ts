@@ -81,9 +81,17 @@ async function readPoints(
 
 /** PVE gives a guest's CPU as a share of its own cores. `mem` is what a VM reports, and `memhost` what it takes. */
 export function toUsage({ time, cpu, maxcpu, mem, memhost, diskread, diskwrite }: RrdPoint): RrdPoint[] {
-  // A stopped guest has only its limits.
   if (maxcpu === undefined) return []
-  return [{ time, cpu: (cpu ?? 0) * maxcpu, memory: memhost || (mem ?? 0), disk: (diskread ?? 0) + (diskwrite ?? 0) }]
+  // A stopped guest has only its limits. A running one may lack its disk counters.
+  if (cpu === undefined) return [{ time, cpu: 0, memory: 0, disk: 0 }]
+  return [
+    {
+      time,
+      cpu: cpu * maxcpu,
+      memory: memhost || mem,
+      disk: diskread === undefined ? diskwrite : diskread + (diskwrite ?? 0),
+    },
+  ]
 }
 
 function toColumns(series: ReadonlyMap<string, readonly RrdPoint[]>): Pick<NodeGuestUsage, 'times' | 'guests'> {

@@ -20,3 +20,7 @@ test('a node’s points get the sum of its guests, and end where both are known'
     [0, 6],
   ])
 })
+
+test('a running guest without disk counters does not count as idle', () => {
+  expect(sharesAt({ ...usage, guests: [{ ...guest('1', [null]), cpu: [0.1] }] }, 'disk', 60)).toBeNull()
+})

@@ -10,10 +10,12 @@ export const sumOf = (shares: readonly Share[]): number => shares.reduce((sum, {
 export function sharesAt({ times, guests }: NodeGuestUsage, metric: Metric, time: number): Share[] | null {
   const row = times.indexOf(time)
   if (row < 0 && guests.length > 0) return null
-  return guests
+  const shares = guests
     .map((guest) => ({ id: guest.id, value: guest[metric][row] ?? 0 }))
     .filter(({ value }) => value > 0)
     .toSorted((a, b) => b.value - a.value)
+  const isMissing = guests.some((guest) => guest.cpu[row] && guest[metric][row] === null)
+  return shares.length === 0 && isMissing ? null : shares
 }
 
 /**
