@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createApi } from './api.ts'
 import type { PveAuth } from './auth.ts'
 import { PveError } from './errors.ts'
@@ -13,7 +13,7 @@ async function setUp(answer: RequestHandler, auth: PveAuth | (() => PveAuth) = t
   const server = await startServer('pve1', answer)
   const transport = createTransport({ endpoints: [server.endpoint] })
   onTestFinished(() => transport.close())
-  return { server, api: createApi(transport, auth) }
+  return { server, transport, api: createApi(transport, auth) }
 }
 
 const failure = async (promise: Promise<unknown>): Promise<PveError> => {
@@ -26,6 +26,13 @@ const failure = async (promise: Promise<unknown>): Promise<PveError> => {
 }
 
 describe('requests', () => {
+  it('wait for the node in their path, unless they wake it', async () => {
+    const { api, transport } = await setUp(respondOk(null))
+    const send = vi.spyOn(transport, 'send')
+    for (const last of ['status', 'wakeonlan']) await api.callRaw({ method: 'POST', path: `/nodes/pve2/${last}` })
+    expect(send.mock.calls.map(([{ node }]) => node)).toEqual(['pve2', null])
+  })
+
   it('carry a token without cookie or CSRF header', async () => {
     const { server, api } = await setUp(respondOk(null))
     await api.call('taskStop', { node: 'pve1', upid: 'UPID:pve1:00000001:00000002:6B02FE00:vzdump::root@pam:' })

@@ -137,7 +137,8 @@ function prepare(
         },
         body: inBody ? form : null,
         reading: method === 'GET' || repeatable,
-        node: /^\/nodes\/([^/]+)/.exec(path)?.[1] ?? null,
+        // Wake-on-LAN is sent by the node that is asked, so it must not wait for the node that is off.
+        node: path.endsWith('/wakeonlan') ? null : (/^\/nodes\/([^/]+)/.exec(path)?.[1] ?? null),
         slow,
         maxBytes,
         via,

@@ -121,7 +121,7 @@ export const quorum = {
   wakeEnough_other: 'This is harmless, and one of {{names}} is enough. A node needs about 90 seconds to start.',
   wakeTried: 'Tried to wake {{names}}',
   wakeWaiting: 'Wake-on-LAN at {{time}}: {{node}} has not answered yet',
-  wakeNoAnswer: 'No answer since the attempt at {{time}}',
+  wakeNoAnswer: 'At {{time}}, without success',
   wakeSkipped: 'Skipped',
   alone: 'Let {{names}} work alone',
   aloneConfirm: 'Confirm and lower the votes',

@@ -98,7 +98,7 @@ export const quorum = translationOf<typeof english>()({
   wakeEnough_other: '此操作没有风险。以下任一成员上线即可恢复仲裁：{{names}}。节点启动约需 90 秒。',
   wakeTried: '已尝试唤醒 {{names}}',
   wakeWaiting: '{{time}} 已尝试 Wake-on-LAN：{{node}} 尚未响应',
-  wakeNoAnswer: '自 {{time}} 尝试以来没有响应',
+  wakeNoAnswer: '{{time}}，未成功',
   wakeSkipped: '已跳过',
   alone: '让 {{names}} 独立运行',
   aloneConfirm: '确认并降低票数',

@@ -2,7 +2,7 @@ import type { RunRow } from '@steward/contracts'
 import { useState } from 'react'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { LazyPlanDialog, type RunRequest, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { LazyPlanDialog, type RunRequest, translateRunMessage, useOfferedRunbooks, useRuns } from '../../runs/index.ts'
 import { Button, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
 import { joinNames } from './join-names.ts'
 import { RepairStep } from './RepairStep.tsx'
@@ -15,6 +15,10 @@ export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
   const t = useT()
   const [request, setRequest] = useState<RunRequest | null>(null)
   const isOffered = useOfferedRunbooks().has('node-wake')
+  // Its child runs only appear once each node has been asked again, which takes seconds.
+  const isStarting =
+    useRuns().rows.some(({ runbook, state }) => runbook === 'cluster-wake' && state === 'running') &&
+    wakes.length < nodes.length
   const names = joinNames(t, nodes)
   const [first] = wakes
   const title = t(first ? 'quorum:wakeTried' : 'quorum:wakeStep', { names })
@@ -35,14 +39,19 @@ export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
         <div key={id} role="status">
           <StatusLabel mark={state === 'running' ? 'busy' : 'warn'} wrap>
             {told
-              ? translateRunMessage(t, told)
+              ? t('run:offWhy', { what: sanitizeInlineName(subject.id), reason: translateRunMessage(t, told) })
               : t('quorum:wakeWaiting', { node: sanitizeInlineName(subject.id), time: formatClock(startedAt) })}
           </StatusLabel>
         </div>
       ))}
       {isOffered && asleep.length > 0 && (
         <div className="max-sm:grid">
-          <Button wrap variant={first ? 'plain' : 'primary'} onClick={() => setRequest(wakeRequest(asleep))}>
+          <Button
+            wrap
+            busy={isStarting}
+            variant={first ? 'plain' : 'primary'}
+            onClick={() => setRequest(wakeRequest(asleep))}
+          >
             {label}
           </Button>
         </div>
