@@ -26,9 +26,9 @@ const onNewcomer = (...changes: Situation[]): Situation => ({
   at: async (target) => readerFor('stranger' in target ? combine(newcomer, ...changes) : common),
 })
 
-const refusing = (address: string): Situation => ({
+const refusing = (address: string, words = 'authentication failure'): Situation => ({
   async at(target) {
-    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused('authentication failure')
+    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused(words)
     return readerFor(newcomer)
   },
 })
@@ -68,6 +68,11 @@ testChecks('cluster-join', join, [
   ['it was removed from this one', onNewcomer(clusterOf({ name: 'alder', links: { 0: '192.0.2.1' } })), 'join.former'],
   ['its /etc/hosts has an old address', onNewcomer(hosts('192.0.2.99 cedar.lan Cedar')), 'join.hosts-foreign'],
   ['its /etc/hosts has the right address too', onNewcomer(hosts('192.0.2.3 cedar\n192.0.2.99 cedar')), null],
+  [
+    'it cannot resolve its name',
+    refusing('192.0.2.3', "address lookup for 'cedar' did not find any IP address"),
+    'join.hosts-unresolved',
+  ],
   ['it runs corosync', onNewcomer({ 'node.service': 'running' }), 'join.corosync'],
   ['a member has its name', onNewcomer({ 'cluster.ownName': 'Beech' }), 'join.name-taken'],
   ['a former node of its name left guests', { 'node.leftGuests': ['web'] }, 'join.name-left'],

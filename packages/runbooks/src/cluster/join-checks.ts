@@ -32,6 +32,9 @@ export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, m
 
 export function joiningNodeChecks({ address }: JoinInput, readings: JoinReadings): RunCheck[] {
   const { joining, away } = readings
+  // A node that cannot resolve its own name does not even report its status.
+  const unresolved = /(?:address|hostname) lookup (?:for )?'([^']+)'/.exec(away ?? '')?.[1]
+  if (unresolved) return [block('hosts', say('join.hosts-unresolved', { node: unresolved }))]
   if (!joining) return [block('node', say('join.away', { address, words: away ?? '' }))]
   const { name: node, member, former } = joining
   // For a former member, the name and addresses need no check.

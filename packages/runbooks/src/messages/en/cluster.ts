@@ -58,6 +58,8 @@ export const cluster = {
   'join.name-alike': '{{node}} and {{member}} are easily confused in commands',
   'join.name-free': 'The name {{node}} is free in the cluster',
   'join.hosts-fits': '/etc/hosts on {{node}} has its own address, {{address}}',
+  'join.hosts-unresolved':
+    '/etc/hosts on {{node}} has no network address for its name. Add a line with its IP address and its name in PVE under System, Hosts.',
   'join.hosts-missing':
     '/etc/hosts on {{node}} has no network address for its name, so it depends on DNS. Add the line “{{own}} {{node}}” in PVE under System, Hosts.',
   'join.hosts-foreign':

@@ -55,6 +55,8 @@ export const cluster = translationOf<typeof english>()({
   'join.name-alike': '{{node}} 与 {{member}} 在命令中容易混淆',
   'join.name-free': '集群中没有名为 {{node}} 的节点',
   'join.hosts-fits': '{{node}} 的 /etc/hosts 中是其自身地址 {{address}}',
+  'join.hosts-unresolved':
+    '{{node}} 的 /etc/hosts 中没有其名称对应的网络地址。请在 PVE 的“系统”、“主机”中添加一行，写明其 IP 地址和名称。',
   'join.hosts-missing':
     '{{node}} 的 /etc/hosts 中没有其名称对应的网络地址，因此依赖 DNS。请在 PVE 的“系统”、“主机”中添加一行“{{own}} {{node}}”。',
   'join.hosts-foreign':
