@@ -43,7 +43,10 @@ const routes: Readonly<Record<string, Route>> = {
   'GET /truth': (simulator) => readTruth(simulator.world),
   'POST /world': changeWorld,
   'POST /terminal': ({ world }, body) =>
-    runLine({ world, node: world.node(stringField(body, 'node') ?? '') }, stringField(body, 'line') ?? ''),
+    runLine(
+      { world, node: world.node(stringField(body, 'node') ?? [...world.nodes.keys()][0] ?? '') },
+      stringField(body, 'line') ?? '',
+    ),
 }
 
 /** Runs a program on behalf of a simulated node's shell. */

@@ -88,7 +88,9 @@ export async function writeFile(session: Session, given: string, text: string): 
   const { world, node } = session
   const path = absolutePath(given)
   requireWritable(session, path)
-  if (path === sharedCorosync) await worldEvents['corosync-write']?.(world, { text })
+  // After a repair without quorum, the cluster's file only catches up with the nodes' own.
+  const corosyncEvent = world.cluster?.sharedVersion === undefined ? 'corosync-write' : 'corosync-write-alone'
+  if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
   else if (path === localCorosync) node.corosyncFile = text === renderCorosyncConf(world) ? undefined : text
   else if (path === '/etc/hosts') node.hostsFile = text
   else if (/^\/etc\/apt\/.*\.(?:list|sources)$/.test(path)) node.sources.set(path, text)

@@ -1,9 +1,11 @@
 import { jsonFieldsOf } from '../control/input.ts'
+import { worldEvents } from '../control/world-events.ts'
 import { setServiceState } from '../handlers/node-admin.ts'
 import { lockFile, simulatedPrograms } from '../shell/programs.ts'
 import { liveInterfaces } from '../world/interfaces.ts'
-import { cpuFlagsOf } from '../world/node.ts'
+import { cpuFlagsOf, isUp, type Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
+import type { World } from '../world/world.ts'
 import { asOverSsh, callApi, listing, readRows, tool } from './api.ts'
 import {
   cellText,
@@ -21,8 +23,16 @@ const restart: Program = async (words, { world, node }) => {
   for (const service of operandsOf(words)) {
     const result = await simulatedPrograms.systemctl?.(world, node, ['restart', service])
     if (result?.status) return result
+    if (service === 'corosync') await adoptLocalCorosyncFile(world, node)
   }
   return ''
+}
+
+/** Once all running nodes have the same newer file of their own, they form a cluster with it. */
+async function adoptLocalCorosyncFile(world: World, { corosyncFile: text = '' }: Node): Promise<void> {
+  const isNewer = Number(/config_version: (\d+)/.exec(text)?.[1]) > (world.cluster?.version ?? Infinity)
+  if (isNewer && world.members().every((member) => !isUp(member) || member.corosyncFile === text))
+    await worldEvents['corosync-write-alone']?.(world, { text })
 }
 
 const upgrade: Program = (_, { node }) => {

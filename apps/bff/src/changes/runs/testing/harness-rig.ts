@@ -46,7 +46,7 @@ export type HarnessCase = {
   joins?: string
   /** The check that refuses the steps a second time, if that is correct after the first. */
   refusesTwice?: string
-  /** The event that stands for a user's command in a shell. */
+  /** The event that stands for a manual step whose commands cannot simply be sent to a node's terminal. */
   byHand?: { type: string; [key: string]: unknown }
   /** The output of reading commands there, before and after the one that changes something. */
   prints?: { before: string; after: string }

@@ -27,6 +27,7 @@ import { interpretExitStatus } from '../../channel/exit-status.ts'
 import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
 import { findTaskOfIntent } from '../execute/wait-task.ts'
+import { waitingManualStep } from '../manual-step.ts'
 import type { TargetConnector } from '../reader/reader-context.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { leaveRig, openCase, openRig, runOnNode, worldText, type HarnessCase, type HarnessRig } from './harness-rig.ts'
@@ -90,7 +91,7 @@ export async function playTrial(rig: HarnessRig, one: HarnessCase, trial: Trial)
     if (run.pausedFor === 'person' && one.byHand) {
       const { type, ...values } = one.byHand
       await rig.simulator.event(type, values)
-    }
+    } else await runManualCommands(rig.simulator, run)
     // Memory may be lost, so the run is read from the store.
     run = record()
     transition(run, { kind: 'confirm' })
@@ -219,4 +220,9 @@ function bySsh(
     rig.hasRun = true
     return { kind: 'done' }
   }
+}
+
+async function runManualCommands(simulator: Simulator, run: RunRecord): Promise<void> {
+  for (const command of waitingManualStep([run]).manual?.commands ?? [])
+    if (command.kind === 'node') await simulator.ask('/terminal', { node: command.node, line: command.line })
 }

@@ -81,7 +81,6 @@ export const clusterCases: readonly HarnessCase[] = [
     scenario: 'stale-locks',
     input: {},
     prepare: [{ type: 'qdevice-setup' }],
-    byHand: { type: 'qdevice-remove' },
   },
   {
     runbook: 'guest-start-elsewhere',
@@ -93,7 +92,6 @@ export const clusterCases: readonly HarnessCase[] = [
     runbook: 'guest-start-elsewhere',
     scenario: 'three-nodes-one-dead',
     input: { vmid: 302, target: 'green' },
-    byHand: { type: 'guest-set', vmid: 302, node: 'green' },
   },
   {
     runbook: 'guest-restore-elsewhere',
@@ -111,7 +109,6 @@ export const clusterCases: readonly HarnessCase[] = [
     runbook: 'node-folder-remove',
     scenario: 'ghost-node',
     input: { node: 'walnut' },
-    byHand: { type: 'node-folder-remove', node: 'walnut' },
   },
   {
     runbook: 'node-folder-remove',
@@ -148,7 +145,6 @@ export const clusterCases: readonly HarnessCase[] = [
     scenario: 'healthy',
     input: { members: bothLinks },
     prepare: ['beech', 'chestnut'].map((node) => ({ type: 'corosync-stop', node })),
-    byHand: { type: 'corosync-write-alone', text: corosyncConf(4, bothLinks) },
   },
   {
     runbook: 'corosync-edit',
@@ -163,7 +159,6 @@ export const clusterCases: readonly HarnessCase[] = [
     scenario: 'healthy',
     input: { node: 'chestnut' },
     prepare: [{ type: 'corosync-stop', node: 'chestnut' }],
-    byHand: { type: 'corosync-start', node: 'chestnut' },
   },
   { runbook: 'node-remove', scenario: 'three-nodes-one-dead', input: { node: 'blue' } },
 ]

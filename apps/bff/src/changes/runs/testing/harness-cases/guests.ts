@@ -27,7 +27,6 @@ export const guestCases: readonly HarnessCase[] = [
     runbook: 'guest-clear-lock',
     scenario: 'stale-locks',
     input: { vmid: 108 },
-    byHand: { type: 'guest-set', vmid: 108, lock: null },
   },
   {
     runbook: 'guest-clear-lock',
