@@ -3,12 +3,12 @@ import { inMainMenu } from '../locators.ts'
 import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
-test('a USB network card is added to the bridge, and the rollback is shown before it is applied', async ({
+test('a USB network card is found and added to the bridge, and the rollback is shown before it is applied', async ({
   page,
   signIn,
   simulator,
 }) => {
-  await simulator.event('card-plug', { node: 'birch' })
+  await simulator.event('card-plug', { node: 'birch', unlisted: true })
   await signIn(page)
   await inMainMenu(page, 'Nodes').click()
   // Scoped to the table, because the overview's links would match until the list has loaded.
@@ -16,7 +16,11 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await page.getByRole('link', { name: 'Network', exact: true }).click()
   const network = page.getByRole('region', { name: 'Network' })
   await expect(network).toContainText('jellyfin')
-  await network.getByRole('link', { name: 'Add to vmbr0' }).click()
+  await expect(network).not.toContainText('enx00e04c680001')
+  await network.getByText('A network card is not listed').click()
+  await network.getByRole('button', { name: 'Look for new cards' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Look for new network cards on birch' }).click()
+  await network.getByRole('link', { name: 'Add to vmbr0' }).click({ timeout: 60_000 })
   await expect(page.getByRole('checkbox', { name: /enx00e04c680001/ })).toBeChecked()
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('birch is reached through vmbr0')).toBeVisible()

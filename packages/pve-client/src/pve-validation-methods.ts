@@ -64,6 +64,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/qemu/{vmid}/template': 'qemu-server: src/PVE/API2/Qemu.pm, template',
   'POST /nodes/{node}/replication/{id}/schedule_now': 'pve-manager: PVE/API2/Replication.pm, schedule_now',
   'POST /nodes/{node}/hosts': 'pve-manager: PVE/API2/Nodes.pm, write_etc_hosts',
+  'POST /nodes/{node}/services/{service}/reload': 'pve-manager: PVE/API2/Services.pm, service_reload',
   'POST /nodes/{node}/services/{service}/restart': 'pve-manager: PVE/API2/Services.pm, service_restart',
   'POST /nodes/{node}/services/{service}/start': 'pve-manager: PVE/API2/Services.pm, service_start',
   'POST /nodes/{node}/status': 'pve-manager: PVE/API2/Nodes.pm, node_cmd',

@@ -62,6 +62,7 @@ import { nodeAddress } from './network/address.ts'
 import { networkApply, networkDiscard } from './network/apply.ts'
 import { networkEdit, networkRemove } from './network/change.ts'
 import { networkBond, networkBridge, networkVlan } from './network/create.ts'
+import { networkRescan } from './network/rescan.ts'
 import { containerCreate } from './new-guest/container.ts'
 import { vmCreate } from './new-guest/vm.ts'
 import { nodeDrain, nodeRefill } from './node/drain.ts'
@@ -222,6 +223,7 @@ export const runbooks: readonly Runbook[] = [
   nodeRemove,
   nodeWake,
   clusterWake,
+  networkRescan,
   nodeDirectoryRemove,
   guestDiscard,
   storageContent,

@@ -87,6 +87,7 @@ export type RunbookInputs = {
   'network-edit': { node: string; name: string; ports?: ReadonlyArray<string> | null | undefined; mode?: "active-backup" | "802.3ad" | "balance-alb" | "balance-tlb" | "balance-xor" | "balance-rr" | "broadcast" | undefined; vlanAware?: boolean | undefined; cidr?: string | null | undefined; gateway?: string | null | undefined; cidr6?: string | null | undefined; gateway6?: string | null | undefined; mtu?: number | null | undefined; comments?: string | null | undefined }
   'network-put-back': { node: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'network-remove': { node: string; name: string }
+  'network-rescan': { node: string }
   'network-vlan': { node: string; device: string; tag: number; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
   'node-address': { node: string; name: string; cidr: string; gateway?: string | undefined }
   'node-empty': { node: string; targets?: { [key: string]: string } | undefined }

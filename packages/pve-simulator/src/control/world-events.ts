@@ -86,7 +86,12 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     )
     stageInterface(world, nodeOf(world, body), stringField(body, 'iface') ?? 'vmbr1', Object.fromEntries(set))
   },
-  'card-plug': (world, body) => plugInNetworkCard(nodeOf(world, body), stringField(body, 'iface') ?? 'enx00e04c680001'),
+  'card-plug': (world, body) => {
+    const node = nodeOf(world, body)
+    const iface = stringField(body, 'iface') ?? 'enx00e04c680001'
+    if (body.unlisted === true) (node.unlistedCards ??= []).push(iface)
+    else plugInNetworkCard(node, iface)
+  },
   'pve-older': (world, body) => {
     world.older = stringField(body, 'version')
     world.touch()

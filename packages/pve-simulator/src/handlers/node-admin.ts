@@ -8,6 +8,7 @@ import { badParamsError, serverError } from '../protocol/errors.ts'
 import { publishNodeMetrics } from '../stats/publish.ts'
 import { serviceNames, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
+import { plugInNetworkCard } from './node-network.ts'
 
 type Row = Record<string, unknown>
 
@@ -68,6 +69,8 @@ function control(call: ApiCall, verb: 'start' | 'stop' | 'restart' | 'reload'): 
     { node: node.name, type: `srv${verb}`, id: service, authid: call.authid },
     async (worker) => {
       await worker.sleep(1)
+      if (service === 'pveproxy' && verb !== 'start')
+        for (const card of node.unlistedCards?.splice(0) ?? []) plugInNetworkCard(node, card)
       if (verb === 'reload') return
       if (service === 'corosync' && verb !== 'stop' && hasBrokenCorosync(node)) {
         setServiceState(world, node, service, 'failed')

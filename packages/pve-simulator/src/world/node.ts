@@ -112,6 +112,8 @@ export interface Node {
   keys: string
   networkChanges: string | undefined
   network: Interface[]
+  /** Cards that were plugged in after pveproxy had read its list. */
+  unlistedCards?: string[]
   /** The VNets whose zone includes this node. */
   vnets: readonly VnetDescription[]
   /** The interfaces in interfaces.new; empty if the file does not exist. */

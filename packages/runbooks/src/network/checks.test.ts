@@ -75,6 +75,8 @@ const pendingRows: Row[] = [nodeOffline, ['nothing is pending', network([]), 'ne
 
 testChecks('network-discard', apply, pendingRows)
 
+testChecks('network-rescan', apply, [['the node is offline', { alder: { online: false } }, 'node-power.away']])
+
 testGuard('network-discard', 'discard', apply, [
   ['other changes are pending', pending('vmbr2'), 'network.changed-since'],
 ])

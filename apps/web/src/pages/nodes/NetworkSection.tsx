@@ -8,6 +8,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink, Entries, Entry, sanitizeInlineName, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { MissingCardHelp } from './MissingCardHelp.tsx'
 import { interfaceAdviceOf, type NetworkLayout, networkLayoutOf, nextInterfaceName } from './network-layout.ts'
 import { NetworkChanges } from './NetworkChanges.tsx'
 import { type NodeQueries, nodeAuditPermission } from './use-node-queries.ts'
@@ -44,6 +45,7 @@ export function NetworkSection({ queries, node, name }: { queries: NodeQueries; 
                 ))}
               </Entries>
               {canChange && <Create node={name} layout={layout} />}
+              {canChange && <MissingCardHelp node={name} onRescanned={() => void queries.network.refetch()} />}
             </div>
           )
         }}

@@ -123,6 +123,7 @@ export const callEffects = {
   'PUT /nodes/{node}/apt/repositories': packageSources,
   'POST /nodes/{node}/apt/update': packageSources,
   'POST /nodes/{node}/services/{service}/start': withoutEffects('leaves a running service alone', changesNode),
+  'POST /nodes/{node}/services/{service}/reload': withoutEffects('the API’s daemons keep their tasks', changesNode),
   'POST /nodes/{node}/services/{service}/stop': withEffects([risksVote], changesNode),
   'POST /nodes/{node}/services/{service}/restart': withEffects(
     [(write) => (write.values['service'] === 'corosync' ? risksVote(write) : [])],

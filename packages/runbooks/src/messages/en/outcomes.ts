@@ -100,6 +100,7 @@ export const outcomes = {
   'done.network.apply-title': 'The network changes on {{node}} are applied',
   'done.address.title': 'The address {{address}} of {{node}} was saved',
   'done.network.discard-title': 'The network changes on {{node}} were discarded',
+  'done.network.rescan-title': 'The list of network cards on {{node}} is up to date',
   'done.new.vm-title': 'VM {{name}} was created',
   'done.new.ct-title': 'Container {{name}} was created',
   'done.sources.title': '{{node}} now uses the free package repositories',

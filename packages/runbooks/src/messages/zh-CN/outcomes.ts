@@ -84,6 +84,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.network.apply-title': '{{node}} 的网络变更已应用',
   'done.address.title': '{{node}} 的地址 {{address}} 已保存',
   'done.network.discard-title': '{{node}} 的网络变更已丢弃',
+  'done.network.rescan-title': '{{node}} 的网卡列表已是最新',
   'done.new.vm-title': '虚拟机 {{name}} 已创建',
   'done.new.ct-title': '容器 {{name}} 已创建',
   'done.sources.title': '{{node}} 已改用免费软件源',

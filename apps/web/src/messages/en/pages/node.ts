@@ -177,6 +177,12 @@ export const node = {
   netBridge: 'Create bridge',
   netBond: 'Create bond',
   netVlan: 'Create VLAN',
+  cardMissing: 'A network card is not listed',
+  cardMissingWhy:
+    'PVE may not notice a card that is plugged in while the node runs, such as a USB card. No reboot is needed.',
+  cardRescan: 'Look for new cards',
+  cardStillMissing:
+    'If it stays missing, run this on the node. A card that is only in the first list lacks a driver, or is passed through to a guest.',
   netAddTo: 'Add to {{name}}',
   netFree: 'Not in use. Add this network card to a bridge so that guests can use it.',
   netWireless:

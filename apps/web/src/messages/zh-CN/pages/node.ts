@@ -169,6 +169,10 @@ export const node = translationOf<typeof english>()({
   netBridge: '创建网桥',
   netBond: '创建 Bond',
   netVlan: '创建 VLAN',
+  cardMissing: '有网卡未列出',
+  cardMissingWhy: '节点运行期间插入的网卡（如 USB 网卡）可能不会被 PVE 发现。无需重启节点。',
+  cardRescan: '查找新网卡',
+  cardStillMissing: '如果仍未出现，请在节点上执行以下命令。只出现在第一个列表中的网卡缺少驱动，或已直通给客户机。',
   netAddTo: '添加到 {{name}}',
   netFree: '未使用。将此网卡添加到网桥后，客户机即可使用。',
   netWireless:

@@ -9,6 +9,12 @@ export const nodeCases: readonly HarnessCase[] = [
     prepare: [{ type: 'card-plug', node: 'ash', iface: 'enp3s0' }],
   },
   {
+    runbook: 'network-rescan',
+    scenario: 'healthy',
+    input: { node: 'ash' },
+    prepare: [{ type: 'card-plug', node: 'ash', unlisted: true }],
+  },
+  {
     runbook: 'network-bond',
     scenario: 'healthy',
     input: { node: 'ash', name: 'bond0', ports: ['enp3s0'], mode: '802.3ad', comments: 'to the switch' },
