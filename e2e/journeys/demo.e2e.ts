@@ -38,8 +38,9 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 
+  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('for updates', soon)
   await page.getByRole('button', { name: 'Install a bad update' }).click()
-  await expect(headline).toContainText('rolled back', soon)
+  await expect(page.getByText('was rolled back and works again').first()).toBeVisible(soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 })

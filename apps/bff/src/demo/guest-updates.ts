@@ -15,9 +15,13 @@ export async function seedDemoGuestUpdates(root: Actor, { runs, channel, nodes }
   const { cluster } = root
   for (const { name, host, sshPort: port } of nodes) {
     if (port === null) continue
-    const shown = await channel.setUp(cluster, name, { host, port }, root)
-    await channel.confirm(cluster, name, shown.nodes.find(({ node }) => node === name)?.seenHostKey ?? '', root)
-    await channel.prove(cluster, name, root)
+    try {
+      const shown = await channel.setUp(cluster, name, { host, port }, root)
+      await channel.confirm(cluster, name, shown.nodes.find(({ node }) => node === name)?.seenHostKey ?? '', root)
+      await channel.prove(cluster, name, root)
+    } catch {
+      // A quick visitor has unplugged this node. The guests of the others still get their updates.
+    }
   }
   const guests = runs.guestUpdates
     .list(root)
