@@ -19,7 +19,7 @@ test(
     await page.getByLabel('SSH public keys').fill(key)
     await page.getByLabel('Spread over nodes').check()
     await page.getByRole('button', { name: 'Next' }).click()
-    await page.getByLabel('Boot disk').fill('8')
+    await expect(page.getByLabel('Boot disk')).toHaveValue('8')
     await page.getByRole('button', { name: 'Next' }).click()
     await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
     await expect(page.getByText('does not have enough addresses')).toBeVisible()

@@ -35,7 +35,7 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
       // Every field without a default is on the first page.
       {
         title: 'template.step-image',
-        fields: ['name', 'image', 'url', 'checksum', 'mirror', 'mirrorUrl', 'keys', 'github', 'password', 'gitlab'],
+        fields: ['name', 'keys', 'github', 'password', 'image', 'url', 'checksum', 'mirror', 'mirrorUrl', 'gitlab'],
       },
       { title: 'template.step-place', fields: ['node', 'storage', 'source', 'file'] },
       {
@@ -102,15 +102,15 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
   ],
   next: ({ name }) => [
     {
-      runbook: 'template-test',
-      input: { vmid: { output: 'vmid', of: 'allocate' } },
-      title: say('template.test-title', { name }),
-      ask: true,
-    },
-    {
       runbook: 'guest-clones',
       input: { vmid: { output: 'vmid', of: 'allocate' } },
       title: say('clone.form', { name }),
+      ask: true,
+    },
+    {
+      runbook: 'template-test',
+      input: { vmid: { output: 'vmid', of: 'allocate' } },
+      title: say('template.test-title', { name }),
       ask: true,
     },
   ],

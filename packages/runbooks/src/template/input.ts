@@ -198,7 +198,7 @@ export const TemplateInput = z
       help: 'snippet.existing-why',
       form: /^(?:(?:^|\b,)(?:user|vendor|network|meta)=[A-Za-z][\w.-]*:snippets\/[^\s,/=]+)+$/,
       rule: say('snippet.existing-rule'),
-      rare: true,
+      shown: hasOwnFiles,
     }).optional(),
     dns: nameservers({ label: 'template.dns', help: 'template.dns-why', rare: true }).optional(),
     domain: guestName({ label: 'template.domain', remark: () => null, rare: true }).optional(),

@@ -144,6 +144,7 @@ export const ClonesInput = z
         label: 'clone.disk',
         help: 'disk.size-why',
         now: (config) => String(Math.ceil(diskGibOf(config[systemDisk(config) ?? '']) ?? 0)),
+        suggest: ({ config }) => (config && tinyDiskWarning(config, undefined) ? '8' : null),
         refused(gib, { config }) {
           const now = diskGibOf(config?.[systemDisk(config) ?? '']) ?? 0
           return Number(gib) < now ? say('disk.larger', { gib: Math.ceil(now) - 1 }) : null

@@ -13,19 +13,24 @@ const spread: Situation = {
 const config = { cicustom: 'vendor=local:snippets/a.yaml' }
 
 test.each<[string, Situation, string]>([
-  ['all nodes can take them', {}, 'beech cedar beech'],
-  ['a node is offline', { beech: { online: false } }, 'cedar cedar alder'],
-  ['a node is in maintenance', { beech: { maintenance: true } }, 'cedar cedar alder'],
+  ['all nodes can take them', {}, 'beech cedar alder'],
+  [
+    'a node has too little',
+    { alder: { memoryFree: 3 * gib }, beech: { memoryFree: 8 * gib }, cedar: { memoryFree: 4 * gib } },
+    'beech cedar beech',
+  ],
+  ['a node is offline', { beech: { online: false } }, 'cedar alder cedar'],
+  ['a node is in maintenance', { beech: { maintenance: true } }, 'cedar alder cedar'],
   [
     'a node lacks the bridge',
     { 'node.bridges': (node) => ({ all: [nic(node === 'beech' ? 'vmbr9' : 'vmbr0', 'bridge')], isFresh: true }) },
-    'cedar cedar alder',
+    'cedar alder cedar',
   ],
   ['the disks are local', { fast: { shared: false } }, 'alder alder alder'],
   ['only one node has the snippet', { config }, 'alder alder alder'],
-  ['each node has a copy of it', { config, files: [file('local:snippets/a.yaml')] }, 'beech cedar beech'],
+  ['each node has a copy of it', { config, files: [file('local:snippets/a.yaml')] }, 'beech cedar alder'],
   ['the confirmed plan has chosen nodes', { input: { nodes: ['alder', 'cedar', 'cedar'] } }, 'alder cedar cedar'],
-  ['one of those has gone', { input: { nodes: ['alder', 'elm', 'cedar'] } }, 'beech cedar beech'],
+  ['one of those has gone', { input: { nodes: ['alder', 'elm', 'cedar'] } }, 'beech cedar alder'],
 ])('clones are spread by free memory if %s', async (_, change, nodes) => {
   const { book, input, plan } = await planIn('guest-clones', combine(spread, change))
   expect(book.batch?.(input, plan.readings).runs).toMatchObject(

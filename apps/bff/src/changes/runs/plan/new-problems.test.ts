@@ -12,6 +12,11 @@ const problemsOfTemplate = async () =>
     subject.id === String(vmid) && state === 'open' ? [rule] : [],
   )
 
+async function configOf(id: number) {
+  const { guests } = await world.simulator.ask<{ guests: { vmid: number; config: object }[] }>('/world')
+  return guests.find((guest) => guest.vmid === id)?.config
+}
+
 beforeAll(async () => {
   world = await openWorld('home-lab')
   await world.run('guest-config', { vmid, set: { bios: 'ovmf' }, remove: ['serial0', 'vga', 'agent'] })
@@ -31,8 +36,7 @@ test('clones are made without the faults that are safe to fix, and the plan name
   expect(rulesIn(plan, 'fixed')).toEqual(fixable)
   expect(rulesIn(plan, 'new')).toEqual(['efi-disk-missing', 'guest-agent-off'])
   expect(await world.run('guest-clones', { ...input, fix: true })).toMatchObject({ state: 'succeeded' })
-  const { guests } = await world.simulator.ask<{ guests: { vmid: number; config: object }[] }>('/world')
-  const clone = guests.find((guest) => guest.vmid === 300)?.config
+  const clone = await configOf(300)
   expect(clone).toMatchObject({ serial0: 'socket', scsi1: expect.stringContaining('cloudinit') })
   expect(clone).not.toHaveProperty('ide2')
 })
@@ -41,4 +45,16 @@ test('a template has problems of its own', async () => {
   await expectEventually(problemsOfTemplate).toEqual(
     expect.arrayContaining(['cloud-init-on-ide-with-ovmf', 'template-agent-off']),
   )
+})
+
+test('a clone drops the local file that has installed its agent, so that it can start on other nodes', async () => {
+  await world.simulator.event('storage-set', { storage: 'local', content: 'iso,snippets' })
+  await world.simulator.event('snippet-write', { storage: 'local', node: 'alder', file: 'steward-guest-agent.yaml' })
+  await world.run('guest-cloudinit-custom', { vmid, agent: true, snippetStorage: 'local' })
+  const input = { vmid, name: 'db', first: 301, gib: 8, password: 'correct horse', fix: true }
+  const plan = await world.plan('guest-clones', input)
+  expect(rulesIn(plan, 'fixed')).toContain('cloud-init-snippet-local')
+  expect(rulesIn(plan, 'new')).toEqual(['efi-disk-missing'])
+  expect(await world.run('guest-clones', input)).toMatchObject({ state: 'succeeded' })
+  expect(await configOf(301)).not.toHaveProperty('cicustom')
 })

@@ -90,7 +90,7 @@ test('the file gets a name that PVE accepts, on a storage for images (14)', asyn
   expect(run.state).toBe('succeeded')
   // The template may already have clones, so it is removed by a plan of its own.
   expect(run.may.undo).toBe(false)
-  expect(run.next.map(({ runbook }) => runbook)).toEqual(['template-test', 'guest-clones'])
+  expect(run.next.map(({ runbook }) => runbook)).toEqual(['guest-clones', 'template-test'])
 })
 
 test('a vendor whose server does not answer is named, and nothing is started', async () => {
