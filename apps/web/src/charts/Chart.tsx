@@ -12,7 +12,7 @@ import {
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
 import { roundScaleMax } from './scale.ts'
-import { lastRowWithData, nearestRow, peakNear, type ChartTable, downsampleTable } from './series.ts'
+import { lastRowWithData, nearestRow, peakNear, pointsAtMost, type ChartTable, downsampleTable } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
@@ -39,9 +39,6 @@ type Props = {
   namesEvents?: boolean
   low?: boolean
 }
-
-/** The most points to plot: about one per five minutes of a day. */
-const pointsAtMost = 300
 
 /** The time that the charts show; null for the newest. With `pin`, a press or an arrow key makes it stay. */
 export type ChartCursor = {

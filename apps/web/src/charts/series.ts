@@ -102,6 +102,18 @@ export function downsampleTable(table: ChartTable, rowsAtMost: number): ChartTab
   }
 }
 
+/** The most points to plot: about one per five minutes of a day. */
+export const pointsAtMost = 300
+
+/** Replaces the last point of a line, after averaging, so that the chart shows exactly this value. */
+export function endWithValue(table: ChartTable, last: number): ChartTable {
+  const { times, values } = downsampleTable(table, pointsAtMost)
+  return {
+    times,
+    values: values.map((column) => column.map((value, row) => (row === times.length - 1 ? last : value))),
+  }
+}
+
 /** The nearest row within `radius` that belongs to a peak, or `row` itself if nothing there stands out. */
 export function peakNear(values: readonly (number | null)[], row: number, radius: number): number {
   const valueAt = (index: number) => values[index] ?? 0

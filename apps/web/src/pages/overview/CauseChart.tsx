@@ -2,7 +2,7 @@ import type { FindingRow, ObjectVersion } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pveQuery, useSession } from '../../api/index.ts'
-import { Chart, type ChartPoint, toChartTable } from '../../charts/index.ts'
+import { Chart, type ChartPoint, endWithValue, toChartTable } from '../../charts/index.ts'
 import { isOnUnreachableNode, subjectNameOf, type ClusterData, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
@@ -56,8 +56,9 @@ export function CauseChart(props: Props) {
     const { times, values } = toChartTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
     const [used = [], total] = values
     const shares = used.map((value, at) => (!total || value === null ? value : total[at] ? value / total[at] : null))
+    const all = { times, values: [shares] }
     // PVE's averages over a month take hours to show a storage that has just filled.
-    return { times, values: [current === null || shares.length === 0 ? shares : [...shares.slice(0, -1), current]] }
+    return current === null ? all : endWithValue(all, current)
   }, [readings, measure, current])
   if (!measure || !isAvailable) return null
   const subject = sanitizeInlineName(subjectNameOf(row), 40)

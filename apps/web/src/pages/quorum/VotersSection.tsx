@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
+import { formatClock } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
@@ -134,6 +135,7 @@ function OwnView({ view, quorum, t }: { view: QuorumView; quorum: QuorumStatus; 
       {missing.length === 0
         ? t('quorum:seesAll', { state })
         : t('quorum:seesNot', { state, names: listNames(missing, 4) })}
+      {view.readAt !== null && <span className="font-normal text-ink-3"> · {formatClock(view.readAt, true)}</span>}
     </span>
   )
 }
