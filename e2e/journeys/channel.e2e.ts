@@ -64,6 +64,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
 
   await navigate(page, '/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
+  await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
   await expect(headline(page)).toHaveText('ct-backup was unlocked')
@@ -133,6 +134,7 @@ test('a QDevice is set up by SSH, votes, and is removed before another node join
   await page.getByRole('link', { name: 'Set up QDevice' }).click()
   await page.getByLabel('Address of the external host').fill('192.168.1.9')
   await page.getByRole('button', { name: 'Show plan' }).click()
+  await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('ssh-copy-id -i /root/.ssh/id_rsa root@192.168.1.9')).toBeVisible()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByLabel('Type “pvecm qdevice setup 192.168.1.9” to confirm').fill('pvecm qdevice setup 192.168.1.9')

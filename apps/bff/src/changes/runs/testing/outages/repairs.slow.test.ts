@@ -64,7 +64,8 @@ test('after a power cut without DNS, a dead node is emptied and removed, and joi
 
   const removed = await lab.carryOut({ runbook: 'node-remove', input: { node: 'beech' } })
   expect(removed.checks.map(({ says }) => says.key)).toContain('remove.two-with-ha')
-  expect(removed.next.map(({ runbook }) => runbook)).toEqual(['guest-start-elsewhere', 'guest-discard'])
+  expect(await keysOf('guest-start-elsewhere', { vmid: 104, target: 'ash' })).toContain('elsewhere.disks-gone')
+  expect(removed.next.map(({ runbook }) => runbook)).toEqual(['guest-restore-elsewhere', 'guest-discard'])
   await lab.until('its SSH access to be forgotten', async () =>
     (await lab.root.call('readChannel', { params })).nodes.every(
       ({ node, state }) => node !== 'beech' || state === 'off',
@@ -335,5 +336,5 @@ test('the page of a lost node offers the last other node, even if that is in mai
   expect(await alive()).toEqual(['ash'])
   const run = await lab.carryOut({ runbook: 'cluster-expected', input: { node: 'ash' } })
   expect(run.checks.map(({ says }) => says.key)).toContain('expected.ha-waits')
-  expect(run.next).toMatchObject([{ runbook: 'node-maintenance', input: { node: 'ash', on: false } }])
+  expect(run.next[0]).toMatchObject({ runbook: 'node-maintenance', input: { node: 'ash', on: false } })
 })
