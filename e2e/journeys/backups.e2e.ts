@@ -13,7 +13,7 @@ test('a guest is restored in place from its backup, after its name was typed', a
   await expect(page.getByRole('button', { name: /^Restore nextcloud/ })).toBeInViewport()
   await page.getByRole('textbox').fill('nextcloud')
   await page.getByRole('button', { name: /^Restore nextcloud/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('nextcloud was restored from its backup', {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('nextcloud (105) was restored from its backup', {
     timeout: 90_000,
   })
 })

@@ -1,6 +1,19 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
   {
+    version: '0.9.0',
+    keys: [
+      'newResults',
+      'newWorkingClones',
+      'newOwnCloudInit',
+      'newTerminalSteps',
+      'newOldTablets',
+      'newPeaks',
+      'newPastedValues',
+      'newRollbackNotice',
+    ],
+  },
+  {
     version: '0.8.1',
     keys: [
       'newFinishedUpdates',

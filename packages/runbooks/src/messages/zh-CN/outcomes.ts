@@ -121,7 +121,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.retire.title': '{{node}} 已永久关机',
   'done.corosync.title': 'corosync 的链路和票数已修改',
   'done.corosync-repair.title': '{{node}} 上的 corosync.conf 已修复',
-  'done.wake.title': '已向 {{node}} 发送网络唤醒',
+  'done.wake.title': '{{node}} 已恢复在线',
   'done.restore-test.title': '{{name}} 的还原测试已完成',
   'done.put-back.title': '{{name}} 的设置已改回',
   'done.put-back.title-storage': '存储 {{id}} 的设置已改回',

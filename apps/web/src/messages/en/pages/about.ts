@@ -132,4 +132,16 @@ export const about = {
   newApi: 'The API has an OpenAPI document and a reference page',
   newScriptChanges: 'Scripts can plan, start and follow changes with their own PVE API token',
   newReasons: 'A refused request says why, in your language',
+  newResults:
+    'A change ends on its result: new guests with their ssh line, what was checked, and one button that finishes the rest',
+  newWorkingClones: 'New templates install the guest agent. Clones can use saved SSH keys and be spread over nodes.',
+  newOwnCloudInit:
+    'Your own cloud-init settings and your own mirror. Plans name the problems that a new configuration would have.',
+  newTerminalSteps:
+    'A manual step opens the terminal of its node with the command typed in. A scheduled change that writes a file may need a new confirmation.',
+  newOldTablets: 'The board supports Safari 12 and Chrome 70, and its settings say why a tile is red',
+  newPeaks: 'The charts of a node name the guests behind a peak, and Activity has one row for each change',
+  newPastedValues: 'Forms accept pasted network paths, full-width characters and sizes such as +10G',
+  newRollbackNotice:
+    'If an update of one guest that you started by hand is rolled back, this is now a notice instead of a warning',
 } as const

@@ -120,4 +120,12 @@ export const about = translationOf<typeof english>()({
   newApi: 'API 提供 OpenAPI 文档和参考页面',
   newScriptChanges: '脚本可以用自己的 PVE API 令牌规划、启动和跟踪操作',
   newReasons: '请求被拒绝时，会用你的语言说明原因',
+  newResults: '变更以结果页结束：新客户机及其 ssh 命令、已完成的检查，以及一键完成剩余部分',
+  newWorkingClones: '新模板会安装 Guest Agent。克隆可以使用已保存的 SSH 密钥，并分散到多个节点。',
+  newOwnCloudInit: '支持自定义 cloud-init 设置和镜像站。执行计划会指出新配置将出现的问题。',
+  newTerminalSteps: '手动步骤会打开节点终端并填好命令。已计划且会写入文件的变更可能需要重新确认。',
+  newOldTablets: '看板支持 Safari 12 和 Chrome 70，其设置页会说明卡片变红的原因',
+  newPeaks: '节点图表会列出造成峰值的客户机，活动页中每项变更只占一行',
+  newPastedValues: '表单接受粘贴的网络路径、全角字符以及 +10G 这样的大小',
+  newRollbackNotice: '手动开始的单台客户机更新被回滚后，现在显示为提示而不是警告',
 })

@@ -44,6 +44,12 @@ test('a failure has its cause in the headline, and the message of PVE below', ()
   )
 })
 
+test('a run that undid itself says why', () => {
+  expect(headline({ state: 'undone', problem: { key: 'engine.no-space' } })).toBe(
+    'Undone: The storage has no space left',
+  )
+})
+
 test('different causes are listed with their guests, also if the last attempt left them out', () => {
   const unfinished = [
     { name: 'a', problem: { key: 'engine.no-space' } },

@@ -14,6 +14,10 @@ export function resultHeadlineOf(run: Run, guests: readonly ResultGuest[], t: T)
     const { head, leads } = splitCause(problem, t)
     return { head, leads: [joinSentences([...leads, t('run:nothingChanged')])] }
   }
+  if (state === 'undone' && problem && !left) {
+    const { head, leads } = splitCause(problem, t)
+    return { head: t('run:offWhy', { what: t('run:headUndone'), reason: head }), leads }
+  }
   if (state !== 'succeeded' && state !== 'partly') return null
   if (result.unfinished.length > 0) return unfinishedHeadline(run, t)
   if (state === 'partly') return null
