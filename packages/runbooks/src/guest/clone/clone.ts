@@ -3,6 +3,7 @@ import { findImage, parseTemplateNotes } from '@steward/images'
 import {
   installsAgentAtBoot,
   isAgentEnabled,
+  staticIpsOf,
   staticIpv4Of,
   isSettingEnabled,
   decodeSshKeys,
@@ -30,6 +31,8 @@ import { isDataDisk } from '../config/drive-line.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { bridgePermissions, needsRootToCopy, mappingPermissions, uniquePermissions } from '../shared/vm-privileges.ts'
+import { addressChecks, readAddressConflicts, type AddressReadings } from './addresses.ts'
+import { readVmid, vmidChecks, type VmidReadings } from './vmid.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
 
 const Input = z.object({
@@ -51,12 +54,15 @@ const Input = z.object({
   start: z.boolean().default(false),
   /** Wait until the guest agent reports an address. */
   wait: z.boolean().default(false),
+  /** Checks that its VMID and addresses are still free. The wizard has only done so for its own run. */
+  recheck: z.literal(true).optional(),
 })
 export type CloneInput = z.infer<typeof Input>
 export type CloneReadings = GuestReadings & {
   disk: string | null
   /** Missing in a forecast, and in the runs of earlier releases. */
   references?: VmidReferences
+  conflicts?: { vmid: VmidReadings | null; addresses: AddressReadings | null }
   /** The source's configuration, which the clone starts with. */
   config: Readonly<Record<string, string>>
 }
@@ -67,13 +73,19 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
-  async read({ vmid, newid }, pve) {
+  async read({ vmid, newid, lines, recheck }, pve) {
     const readings = await readGuest(vmid, pve)
     const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
     const references = await pve.cluster.vmidReferences([newid], { unlessInBatch: true })
     const isInUse = references.found.length > 0 && (await pve.guest.ownerOf(newid)) !== null
+    const addresses = staticIpsOf({ ...config, ...lines })
+    const conflicts = recheck && {
+      vmid: await readVmid(newid, pve),
+      addresses: addresses.length > 0 ? await readAddressConflicts(addresses, pve) : null,
+    }
     return {
       ...readings,
+      ...(conflicts && { conflicts }),
       config,
       disk: systemDisk(config),
       ...(!isInUse && { references }),
@@ -81,12 +93,15 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
-  checks: (_, readings) => [
+  checks: ({ newid }, { conflicts, ...readings }) => [
     guestExistsCheck(readings),
     quorateCheck(readings),
     ...unlockedChecks(readings),
     ...qemuRespondsChecks(readings),
-    ...vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu'),
+    ...(conflicts
+      ? vmidChecks(newid, conflicts.vmid, readings.guest?.kind)
+      : vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu')),
+    ...(conflicts?.addresses ? addressChecks(conflicts.addresses) : []),
   ],
   steps(wanted, readings) {
     const source = requireGuest(readings)

@@ -161,6 +161,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       lanes: [`source/${wanted.vmid}`],
     })),
   }),
+  remainder: (_, left) => ({
+    runbook: 'many',
+    input: { runs: left.map(({ runbook, input }) => ({ runbook, input: { ...input, recheck: true } })), perNode: 1 },
+  }),
   next: ({ vmid }) => [{ runbook: 'guest-clones', input: { vmid }, title: say('clone.more'), ask: true }],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [

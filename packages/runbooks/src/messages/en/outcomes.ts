@@ -139,7 +139,7 @@ export const outcomes = {
   'done.retire.title': '{{node}} was shut down for good',
   'done.corosync.title': 'The corosync links and votes were changed',
   'done.corosync-repair.title': 'corosync.conf on {{node}} is repaired',
-  'done.wake.title': '{{node}} is back online',
+  'done.wake.title': 'Back online: {{node}}',
   'done.restore-test.title': 'The restore test of {{name}} has finished',
   'done.put-back.title': 'The settings of {{name}} were put back',
   'done.put-back.title-storage': 'The settings of storage {{id}} were put back',

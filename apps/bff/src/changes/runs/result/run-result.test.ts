@@ -40,6 +40,17 @@ test('the remainder of clones keeps their password, and its result includes the 
   expect(JSON.stringify(await world.root.refusal('planRun', { params, body }))).toContain('password-expired')
 })
 
+test('the remainder is blocked if its VMID or address has been taken since', async () => {
+  const input = { vmid: 900, name: 'late', first: 305, keys: [key], ip: '192.168.1.62/24', start: false }
+  await world.simulator.event('cfs-lock-take', { lock: 'storage-nas' })
+  const { result } = await world.run('guest-clones', input)
+  await world.simulator.event('cfs-lock-release', { lock: 'storage-nas' })
+  await world.run('guest-clones', { ...input, name: 'other' })
+  const { blocked, checks } = await world.plan('many', result.remainder?.input)
+  expect(blocked).toBe(true)
+  expect(checks.map(({ id }) => id)).toEqual(['many', '305/vmid', '305/address'])
+})
+
 test('a new guest is checked until it answers, and can be removed while it runs', async () => {
   const input = { vmid: 900, name: 'app', first: 310, user: 'lena', keys: [key], ip: '192.168.1.61/24' }
   const run = await world.run('guest-clones', input)
