@@ -27,6 +27,8 @@ const shots: readonly Shot[] = [
   { name: 'guest', open: editMemory },
   { name: 'clones', open: planClones },
   { name: 'board', open: pairBoard },
+  // Last of its scenario, because it adds guests.
+  { name: 'result', open: createClones },
   { name: 'problem', scenario: 'three-nodes-one-dead', open: (page) => page.getByText('What to do').first().waitFor() },
   { name: 'repair', scenario: 'two-nodes-one-down', open: repairQuorum },
   { name: 'force-stop', scenario: 'hung-shutdown', open: openHangingGuest },
@@ -52,6 +54,13 @@ async function planClones(page: Page) {
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
   await page.getByText('No other guest is configured with these addresses').waitFor()
+}
+
+async function createClones(page: Page) {
+  await planClones(page)
+  await page.getByRole('button', { name: 'Show plan' }).click()
+  await page.getByRole('button', { name: /3 times$/ }).click()
+  await page.getByText('Each has its own address').waitFor({ timeout: 180_000 })
 }
 
 async function pairBoard(page: Page) {

@@ -44,6 +44,7 @@ test('a form keeps its draft across reloads and devices until the change is made
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('qm set 101 --cores 3 --memory 3072')).toBeVisible()
   await page.reload()
+  await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('qm set 101 --cores 3 --memory 3072')).toBeVisible()
   await page.getByRole('button', { name: 'Edit values' }).click()
   await expect(cores).toHaveValue('3')

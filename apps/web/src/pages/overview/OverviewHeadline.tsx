@@ -46,7 +46,7 @@ function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { probl
   const details = paths.finding(cluster, problem.id)
   return (
     <>
-      <p className="mb-1.5 flex flex-wrap items-center gap-x-2 text-xs text-ink-3">
+      <div className="mb-1.5 flex flex-wrap items-center gap-x-2 text-xs text-ink-3">
         <Badge kind={badgeKindBySeverity[problem.severity]}>{t(`findings:severity-${problem.severity}`)}</Badge>
         {/* One line, so that the fix button stays in place when the first scan ends. */}
         <span className="min-w-24 flex-1 truncate sm:flex-initial">
@@ -57,7 +57,13 @@ function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { probl
           ].join(' · ')}
         </span>
         {isStale && readAt !== null && <StaleNote readAt={readAt} />}
-      </p>
+        {/* A warning may stay for weeks, and everyday work goes on. */}
+        {!isStale && problem.severity !== 'critical' && (
+          <span className="ms-auto min-h-control">
+            <CreateMenu short />
+          </span>
+        )}
+      </div>
       <PageHead
         title={title}
         size="headline"
