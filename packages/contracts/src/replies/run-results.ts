@@ -30,7 +30,7 @@ export const GuestAccess = z
       .object({ machineId: z.string(), hostKey: z.string() })
       .nullable()
       .describe('Hashes for comparing clones; null if the files could not be read through the agent.'),
-    installer: z.string().nullable().describe('The ISO image of a VM that has no cloud-init drive.'),
+    installer: z.string().nullable().describe('The ISO image from which a new VM is to be installed.'),
     isDiagnosed: z.boolean().describe('The rules have seen its configuration.'),
     settings: z.object({
       image: z.string().nullable(),

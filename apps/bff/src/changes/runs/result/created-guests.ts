@@ -4,10 +4,11 @@ import type { BatchItem } from './batch-items.ts'
 
 export const isInProgress = ({ state }: Pick<RunRecord, 'state'>): boolean => state === 'running' || state === 'paused'
 
-/** The steps that create a guest to keep, unlike the copy that a test removes again. */
+/** The steps that create a new guest to keep: not a test's copy, nor a guest that the run itself had removed. */
 const creatingSteps = (steps: readonly Step[]): Step[] =>
   steps.filter(
-    ({ id, createsGuest, temporary }) => createsGuest && !temporary && !steps.some(({ reverts }) => reverts === id),
+    ({ id, createsGuest, restoresGuest, temporary }) =>
+      createsGuest && !restoresGuest && !temporary && !steps.some(({ reverts }) => reverts === id),
   )
 
 /** The guests of a single run. One whose VMID has not been chosen yet is left out. */

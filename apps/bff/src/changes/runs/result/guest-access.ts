@@ -41,6 +41,8 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
   const values = stringifyConfigValues(config.data)
   const containerKeys = run.runbook === 'container-create' ? (WithKeys.safeParse(run.input).data?.keys ?? null) : null
   const { isConnected, ...setup } = readGuestSetup(kind, values, containerKeys)
+  // A restored or cloned VM may only have an ISO image left in its drive.
+  const installer = run.runbook === 'vm-create' ? setup.installer : null
   const state = isSettingEnabled(values, 'template') ? 'template' : powerStateOf(status)
   const isRunning = state === 'running'
   const devices =
@@ -57,6 +59,7 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
   const isYoung = (status.uptime ?? 0) < (kind === 'lxc' ? containerBootSec : firstBootSec)
   return {
     ...setup,
+    installer,
     checkedAt: deps.now,
     node,
     kind,
@@ -64,7 +67,7 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
     address,
     answersSsh,
     agent,
-    isBooting: isRunning && isYoung && isConnected && !setup.installer && (lacksAnswer || agent === 'silent'),
+    isBooting: isRunning && isYoung && isConnected && !installer && (lacksAnswer || agent === 'silent'),
     identity:
       agent === 'answers' && answersSsh && run.result.created.length > 1 ? await readIdentity(api, place) : null,
     isDiagnosed: gathered.inputs.guestConfigs.read.has(String(vmid)),

@@ -44,6 +44,11 @@ test('a failure has its cause in the headline, and the message of PVE below', ()
   )
 })
 
+test('a restored guest that runs is still reported as restored', () => {
+  const outcome = { key: 'done.restore.title', params: { name: 'web', target: 'alder' } }
+  expect(headline({ result: { ...result, outcome } }, [guest('web')])).toBe('web was restored on alder')
+})
+
 test('a run that undid itself says why', () => {
   expect(headline({ state: 'undone', problem: { key: 'engine.no-space' } })).toBe(
     'Undone: The storage has no space left',

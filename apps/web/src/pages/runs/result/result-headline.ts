@@ -26,7 +26,9 @@ export function resultHeadlineOf(run: Run, guests: readonly ResultGuest[], t: T)
     : t('run:headSucceeded', { title: translateRunMessage(t, run.title) })
   const checked = checkedGuestsOf(guests)
   const allRun = checked.length === guests.length && checked.every(({ access }) => access.state === 'running')
-  if (guests.length > 0 && allRun) return runningHeadline(checked, t)
+  // After a restore or an import, that is the news, and not that the guest runs.
+  const isFresh = /^done\.(clone|new|many)\./.test(result.outcome?.key ?? '')
+  if (guests.length > 0 && allRun && isFresh) return runningHeadline(checked, t)
   const remark = leadRemarkOf(run)
   return { head: outcome, leads: remark ? [translateRunMessage(t, remark)] : [] }
 }
