@@ -54,7 +54,9 @@ test('the plan of a larger change offers a save point, which then waits for its 
   await dialog.getByRole('button', { name: /^Save point: before “/ }).click()
   await expect(page.getByRole('status').filter({ hasText: 'done' })).toBeVisible({ timeout: 60_000 })
   await page.getByRole('button', { name: /2 guests/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^2 guests were /, { timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The YAML was applied to 2 guests', {
+    timeout: 60_000,
+  })
 
   await navigate(page, '/c/home-lab/runs')
   await page.getByRole('link', { name: /^will be removed / }).click()

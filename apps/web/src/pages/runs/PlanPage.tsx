@@ -112,7 +112,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
       {t('run:planAgain')}
     </Button>
   )
-  const steps = plan.steps.length > 0 && <PlannedSteps steps={plan.steps} />
+  const steps = plan.steps.length > 0 && <PlannedSteps plan={plan} />
   // New values are read before the button that writes them. Longer plans would push it off the screen.
   const showsValues =
     plan.steps.length <= 2 && plan.impact.data === 'none' && plan.steps.some(({ change }) => change.length > 0)

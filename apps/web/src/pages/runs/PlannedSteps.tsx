@@ -1,4 +1,4 @@
-import type { PlannedStep } from '@steward/contracts'
+import type { RunPlan } from '@steward/contracts'
 import { useState } from 'react'
 import { useT } from '../../messages/index.ts'
 import { planKind, StepItem, StepList } from '../../runs/index.ts'
@@ -7,8 +7,11 @@ import { Button } from '../../ui/index.ts'
 const shownAtMost = 20
 const openUpTo = 3
 
+/** Users open these plans to see the differences, which are in the steps. */
+const isComparison = (runbook: string): boolean => /-(wanted|put-back)$/.test(runbook)
+
 /** The steps of a plan. Those that depend on earlier results are listed apart, under their own numbers. */
-export function PlannedSteps({ steps }: { steps: readonly PlannedStep[] }) {
+export function PlannedSteps({ plan: { steps, runbook } }: { plan: RunPlan }) {
   const t = useT()
   const [all, setAll] = useState(false)
   const shown = all ? steps : steps.slice(0, shownAtMost)
@@ -29,7 +32,10 @@ export function PlannedSteps({ steps }: { steps: readonly PlannedStep[] }) {
     </ol>
   )
   return (
-    <StepList small={summary.join(' · ')} open={steps.length <= openUpTo || steps.some(({ wayBack }) => wayBack)}>
+    <StepList
+      small={summary.join(' · ')}
+      open={steps.length <= openUpTo || isComparison(runbook) || steps.some(({ wayBack }) => wayBack)}
+    >
       {(showsCommands) => (
         <>
           {list(false, showsCommands)}
