@@ -37,7 +37,7 @@ export async function runMigrationTask(
     throw new Error(`${guest.type === 'lxc' ? 'CT' : 'VM'} is locked (${guest.config.lock})`)
   const source = guest.node
   const target = world.node(wish.target)
-  const why = notPrepared(guest, target)
+  const why = replicationRefusal(world, guest, target) ?? notPrepared(guest, target)
   if (why !== undefined) {
     log(`ERROR: migration aborted (duration ${duration(world.now() - began)}): ${why}`)
     throw new Error('migration aborted')
@@ -69,6 +69,16 @@ export async function runMigrationTask(
   delete guest.config.lock
   world.touch()
   log(`migration finished successfully (duration ${duration(world.now() - began)})`)
+}
+
+/** qemu-server: src/PVE/QemuMigrate.pm, prepare */
+function replicationRefusal(world: World, guest: Guest, { name }: Node): string | undefined {
+  const targets = world.replications.flatMap((job) => (job.guest === guest.vmid ? job.target : []))
+  // A job whose guest has moved to its target runs in the other direction.
+  const isRefused = targets.length > 0 && !targets.includes(name) && !targets.includes(guest.node)
+  return guest.type === 'qemu' && isRunning(guest) && isRefused
+    ? `Cannot live-migrate replicated VM to node '${name}' - not a replication target.`
+    : undefined
 }
 
 /** Returns the error, if any, from the checks that run before the lock is taken. */
