@@ -87,6 +87,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     `  '${file}.form': 'Edit notes',
   '${file}.notes': 'Notes',
   '${file}.title': 'Edit notes of {{name}}',
+  'done.${file}.title': 'The notes of {{name}} were saved',
   '${file}.step': 'Write notes',
   '${file}.not-yet': 'PVE still shows other notes',
   '${file}.undo': 'Restores the previous notes',
@@ -98,16 +99,12 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     `  '${file}.form': '编辑备注',
   '${file}.notes': '备注',
   '${file}.title': '编辑 {{name}} 的备注',
+  'done.${file}.title': '{{name}} 的备注已保存',
   '${file}.step': '写入备注',
   '${file}.not-yet': 'PVE 显示的备注仍未更改',
   '${file}.undo': '恢复原来的备注',
 `,
   )
-  for (const [locale, outcome] of [
-    ['en', 'The notes of {{name}} were saved'],
-    ['zh-CN', '{{name}} 的备注已保存'],
-  ])
-    before(`${folder}/messages/${locale}/outcomes.ts`, endOfStringsPattern, `  'done.${file}.title': '${outcome}',\n`)
   before(
     'apps/bff/src/changes/runs/testing/harness-cases/guests.ts',
     /\]\n$/,

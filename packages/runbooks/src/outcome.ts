@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { mayHaveChanged, type RunRecord } from './engine/record.ts'
-import { outcomes } from './messages/en/outcomes.ts'
+import { en } from './messages/en.ts'
 import { say } from './say.ts'
 
 /**
@@ -9,7 +9,7 @@ import { say } from './say.ts'
  */
 export function outcomeOfTitle(title: TranslatableMessage): TranslatableMessage | null {
   const key = [`done.${title.key}`, `done.${title.key.split('.')[0]}`].find(
-    (candidate) => candidate in outcomes || `${candidate}_other` in outcomes,
+    (candidate) => candidate in en.runs || `${candidate}_other` in en.runs,
   )
   return key === undefined ? null : { ...title, key }
 }
