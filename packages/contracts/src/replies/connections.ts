@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { ConnectionState, SectionStatus } from './cluster.ts'
-import { TranslatableMessage } from './runs.ts'
+import { TranslatableMessage } from './run-plans.ts'
 import { ReadingMode, Realm } from './session.ts'
 
 export const CertificateDetails = z

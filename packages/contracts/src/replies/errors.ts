@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { errorCodes, isErrorCode } from '../errors.ts'
-import { TranslatableMessage } from './runs.ts'
+import { TranslatableMessage } from './run-plans.ts'
 
 export const ErrorCode = z
   .enum(Object.keys(errorCodes).filter(isErrorCode))

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { GuestUpdateSettings } from '../guest-update-settings.ts'
-import { TranslatableMessage } from './runs.ts'
+import { TranslatableMessage } from './run-plans.ts'
 
 export { GuestUpdateSettings } from '../guest-update-settings.ts'
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { ScheduleDefinition } from '../schedule-definition.ts'
 import { CallResult, PlannedCall } from './connections.ts'
-import { RunCheck, TranslatableMessage } from './runs.ts'
+import { RunCheck, TranslatableMessage } from './run-plans.ts'
 
 export { GuestSelector, Recurrence, ScheduleAction, ScheduleDefinition } from '../schedule-definition.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { GuestKind } from './resources.ts'
-import { TranslatableMessage } from './runs.ts'
+import { TranslatableMessage } from './run-plans.ts'
 
 export const TemplateOrigin = z
   .object({
