@@ -97,6 +97,8 @@ type Verification = {
 type OnSuccess = {
   /** Values for later steps. They are read from PVE, because the response to the write may be lost. */
   outputs?: { readonly [Name in OutputName]?: (pve: PveReader, upid: string | null) => Promise<Outputs[Name]> }
+  /** What the last `verify` has seen, for the run's page while the step waits. */
+  progress?(): TranslatableMessage | null
   /** A note on the result for the run's page, or null. */
   remark?(pve: PveReader, upid: string | null): Promise<TranslatableMessage | null>
 }

@@ -58,7 +58,7 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
   }
 
   save({})
-  later(1, () => begin(0))
+  later(Math.min(1, guest.system.installSeconds ?? 1), () => begin(0))
 }
 
 /** Repairs what an interrupted installation with this digest has left. Returns whether there was one. */

@@ -41,6 +41,15 @@ describe('one step after another', () => {
     expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{ state: 'done', problem: toySays('silent') }] })
   })
 
+  test('a step shows its progress only while it waits', async () => {
+    const shown: unknown[] = []
+    const verify = async () => (shown.length < 2 ? toySays('silent') : null)
+    open(step(1, { act: null, verify, progress: () => toySays('found') }))
+    toy.onSleep = () => void shown.push(toy.run.steps[0]?.problem)
+    expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{ problem: null }] })
+    expect(shown).toEqual([toySays('found'), toySays('found')])
+  })
+
   test('a step’s remark is not lost if PVE cannot be reached at that moment', async () => {
     const found = toySays('found')
     let isGone = true

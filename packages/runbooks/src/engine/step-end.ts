@@ -37,6 +37,15 @@ export async function completeStep(
   return { kind: 'go-on' }
 }
 
+export async function saveProgress(
+  { run, record, ports }: StepContext,
+  problem: TranslatableMessage | null,
+): Promise<void> {
+  if (JSON.stringify(problem) === JSON.stringify(record.problem)) return
+  updateStep(record, { problem })
+  await ports.save(run)
+}
+
 export async function skipUnneeded({ run, record, ports }: StepContext): Promise<StepResult> {
   updateStep(record, { state: 'skipped', unneeded: true, endedAt: ports.now() })
   await ports.save(run)

@@ -21,6 +21,7 @@ import {
   completeStep,
   type StepContext,
   failStep,
+  saveProgress,
   skipUnneeded,
   type StepResult,
   undoDefinitionOf,
@@ -32,6 +33,8 @@ import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts
 const verifySec = 20
 const maxTries = 2
 const betweenLooksMs = 1500
+/** Most effects show within a moment, so the first checks follow each other more quickly. */
+const firstPausesMs = [250, 500, 750]
 
 /**
  * Continues one step from its saved state: before the write, after the intent was saved, during the task, or after it.
@@ -389,8 +392,9 @@ async function isAsBefore({ step, record, ports }: StepContext): Promise<boolean
 async function settle(doing: StepContext): Promise<StepResult> {
   const { run, step, record, ports } = doing
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
-  for (;;) {
+  for (let attempt = 0; ; attempt += 1) {
     const problem = await verifyWhileWaiting(doing, until)
+    if (step.progress) await saveProgress(doing, problem && step.progress())
     if (problem === null) return completeStep(doing, 'done')
     await assertShellNodeOnline(doing)
     // PVE can be reached again: a run that was paused for it now waits for something else.
@@ -409,6 +413,6 @@ async function settle(doing: StepContext): Promise<StepResult> {
       updateStep(record, { problem, unanswered: true })
       return completeStep(doing, 'done')
     }
-    await ports.sleep(betweenLooksMs)
+    await ports.sleep(firstPausesMs[attempt] ?? betweenLooksMs)
   }
 }

@@ -76,6 +76,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
   let watch: (Watch & { resumedAt: number; errorsSince: number | null }) | null = null
   /** A guest that has been up since its boot, and is off now, was probably shut down on purpose. */
   let hasAnswered = false
+  let lost: readonly string[] = []
 
   async function resumeWatch(report: UpdateReport, pve: PveReader) {
     const since = report.watch?.check === id ? Math.min(report.watch.since, pve.now()) : pve.now()
@@ -105,6 +106,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     const seen = await (sample
       ? judgeSample(guest, { before, sample, hasBooted }, pve)
       : verdictIfOff(guest, report, pve))
+    lost = seen.kind === 'broken' && sample?.health?.isBooting === false ? seen.lost : []
     watch ??= await resumeWatch(report, pve)
     const now = pve.now()
     watch.errorsSince = sample && hasOnlyWebErrors(before, sample) ? (watch.errorsSince ?? now) : null
@@ -132,6 +134,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     act: null,
     isNeeded: when(update, isNeeded),
     verify: polled(waitingForNode(update, verify)),
+    progress: () => (lost.length > 0 ? say('guest-update.lost', { names: joinSome(lost) }) : null),
     waitSec: 2 * 3600,
     optional: true,
     outputs: nodeOutput(update),

@@ -49,7 +49,8 @@ export function polled(
 ): (pve: PveReader) => Promise<TranslatableMessage | null> {
   let last: { at: number; says: TranslatableMessage } | null = null
   return async (pve) => {
-    if (last && Math.abs(pve.now() - last.at) < pollSec / (pve.guestUpdate.watchSpeed ?? 1)) return last.says
+    const pauseSec = Math.floor(pollSec / (pve.guestUpdate.watchSpeed ?? 1))
+    if (last && Math.abs(pve.now() - last.at) < pauseSec) return last.says
     const says = await look(pve)
     last = says && { at: pve.now(), says }
     return says

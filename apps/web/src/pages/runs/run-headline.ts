@@ -122,8 +122,7 @@ export function runSubtitlesOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, l
   const changed = changedSteps(steps).length
   const untouched = hasChangedNothing(steps)
   const leads: string[] = []
-  if (state === 'running' && steps.length > 1)
-    leads.push(t('run:leadStep', { at: Math.max(1, currentStepIndex(run) + 1), total: steps.length }))
+  if (state === 'running' && steps.length > 1) leads.push(...progressLeads(run, t))
   if (state === 'running' && run.children && run.children.total > 1 && run.runs.some(needsUser))
     leads.push(doneOf(run.children, t))
   if (run.planned && state === 'paused') {
@@ -147,6 +146,17 @@ export function runSubtitlesOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, l
   if (run.cancelling && state === 'running')
     leads.push(t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling'))
   return leads
+}
+
+/** What the current step or the one before it has found, and the current step's number. */
+function progressLeads(run: Said, t: T): string[] {
+  const at = Math.max(1, currentStepIndex(run) + 1)
+  const latest = run.steps
+    .slice(0, at)
+    .filter(({ unneeded }) => !unneeded)
+    .slice(-2)
+  const found = latest.findLast(({ problem }) => problem)?.problem
+  return [...(found ? [translateRunMessage(t, found)] : []), t('run:leadStep', { at, total: run.steps.length })]
 }
 
 /** The user who froze the cluster, the end of the freeze and the reason. */

@@ -37,7 +37,7 @@ const systems: Readonly<Record<number, GuestSystemDescription>> = {
   104: {
     services: services({ nginx: 80, 'paperless-webserver': 8000, 'redis-server': 6379 }),
     // The demo's update that has to be rolled back.
-    installSeconds: 1,
+    installSeconds: 0.2,
     packages: [
       ...updates('nginx', '1.26.3-3', '1.26.3-3+deb13u1', { breaks: 'nginx' }),
       ...updates('nginx-common', '1.26.3-3', '1.26.3-3+deb13u1'),
