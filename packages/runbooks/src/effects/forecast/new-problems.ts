@@ -33,12 +33,15 @@ export async function newProblemChecks(
   pve: PveReader,
 ): Promise<RunCheck[]> {
   const acts = steps.map(({ act }) => act)
-  // An earlier step may still have to bring the guest to the node of its call.
-  const guests = await plannedGuests(acts, (guest) =>
-    pve.safety
-      .config(guest)
-      .catch(() => pve.safety.knownConfigs().find(({ vmid }) => vmid === guest.vmid)?.values ?? null),
-  )
+  const guests = await plannedGuests(acts, {
+    // An earlier step may still have to bring the guest to the node of its call.
+    current: (guest) =>
+      pve.safety
+        .config(guest)
+        .catch(() => pve.safety.knownConfigs().find(({ vmid }) => vmid === guest.vmid)?.values ?? null),
+    ofSnapshot: (guest, name) => pve.guest.snapshotConfig(guest, name).catch(() => null),
+    ofBackup: (place) => pve.storage.backupConfig(place).catch(() => null),
+  })
   const problems = guests.flatMap((guest) => pve.safety.forecast(withThinVolumes(guest, pve)))
   const isSaid = (rule: string) =>
     others.some(({ says, problem }) => problem?.rule === rule || equivalents[rule]?.some((key) => key === says.key))

@@ -13,7 +13,12 @@ const call = (path: string, parameters = {}, method: PveAct['method'] = 'POST'):
   asRoot: false,
   task: null,
 })
-const after = (...acts: PveAct[]) => plannedGuests(acts, async () => source)
+const after = (...acts: PveAct[]) =>
+  plannedGuests(acts, {
+    current: async () => source,
+    ofSnapshot: async (_, name) => (name === 'old' ? { cores: '1' } : null),
+    ofBackup: async ({ volid }) => (volid === 'nas:backup/b' ? { scsi0: 'tank:vm-900-disk-0,size=3G' } : null),
+  })
 
 test('a clone has its source’s settings with those of all later calls', async () => {
   const guests = await after(
@@ -42,9 +47,26 @@ test('a new disk has its size, and a moved one its new storage', async () => {
   ])
 })
 
+test('a restore and a rollback bring back the saved configuration', async () => {
+  expect(
+    await after(
+      call('', { vmid: 101, archive: 'nas:backup/b', storage: 'fast' }),
+      call('', { vmid: 102, archive: 'nas:backup/b', force: true }),
+      call('/900/snapshot/old/rollback'),
+    ),
+  ).toMatchObject([
+    { before: null, after: { scsi0: 'fast:vm-101-disk-0,size=3G' } },
+    { before: source, after: { scsi0: 'tank:vm-102-disk-0,size=3G' } },
+    { before: source, after: { cores: '1' } },
+  ])
+})
+
 test.each([
   ['removed again', [call('/900/clone', { newid: 101 }), call('/101', {}, 'DELETE')]],
-  ['restored first', [call('', { vmid: 101, archive: 'nas:backup/a' }), call('/101/config', { cores: 4 })]],
+  [
+    'restored from an unreadable backup',
+    [call('', { vmid: 101, archive: 'nas:backup/a' }), call('/101/config', { cores: 4 })],
+  ],
   ['only started', [call('/900/status/start')]],
 ])('a guest that is %s has no planned configuration', async (_, acts) => {
   expect(await after(...acts)).toEqual([])
