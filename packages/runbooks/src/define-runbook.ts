@@ -130,7 +130,7 @@ type FollowUps<Input, Readings> = {
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */
-  remainder?(input: Input, left: readonly ChildRun[]): DeferredRunRequest
+  remainder?(input: Input, left: readonly ChildRun[], isVmidTaken: (vmid: number) => boolean): DeferredRunRequest
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */

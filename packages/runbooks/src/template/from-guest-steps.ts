@@ -105,6 +105,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, read
   }
   return {
     id: 'clone',
+    createsGuest: { vmid: to.vmid, name },
     title: say('convert.clone', { name }),
     act: pveshAct(
       'POST /nodes/{node}/{kind}/{vmid}/clone',

@@ -38,6 +38,7 @@ import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } fr
 import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
 import { findCloneFixes, fixChecks, localSnippetRule, noFixes, type CloneFixes } from './inherited-faults.ts'
+import { remainingClones } from './remaining-clones.ts'
 import { notPlaced, placementChecks, readPlacement, type Placement } from './placement.ts'
 
 type Readings = CloneReadings & {
@@ -161,10 +162,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       lanes: [`source/${wanted.vmid}`],
     })),
   }),
-  remainder: (_, left) => ({
-    runbook: 'many',
-    input: { runs: left.map(({ runbook, input }) => ({ runbook, input: { ...input, recheck: true } })), perNode: 1 },
-  }),
+  remainder: remainingClones,
   next: ({ vmid }) => [{ runbook: 'guest-clones', input: { vmid }, title: say('clone.more'), ask: true }],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [

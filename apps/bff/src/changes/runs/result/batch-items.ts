@@ -44,8 +44,13 @@ export const canRepeat = ({ attempt }: BatchItem): boolean =>
 
 export const subjectIdOf = ({ runbook, input }: ChildRun): string => findRunbook(runbook)?.subject(input).id ?? ''
 
+/** A clone may be repeated with another VMID, but keeps its name. */
+function keyOf({ request }: BatchItem): string {
+  const { name }: { name?: string } = Object(request.input)
+  return `${request.runbook} ${request.runbook === 'guest-clone' ? name : subjectIdOf(request)}`
+}
+
 function merge(earlier: readonly BatchItem[], later: readonly BatchItem[]): BatchItem[] {
-  const keyOf = ({ request }: BatchItem) => `${request.runbook} ${subjectIdOf(request)}`
   const unmatched = Map.groupBy(later, keyOf)
   const merged = earlier.map((item) => {
     const repeated = canRepeat(item) ? unmatched.get(keyOf(item))?.shift() : undefined

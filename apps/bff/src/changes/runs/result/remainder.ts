@@ -2,11 +2,14 @@ import { batchRunbookId, findRunbook, type DeferredRunRequest } from '@steward/r
 import { canRepeat, type BatchProgress } from './batch-items.ts'
 
 /** The run that does what a batch has left undone. Child runs that stopped halfway are retried instead. */
-export function remainderOf({ origin: { record }, items }: BatchProgress): DeferredRunRequest | null {
+export function remainderOf(
+  { origin: { record }, items }: BatchProgress,
+  isVmidTaken: (vmid: number) => boolean = () => false,
+): DeferredRunRequest | null {
   const book = findRunbook(record.runbook)
   const left = items.filter(canRepeat).map(({ request }) => request)
   if (!book || left.length === 0) return null
-  if (book.remainder) return book.remainder(record.input, left)
+  if (book.remainder) return book.remainder(record.input, left, isVmidTaken)
   // A plain batch would lose their order, or their common moment.
   if (left.some(({ after = [] }) => after.length > 0) || book.batch?.(record.input, record.facts).together) return null
   const runs = left.map(({ runbook, input, stage }) => ({ runbook, input, ...(stage !== undefined && { stage }) }))

@@ -1,5 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expectEventually } from '../../../testing/expect-eventually.ts'
 import { eventually } from '../../../testing/steward.ts'
 import { openWorld, params, type RunWorld } from '../testing/world.ts'
 
@@ -49,6 +50,26 @@ test('the remainder is blocked if its VMID or address has been taken since', asy
   const { blocked, checks } = await world.plan('many', result.remainder?.input)
   expect(blocked).toBe(true)
   expect(checks.map(({ id }) => id)).toEqual(['many', '305/vmid', '305/address'])
+})
+
+test('a clone gets another VMID if the user did not choose the one that has been taken since', async () => {
+  const input = { vmid: 900, name: 'slow', keys: [key], start: false }
+  await world.simulator.event('cfs-lock-take', { lock: 'storage-nas' })
+  const { id } = await world.run('guest-clones', input)
+  await world.simulator.event('cfs-lock-release', { lock: 'storage-nas' })
+  expect((await world.run('guest-clones', { ...input, name: 'quick' })).result.created).toMatchObject([{ vmid: 100 }])
+  await expectEventually(async () => (await world.read(id)).result.remainder?.input).not.toMatchObject({
+    runs: [{ input: { newid: 100 } }],
+  })
+  expect((await finish(await world.read(id))).result).toMatchObject({
+    created: [{ name: 'slow', state: 'created' }],
+    unfinished: [],
+  })
+})
+
+test('the result of a template made from a copy names the template', async () => {
+  const { result } = await world.run('template-from-guest', { vmid: 105, way: 'copy', name: 'base', newid: 320 })
+  expect(result.created).toEqual([{ vmid: 320, name: 'base', state: 'created' }])
 })
 
 test('a new guest is checked until it answers, and can be removed while it runs', async () => {

@@ -49,14 +49,27 @@ function guestsOf(runs: readonly StoredRun[], viewer: Viewer): number[] {
   return [...new Set(current.map(({ plan }) => Number(plan.subject.id)))]
 }
 
-function remainderFor(record: RunRecord, batch: BatchProgress | null, { user }: Viewer): RunResult['remainder'] {
+function remainderFor(
+  record: RunRecord,
+  batch: BatchProgress | null,
+  { user, clusterView }: Viewer,
+): RunResult['remainder'] {
   const { runbook, input, state, parent, planned } = record
   // A schedule stores a time that it has missed as a failed run, which has no plan to repeat.
   const isRepeatable = state === 'failed' && parent === null && planned?.schedule === undefined && !hasSecrets(input)
   if (!batch) return isRepeatable ? { runbook, input } : null
-  const request = remainderOf(batch)
+  const request = remainderOf(batch, (vmid) => isVmidTaken(vmid, clusterView))
   // Passwords are only kept after a partial failure, and only for their user.
   return hasSecrets(request) && (state !== 'partly' || ownerOf(record) !== user) ? null : request
+}
+
+/** A new guest's backups would push out those of a former guest with its VMID. */
+function isVmidTaken(vmid: number, { poller }: Viewer['clusterView']): boolean {
+  const listings = [...poller.gathered().backups.listings().values()]
+  return (
+    poller.clusterState().guests.has(String(vmid)) ||
+    listings.some((files) => files.some((file) => (file.formerVmid ?? file.vmid) === vmid))
+  )
 }
 
 function toUnfinished(item: BatchItem, batch: RunRecord, viewer: Viewer): RunResult['unfinished'][number] {

@@ -1,5 +1,5 @@
 import type { GuestBackup } from '@steward/contracts'
-import type { PveApi } from '@steward/pve-client'
+import { PveError, type PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
 import { emptyRoundResults } from '../../../../pve/readers/round-results.ts'
 import type { ReaderView } from '../reader-context.ts'
@@ -30,16 +30,25 @@ function reads({
   isAdmin = true,
   state = 'available',
 }: World) {
-  const answers: Readonly<Record<string, () => unknown>> = {
+  const answers: Readonly<Record<string, (asked: { vmid?: number }) => unknown>> = {
     clusterOptions: () => (range ? { 'next-id': range } : {}),
     clusterResources: () => [...guests, ...made].map((vmid) => ({ vmid })),
-    clusterNextId() {
+    clusterNextId(asked) {
+      if (made.includes(asked.vmid ?? 0))
+        throw new PveError({
+          kind: 'failed',
+          reason: `VM ${asked.vmid} already exists`,
+          call: 'clusterNextId',
+          path: '/',
+        })
       let vmid = range?.lower ?? 100
       while (guests.includes(vmid) || made.includes(vmid)) vmid += 1
       return vmid
     },
   }
-  const api = { call: async (name: string) => ({ data: answers[name]?.() ?? lists[name] ?? [] }) } as unknown as PveApi
+  const api = {
+    call: async (name: string, asked = {}) => ({ data: answers[name]?.(asked) ?? lists[name] ?? [] }),
+  } as unknown as PveApi
   const gathered = emptyRoundResults()
   if (remembered)
     gathered.backups.setListing(
@@ -107,4 +116,5 @@ test('backups that the user may not see are reported without details, or as unkn
 test('the owner of a taken VMID is named', async () => {
   expect(await reads({ guests: [101] }).ownerOf(101)).toEqual({ name: 'web' })
   expect(await reads({ guests: [101] }).ownerOf(102)).toBeNull()
+  expect(await reads({ guests: [], made: [102] }).ownerOf(102)).toEqual({ name: '102' })
 })

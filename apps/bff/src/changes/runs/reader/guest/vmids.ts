@@ -17,6 +17,12 @@ export function vmidReads(deps: Deps): VmidReads {
   const { api, clusterView, promised } = deps
   const clusterState = () => clusterView().poller.clusterState()
 
+  /** PVE lists a guest that the user may see at once, and its name some seconds later. */
+  async function nameOfNewGuest(vmid: number) {
+    const row = (await api().call('clusterResources', { type: 'vm' })).data.find((one) => one.vmid === vmid)
+    return row ? (row.name ?? String(vmid)) : null
+  }
+
   async function vmidRange() {
     const { data } = await api().call('clusterOptions', {})
     const set = data['next-id']
@@ -71,7 +77,7 @@ export function vmidReads(deps: Deps): VmidReads {
           error instanceof PveError &&
           /already exists/.test(`${error.message} ${JSON.stringify(error.fields ?? {})}`)
         )
-          return { name: null }
+          return { name: await nameOfNewGuest(vmid) }
         throw error
       }
     },
