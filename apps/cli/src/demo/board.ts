@@ -4,43 +4,76 @@ import type { Board, TilePicture } from '@steward/contracts'
 
 const pin = '1234'
 
-const tiles: readonly (readonly [vmid: number, name: string, picture: TilePicture, help: string])[] = [
-  [102, 'Internet', 'internet', 'Use mobile data, and call Lena'],
-  [101, 'Lights and heating', 'heating', 'The switches on the wall still work'],
-  [103, 'Films', 'film', 'Restart it here, then open the app again'],
-  [108, 'Photos', 'photo', 'New photos stay on your phone until it is back'],
-  [105, 'Files', 'files', 'Restart it here. If that fails, call Lena.'],
-  [110, 'Minecraft', 'games', 'Start it here, after homework'],
+type Tile = readonly [vmid: number, picture: TilePicture, texts: Record<Board['locale'], [name: string, help: string]>]
+
+const tiles: readonly Tile[] = [
+  [
+    102,
+    'internet',
+    { en: ['Internet', 'Use mobile data, and call Lena'], 'zh-CN': ['上网', '先用手机流量，再给 Lena 打电话'] },
+  ],
+  [
+    101,
+    'heating',
+    {
+      en: ['Lights and heating', 'The switches on the wall still work'],
+      'zh-CN': ['灯光和暖气', '墙上的开关仍然可以用'],
+    },
+  ],
+  [
+    103,
+    'film',
+    { en: ['Films', 'Restart it here, then open the app again'], 'zh-CN': ['电影', '在这里重启，然后重新打开应用'] },
+  ],
+  [
+    108,
+    'photo',
+    {
+      en: ['Photos', 'New photos stay on your phone until it is back'],
+      'zh-CN': ['照片', '恢复之前，新照片会留在手机上'],
+    },
+  ],
+  [
+    105,
+    'files',
+    {
+      en: ['Files', 'Restart it here. If that fails, call Lena.'],
+      'zh-CN': ['文件', '在这里重启。还不行就给 Lena 打电话。'],
+    },
+  ],
+  [110, 'games', { en: ['Minecraft', 'Start it here, after homework'], 'zh-CN': ['我的世界', '做完作业后在这里启动'] }],
 ]
 
-/** Creates the household board of the demo's home lab. */
-export async function writeDemoBoard(dataDir: string): Promise<void> {
-  const board: Omit<Board, 'hasPin'> = {
-    id: 'de30'.repeat(8),
-    name: 'Home',
-    locale: 'en',
-    notices: [{ text: `Demo: press a tile to restart it. The PIN is ${pin}.`, from: null, until: null }],
-    version: 1,
-    tiles: tiles.map(([vmid, name, picture, help]) => ({
-      id: String(vmid).padStart(32, '0'),
-      name,
-      picture,
-      photo: null,
-      watches: [{ cluster: 'home-lab', kind: 'guest', id: String(vmid) }],
-      help,
-      isCaredFor: false,
-      actions: picture === 'games' ? ['start', 'restart', 'shutdown'] : ['start', 'restart'],
-    })),
-  }
+const boards = [
+  { id: 'de30', locale: 'en', name: 'Home', notice: `Demo: press a tile to restart it. The PIN is ${pin}.` },
+  { id: 'de31', locale: 'zh-CN', name: '我家', notice: `演示：点按卡片即可重启。PIN 是 ${pin}。` },
+] as const
+
+const toBoard = ({ id, locale, name, notice }: (typeof boards)[number]): Omit<Board, 'hasPin'> => ({
+  id: id.repeat(8),
+  name,
+  locale,
+  notices: [{ text: notice, from: null, until: null }],
+  version: 1,
+  tiles: tiles.map(([vmid, picture, texts]) => ({
+    id: String(vmid).padStart(32, id),
+    name: texts[locale][0],
+    picture,
+    photo: null,
+    watches: [{ cluster: 'home-lab', kind: 'guest', id: String(vmid) }],
+    help: texts[locale][1],
+    isCaredFor: false,
+    actions: picture === 'games' ? ['start', 'restart', 'shutdown'] : ['start', 'restart'],
+  })),
+})
+
+/** Creates the household board of the demo's home lab, once in each language. */
+export async function writeDemoBoards(dataDir: string): Promise<void> {
+  const common = { created_at: Math.floor(Date.now() / 1000), pin: await hashPin(pin) }
+  const rows = boards.map(toBoard).map((board) => ({ ...common, id: board.id, board: JSON.stringify(board) }))
   const database = await openDatabase(dataDir)
   try {
-    const row = {
-      id: board.id,
-      created_at: Math.floor(Date.now() / 1000),
-      board: JSON.stringify(board),
-      pin: await hashPin(pin),
-    }
-    await database.insertInto('boards').values(row).execute()
+    await database.insertInto('boards').values(rows).execute()
   } finally {
     await database.destroy()
   }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { programPaths } from '../programs.ts'
-import { writeDemoBoard } from './board.ts'
+import { writeDemoBoards } from './board.ts'
 import { createChildProcessGroup, exitWithParentArgs } from './child-processes.ts'
 import { writeDemoHistory } from './history.ts'
 import { confirmDemoWebPages } from './web-pages.ts'
@@ -29,7 +29,7 @@ export async function runDemo(args: readonly string[]): Promise<void> {
   const { control } = await readyLine(simulator)
   await writeDemoHistory(dataDir)
   await confirmDemoWebPages(dataDir)
-  await writeDemoBoard(dataDir)
+  await writeDemoBoards(dataDir)
   const steward = start(programPaths.server, [], {
     STEWARD_DATA_DIR: dataDir,
     STEWARD_DEMO_CONTROL_URL: control,

@@ -1,15 +1,16 @@
 import { useNavigate } from '@tanstack/react-router'
 import { api, basePath, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
-import { useT } from '../messages/index.ts'
+import { useLocale } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 
 /** Opens the demo's board, after doing what its owner would: create its token, and pair this browser. */
 export function DemoBoardLink() {
-  const t = useT()
+  const { t, locale } = useLocale()
   const navigate = useNavigate()
   const open = useSubmit(async () => {
-    const board = (await api.listBoards())[0]?.id
+    const boards = await api.listBoards()
+    const board = (boards.find((one) => one.locale === locale) ?? boards[0])?.id
     if (board === undefined) return navigate(paths.boards())
     for (const { cluster, state } of await api.listBoardAccess({ params: { board } }))
       if (state !== 'ready') await api.makeBoardAccess({ params: { board, cluster } })

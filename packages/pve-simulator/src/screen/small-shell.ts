@@ -42,8 +42,11 @@ export function startShell(machine: ShellHost, output: Output): Shell {
   async function answer(command: string): Promise<string> {
     const [name = '', ...words] = command.split(/\s+/)
     if (name === 'help') return `Commands: ${names.join(', ')}`
-    if (machine.session && !commands.has(command))
-      return (await runLine({ ...machine.session, edit }, command)).output.replace(/\n$/, '')
+    if (machine.session && !commands.has(command)) {
+      const [, line = command, end] = /^(.*) <<'(\w+)'$/.exec(command) ?? []
+      const input = end === undefined ? '' : await readHereDocument(end)
+      return (await runLine({ ...machine.session, edit }, line, input)).output.replace(/\n$/, '')
+    }
     if (name === 'echo') return words.join(' ')
     if (machine.processes && processLoop.test(command))
       return [...[...machine.processes].map(([pid, comm]) => `@@ /proc/${pid} ${comm}`), '@@ END'].join('\n')
@@ -82,6 +85,13 @@ export function startShell(machine: ShellHost, output: Output): Shell {
     }
     write('\r\n')
     return line.trim()
+  }
+
+  async function readHereDocument(end: string): Promise<string> {
+    let text = ''
+    for (let line = await readLine('> '); line !== end; line = await readLine('> '))
+      if (text.length < longestLine) text += `${line}\n`
+    return text
   }
 
   async function serve(): Promise<void> {

@@ -45,7 +45,17 @@ export const filePrograms: Programs = {
     return writeFile(session, to, readFile({ ...session, node }, path))
   }),
   async rm(words, session) {
-    for (const path of operandsOf(words)) await removeFile(session, path)
+    for (const path of operandsOf(words))
+      if (!hasFlag(words, 'f') || filesAt(session, path).length > 0) await removeFile(session, path)
+    return ''
+  },
+  async touch(words, session) {
+    for (const path of operandsOf(words)) if (filesAt(session, path).length === 0) await writeFile(session, path, '')
+    return ''
+  },
+  'truncate -s 0': ([path = ''], session) => writeFile(session, path, '').then(() => ''),
+  async install(words, session) {
+    await writeFile(session, words.at(-1) ?? '', session.input)
     return ''
   },
   ls(words, session) {

@@ -12,6 +12,7 @@ import { type Session, toText } from './program.ts'
 const sharedCorosync = '/etc/pve/corosync.conf'
 const localCorosync = '/etc/corosync/corosync.conf'
 const authorizedKeys = '/etc/pve/priv/authorized_keys'
+const guestUpdatesFlag = '/etc/ssh/steward_guest_updates'
 
 /** Files that mean nothing to the world, such as backup copies. */
 const plainFiles = new WeakMap<Node, Map<string, string>>()
@@ -46,6 +47,7 @@ export function listFiles(session: Session): Map<string, string> {
     ...node.sources,
     ...plainFilesOf(node),
   ])
+  if (node.guestUpdates) files.set(guestUpdatesFlag, '')
   if (node.stagedNetwork.length > 0)
     files.set('/etc/network/interfaces.new', toText(renderInterfacesFile(node.stagedNetwork, true)))
   if (world.cluster && node.member) {
@@ -92,6 +94,7 @@ export async function writeFile(session: Session, given: string, text: string): 
   const corosyncEvent = world.cluster?.sharedVersion === undefined ? 'corosync-write' : 'corosync-write-alone'
   if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
   else if (path === localCorosync) node.corosyncFile = text === renderCorosyncConf(world) ? undefined : text
+  else if (path === guestUpdatesFlag) node.guestUpdates = true
   else if (path === '/etc/hosts') node.hostsFile = text
   else if (/^\/etc\/apt\/.*\.(?:list|sources)$/.test(path)) node.sources.set(path, text)
   else if (path === authorizedKeys) {
@@ -121,6 +124,7 @@ export async function removeFile(session: Session, given: string): Promise<void>
   const guest = guestAt(session, path)
   const folder = /^\/etc\/pve\/nodes\/([^/]+)$/.exec(path)?.[1] ?? ''
   if (guest) world.guests.delete(guest.vmid)
+  else if (path === guestUpdatesFlag) node.guestUpdates = false
   else if (world.ghosts.has(folder)) await worldEvents['node-folder-remove']?.(world, { node: folder })
   else if (!plainFilesOf(node).delete(path) && !node.sources.delete(path) && !setSnippet(session, path, null))
     throw new Error(`${given}: the simulation needs this`)

@@ -16,8 +16,17 @@ export const programNames: readonly string[] = [...new Set([...programs.keys()].
 const tokens = /&&|\|\||>>|[|;>]|(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\&|;>])+|\S/g
 const wordParts = /'[^']*'|"[^"]*"|\\.|[^'"\\]+/g
 
+/** The shell has no network to download this script, and simulated nodes accept Steward's key without it. */
+const sshInstallation = /^\(cd .* && sh ssh-access\.sh( --guest-updates)?\)$/
+
 /** Runs a line with the syntax that Steward's commands use: quotes, `"$(…)"`, `*`, pipes, `&&`, `||`, `;`, `>` and `>>`. */
-export async function runLine(session: Session, line: string): Promise<ProgramResult> {
+export async function runLine(session: Session, line: string, input = ''): Promise<ProgramResult> {
+  if (line.startsWith('#')) return { status: 0, output: '' }
+  const installation = sshInstallation.exec(line)
+  if (installation) {
+    session.node.guestUpdates ||= installation[1] !== undefined
+    return { status: 0, output: "Simulated nodes already accept Steward's key. Now test the connection in Steward.\n" }
+  }
   const all = line.match(tokens) ?? []
   const stray = all.find((token) => /^['"\\&]$/.test(token))
   if (stray !== undefined) return { status: 2, output: `bash: syntax error near ${stray}\n` }
@@ -25,7 +34,7 @@ export async function runLine(session: Session, line: string): Promise<ProgramRe
   let output = ''
   for (const { after, part } of splitAt(all, ['&&', '||', ';'])) {
     if (part.length === 0 || (after === '&&' && status !== 0) || (after === '||' && status === 0)) continue
-    let piped = ''
+    let piped = input
     for (const { part: command } of splitAt(part, ['|'])) {
       const result = await runCommand(session, command, piped)
       status = result.status

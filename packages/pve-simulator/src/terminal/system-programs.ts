@@ -75,6 +75,9 @@ export const systemPrograms: Programs = {
   'systemctl start': restart,
   'systemctl restart': restart,
   'systemctl reload': tool('POST ~/services/*/reload'),
+  'systemctl reload ssh': () => '',
+  'sshd -t': () => '',
+  'sshd -T': () => 'authorizedkeysfile .ssh/authorized_keys /etc/ssh/steward_authorized_keys\n',
   'systemctl stop': (words, { world, node }) => {
     for (const service of operandsOf(words)) setServiceState(world, node, service, 'dead')
     return ''

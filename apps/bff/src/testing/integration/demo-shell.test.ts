@@ -3,6 +3,7 @@ import { commandText } from '@steward/runbooks'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { buildInstallCommand, enableGuestUpdatesCommand, sshSetupCommands } from '../../changes/channel/install.ts'
 import { sampleCommands } from '../../changes/channel/testing/node.ts'
 
 let simulator: Simulator
@@ -47,6 +48,22 @@ test('a file is written exactly, and only while its digest matches', async () =>
 test('the tools of PVE change the world', async () => {
   expect((await run('pct stop 102 && pct status 102')).output).toContain('status: stopped')
   expect((await run('pct start 102 && pct status 102')).output).toContain('status: running')
+})
+
+test('the commands that set up and remove SSH access succeed, and switch the updates of containers', async () => {
+  const key = 'ssh-ed25519 AAAA steward'
+  const { install, remove } = sshSetupCommands(key)
+  const isEnabled = async () => (await run(enableGuestUpdatesCommand.replace('touch', 'test -e'))).status === 0
+  for (const enable of [
+    enableGuestUpdatesCommand,
+    buildInstallCommand(key, 'http://steward', { guestUpdates: true }),
+  ]) {
+    for (const line of `${install}${remove}`.replaceAll(/ <<'STEWARD'.*?\nSTEWARD$/gms, '').split('\n'))
+      expect(await run(line), line).toMatchObject({ status: 0 })
+    expect(await isEnabled()).toBe(false)
+    await run(enable)
+    expect(await isEnabled()).toBe(true)
+  }
 })
 
 test('every command of a manual step is understood', async () => {

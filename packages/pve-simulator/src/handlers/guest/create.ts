@@ -130,7 +130,9 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   guest.config.lock = 'create'
   // A backup that a scenario describes holds what is in its guest now.
   guest.system = backup?.system ?? world.guests.get(backup?.vmid ?? 0)?.system ?? guest.system
-  if (sourceImageHasAgent(call, config) === false) guest.agent = 'dead'
+  const lines = Object.values(config).join('\n')
+  const awaitsInstallation = !backup && lines.includes(':iso/') && !lines.includes('import-from=')
+  if (awaitsInstallation || sourceImageHasAgent(call, config) === false) guest.agent = 'dead'
   requireWritableConfig(world, guest)
   pinBackupConfigs(world, vmid)
   world.guests.set(vmid, guest)
