@@ -1,5 +1,6 @@
+import type { RunPlan } from '@steward/contracts'
 import { parseForm, type FormField as FormFieldOf } from '@steward/runbooks/forms'
-import { type ComponentType, useId, useState } from 'react'
+import { type ComponentType, type ReactNode, useId, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { FormError, SlowCallsPausedNotice, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
@@ -17,10 +18,16 @@ import type { DraftState } from './use-draft.ts'
 import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
 import { planStep, useStepNavigation } from './use-step-navigation.ts'
+import { ValuesSummary } from './ValuesSummary.tsx'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
-  Plan: ComponentType<{ runRequest: RunRequest; onStarted: () => void; onBack: () => void }>
+  Plan: ComponentType<{
+    runRequest: RunRequest
+    onStarted: () => void
+    onBack: () => void
+    renderSummary: (plan: RunPlan) => ReactNode
+  }>
   /** Replaces this form by another draft. */
   onOpen: (draft: string) => void
   lead?: string
@@ -50,9 +57,15 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
     rememberChoices(cluster, form, about)
     void keeper.drop()
   }
+  const isWizard = form.steps.length > 1
   if (way.at === planStep)
     return runRequest ? (
-      <Plan runRequest={runRequest} onStarted={onStarted} onBack={() => way.go(form.steps.length - 1)} />
+      <Plan
+        runRequest={runRequest}
+        onStarted={onStarted}
+        onBack={() => way.go(form.steps.length - 1)}
+        renderSummary={(plan) => isWizard && <ValuesSummary steps={steps.list} about={about} plan={plan} />}
+      />
     ) : (
       <>
         <Loading rows={5} what={t('run:planReading')} />
@@ -65,7 +78,6 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const { problems } = parseForm(form, about)
   const whole = isLast ? problems[''] : undefined
   const mayFinish = !isLast && Object.keys(problems).length === 0
-  const isWizard = form.steps.length > 1
   const hasResult = guestCreatingRunbooks.has(form.runbook)
   const isJob = form.runbook === 'backup-job-create'
   const name = sanitizeInlineName(about.guest?.name ?? vmid ?? '', 63)

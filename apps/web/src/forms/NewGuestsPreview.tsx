@@ -6,7 +6,7 @@ import { useT } from '../messages/index.ts'
 import { Checks } from '../runs/index.ts'
 import { cx, sanitizeInlineName, UntrustedText } from '../ui/index.ts'
 import { LiveChecks } from './LiveChecks.tsx'
-import { type NewGuest, newGuestsOf } from './new-guests.ts'
+import { type NewGuest, newGuestsOf, plannedClonesOf } from './new-guests.ts'
 import { useLivePlan } from './use-live-plan.ts'
 
 const shownAtMost = 5
@@ -22,7 +22,7 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
     form.runbook === 'guest-clones'
       ? isOutdated
         ? ''
-        : plan?.steps.filter(({ title }) => title.key === 'clone.title-one')[index]?.title.params?.['vmid']
+        : plan && plannedClonesOf(plan)[index]?.vmid
       : about.typed['newid']
   return (
     <aside

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 import { cx, Icon } from '../ui/index.ts'
-import { isAdvancedField, summarizeFieldValue } from './summarize-values.ts'
+import { summarizeStep } from './summarize-values.ts'
 import type { ListedStep } from './use-form-steps.ts'
 
 type Props = { steps: readonly ListedStep[]; about: FormContext; onGo: (index: number) => void }
@@ -16,16 +16,13 @@ export function StepList({ steps, about, onGo }: Props) {
   return (
     <ol aria-label={t('run:askSteps')} className="max-md:flex max-md:items-center max-md:gap-x-5 max-md:pb-4">
       {steps.map(({ index, title, fields, state }, place) => {
-        const values = fields.flatMap((field) =>
-          isAdvancedField(field, about) ? [] : (summarizeFieldValue(field, about, t) ?? []),
-        )
         const name = <Title isNow={state === 'now'}>{translateRunMessage(t, { key: title })}</Title>
         return (
           <Item
             key={index}
             number={place + 1}
             state={state}
-            values={[...new Set(values)].slice(0, valuesAtMost).join(t('comma'))}
+            values={summarizeStep(fields, about, t).slice(0, valuesAtMost).join(t('comma'))}
           >
             {state !== 'now' ? (
               <button

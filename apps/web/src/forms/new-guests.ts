@@ -1,4 +1,4 @@
-import type { RunbookId } from '@steward/contracts'
+import type { RunPlan, RunbookId } from '@steward/contracts'
 import { offsetAddress } from '@steward/pve-format'
 import { type FormContext, cloneName } from '@steward/runbooks/forms'
 
@@ -41,3 +41,9 @@ export function newGuestsOf(
     memory: runbook === 'template-create' ? null : memory,
   }))
 }
+
+/** The names and VMIDs that a plan has chosen for its clones. */
+export const plannedClonesOf = ({ steps }: Pick<RunPlan, 'steps'>): { name: string; vmid: string }[] =>
+  steps.flatMap(({ title: { key, params } }) =>
+    key === 'clone.title-one' ? [{ name: String(params?.['name']), vmid: String(params?.['vmid']) }] : [],
+  )

@@ -21,7 +21,7 @@ const selfEvident = new Set<FormField['kind']>([
 ])
 
 /** A short summary of a field's value; null if it is empty, off or secret. */
-export function summarizeFieldValue(field: FormField, about: FormContext, t: T): string | null {
+function summarizeFieldValue(field: FormField, about: FormContext, t: T): string | null {
   const value = about.typed[field.name] ?? ''
   const label = translateRunMessage(t, { key: field.label })
   if (typeof value === 'boolean') return value ? label : null
@@ -40,7 +40,7 @@ export function summarizeFieldValue(field: FormField, about: FormContext, t: T):
       ? translateRunMessage(t, { key: chosen.label, params: { value: text } })
       : (findImage(text)?.name ?? null)
   }
-  const shown = sanitizeInlineName(text, 40)
+  const shown = sanitizeInlineName(field.kind === 'file' ? text.replace(/^.*\//, '') : text, 40)
   if (selfEvident.has(field.kind) || field.name === 'name') return shown
   if (field.name === 'count' && /^\d+$/.test(text)) return t('run:askClones', { count: Number(text) })
   if (field.name === 'cores' && /^\d+$/.test(text)) return t('run:askCores', { count: Number(text) })
@@ -48,6 +48,12 @@ export function summarizeFieldValue(field: FormField, about: FormContext, t: T):
   const bytes = field.unit === 'MiB' || field.unit === 'GiB' ? parseSizeInput(text, field.typedIn ?? field.unit) : null
   const amount = bytes === null ? `${shown}\u00a0${field.unit}` : formatSize(bytes)
   return field.name === 'memory' ? amount : t('run:askValue', { label, value: amount })
+}
+
+/** The values of a wizard's step, without those of its collapsed fields. */
+export function summarizeStep(fields: readonly FormField[], about: FormContext, t: T): string[] {
+  const visible = fields.filter((field) => !isAdvancedField(field, about))
+  return [...new Set(visible.flatMap((field) => summarizeFieldValue(field, about, t) ?? []))]
 }
 
 /** The summary of the collapsed fields: their values, or if none is set, what can be set there. */

@@ -1,5 +1,6 @@
+import type { RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
@@ -74,9 +75,10 @@ type PlannedProps = {
   onStarted?: () => void
   /** Returns to the form that requested the plan. */
   onBack?: () => void
+  renderSummary?: (plan: RunPlan) => ReactNode
 }
 
-export function PlanLoader({ runRequest, onStarted, onBack }: PlannedProps) {
+export function PlanLoader({ runRequest, onStarted, onBack, renderSummary }: PlannedProps) {
   const t = useT()
   const cluster = useClusterId()
   const router = useRouter()
@@ -87,7 +89,8 @@ export function PlanLoader({ runRequest, onStarted, onBack }: PlannedProps) {
     void router.navigate(paths.run(cluster, id))
   })
   const { plan, error } = view
-  if (plan) return <Shown view={view} plan={plan} runRequest={runRequest} onBack={onBack} />
+  if (plan)
+    return <Shown view={view} plan={plan} runRequest={runRequest} onBack={onBack} summary={renderSummary?.(plan)} />
   return (
     <>
       <RunCrumbs />
@@ -102,9 +105,10 @@ type Props = {
   plan: NonNullable<PlanView['plan']>
   runRequest: RunRequest
   onBack: PlannedProps['onBack'] | undefined
+  summary: ReactNode
 }
 
-function Shown({ view, plan, runRequest, onBack }: Props) {
+function Shown({ view, plan, runRequest, onBack, summary }: Props) {
   const t = useT()
   const title = translateRunMessage(t, plan.title)
   const again = (
@@ -122,6 +126,7 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
       <PageHead title={title} size="headline" lead={t(leadOf(plan))}>
         <HeadlineClauses text={title} />
       </PageHead>
+      {summary}
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
       <Section label={t('run:checks')} action={again} heavy>
         <Checks checks={plan.checks} {...includedGuestsOf(plan)} />
