@@ -20,7 +20,7 @@ export const childrenOf = (feature: Identifier | undefined): [string, Identifier
 const isReached = (version: string | false | undefined, oldest: string): boolean =>
   typeof version === 'string' && version.replace('≤', '').localeCompare(oldest, 'en', { numeric: true }) <= 0
 
-/** Whether one of the browsers lacks a feature. `hasVariant` tells if the code also uses its prefixed or former name. */
+/** Whether one of the browsers lacks a feature. `hasVariant`: whether the code also uses its prefixed or former name. */
 export function isMissing(
   feature: Identifier | undefined,
   { safari, ios, chrome, firefox }: Browsers,

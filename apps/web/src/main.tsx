@@ -31,5 +31,5 @@ async function start(): Promise<void> {
     navigator.serviceWorker.register(`${basePath}/sw.js`).catch(() => {})
 }
 
-// public/theme.js tells the users of an old browser which one they need.
+// In an unsupported browser, public/theme.js shows a message instead of the app.
 if (!document.documentElement.hasAttribute('data-old-browser')) void start()

@@ -167,6 +167,7 @@ export function buildClusterState(
       qdevice: readings.qdevice,
     }),
     before.memory.loweredAt,
+    before.quorum,
   )
   const storages = applyNewStorageGrace(
     buildStorageRows(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),

@@ -227,4 +227,7 @@ test('the expected votes only count as lowered after two readings', () => {
     state: 'lost',
     expectedLowered: false,
   })
+  const repaired = buildTestState({ answers: answers(10_005) }, buildTestState({ answers: answers(10_000, 0) }))
+  expect(repaired.quorum).toMatchObject({ state: 'lost', present: 1 })
+  expect(buildTestState({ answers: answers(10_010) }, repaired).quorum.expectedLowered).toBe(true)
 })

@@ -84,10 +84,13 @@ export function deriveQuorumStatus(input: QuorumInput): QuorumStatus {
 export function debounceLoweredVotes(
   quorum: QuorumStatus,
   firstAt: number | null,
+  previous: QuorumStatus,
 ): { quorum: QuorumStatus; firstAt: number | null } {
   if (!quorum.expectedLowered) return { quorum, firstAt: null }
   const readAt = bestOf(quorum.views.filter((view) => view.quorate === true))?.readAt ?? 0
   if (firstAt !== null && readAt > firstAt) return { quorum, firstAt }
+  // Otherwise a repair would pass through a state in which no node is known to be offline.
+  if (previous.state === 'lost') return { quorum: previous, firstAt: firstAt ?? readAt }
   const needed = quorum.expected === null ? null : Math.floor(quorum.expected / 2) + 1
   return { quorum: { ...quorum, ...uncounted(quorum.votes), mayFail: null, needed }, firstAt: firstAt ?? readAt }
 }

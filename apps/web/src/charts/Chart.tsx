@@ -112,10 +112,10 @@ export function Chart(props: Props) {
           {(lines.length === 0 ? [null] : lines).map((word, line) => (
             <span key={word}>
               {word !== null && (
-                <span className="max-sm:sr-only">
+                <span>
                   <i
                     className={cx(
-                      'me-1.25 inline-block w-3.5 border-t border-ink-2 align-[0.25em]',
+                      'me-1.25 inline-block w-3.5 border-t border-ink-2 align-[0.25em] max-sm:hidden',
                       line > 0 && 'border-dashed',
                     )}
                   />

@@ -3,7 +3,7 @@ import { cx } from './cx.ts'
 
 const variants = {
   done: 'border-ink',
-  now: 'border-ink bg-ink text-on-ink',
+  now: 'border-2 border-accent font-semibold text-accent',
   /** The run stops here until a user decides. */
   stop: 'border-warn-fill bg-warn-fill text-on-warn',
   wait: 'border-line-control text-ink-2',

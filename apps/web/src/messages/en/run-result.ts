@@ -103,4 +103,5 @@ export const runResult = {
   exportSmall: 'as a script, playbook or configuration',
   nextForm: 'Open',
   nextPlan: 'Show plan',
+  otherGuests: 'Guests still on {{node}}',
 } as const

@@ -138,8 +138,8 @@ export const run = {
   'cancelEnds-waiting': 'This stops waiting.',
   'cancelThen-keeps': 'Completed steps are kept.',
   cancelUpdate: 'An installation that has started goes on, with no further check or rollback.',
-  'cancelThen-removes': 'Then Steward cleans up: {{how}}.',
-  'cancelThen-asks': 'Then you decide: finish, or undo ({{how}}).',
+  'cancelThen-removes': 'If you cancel, Steward cleans up: {{how}}.',
+  'cancelThen-asks': 'If you cancel, you can still finish, or undo ({{how}}).',
   retry: 'Retry',
   retryAll_one: 'Retry {{count}} failed',
   retryAll_other: 'Retry {{count}} failed',
@@ -377,4 +377,5 @@ export const run = {
   thawLead: 'Waiting changes continue automatically',
   stepAlways: 'Also runs if the change fails or is cancelled',
   savePointKept: 'kept until you remove it',
+  stepWaiting: 'waiting since {{time}}',
 } as const

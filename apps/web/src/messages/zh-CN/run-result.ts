@@ -93,4 +93,5 @@ export const runResult = translationOf<typeof english>()({
   exportSmall: '导出为脚本、playbook 或配置',
   nextForm: '打开',
   nextPlan: '显示执行计划',
+  otherGuests: '仍在 {{node}} 上的客户机',
 })

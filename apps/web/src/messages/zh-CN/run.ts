@@ -130,8 +130,8 @@ export const run = translationOf<typeof english>()({
   'cancelEnds-waiting': '将停止等待。',
   'cancelThen-keeps': '已完成的步骤会保留。',
   cancelUpdate: '已开始的安装会继续，但之后不再检查或回滚。',
-  'cancelThen-removes': '随后自动清理：{{how}}。',
-  'cancelThen-asks': '随后由您决定：继续完成，或撤销（{{how}}）。',
+  'cancelThen-removes': '取消后会自动清理：{{how}}。',
+  'cancelThen-asks': '取消后仍可继续完成，或撤销（{{how}}）。',
   retry: '重试',
   retryAll_other: '重试 {{count}} 项失败任务',
   undoAll_other: '撤销 {{count}} 项失败任务',
@@ -354,4 +354,5 @@ export const run = translationOf<typeof english>()({
   thawLead: '等待中的操作会自动继续',
   stepAlways: '即使操作失败或被取消，也会执行此步骤',
   savePointKept: '保留至手动删除',
+  stepWaiting: '自 {{time}} 起等待',
 })

@@ -46,6 +46,10 @@ const touchKeys: readonly { key: SpecialKey; label: string }[] = [
   { key: 'tab', label: 'Tab' },
   { key: 'backspace', label: '⌫' },
   { key: 'enter', label: '⏎' },
+  { key: 'left', label: '←' },
+  { key: 'up', label: '↑' },
+  { key: 'down', label: '↓' },
+  { key: 'right', label: '→' },
 ]
 
 /** A phone only shows its keyboard for an input field, so this field forwards what is typed to the console. */
@@ -66,7 +70,7 @@ function TouchKeys({
         autoComplete="off"
         autoCorrect="off"
         spellCheck={false}
-        className="min-h-touch min-w-0 flex-1 rounded-md border border-line-control bg-sheet px-2.5 text-lg"
+        className="min-h-touch min-w-0 flex-1 basis-28 rounded-md border border-line-control bg-sheet px-2.5 text-lg"
         value=""
         onChange={(event) => onType(event.target.value)}
         onKeyDown={(event) => {

@@ -5,7 +5,16 @@ import { type ApiError, onBackForwardCache, toApiError } from '../../api/index.t
 import { type ConnectionState, socketAddress } from './connection.ts'
 
 /** X11 keysyms, as the VNC protocol uses them. */
-const keys = { enter: 0xff0d, backspace: 0xff08, escape: 0xff1b, tab: 0xff09 } as const
+const keys = {
+  enter: 0xff0d,
+  backspace: 0xff08,
+  escape: 0xff1b,
+  tab: 0xff09,
+  left: 0xff51,
+  up: 0xff52,
+  right: 0xff53,
+  down: 0xff54,
+} as const
 export type SpecialKey = keyof typeof keys
 
 /** Connects a noVNC screen to the element, and reports the connection state. */

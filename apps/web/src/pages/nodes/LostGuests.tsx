@@ -13,7 +13,6 @@ import {
   StatusListItem,
   StatusList,
   UntrustedText,
-  Section,
   StatusLabel,
 } from '../../ui/index.ts'
 import { canStartElsewhere, isNodeInstallationGone, isHaManaged, restoreFormSearch } from './lost-guest.ts'
@@ -25,12 +24,14 @@ export function LostGuests({ node, loss, ghost }: Props) {
   const t = useT()
   const { guests, unread } = loss
   return (
-    <Section label={t('node:guests')} small={t('node:lostGuests', { count: guests.length })}>
+    <section aria-label={t('node:lostGuests', { count: guests.length })} className="pt-1">
       {guests.length === 0 && <p className="text-sm text-ink-2">{t('node:guestsNone')}</p>}
       <ul>
-        {guests.map((guest) => (
-          <Guest key={guest.id} guest={guest} node={node} loss={loss} ghost={ghost} />
-        ))}
+        {guests
+          .toSorted((a, b) => Number(canStartElsewhere(b)) - Number(canStartElsewhere(a)))
+          .map((guest) => (
+            <Guest key={guest.id} guest={guest} node={node} loss={loss} ghost={ghost} />
+          ))}
       </ul>
       {unread.length > 0 && (
         <p className="pt-2.5 text-sm">
@@ -39,7 +40,7 @@ export function LostGuests({ node, loss, ghost }: Props) {
           </StatusLabel>
         </p>
       )}
-    </Section>
+    </section>
   )
 }
 

@@ -1,7 +1,7 @@
 import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { currentAppPath, apiQuery, toApiError, useSession, openSignInDialog } from '../../api/index.ts'
 import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
@@ -64,23 +64,28 @@ export function LostNode({ node }: { node: NodeRow }) {
         {error ? <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} /> : <Loading rows={4} />}
       </Section>
     )
+  const Recovery = node.ghost ? Leftover : WhatToDo
   return (
     <>
-      {node.ghost ? <Leftover node={node.name} loss={data} /> : <WhatToDo node={node.name} loss={data} />}
+      <Recovery node={node.name} loss={data}>
+        <LostGuests node={node.name} loss={data} ghost={node.ghost} />
+      </Recovery>
       {data.since !== null && data.life !== 'reinstalled' && (
         <ChangesWhileOffline node={node.name} since={data.since} isRemoved={node.ghost} />
       )}
-      <LostGuests node={node.name} loss={data} ghost={node.ghost} />
     </>
   )
 }
 
-type Props = { node: string; loss: NodeLoss }
+/** `children`: the node's guests. */
+type Props = { node: string; loss: NodeLoss; children?: ReactNode }
 
-function WhatToDo({ node, loss }: Props) {
+function WhatToDo({ node, loss, children }: Props) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const { life, since, quorate, guests, stopped } = loss
+  // To lower the expected votes, the user has confirmed that this node stays off.
+  const staysOff = useCluster().clusterStatus?.quorum.expectedLowered === true && life === 'silent'
   // Guests that were off stay off.
   const able = guests.filter((guest) => guest.ran === true && canStartElsewhere(guest))
   const managed = guests.filter(({ ha }) => isHaManaged(ha))
@@ -101,7 +106,7 @@ function WhatToDo({ node, loss }: Props) {
         </Notice>
       )}
       <Steps>
-        <Step number={1} variant="now" title={t('node:lostBack', { node: name })}>
+        <Step number={1} {...(!staysOff && { variant: 'now' })} title={t('node:lostBack', { node: name })}>
           {life === 'silent' && <p className="text-ink-2">{t('node:lostBackWhy')}</p>}
           {life === 'reinstalled' && <p className="text-ink-2">{t('node:lostReinstalled', { node: name })}</p>}
           {!isNodeInstallationGone(life) && (
@@ -127,7 +132,7 @@ function WhatToDo({ node, loss }: Props) {
             <div className="pt-3">
               <Button
                 wrap
-                variant="primary"
+                variant={staysOff ? 'plain' : 'primary'}
                 onClick={() => confirmRun(cluster, { runbook: 'node-wake', input: { node } }, t('node:lostWake'))}
               >
                 {t('node:lostWake')}
@@ -140,7 +145,7 @@ function WhatToDo({ node, loss }: Props) {
             <HaRecovery alive={loss.alive} />
           </Step>
         )}
-        <Step number={managed.length > 0 ? 3 : 2} title={t('node:lostElsewhere')}>
+        <Step number={managed.length > 0 ? 3 : 2} {...(staysOff && { variant: 'now' })} title={t('node:lostElsewhere')}>
           <p className="text-ink-2">{t('node:lostElsewhereWhy', { node: name })}</p>
           {able.length > 1 && isNodeInstallationGone(life) && quorate === true && (
             <div className="pt-3">
@@ -158,6 +163,7 @@ function WhatToDo({ node, loss }: Props) {
               </ButtonLink>
             </div>
           )}
+          {children}
         </Step>
         <Step number={managed.length > 0 ? 4 : 3} variant="late" title={t('node:lostRemove', { node: name })}>
           <p className="text-ink-2">{t('node:lostRemoveWhy', { node: name })}</p>
@@ -175,7 +181,7 @@ function WhatToDo({ node, loss }: Props) {
 }
 
 /** The clean-up of a removed node: its guests are moved or removed one by one, and then its directory. */
-function Leftover({ node, loss: { life, quorate } }: Props) {
+function Leftover({ node, loss: { life, quorate }, children }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const name = sanitizeInlineName(node)
@@ -186,6 +192,7 @@ function Leftover({ node, loss: { life, quorate } }: Props) {
       <Steps>
         <Step number={1} variant="now" title={t('node:ghostGuests')}>
           <p className="text-ink-2">{t('node:ghostGuestsWhy')}</p>
+          {children}
         </Step>
         <Step number={2} title={t('node:ghostFolder')}>
           <p className="text-ink-2">{t('node:ghostFolderWhy', { node: name })}</p>

@@ -77,7 +77,9 @@ function GuestCount({ node }: { node: NodeRow }) {
   const count = (value: number | null = null) => (value === null ? '?' : formatCount(value))
   return (
     <Link {...paths.guests(cluster)} search={{ node: node.name }} className="link-quiet tap">
-      {t('nodes:guestsOf', { running: count(line?.running), all: count(line?.all) })}
+      {line?.running === null
+        ? count(line.all)
+        : t('nodes:guestsOf', { running: count(line?.running), all: count(line?.all) })}
     </Link>
   )
 }

@@ -23,13 +23,15 @@ export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
   const [first] = wakes
   const title = t(first ? 'quorum:wakeTried' : 'quorum:wakeStep', { names })
   if (isPassed)
-    return (
+    return first ? (
       <RepairStep
         number={1}
-        state={first ? 'done' : 'wait'}
+        state="done"
         title={title}
-        note={first ? t('quorum:wakeNoAnswer', { time: formatClock(first.startedAt) }) : t('quorum:wakeSkipped')}
+        note={t('quorum:wakeNoAnswer', { time: formatClock(first.startedAt) })}
       />
+    ) : (
+      <RepairStep number={1} state="wait" title={t('quorum:wakeSkipped', { names })} />
     )
   const asleep = nodes.filter((node) => !wakes.some(({ subject, state }) => subject.id === node && state === 'running'))
   const label = t('quorum:wake', { names: joinNames(t, asleep) })

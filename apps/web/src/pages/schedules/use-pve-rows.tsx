@@ -38,7 +38,9 @@ export function usePveRows(): Row[] {
       )
     return (
       <StatusLabel mark={done > 0 && done === vmids.length ? 'ok' : 'unknown'}>
-        {t('schedules:backupsDone', { done, total: vmids.length })}
+        {done < vmids.length
+          ? t('schedules:backupsOpen', { done, open: vmids.length - done })
+          : t('schedules:backupsDone', { done, total: vmids.length })}
       </StatusLabel>
     )
   }

@@ -10,7 +10,9 @@ import { needsTestToken, TestTokenSetUp } from '../tokens/TestTokenSetUp.tsx'
 /** Describes the downtime and data loss of a run. */
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
-  const sentences = [t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)]
+  // “No downtime” would play down a risk to data.
+  const downtime = impact.downtime === 'none' && impact.data !== 'none' ? [] : [t(`run:downtime-${impact.downtime}`)]
+  const sentences = [...downtime, t(`run:data-${impact.data}`)]
   const isSafe = impact.data === 'none' && !impact.irreversible
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (

@@ -10,7 +10,7 @@ export const repair = {
   'off.back': '{{node}} is online again, so nothing more was done',
   'off.back-alone': '{{node}} is on: it answers again, so nothing more was done',
   'off.declare_one': 'I confirm that {{nodes}} is powered off and stays off',
-  'off.declare_other': 'I confirm that {{nodes}} are powered off and stay off',
+  'off.declare_other': 'I confirm that these nodes are powered off and stay off: {{nodes}}',
   'elsewhere.form': 'Start {{name}} on another node',
   'elsewhere.target': 'Start on',
   'elsewhere.title': 'Start {{name}} on {{target}}',
@@ -300,7 +300,8 @@ export const repair = {
     'PVE does not know the MAC address of {{node}}, so start it by hand. For next time, enter the address in the node’s options in PVE.',
   'expected.remove': 'Remove {{node}}, if it is gone for good',
   'risk.runs-twice_one': 'If {{nodes}} is in fact running, a guest could run twice and damage its disk',
-  'risk.runs-twice_other': 'If one of {{nodes}} is in fact running, a guest could run twice and damage its disk',
+  'risk.runs-twice_other':
+    'If an offline node ({{nodes}}) is in fact running, a guest could run twice and damage its disk',
   'risk.split': 'If an offline node is in fact running, a guest could run twice and damage its disk',
   'risk.unlock': 'If something is still working on this guest, the lock no longer protects it',
   'risk.directory': 'All guest configurations that remain on {{node}} are deleted',

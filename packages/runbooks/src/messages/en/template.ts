@@ -52,7 +52,7 @@ export const template = {
   'template.checksum-why': 'Without a checksum, a damaged download is not noticed',
   'template.checksum-rule': 'Enter 64 or 128 hex digits',
   'template.mirror': 'Download from',
-  'template.mirror-vendor': 'Vendor',
+  'template.mirror-vendor': 'Official server',
   'template.mirror-nju': 'NJU mirror (Nanjing)',
   'template.mirror-ustc': 'USTC mirror (Hefei)',
   'template.mirror-tuna': 'TUNA mirror (Beijing)',

@@ -286,4 +286,5 @@ export const node = {
   hardware: 'Hardware',
   guestsIdle: 'Other guests',
   guestsNone: 'No guests on this node',
+  pinHint: 'Press a chart for another time',
 } as const

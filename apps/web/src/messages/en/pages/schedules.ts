@@ -97,4 +97,5 @@ export const schedules = {
   startTime: 'Start at',
   'missing-start': 'Choose a start time that differs from the shutdown',
   ownToken: 'Runs with an API token of its own',
+  backupsOpen: '{{done}} backed up, {{open}} not yet',
 } as const

@@ -273,4 +273,5 @@ export const node = translationOf<typeof english>()({
   hardware: '硬件',
   guestsIdle: '其他客户机',
   guestsNone: '此节点上没有客户机',
+  pinHint: '点按图表可查看其他时刻',
 })

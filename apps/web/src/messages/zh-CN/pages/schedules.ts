@@ -95,4 +95,5 @@ export const schedules = translationOf<typeof english>()({
   startTime: '启动时间',
   'missing-start': '请选择与关机时间不同的启动时间',
   ownToken: '使用专用的 API 令牌运行',
+  backupsOpen: '{{done}} 台已备份，{{open}} 台尚未备份',
 })

@@ -49,6 +49,7 @@ export function TasksAround({ node, time, stepSec }: { node: string; time: numbe
     .slice(0, shownAtMost)
     .map((task): { at: number; task?: TaskRow } => ({ at: task.startedAt, task }))
   if (wasIdle) rows.push({ at: from })
+  const hasDates = rows.some(({ at }) => formatDateTime(at, locale, time ?? undefined) !== formatClock(at))
 
   function describe(task: TaskRow): string {
     const what =
@@ -68,10 +69,12 @@ export function TasksAround({ node, time, stepSec }: { node: string; time: numbe
       }
     >
       {rows
-        .toSorted((a, b) => a.at - b.at)
+        .toSorted((a, b) => (time === null ? b.at - a.at : a.at - b.at))
         .map(({ at, task }) => (
           <li key={task?.id ?? ''} className={usageRowClass}>
-            <time className="min-w-12 flex-none text-ink-3">{formatDateTime(at, locale, time ?? undefined)}</time>{' '}
+            <time className={cx('flex-none text-ink-3', hasDates ? 'min-w-24' : 'min-w-12')}>
+              {formatDateTime(at, locale, time ?? undefined)}
+            </time>{' '}
             {task ? (
               <Link {...paths.task(cluster, task.id)} className={cx(rowLinkClass, 'truncate')}>
                 {describe(task)}

@@ -37,7 +37,9 @@ export function UsageHead({ usage, nameOf }: { usage: NodeUsage; nameOf: (vmid: 
       <p className="text-ink-2 max-md:order-1 max-md:col-span-full max-sm:line-clamp-2 max-sm:h-[2lh] sm:h-lh sm:truncate">
         {clauses.join('')}
       </p>
-      {pinned !== null && (
+      {pinned === null ? (
+        <span className="col-start-3 text-ink-3">{t('node:pinHint')}</span>
+      ) : (
         <button type="button" className="link-action tap col-start-3" onClick={() => cursor.pin(null)}>
           {t('node:backToNow')}
         </button>

@@ -1,5 +1,5 @@
 import type { RunReply } from '@steward/contracts'
-import { useClusterId, useNodes, useStorages } from '../../../cluster/index.ts'
+import { useClusterId, useGuests, useNodes, useStorages } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { runLabel, translateRunMessage, useRunNavItem } from '../../../runs/index.ts'
@@ -36,8 +36,25 @@ export function ResultActions({ run, guests, next }: Props) {
         </ButtonLink>
       )}
       <FinishButton run={run} isPrimary={unfinished.length > 0 && run.state !== 'cancelled'} />
+      {run.runbook.endsWith('-elsewhere') && <StrandedGuestsLink />}
       <SubjectLink run={run} />
     </div>
+  )
+}
+
+/** After one guest of an offline node was recovered, the others are next. */
+function StrandedGuestsLink() {
+  const t = useT()
+  const cluster = useClusterId()
+  const guests = useGuests().rows
+  const offline = useNodes().rows.find(
+    ({ name, state }) => state === 'offline' && guests.some(({ node }) => node === name),
+  )
+  if (!offline) return null
+  return (
+    <ButtonLink wrap {...paths.node(cluster, offline.name)}>
+      {t('run:otherGuests', { node: sanitizeInlineName(offline.name) })}
+    </ButtonLink>
   )
 }
 

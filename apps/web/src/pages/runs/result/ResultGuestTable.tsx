@@ -67,7 +67,7 @@ function Row({ guest }: { guest: ResultGuest }) {
               {t('actions:console')}
             </Link>
           )}
-          {row && <GuestRowActions guest={row} menuOnly />}
+          {row && <GuestRowActions guest={{ ...row, name: row.name ?? name }} menuOnly />}
         </span>
       </td>
     </tr>

@@ -80,7 +80,7 @@ export function BoardsPage() {
           <NewBoard />
         ) : (
           <>
-            {/* Whoever has scanned a tablet's code has come to pair it. */}
+            {/* Pairing comes first if the page was opened from a tablet's QR code. */}
             {code !== undefined && <PairForm boards={boards} code={code} />}
             {boards.map((board) => (
               <SavedBoard key={board.id} board={board} />
