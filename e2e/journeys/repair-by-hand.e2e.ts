@@ -41,7 +41,7 @@ for (const [width, device] of [
       await page.getByLabel('Type “birch cedar” to confirm').fill('birch cedar')
       await presses.on(page.getByRole('button', { name: 'Confirm and lower the votes' }))
       await expect(screen(page)).toContainText('root@alder:~# pvecm expected 1', soon)
-      await expect(page.getByText('If one of birch, cedar is in fact running')).toBeInViewport()
+      await expect(page.getByText('If an offline node (birch, cedar) is in fact running')).toBeInViewport()
       await expect(runCommand(page)).toBeInViewport()
       expect(await fitsViewportWidth(page)).toBe(true)
       expect(await accessibilityViolations(page)).toEqual([])

@@ -61,7 +61,7 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   await old.getByRole('link', { name: 'Rebuild' }).click()
   await expect(page.getByLabel('Name', { exact: true })).toHaveValue('debian-13-template-2')
   const mirror = page.getByLabel('Download from')
-  await expect(mirror.getByRole('option')).toHaveText([/Vendor/, /NJU/, /USTC/, /Other mirror/])
+  await expect(mirror.getByRole('option')).toHaveText([/Official server/, /NJU/, /USTC/, /Other mirror/])
   await mirror.selectOption('ustc')
 
   await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()

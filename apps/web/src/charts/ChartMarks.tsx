@@ -24,7 +24,7 @@ const labelRoom = 0.25
 const timeClasses = [
   '',
   '-translate-x-1/2 @max-[15rem]:hidden',
-  '-translate-x-1/2 @max-[15rem]:hidden',
+  '-translate-x-1/2 @max-[10rem]:hidden',
   '-translate-x-full',
 ]
 

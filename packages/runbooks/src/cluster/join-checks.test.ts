@@ -57,6 +57,11 @@ const join: Situation = {
 testChecks('cluster-join', join, [
   ['there is no cluster', { 'cluster.membership': null }, 'join.no-cluster'],
   ['quorum is lost', { quorate: false }, 'join.no-quorum'],
+  [
+    'it only has quorum because the expected votes were lowered',
+    { beech: { online: false }, cedar: { online: false }, quorate: true },
+    'join.no-majority',
+  ],
   ['the cluster refuses the password', refusing('192.0.2.1'), 'join.password-refused'],
   [
     'the cluster has a QDevice',

@@ -11,6 +11,9 @@ export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, m
   if (cluster === null) return [block('cluster', say('join.no-cluster'))]
   if (!quorate || peer === null) return [block('cluster', say('join.no-quorum', { cluster }))]
   const silent = members.filter(({ online }) => !online).map(({ name }) => name)
+  // A join resets lowered expected votes, and adds one vote.
+  const margin = members.reduce((sum, { online, votes }) => sum + (online ? votes : -votes), 1)
+  if (margin <= 0) return [block('cluster', say('join.no-majority', { names: silent.join(', ') }))]
   return [
     ok('cluster', say('join.cluster', { cluster, count: members.length })),
     password === null

@@ -130,6 +130,12 @@ testGuard('node-remove', 'replication-101-0', removal, returns)
 
 testGuard('node-remove', 'remove', removal, returns)
 
+const removalByMinority: Situation = { ...removal, cedar: { online: false }, quorate: true }
+
+testChecks('node-remove', removalByMinority, [['another missing node answers', secondNode('answers'), 'off.answers']])
+
+testGuard('node-remove', 'expected', { ...removalByMinority, atStep: { quorate: false } }, returns)
+
 const directory: Situation = { input: { node: 'alder' }, alder: null }
 const isMember: Row = ['the node is a member', { alder: { online: false } }, 'folder.member']
 

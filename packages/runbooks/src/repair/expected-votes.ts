@@ -96,16 +96,16 @@ function nextRuns({ node: target }: Wanted, { inMaintenance, missing, movable }:
   return next
 }
 
-const missingFrom = ({ members, online }: ClusterPartition): string[] =>
+export const missingFrom = ({ members, online }: ClusterPartition): string[] =>
   members.map(({ node }) => node).filter((node) => !online.includes(node))
-const votesOf = ({ members, online }: ClusterPartition): number =>
+export const votesOf = ({ members, online }: ClusterPartition): number =>
   members.reduce((sum, { node, votes }) => sum + (online.includes(node) ? votes : 0), 0)
 
 /**
  * A QDevice that votes counts as present, and votequorum refuses a number below the votes that are present. With an odd
  * number of nodes, the QDevice has one vote less than there are nodes (pve-cluster: src/PVE/CLI/pvecm.pm).
  */
-async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterPartition): Promise<number> {
+export async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterPartition): Promise<number> {
   const device = await (await pve.at({ node })).cluster.qdevice()
   if (device?.state !== 'Connected') return 0
   return members.length % 2 === 0 ? 1 : members.length - 1
@@ -137,7 +137,11 @@ function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: Cl
   ]
 }
 
-function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: ClusterPartition): Step {
+export function expectedStep(
+  { node }: Wanted,
+  { missing, votes }: Pick<Readings, 'missing' | 'votes'>,
+  planned: ClusterPartition,
+): Step {
   const gone = missing.map((one) => one.node)
   const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
   return {

@@ -10,6 +10,7 @@ import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
 import { removeNodeReferenceSteps } from './node-references.ts'
+import { minorityChecks, readMinority, restoreQuorumSteps, type Minority } from './quorum-after-removal.ts'
 import { suggestDirectoryRemoval } from './remove-directory.ts'
 import { hasDisksOn } from './start-elsewhere.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
@@ -27,6 +28,7 @@ type Readings = {
   qdevice: boolean
   /** The cluster has HA resources. */
   hasHa: boolean | null
+  minority: Minority | null
 }
 
 /**
@@ -51,6 +53,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     const side = other ? await pve.node.side(other.name) : null
     return {
       hasHa: (side?.ha.length ?? 0) > 0,
+      minority: await readMinority(node, side, pve),
       members: membership && membership.members.map((one) => ({ ...one })),
       quorate,
       life,
@@ -61,13 +64,14 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     }
   },
   stored: {
-    version: 3,
+    version: 4,
     upgrade: (
-      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks'>, 'mentions'> & {
+      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks' | 'minority'>, 'mentions'> & {
         mentions: WithOptional<Readings['mentions'], 'orphans'>
       },
     ) => ({
       hasHa: null,
+      minority: null,
       withoutDisks: [],
       ...old,
       mentions: { orphans: [], ...old.mentions },
@@ -77,28 +81,36 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   title: ({ node }) => say('remove.title', { node }),
   checks: (input, readings) =>
     readings.members?.some(({ name }) => name === input.node)
-      ? checksFor(input, readings)
+      ? [...checksFor(input, readings), ...(readings.minority ? minorityChecks(readings.minority) : [])]
       : [block('member', say('remove.no-member', input))],
-  steps: ({ node }, { mentions }) => [
+  steps: ({ node }, { mentions, minority }) => [
     ...removeNodeReferenceSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
       ...step,
       guard: (pve: PveReader) => nodeBackReason(pve, [node]),
     })),
     removeStep(node),
+    ...(minority ? restoreQuorumSteps(minority) : []),
     // The node's guests use these entries until it has been removed.
     ...removeNodeReferenceSteps(node, { ...mentions, replications: [], rules: [], groups: [] }),
     mentionedStep(node),
   ],
   impact: (input) => ({ downtime: 'none', data: 'none', irreversible: true, says: say('remove.costs', input) }),
-  confirm: ({ node }) => nodesOffDeclaration([node]).text,
-  declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
+  confirm: (input, readings) => declarationOf(input, readings).text,
+  declaration: (input, readings) => declarationOf(input, readings).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   // The node's directory and its SSH key remain, and without guests in the directory no page would mention them.
   next: ({ node }, { left, members, withoutDisks }) =>
     left.length === 0
       ? [suggestDirectoryRemoval(node)]
-      : left.flatMap((guest) => leftoverNext(guest, members ?? [], withoutDisks)),
+      : left
+          .flatMap((guest) => leftoverNext(guest, members ?? [], withoutDisks))
+          .toSorted((a, b) => Number(a.runbook === 'guest-discard') - Number(b.runbook === 'guest-discard')),
 })
+
+const declarationOf = ({ node }: Wanted, { life, minority }: Readings) =>
+  minority
+    ? nodesOffDeclaration([node, ...minority.missing.map((other) => other.node)])
+    : nodesOffDeclaration([node], life)
 
 async function findWithoutDisks(
   pve: PveReader,

@@ -157,7 +157,7 @@ export const quorum = {
   'after-unknown_one': 'The disks of {{count}} guest are not known',
   'after-unknown_other': 'The disks of {{count}} guests are not known',
   noUndo: 'There is nothing to undo',
-  noUndoWhy: 'The setting ends when the others rejoin, or with a reboot of {{names}}',
+  noUndoWhy: 'The setting ends when a node rejoins or is removed, or with a reboot of {{names}}',
   otherWays: 'Other ways',
   wayRunning: 'A node is running after all',
   wayNetwork: 'Check network',
@@ -262,4 +262,5 @@ export const quorum = {
   versionsDiffer: 'PVE versions differ. Migration from newer to older nodes can fail.',
   versionsMajor: 'Major PVE versions differ. Upgrade the remaining nodes soon.',
   versionsUnread: 'unknown',
+  commandWhy: 'It gives quorum to {{names}} without the missing votes, and prints nothing',
 } as const satisfies Record<string, string>

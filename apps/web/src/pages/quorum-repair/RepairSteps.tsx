@@ -90,6 +90,7 @@ export function RepairSteps({ online, offline, wakes, wakeNote, lowering, childr
             node: sanitizeInlineName(node),
           })}
         >
+          {manual && <p className="text-ink-2 max-sm:hidden">{t('quorum:commandWhy', here)}</p>}
           {manual && <ManualStep manual={manual} owner={run?.user ?? ''} onRunning={onRunning} />}
           {current === 3 && started && !manual && (
             <StatusLabel mark="busy" wrap>

@@ -28,7 +28,7 @@ export const node = translationOf<typeof english>()({
   'node-statistics-unknown.cost': '无法发现该节点上的客户机故障',
   'node-ghost.title': '已移除节点的残留配置',
   'node-ghost.says': '{{node}} 已移除，仍残留客户机配置',
-  'node-ghost.detail': '{{node}} 不是集群成员，但 /etc/pve/nodes 中仍残留 {{guests}} 个客户机配置',
+  'node-ghost.detail': '{{node}} 不是集群成员，但 /etc/pve/nodes 中仍残留 {{guests}} 台客户机配置',
   'node-ghost.cost': '在其他节点启动或删除之前，这些客户机保持停止，其 ID 仍被占用',
   'node-api-silent.title': '节点 API 无响应',
   'node-api-silent.says': '{{node}} 的 API 无响应',

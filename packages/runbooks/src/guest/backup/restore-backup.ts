@@ -210,14 +210,14 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       ...restorePermissions(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
     ],
   ],
-  next: ({ start }, { vmid, contents }) =>
+  next: ({ start, name }, { vmid, contents }) =>
     start || contents?.isTemplate
       ? []
       : [
           {
             runbook: 'guest-power',
             input: { vmid, action: 'start' },
-            title: say('power.title-start', { name: String(vmid) }),
+            title: say('power.title-start', { name: name ?? contents?.name ?? String(vmid) }),
           },
         ],
 })

@@ -183,4 +183,5 @@ export const cluster = {
   'qdevice.remove-costs': 'Until it is set up again, the failure of half of the nodes breaks quorum.',
   'qdevice.remove-undo': 'The QDevice can be set up again on the quorum page',
   'qdevice.still-there': 'The QDevice is still configured',
+  'join.no-majority': 'The cluster would have no quorum after the join. First start or remove {{names}}.',
 } as const

@@ -315,4 +315,9 @@ export const repair = {
     'The disks on {{target}} come from an interrupted migration and may be incomplete. The complete ones are on {{node}}. If it is gone for good, restore a backup.',
   'elsewhere.partly-updated':
     'An interrupted migration may have written to the disks on {{target}}. Check the guest’s file systems.',
+  'remove.resets-votes':
+    'The removal resets the expected votes, so quorum is lost until the next step lowers them again',
+  'remove.watchdog': 'HA manages {{names}}, so the node reboots if quorum is not back within a minute',
+  'remove.reload': 'Wait for corosync to reload its configuration',
+  'remove.still-quorate': 'The cluster has kept its quorum',
 } as const

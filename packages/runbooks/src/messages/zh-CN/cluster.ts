@@ -157,4 +157,5 @@ export const cluster = translationOf<typeof english>()({
   'qdevice.remove-costs': '重新设置之前，半数节点故障就会失去仲裁。',
   'qdevice.remove-undo': '可在仲裁页面重新设置 QDevice',
   'qdevice.still-there': 'QDevice 仍在配置中',
+  'join.no-majority': '加入后集群将没有仲裁。请先启动或移除 {{names}}。',
 })

@@ -3,8 +3,8 @@ import type { guestUpdate as english } from '../en/guest-update.ts'
 
 export const guestUpdate = translationOf<typeof english>()({
   'guest-update.title': '更新 {{name}}',
-  'guest-update.title-many': '更新 {{count}} 个客户机',
-  'guest-update.title-check': '检查 {{count}} 个客户机的更新',
+  'guest-update.title-many': '更新 {{count}} 台客户机',
+  'guest-update.title-check': '检查 {{count}} 台客户机的更新',
   'guest-update.title-clean-snapshot': '删除 {{name}} 更新前的快照',
   'guest-update.title-clean-backup': '删除 {{name}} 更新前的备份',
   'guest-update.costs': '安装软件包时，相应的服务会重启',
@@ -44,7 +44,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.broke-before': '此客户机的上次更新出了问题。相同的版本可能再次损坏它，而目前已损坏的内容不会被发现。',
   'guest-update.broke-before-batch': '其上次更新出了问题。如要重试，请单独更新此客户机。',
   'guest-update.protected-limit':
-    '{{storage}} 允许每个客户机有 {{limit}} 个受保护的备份，而更新前的备份也是受保护的。请取消保护其他备份，或提高上限。',
+    '{{storage}} 允许每台客户机有 {{limit}} 个受保护的备份，而更新前的备份也是受保护的。请取消保护其他备份，或提高上限。',
   'guest-update.pending': '重启会应用以下待生效的设置，回滚则会丢弃它们：{{names}}',
   'guest-update.step-restart-off': '如重启后未运行：启动它',
   'guest-update.will-snapshot': '先创建快照，{{days}} 天后删除',
@@ -69,7 +69,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.many-back-up': '以下客户机以备份代替快照，且不会自动恢复：{{names}}',
   'guest-update.downtime': '预计重启，最长 {{minutes}} 分钟：{{names}}',
   'guest-update.no-downtime': '预计无需重启，除非正在使用的库被替换',
-  'guest-update.stops-after': '一旦有两个客户机损坏或无法检查，就不再开始新的更新',
+  'guest-update.stops-after': '一旦有两台客户机损坏或无法检查，就不再开始新的更新',
   'guest-update.step-count': '刷新软件包列表',
   'guest-update.step-record': '记录正常运行的内容',
   'guest-update.step-backup': '备份到 {{storage}}',

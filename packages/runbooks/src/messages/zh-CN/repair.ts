@@ -265,4 +265,8 @@ export const repair = translationOf<typeof english>()({
   'elsewhere.partial':
     '{{target}} 上的磁盘来自中断的迁移，可能不完整。完整的磁盘在 {{node}} 上。如果该节点无法恢复，请恢复备份。',
   'elsewhere.partly-updated': '中断的迁移可能已写入 {{target}} 上的磁盘。请检查客户机的文件系统。',
+  'remove.resets-votes': '移除节点会重置预期票数，因此会失去仲裁，直到下一步再次调低票数',
+  'remove.watchdog': '{{names}} 由 HA 管理，一分钟内未恢复仲裁，节点就会重启',
+  'remove.reload': '等待 corosync 重新加载配置',
+  'remove.still-quorate': '集群仍有仲裁',
 })

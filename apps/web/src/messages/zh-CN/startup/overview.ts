@@ -124,7 +124,7 @@ export const overview = translationOf<typeof english>()({
   updatesSecurity_other: '{{count}} 个安全修复',
   updatesAmong_other: '共 {{count}} 个软件包',
   updatesNoSecurity: '没有安全修复',
-  updatesGuestsUnchecked_other: '{{count}} 个客户机未检查',
+  updatesGuestsUnchecked_other: '{{count}} 台客户机未检查',
   updatesGuestsUnmarked: '并非所有客户机的安全修复都已知',
   updatesReading: '正在检查 {{count}} 个软件包的安全修复',
   updatesUnchecked: '{{count}} 个软件包未能检查安全修复',

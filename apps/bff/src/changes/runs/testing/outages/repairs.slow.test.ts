@@ -81,6 +81,20 @@ test('after a power cut without DNS, a dead node is emptied and removed, and joi
   await rejoin(lab, 'beech')
 })
 
+test('a node that works alone has quorum again after it has removed one of two dead nodes', async () => {
+  await open()
+  for (const node of ['beech', 'chestnut']) await event('node-power-off', { node })
+  const lower = { runbook: 'cluster-expected', input: { node: 'ash' } }
+  const remove = { runbook: 'node-remove', input: { node: 'beech' } }
+  for (const request of [lower, remove]) {
+    await lab.until(request.runbook, async () => !(await lab.plan(request.runbook, request.input)).blocked)
+    expect(await lab.plan(request.runbook, request.input)).toMatchObject({ confirm: 'beech chestnut' })
+    expect(await lab.carryOut(request)).toMatchObject({ state: 'succeeded' })
+  }
+  await lab.simulator.advance(60)
+  expect(await lab.simulator.ask('/terminal', { node: 'ash', line: 'touch /etc/pve/a' })).toMatchObject({ status: 0 })
+})
+
 test('a node that dies while it is emptied leaves a run that says where its guests are, and offers to start them', async () => {
   await open()
   const id = await lab.begin(await lab.plan('node-empty', { node: 'beech' }))
