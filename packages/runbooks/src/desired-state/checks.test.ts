@@ -5,6 +5,7 @@ import { testChecks, testGuard } from '../testing/tables.ts'
 testChecks('guest-wanted', { input: { vmid: 101, memory: 2048 } }, [
   ...guestRows,
   ['nothing differs', { config: { memory: '2048' } }, 'wanted.same'],
+  ['only the unit differs', { input: { memory: '４G' }, config: { memory: '4096' } }, 'wanted.same'],
   ['the document is outdated', { input: { digest: '0'.repeat(16) } }, 'wanted.old'],
   ['a disk would shrink', { input: { disks: { scsi0: { size: '4G' } } } }, 'wanted.shrink'],
 ])

@@ -7,25 +7,30 @@ import { planSchedule, type PlanDeps } from './plan.ts'
 type Change = ActorSetUp & { action?: object; cron?: string; hasTestToken?: boolean }
 type Row = [condition: string, change: Change, refusal: Parameters<typeof expectBlock>[1]]
 
+async function planOf(usual: ScheduleAction, change: Change) {
+  const { action, cron = '0 3 * * *', hasTestToken = true } = change
+  const actor = fakeActor(change)
+  const deps = {
+    clock: { now: () => Date.UTC(2026, 11, 20) },
+    channel: { provenNodes: async () => new Set(['alder']) },
+    testToken: { actorFor: async () => (hasTestToken ? actor : null) },
+    makePlan: async () => ({ plan: { checks: [] } }),
+    updateRecords: { guest: () => null },
+  } as unknown as PlanDeps
+  const request = {
+    action: { ...usual, ...action },
+    recurrence: { cron, timeZone: 'UTC' },
+    key: 'k',
+    replaces: null,
+  }
+  const { plan } = await planSchedule(actor, request, deps)
+  return plan
+}
+
 function testSchedule(usual: ScheduleAction, rows: Row[]) {
   for (const [condition, change, key] of [['nothing is wrong', {}, null] as Row, ...rows])
     test(`a ${usual.kind} schedule is ${key ? 'blocked' : 'allowed'} if ${condition}`, async () => {
-      const { action, cron = '0 3 * * *', hasTestToken = true } = change
-      const actor = fakeActor(change)
-      const deps = {
-        clock: { now: () => Date.UTC(2026, 11, 20) },
-        channel: { provenNodes: async () => new Set(['alder']) },
-        testToken: { actorFor: async () => (hasTestToken ? actor : null) },
-        makePlan: async () => ({ plan: { checks: [] } }),
-        updateRecords: { guest: () => null },
-      } as unknown as PlanDeps
-      const request = {
-        action: { ...usual, ...action },
-        recurrence: { cron, timeZone: 'UTC' },
-        key: 'k',
-        replaces: null,
-      }
-      const { plan } = await planSchedule(actor, request, deps)
+      const plan = await planOf(usual, change)
       expectBlock(plan.checks, key)
       expect(plan.blocked).toBe(key !== null)
     })
@@ -74,3 +79,10 @@ testSchedule({ kind: 'node-updates', nodes: ['alder'], runningGuests: 'migrate' 
   ['a node does not exist', { action: { nodes: ['alder', 'elm'] } }, 'schedule.node-unknown'],
   ['a node has no SSH access', { action: { nodes: ['alder', 'beech'] } }, 'schedule.no-ssh'],
 ])
+
+test('a time without minutes is questioned, with the likely intention', async () => {
+  const warningFor = async (cron: string) =>
+    (await planOf({ kind: 'shutdown', guests }, { cron })).checks.find(({ id }) => id === 'minutes')
+  expect(await warningFor('* 3 * * *')).toMatchObject({ level: 'warn', says: { params: { suggestion: '0 3 * * *' } } })
+  expect(await warningFor('*/30 3 * * *')).toBeUndefined()
+})
