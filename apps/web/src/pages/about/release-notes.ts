@@ -1,6 +1,10 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
   {
+    version: '0.9.1',
+    keys: ['newQuorumAfterRemoval', 'newPlanValues', 'newArrowKeys'],
+  },
+  {
     version: '0.9.0',
     keys: [
       'newResults',

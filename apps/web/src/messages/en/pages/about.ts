@@ -144,4 +144,7 @@ export const about = {
   newPastedValues: 'Forms accept pasted network paths, full-width characters and sizes such as +10G',
   newRollbackNotice:
     'If an update of one guest that you started by hand is rolled back, this is now a notice instead of a warning',
+  newQuorumAfterRemoval: 'A node that works alone gets its quorum back after it removes another node',
+  newPlanValues: 'Plans show the values of a wizard, and the problems that a restore or rollback would bring back',
+  newArrowKeys: 'The graphical console has arrow keys on phones and tablets',
 } as const

@@ -128,4 +128,7 @@ export const about = translationOf<typeof english>()({
   newPeaks: '节点图表会列出造成峰值的客户机，活动页中每项变更只占一行',
   newPastedValues: '表单接受粘贴的网络路径、全角字符以及 +10G 这样的大小',
   newRollbackNotice: '手动开始的单台客户机更新被回滚后，现在显示为提示而不是警告',
+  newQuorumAfterRemoval: '单独工作的节点移除其他节点后会恢复仲裁',
+  newPlanValues: '计划会显示向导中的取值，以及还原或回滚会带回的问题',
+  newArrowKeys: '手机和平板上的图形控制台有了方向键',
 })
