@@ -83,6 +83,9 @@ testSchedule({ kind: 'node-updates', nodes: ['alder'], runningGuests: 'migrate' 
 test('a time without minutes is questioned, with the likely intention', async () => {
   const warningFor = async (cron: string) =>
     (await planOf({ kind: 'shutdown', guests }, { cron })).checks.find(({ id }) => id === 'minutes')
-  expect(await warningFor('* 3 * * *')).toMatchObject({ level: 'warn', says: { params: { suggestion: '0 3 * * *' } } })
+  expect(await warningFor('* 3 * * *')).toMatchObject({
+    level: 'warning',
+    says: { params: { suggestion: '0 3 * * *' } },
+  })
   expect(await warningFor('*/30 3 * * *')).toBeUndefined()
 })

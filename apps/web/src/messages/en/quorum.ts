@@ -262,5 +262,5 @@ export const quorum = {
   versionsDiffer: 'PVE versions differ. Migration from newer to older nodes can fail.',
   versionsMajor: 'Major PVE versions differ. Upgrade the remaining nodes soon.',
   versionsUnread: 'unknown',
-  commandWhy: 'It gives quorum to {{names}} without the missing votes, and prints nothing',
+  commandWhy: 'The command gives quorum to {{names}} without the missing votes, and prints nothing',
 } as const satisfies Record<string, string>
