@@ -21,7 +21,7 @@ test('updates are turned on for a VM, which is checked at once, and turned off a
   await expect(page.getByRole('row', { name: /windows-taxes/ })).toContainText('Windows has its own updater')
   await page.getByRole('link', { name: 'Update all now' }).click()
   await expect(page.getByText(/^Order: alder/)).toBeVisible()
-  await expect(page.getByText(/^Order: nextcloud/)).toBeVisible()
+  await expect(page.getByText(/^Order of the guests: nextcloud/)).toBeVisible()
 
   await navigate(page, '/c/home-lab/schedules')
   await expect(page.getByRole('main').getByText('Check nextcloud for updates')).toBeVisible()

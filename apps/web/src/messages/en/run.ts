@@ -378,4 +378,5 @@ export const run = {
   stepAlways: 'Also runs if the change fails or is cancelled',
   savePointKept: 'kept until you remove it',
   stepWaiting: 'waiting since {{time}}',
+  confirmCount: 'The number of changes in this plan',
 } as const

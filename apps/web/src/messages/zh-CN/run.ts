@@ -355,4 +355,5 @@ export const run = translationOf<typeof english>()({
   stepAlways: '即使操作失败或被取消，也会执行此步骤',
   savePointKept: '保留至手动删除',
   stepWaiting: '自 {{time}} 起等待',
+  confirmCount: '即此计划中的变更数量',
 })

@@ -62,7 +62,7 @@ function TouchKeys({
 }): ReactNode {
   const t = useT()
   return (
-    <div className="hidden flex-wrap items-end gap-2 touch:flex">
+    <div className="hidden flex-wrap items-end gap-2 touch:flex *:[button]:min-w-touch">
       <input
         aria-label={t('console:typeHere')}
         placeholder={t('console:typeHere')}

@@ -70,6 +70,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
           {isOverridden && <p className="pb-2 font-medium">{t('run:overrideNote')}</p>}
           <TextField
             label={t('run:confirm', { text: quoted(plan.confirm) })}
+            {...(plan.subject.kind !== 'guest' && /^\d+$/.test(plan.confirm) && { hint: t('run:confirmCount') })}
             value={typed}
             mono
             spellCheck={false}

@@ -78,7 +78,7 @@ export const guestUpdate = {
   'guest-update.will-offer-restore':
     'If the update breaks the guest, it is rebooted once. The backup is never restored without your confirmation.',
   'guest-update.own-guest': 'Steward runs in this guest, so it is neither rebooted nor rolled back automatically',
-  'guest-update.order': 'Order: {{names}}. Estimated total: {{minutes}} min.',
+  'guest-update.order': 'Order of the guests: {{names}}. Estimated total: {{minutes}} min.',
   'guest-update.order-alone': 'Last, and each on its own: {{names}}',
   'guest-update.many-roll-back':
     'Rolled back automatically if the update breaks them, which loses everything written since the snapshot: {{names}}',

@@ -63,7 +63,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.will-ask': '如果更新损坏了客户机，会重启一次。是否回滚由你决定。',
   'guest-update.will-offer-restore': '如果更新损坏了客户机，会重启一次。未经你确认，绝不会还原备份。',
   'guest-update.own-guest': 'Steward 运行在此客户机中，因此不会自动重启或回滚',
-  'guest-update.order': '顺序：{{names}}。预计共 {{minutes}} 分钟。',
+  'guest-update.order': '客户机顺序：{{names}}。预计共 {{minutes}} 分钟。',
   'guest-update.order-alone': '最后逐个单独更新：{{names}}',
   'guest-update.many-roll-back': '以下客户机若被更新损坏，将自动回滚，快照之后写入的所有内容都会丢失：{{names}}',
   'guest-update.many-back-up': '以下客户机以备份代替快照，且不会自动恢复：{{names}}',

@@ -70,7 +70,8 @@ function effectLines({ result: { total, unfinished } }: RunReply, guests: Props[
       text: t('run:wereCreated', namesOf(created, t)),
       small: created.every(({ access }) => access?.answersSsh) ? t('run:sshLead', namesOf(created, t)) : undefined,
     })
-  else if (done > 0) lines.push({ mark: 'ok', text: t('run:changesKept', { count: done }) })
+  else if (done > 0 && !guests.some(({ state }) => state === 'removed'))
+    lines.push({ mark: 'ok', text: t('run:changesKept', { count: done }) })
   if (halfway.length > 0) lines.push({ mark: 'warn', text: t('run:stoppedHalfway', namesOf(halfway, t)) })
   return lines
 }
