@@ -15,14 +15,15 @@ const none: readonly GuestAddress[] = []
 /** Caches merged lists, so that unchanged ones keep their identity and thousands of rows compare quickly. */
 const merged = new WeakMap<readonly GuestAddress[], { fixed: readonly GuestAddress[]; all: readonly GuestAddress[] }>()
 
-/** Merges a guest's addresses, IPv4 first. Configured addresses come before reported ones, which may be outdated. */
+/** Merges a guest's addresses, IPv4 first. The configured ones come first, unless the guest reports none of them. */
 export function mergeAddresses(fixed = none, reported = none): readonly GuestAddress[] {
   if (reported.length === 0) return fixed
   if (fixed.length === 0) return reported
   const known = merged.get(reported)
   if (known?.fixed === fixed) return known.all
   const configured = new Set(fixed.map(({ text }) => normalizeAddress(text)))
-  const all = [...fixed, ...reported.filter(({ text }) => !configured.has(normalizeAddress(text)))].toSorted(
+  const others = reported.filter(({ text }) => !configured.has(normalizeAddress(text)))
+  const all = (others.length === reported.length ? [...others, ...fixed] : [...fixed, ...others]).toSorted(
     (a, b) => Number(a.text.includes(':')) - Number(b.text.includes(':')),
   )
   merged.set(reported, { fixed, all })

@@ -8,6 +8,7 @@ import {
   maxCpu,
   maxMemory,
   type Guest,
+  staticAddressOf,
 } from '../world/guest.ts'
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
@@ -115,9 +116,8 @@ function installAgent(world: World, guest: Guest): void {
   }
 }
 
-/** Cloud-init sets the guest's address as configured. */
 function takeAddress(guest: Guest): void {
-  const [, address] = /(?:^|,)ip=([\d.]+)\//.exec(String(guest.config.ipconfig0 ?? '')) ?? []
+  const address = staticAddressOf(guest.config)
   if (address !== undefined) guest.addresses = [address]
 }
 

@@ -133,7 +133,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     fsinfo: given.fsinfo,
     smaller: new Map(),
     kernel: given.kernel,
-    addresses: given.addresses ?? [`192.168.1.${20 + (given.vmid % 200)}`],
+    addresses: given.addresses ?? [staticAddressOf(config) ?? `192.168.1.${20 + (given.vmid % 200)}`],
     execs: new Map(),
     lastExecPid: 1999,
     agentAwayUntil: 0,
@@ -223,6 +223,10 @@ export const maxCpu = (guest: Guest): number => Number(guest.config.cores ?? 1) 
 
 export const uptimeOf = (guest: Guest, now: number): number =>
   isRunning(guest) ? Math.max(0, Math.floor((now - guest.startedAt) / 1000)) : 0
+
+/** The IPv4 address that cloud-init gives to a VM, or PVE to a container. */
+export const staticAddressOf = ({ ipconfig0, net0 }: Guest['config']): string | undefined =>
+  /(?:^|,)ip=([\d.]+)\//.exec(String(ipconfig0 ?? net0 ?? ''))?.[1]
 
 /** Whether the guest has been up long enough to react to the power button and to agent calls. */
 export const isBooted = (guest: Guest, now: number, speed: number): boolean =>

@@ -13,6 +13,7 @@ import {
   maxMemory,
   nameOf,
   type Guest,
+  staticAddressOf,
 } from '../../world/guest.ts'
 import type { World } from '../../world/world.ts'
 
@@ -224,7 +225,7 @@ const interfaces = (call: ApiCall): Row[] => {
   if (!isRunning(guest)) return []
   const loopback = { name: 'lo', hwaddr: '00:00:00:00:00:00', 'hardware-address': '00:00:00:00:00:00' }
   if (!Object.keys(guest.config).some((key) => /^net\d+$/.test(key))) return [{ ...loopback, 'ip-addresses': [] }]
-  const address = guest.addresses[0] ?? '192.168.1.50'
+  const address = staticAddressOf(guest.config) ?? guest.addresses[0] ?? '192.168.1.50'
   const mac = /hwaddr=([^,]+)/.exec(String(guest.config.net0 ?? ''))?.[1]?.toLowerCase() ?? '00:00:00:00:00:00'
   return [
     {

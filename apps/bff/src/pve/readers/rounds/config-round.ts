@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { CallReply } from '@steward/pve-client'
 import { agentEnabled, type GuestConfig } from '@steward/diagnostics'
 import {
@@ -65,9 +66,13 @@ async function readConfig({ id, due = '' }: PollTarget, { api, signal, clusterSt
     call: `GET /nodes/${guest.node}/${guest.kind}/${id}/pending`,
   })
   gathered.configReadAs.set(id, due)
+  const addresses = (guest.template ? [] : staticIpsOf(values)).map((text) => ({ text, toldAt: null }))
+  // What the guest reported before this change must not hide its new address.
+  if (!isDeepStrictEqual(gathered.guestConfigs.get(id)?.addresses ?? addresses, addresses))
+    gathered.reportedAddresses.delete(id)
   gathered.guestConfigs.set(id, {
     startsAtBoot: !guest.template && isSettingEnabled(values, 'onboot'),
-    addresses: (guest.template ? [] : staticIpsOf(values)).map((text) => ({ text, toldAt: null })),
+    addresses,
     webPage: guest.template ? undefined : webPageHints(values),
     runsSteward: isGuestRunningSteward(values),
     readAt: nowSec(),
