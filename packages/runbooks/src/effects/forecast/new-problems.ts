@@ -5,6 +5,7 @@ import type { PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { plannedGuests } from './planned-guests.ts'
+import { reusedAddressChecks } from './reused-addresses.ts'
 
 /** Checks of runbooks that already say what a rule would. */
 const equivalents: Readonly<Record<string, readonly RunMessageKey[]>> = {
@@ -45,13 +46,14 @@ export async function newProblemChecks(
   const problems = guests.flatMap((guest) => pve.safety.forecast(withThinVolumes(guest, pve)))
   const isSaid = (rule: string) =>
     others.some(({ says, problem }) => problem?.rule === rule || equivalents[rule]?.some((key) => key === says.key))
-  return [...new Map(problems.map(({ rule, params }) => [rule, params]))]
+  const ofRules = [...new Map(problems.map(({ rule, params }) => [rule, params]))]
     .filter(([rule]) => !isSaid(rule))
-    .map(([rule, params]) => ({
+    .map(([rule, params]): RunCheck => ({
       ...warn(`new-${rule}`, say('safety.new-problem', { rule })),
       advisory: true,
       problem: { id: null, rule, params },
     }))
+  return [...reusedAddressChecks(guests, others, pve), ...ofRules]
 }
 
 /** A linked clone on LVM-thin does not depend on its template, and its volumes do not name it. */

@@ -73,4 +73,5 @@ export const safety = {
   'safety.zfs-newer_other':
     '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
   'safety.rollback-others': 'Disk {{volid}} is now used by {{guests}}. The rollback would discard its newer data too.',
+  'safety.address-reused': '{{name}} ({{vmid}}) also has the address {{address}}. Change one of them before both run.',
 } as const

@@ -58,3 +58,15 @@ test('a clone drops the local file that has installed its agent, so that it can 
   expect(await world.run('guest-clones', input)).toMatchObject({ state: 'succeeded' })
   expect(await configOf(301)).not.toHaveProperty('cicustom')
 })
+
+test('a rollback names the fault that it brings back, and the guest that has its old address', async () => {
+  const ipconfig0 = 'ip=192.168.1.77/24,gw=192.168.1.1'
+  await world.simulator.event('guest-set', { vmid: 301, state: 'stopped' })
+  await world.run('guest-config', { vmid: 301, set: { cpu: 'kvm64', ipconfig0 } })
+  await world.run('guest-snapshot', { vmid: 301, name: 'old' })
+  await world.run('guest-config', { vmid: 301, set: { cpu: 'x86-64-v2-AES', ipconfig0: 'ip=dhcp' } })
+  await world.run('guest-config', { vmid: 300, set: { ipconfig0 } })
+  await expectEventually(async () =>
+    (await world.plan('guest-rollback', { vmid: 301, name: 'old' })).checks.map(({ id }) => id),
+  ).toEqual(expect.arrayContaining(['new-cpu-kvm64', 'address-reused-300']))
+})
