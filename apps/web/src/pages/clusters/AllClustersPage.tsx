@@ -93,7 +93,7 @@ function toColumns(t: T, now: number): Column<ClusterWithHeadline>[] {
       ].join(t('comma')),
     })),
     metricColumn('backups', ({ backups }) => summarizeBackups(t, backups, now)),
-    metricColumn('updates', ({ updates }) => summarizeUpdates(t, updates)),
+    metricColumn('updates', ({ updates, findings }) => summarizeUpdates(t, updates, findings)),
     {
       id: 'action',
       head: t('actions:all'),

@@ -42,9 +42,8 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
   const { quorum } = clusterData.cluster
   const absent = hasFailed ? unknownSummary(t, unknownReasonLabel('read-failed', t)) : null
   const tally = summary && tallyBackups(clusterData.guests, summary.jobs, now)
-  const quorumTone = worstFindingTone(
-    useFindings().rows.filter(({ area, state }) => area === 'quorum' && state === 'open'),
-  )
+  const findings = useFindings().rows
+  const quorumTone = worstFindingTone(findings.filter(({ area, state }) => area === 'quorum' && state === 'open'))
   return (
     <ul
       aria-label={t('overview:answers')}
@@ -66,7 +65,7 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
       <Answer
         label={t('shell:updates')}
         link={paths.updates(cluster)}
-        text={summary ? summarizeUpdates(t, summary.updates, summary.guestUpdates) : absent}
+        text={summary ? summarizeUpdates(t, summary.updates, findings, summary.guestUpdates) : absent}
       >
         {summary &&
           shortNames([...summary.updates.security, ...(summary.guestUpdates?.security ?? [])]).map((name) => (

@@ -1,4 +1,4 @@
-import type { BackupTally, QuorumStatus, GuestUpdatesSummary, UpdatesSummary } from '@steward/contracts'
+import type { BackupTally, QuorumStatus, FindingRow, GuestUpdatesSummary, UpdatesSummary } from '@steward/contracts'
 import { type DistinctStorage, formatNameList, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
@@ -35,6 +35,7 @@ export function summarizeBackups(t: T, tally: BackupTally, now: number): Summary
 export function summarizeUpdates(
   t: T,
   { unchecked, unknown, isReading, ...onNodes }: UpdatesSummary,
+  findings: readonly Pick<FindingRow, 'rule' | 'state'>[],
   inGuests: GuestUpdatesSummary = { packages: 0, security: [], unmarked: 0, unchecked: 0 },
 ): SummaryText {
   const packages = onNodes.packages + inGuests.packages
@@ -53,7 +54,13 @@ export function summarizeUpdates(
       .map(({ node }) => node)
       .toSorted(),
   )
-  const why = gap ? t(`overview:updates-${gap.why}`, { nodes }) : guestGap
+  // Without a repository, PVE's own updates are in no list.
+  const lacksRepository = findings.some(({ rule, state }) => rule === 'repository-none-enabled' && state !== 'resolved')
+  const why = gap
+    ? t(`overview:updates-${gap.why}`, { nodes })
+    : lacksRepository
+      ? t('overview:updatesNoRepository')
+      : guestGap
   if (packages === 0)
     return why ? unknownSummary(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
   const open =

@@ -170,4 +170,5 @@ export const overview = translationOf<typeof english>()({
   jobGuests_other: '{{count}} 台客户机',
   nothingPlanned: '没有计划',
   jobsUnknown: '备份作业未知',
+  updatesNoRepository: '未启用 PVE 软件源',
 })
