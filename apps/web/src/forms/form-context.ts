@@ -7,12 +7,22 @@ import { useClusterId, useNodes, useGuests, useStorages } from '../cluster/index
 import { useLocale, type T } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 import { useRememberedChoices } from './fields/remembered-choices.ts'
+import { useStoragesWithFiles } from './use-storages-with-files.ts'
 
 export type FormValues = Record<string, FieldValue>
 /** The cluster data that fields are validated against, and the page's language. */
 export type FormClusterData = Pick<
   FormContext,
-  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts' | 'replicas' | 'remembered' | 'locale'
+  | 'guests'
+  | 'nodes'
+  | 'storages'
+  | 'config'
+  | 'inside'
+  | 'privateHosts'
+  | 'replicas'
+  | 'remembered'
+  | 'locale'
+  | 'withFiles'
 > & { t: T }
 
 /** The cluster data for a form. Returns the same object until something in it changes. */
@@ -32,6 +42,7 @@ export function useFormClusterData(
   const replicas = jobs.data?.data
   const remembered = useRememberedChoices(form)
   const { locale } = useLocale()
+  const withFiles = useStoragesWithFiles(form.runbook, storages)
   return useMemo(
     () => ({
       t,
@@ -43,9 +54,10 @@ export function useFormClusterData(
       replicas,
       remembered,
       locale,
+      withFiles,
       privateHosts: privateHosts ?? [],
     }),
-    [t, config, inside, guests, nodes, storages, replicas, remembered, locale, privateHosts],
+    [t, config, inside, guests, nodes, storages, replicas, remembered, locale, withFiles, privateHosts],
   )
 }
 
@@ -58,10 +70,23 @@ export const guestsFieldName = (form: RunForm): string | null =>
   fieldsOf(form).find(({ kind }) => kind === 'guests')?.name ?? null
 
 export function buildFormContext(form: RunForm, typed: FormValues, known: FormClusterData): FormContext {
-  const { guests, nodes, storages, config, inside, replicas, remembered, locale, privateHosts = [] } = known
+  const { guests, nodes, storages, config, inside, replicas, remembered, locale, withFiles, privateHosts = [] } = known
   const name = guestFieldName(form)
   const guest = name === null ? null : (guests.find(({ id }) => id === typed[name]) ?? null)
-  return { guests, nodes, storages, config, inside, replicas, remembered, locale, privateHosts, typed, guest }
+  return {
+    guests,
+    nodes,
+    storages,
+    config,
+    inside,
+    replicas,
+    remembered,
+    locale,
+    withFiles,
+    privateHosts,
+    typed,
+    guest,
+  }
 }
 
 /** Validates input with the server's own schema, so that both report the same errors. */

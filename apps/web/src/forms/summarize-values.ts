@@ -27,6 +27,8 @@ function summarizeFieldValue(field: FormField, about: FormContext, t: T): string
   if (typeof value === 'boolean') return value ? label : null
   const text = (typeof value === 'string' ? value : value.join(', ')).trim()
   if (text === '' || field.kind === 'secret' || field.kind === 'certificate') return null
+  // The field shows the size of the source's disk rounded up, and then leaves it as it is.
+  if (field.name === 'gib' && about.config && text === field.now?.(about.config)) return null
   if (field.kind === 'keys')
     return t('run:askKeys', { count: text.split('\n').filter((line) => line.trim() !== '').length })
   if (field.kind === 'choice' || field.kind === 'image') {

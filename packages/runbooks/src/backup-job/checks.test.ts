@@ -79,3 +79,12 @@ test.each([
   })
   expect(plan.checks.some(({ says }) => says.key === 'job.btrfs-subvolumes')).toBe(warns)
 })
+
+test('without a next run, a plan does not say what that run deletes', async () => {
+  const saysRetention = async (change: Situation) =>
+    (await planIn('backup-job-edit', { ...request({ schedule: '03:00' }), ...change })).plan.checks.some(({ says }) =>
+      says.key.startsWith('job.retention'),
+    )
+  expect(await saysRetention({})).toBe(true)
+  expect(await saysRetention({ 'backup.nextRuns': [] })).toBe(false)
+})

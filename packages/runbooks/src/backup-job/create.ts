@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { toAscii } from '@steward/pve-format'
+import { suggestCalendarEvent, toAscii } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
@@ -56,7 +56,7 @@ const Input = z
       form: /^([01]\d|2[0-3]):[0-5]\d$/,
       rule: say('job.time-rule'),
       expand(value) {
-        const [, hour, minute] = /^(\d\d?)[:.](\d\d)(?::00)?$/.exec(toAscii(value)) ?? []
+        const [, hour, minute] = /^(\d\d?)[:.](\d\d)(?::00)?$/.exec(suggestCalendarEvent(value) ?? toAscii(value)) ?? []
         return hour === undefined ? null : { time: `${hour.padStart(2, '0')}:${minute}` }
       },
       first: () => '02:30',

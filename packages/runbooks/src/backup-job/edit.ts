@@ -182,6 +182,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
         : [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))]),
     ...(input.mode === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
     ...subvolumeChecks(readings),
-    ...retentionChecks(retention, usualDeletions),
+    // What is deleted depends on the time of the next run.
+    ...(input.schedule !== undefined && !nextRuns?.length ? [] : retentionChecks(retention, usualDeletions)),
   ]
 }

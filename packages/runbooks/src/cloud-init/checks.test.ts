@@ -97,3 +97,12 @@ test('the file is only detached once the agent answers', async () => {
   expect(await step.isNeeded?.(readerFor({ ...clone, 'guest.addresses': null }))).toBe(false)
   expect(await step.isNeeded?.(readerFor({ ...clone, 'guest.addresses': ['192.0.2.9'] }))).toBe(true)
 })
+
+test.each([true, false])(
+  'the loss of the agent’s file is only named if the new file lacks the agent (%s)',
+  async (agent) => {
+    const change = { input: { agent, packages: 'git' }, config: { cicustom: `vendor=${volid}` } }
+    const { plan } = await planIn('guest-cloudinit-custom', combine(custom, change))
+    expect(plan.checks.some(({ id }) => id === 'dropped')).toBe(!agent)
+  },
+)

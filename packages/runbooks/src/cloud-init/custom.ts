@@ -22,6 +22,7 @@ import { guestTitleParams, readGuest, requireGuest, type GuestReadings } from '.
 import { guestAclPath } from '../permissions.ts'
 import { say } from '../say.ts'
 import { allowContentSteps } from '../storage/content.ts'
+import { hasOnlyAgentFile } from './detach-agent-file.ts'
 import { customSettingsShape } from './fields.ts'
 import {
   bestSnippetStorage,
@@ -98,7 +99,9 @@ function checksFor(readings: Readings): RunCheck[] {
   const { guest, before, wanted, hasDrive, snippet } = readings
   if (!hasDrive) return [block('drive', say('cloudinit.no-drive'))]
   const after = wanted['cicustom'] ?? ''
-  const dropped = snippetVolumes(before['cicustom'] ?? '').filter((volid) => !after.includes(volid))
+  const isKept = (volid: string) =>
+    after.includes(volid) || (hasOnlyAgentFile({ cicustom: volid }) && installsAgentAtBoot({ cicustom: after }))
+  const dropped = snippetVolumes(before['cicustom'] ?? '').filter((volid) => !isKept(volid))
   const userFile = snippet?.file?.part === 'vendor' ? parseProperty(after).options['user'] : undefined
   return [
     quorateCheck(readings),

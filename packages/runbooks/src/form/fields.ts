@@ -32,6 +32,8 @@ export type FormContext = {
   /** What the user has chosen in earlier forms. */
   remembered?: RememberedChoices | undefined
   locale?: string | undefined
+  /** The IDs of the storage rows that have files of the kind that the form asks for. */
+  withFiles?: readonly string[] | undefined
   /** The replication jobs, for the form that adds one. */
   replicas?: readonly { guest: number; target: string }[] | undefined
 }

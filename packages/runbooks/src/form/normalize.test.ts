@@ -45,6 +45,7 @@ test.each([
     { type: 'cifs', share: '备份（旧）', password: '１２。' },
     { share: '备份（旧）', password: '１２。' },
   ],
+  ['backup-job-create', { time: '30 2 * * *' }, { time: '02:30' }],
   ['backup-job-create', { time: '2:30' }, { time: '02:30' }],
   ['backup-job-create', { time: '02：30' }, { time: '02:30' }],
   ['replication-create', { schedule: '*/30 * * * *' }, { schedule: '*/30' }],

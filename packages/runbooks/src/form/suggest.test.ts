@@ -89,3 +89,13 @@ test('a storage that hangs and a node that is shutting down are not suggested, a
   })
   expect([bestNode(context), bestStorage(context, 'ash', 'images')]).toEqual(['beech', 'small'])
 })
+
+test('a storage that has ISO images is suggested before a larger empty one', () => {
+  const storages = ['large', 'small'].map((id, index) => ({
+    ...storageRow(id, 'ash', (9 - index) * gib),
+    id,
+    content: ['iso'],
+  }))
+  expect(bestStorage(about({ storages, withFiles: ['small'] }), 'ash', 'iso')).toBe('small')
+  expect(bestStorage(about({ storages, withFiles: [] }), 'ash', 'iso')).toBe('large')
+})

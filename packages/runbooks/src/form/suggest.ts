@@ -20,7 +20,9 @@ export function bestStorage(
 ): string | null {
   const here = about.storages.filter((row) => row.node === node && acceptsData(row))
   const fitting = here.filter((row) => row.content.includes(content) && !others.includes(row.storage))
-  const best = fitting.toSorted(
+  const isSource = content === 'iso' || content === 'vztmpl'
+  const withFiles = isSource ? fitting.filter(({ id }) => about.withFiles?.includes(id)) : []
+  const best = (withFiles.length > 0 ? withFiles : fitting).toSorted(
     (a, b) => Number(b.shared) - Number(a.shared) || free(b) - free(a) || compareNames(a.storage, b.storage),
   )
   return best[0]?.storage ?? null

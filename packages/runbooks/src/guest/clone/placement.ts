@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, type ConfigValues } from '@steward/pve-format'
 import { hasSnippet, snippetVolumes } from '../../cloud-init/snippet.ts'
 import { block, ok, warn } from '../../define-runbook.ts'
@@ -20,6 +20,8 @@ export type Placement = {
   short: string[]
   /** Other nodes that can read all of the source's snippets. */
   withSnippets: string[]
+  /** Why not even the source's node can start the clones. */
+  obstacle?: TranslatableMessage
 }
 export const notPlaced: Placement = { nodes: [], leftOut: [], short: [], withSnippets: [] }
 
@@ -44,7 +46,7 @@ export async function readPlacement(
   for (const node of all) {
     const isReachable =
       node.name === source.node || (withSnippets.includes(node.name) && (await shares(node.name, needed, pve)))
-    if (isReachable && !node.maintenance && (await canStart({ ...source, node: node.name }, values, pve)))
+    if (isReachable && !node.maintenance && !(await startObstacle({ ...source, node: node.name }, values, pve)))
       able.push(node)
   }
   const isAble = (name: string) => able.some((node) => node.name === name)
@@ -54,7 +56,9 @@ export async function readPlacement(
   const short = able.filter(
     ({ name, memoryFree }) => nodes.filter((node) => node === name).length * bytes > (memoryFree ?? 0),
   )
+  const obstacle = able.length === 0 ? await startObstacle(source, values, pve) : null
   return {
+    ...(obstacle && { obstacle }),
     nodes,
     withSnippets,
     short: short.map(({ name }) => name),
@@ -73,20 +77,26 @@ async function hasSnippets(node: string, { cicustom }: ConfigValues, pve: PveRea
   return true
 }
 
-async function canStart(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
+async function startObstacle(
+  guest: GuestNow,
+  values: ConfigValues,
+  pve: PveReader,
+): Promise<TranslatableMessage | null> {
   const { node } = guest
   // A missing bridge only warns in other plans, because it may be defined in a file that PVE does not read.
-  if ((await readNetworkCardProblems(values, guest, pve)).some(({ unchecked }) => !unchecked)) return false
+  const card = (await readNetworkCardProblems(values, guest, pve)).find(({ unchecked }) => !unchecked)
+  if (card) return card.says
   const { checks } = await checkEffect(
     { kind: 'starts-guest', node, guest: null, config: { values } },
     createSafetyContext(pve),
   )
-  return checks.every(({ level }) => level !== 'block')
+  return checks.find(({ level }) => level === 'block')?.says ?? null
 }
 
-export function placementChecks({ spread }: ClonesRequest, { nodes, leftOut, short }: Placement): RunCheck[] {
+export function placementChecks({ spread }: ClonesRequest, { nodes, leftOut, short, obstacle }: Placement): RunCheck[] {
   if (!spread) return []
-  if (nodes.length === 0) return [block('spread', say('clone.spread-none'))]
+  if (nodes.length === 0)
+    return [block('spread', say('clone.spread-none')), ...(obstacle ? [warn('obstacle', obstacle)] : [])]
   const shown = [...Map.groupBy(nodes, (node) => node)].map(([node, { length }]) => `${node} (${length})`)
   return [
     ok('spread', say('clone.spread-over', { nodes: shown.join(', ') })),

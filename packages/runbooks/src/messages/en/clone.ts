@@ -70,7 +70,7 @@ export const clone = {
   'clone.spread': 'Spread over nodes by free memory',
   'clone.spread-target': 'Choose either a target node or spreading',
   'clone.spread-over': 'Spread by free memory: {{nodes}}',
-  'clone.spread-none': 'No node can start the clones. Choose a target node to see why.',
+  'clone.spread-none': 'No node can start the clones',
   'clone.spread-left-out':
     'Not used: {{nodes}}. A node must be online, not in maintenance, and have the storages, bridges, cores and cloud-init files.',
   'clone.spread-short': 'The clones may need more memory than is free on {{nodes}}',

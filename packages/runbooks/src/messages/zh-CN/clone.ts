@@ -69,7 +69,7 @@ export const clone = translationOf<typeof english>()({
   'clone.spread': '按可用内存分散到各节点',
   'clone.spread-target': '请在目标节点和分散放置之间选择一项',
   'clone.spread-over': '按可用内存分散：{{nodes}}',
-  'clone.spread-none': '没有节点能启动这些克隆。选择一个目标节点可查看原因。',
+  'clone.spread-none': '没有节点能够启动这些克隆',
   'clone.spread-left-out':
     '未使用：{{nodes}}。节点必须在线、不在维护中，并具备所需的存储、网桥、核心和 Cloud-Init 文件。',
   'clone.spread-short': '克隆所需内存可能超过 {{nodes}} 的可用内存',

@@ -1,0 +1,30 @@
+import type { RunbookId, StorageRow } from '@steward/contracts'
+import { useQueries } from '@tanstack/react-query'
+import { pveQuery } from '../api/index.ts'
+import { useClusterId } from '../cluster/index.ts'
+
+const contentOf: Partial<Record<RunbookId, string>> = {
+  'vm-create': 'iso',
+  'guest-cd': 'iso',
+  'container-create': 'vztmpl',
+}
+/** Each storage costs a call. */
+const listedAtMost = 12
+
+/** The storage rows with ISO images or container templates, so that a form does not suggest an empty one. */
+export function useStoragesWithFiles(runbook: RunbookId, storages: readonly StorageRow[]): string[] {
+  const cluster = useClusterId()
+  const content = contentOf[runbook] ?? ''
+  const usable = storages.filter((row) => row.state === 'available' && row.content.includes(content))
+  const groups = [...Map.groupBy(usable, ({ shared, storage, id }) => (shared ? storage : id)).values()]
+  return useQueries({
+    queries: (groups.length > listedAtMost ? [] : groups).map(([row]) =>
+      pveQuery(cluster, 'storageContent', { node: row?.node ?? '', storage: row?.storage ?? '' }, { content }),
+    ),
+    // Waits for all, so that the suggestion changes once at most.
+    combine: (lists) =>
+      lists.some(({ isPending }) => isPending)
+        ? []
+        : groups.flatMap((rows, index) => (lists[index]?.data?.data.length ? rows.map(({ id }) => id) : [])),
+  })
+}
