@@ -5,6 +5,24 @@ import { expect, test } from '../world.ts'
 test.describe('a new owner', () => {
   test.use({ scenario: 'single-node' })
 
+  test('gets the form back, without its password, after PVE has refused the storage', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/c/single-node/runs/ask?runbook=storage-add')
+    await page.getByLabel('Type').selectOption('cifs')
+    await page.getByLabel('Server').fill('192.168.1.99')
+    await page.locator('[name=share]').fill('backup')
+    await page.getByLabel('User name').fill('lena')
+    await page.getByLabel('Password').fill('correct horse')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: /^Add storage/ }).click()
+    await page.getByRole('link', { name: 'Edit values' }).click()
+    await expect(page.getByLabel('Server')).toHaveValue('192.168.1.99')
+    await expect(page.getByLabel('Password')).toHaveValue('')
+    expect(await page.evaluate('JSON.stringify(sessionStorage)')).not.toContain('horse')
+  })
+
   test('adds an encrypted Backup Server, backs up a guest and downloads one of its files', async ({
     page,
     openSignedIn,

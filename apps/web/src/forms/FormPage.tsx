@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
-import { parseForm, type FormField as FormFieldOf } from '@steward/runbooks/forms'
+import { parseForm, withoutSecrets, type FormField as FormFieldOf } from '@steward/runbooks/forms'
 import { type ComponentType, type ReactNode, useId, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { FormError, SlowCallsPausedNotice, useClusterId } from '../cluster/index.ts'
@@ -14,6 +14,7 @@ import { NewGuestsPreview } from './NewGuestsPreview.tsx'
 import { NewJobPreview } from './NewJobPreview.tsx'
 import { StepList } from './StepList.tsx'
 import { isAdvancedField, summarizeCollapsedFields } from './summarize-values.ts'
+import { storeSubmittedForm } from './unsaved.ts'
 import type { DraftState } from './use-draft.ts'
 import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
@@ -24,7 +25,7 @@ type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
   Plan: ComponentType<{
     runRequest: RunRequest
-    onStarted: () => void
+    onStarted: (run: number) => void
     onBack: () => void
     renderSummary: (plan: RunPlan) => ReactNode
   }>
@@ -53,7 +54,9 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
       <SlowCallsPausedNotice node={resting} onAgain={() => submit.run()} />
     )
   const cluster = useClusterId()
-  const onStarted = () => {
+  const onStarted = (run: number) => {
+    const search = { ...(vmid !== undefined && { vmid }), given: state.fromAddress }
+    storeSubmittedForm(cluster, run, { key: state.unsavedKey, typed: withoutSecrets(form, about.typed), search })
     rememberChoices(cluster, form, about)
     void keeper.drop()
   }
@@ -63,7 +66,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
       <Plan
         runRequest={runRequest}
         onStarted={onStarted}
-        onBack={() => way.go(form.steps.length - 1)}
+        onBack={() => way.go(steps.list.at(-1)?.index ?? 0)}
         renderSummary={(plan) => isWizard && <ValuesSummary steps={steps.list} about={about} plan={plan} />}
       />
     ) : (

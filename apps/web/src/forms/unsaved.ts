@@ -21,3 +21,23 @@ export function readUnsavedInput(key: string, draft: string | null): FormValues 
     return null
   }
 }
+
+/** The form that has started a run, without its secrets. `key` is that of its unsaved input. */
+type Submitted = { key: string; typed: FormValues; search: { vmid?: string; given?: Record<string, string> } }
+
+/** The draft is deleted at the start, but a run that PVE refuses should not have to be typed again. */
+export function storeSubmittedForm(cluster: string, run: number, form: Submitted): void {
+  try {
+    sessionStorage.setItem(`submitted ${cluster} ${run}`, JSON.stringify(form))
+  } catch {
+    // Without storage, the run's page does not offer to edit the values.
+  }
+}
+
+export function readSubmittedForm(cluster: string, run: number): Submitted | null {
+  try {
+    return JSON.parse(sessionStorage.getItem(`submitted ${cluster} ${run}`) ?? 'null')
+  } catch {
+    return null
+  }
+}

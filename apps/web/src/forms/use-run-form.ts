@@ -117,7 +117,7 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
     (name: string, value: string) => setValue(name, value, { shouldValidate: getFieldState(name).invalid }),
     [setValue, getFieldState],
   )
-  return { ...methods, known, about, fromAddress, keeper, fill }
+  return { ...methods, known, about, fromAddress, keeper, fill, unsavedKey }
 }
 export type RunFormState = ReturnType<typeof useRunForm>
 

@@ -83,7 +83,7 @@ export const runResult = {
   stoppedHalfway: 'Stopped halfway: {{names}}',
   remainder: 'Finishing the rest',
   remainderOnly: 'Only what is missing is done',
-  remainderSame: 'Same name, ID and settings. The plan is shown first.',
+  remainderSame: 'Same name and settings. The plan is shown first.',
   createRest: 'Create {{names}}',
   finishOne: 'Finish {{names}}',
   finishRest: 'Finish the rest',
@@ -104,4 +104,5 @@ export const runResult = {
   nextForm: 'Open',
   nextPlan: 'Show plan',
   otherGuests: 'Guests still on {{node}}',
+  stillPending: 'Not in effect until the next start: {{keys}}',
 } as const

@@ -379,4 +379,6 @@ export const run = {
   savePointKept: 'kept until you remove it',
   stepWaiting: 'waiting since {{time}}',
   confirmCount: 'The number of changes in this plan',
+  headUndoByHand: 'One manual step is needed to undo this change',
+  headUndoneAfter: 'Undone after a failure',
 } as const

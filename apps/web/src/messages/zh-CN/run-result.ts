@@ -74,7 +74,7 @@ export const runResult = translationOf<typeof english>()({
   stoppedHalfway: '中途停止：{{names}}',
   remainder: '完成剩余部分',
   remainderOnly: '只执行缺少的部分',
-  remainderSame: '名称、ID 和设置不变。会先显示执行计划。',
+  remainderSame: '名称和设置不变。会先显示计划。',
   createRest: '创建 {{names}}',
   finishOne: '完成 {{names}}',
   finishRest: '完成剩余部分',
@@ -94,4 +94,5 @@ export const runResult = translationOf<typeof english>()({
   nextForm: '打开',
   nextPlan: '显示执行计划',
   otherGuests: '仍在 {{node}} 上的客户机',
+  stillPending: '下次启动后才会生效：{{keys}}',
 })

@@ -356,4 +356,6 @@ export const run = translationOf<typeof english>()({
   savePointKept: '保留至手动删除',
   stepWaiting: '自 {{time}} 起等待',
   confirmCount: '即此计划中的变更数量',
+  headUndoByHand: '撤销此变更需要一个手动步骤',
+  headUndoneAfter: '失败后已撤销',
 })

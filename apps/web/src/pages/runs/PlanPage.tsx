@@ -72,7 +72,7 @@ const given = <Values extends Record<string, string | undefined>>(values: Values
 
 type PlannedProps = {
   runRequest: RunRequest
-  onStarted?: () => void
+  onStarted?: (run: number) => void
   /** Returns to the form that requested the plan. */
   onBack?: () => void
   renderSummary?: (plan: RunPlan) => ReactNode
@@ -85,7 +85,7 @@ export function PlanLoader({ runRequest, onStarted, onBack, renderSummary }: Pla
   const { keep } = useRunOfHistoryEntry()
   const view = usePlan(runRequest, (id) => {
     keep(id)
-    onStarted?.()
+    onStarted?.(id)
     void router.navigate(paths.run(cluster, id))
   })
   const { plan, error } = view

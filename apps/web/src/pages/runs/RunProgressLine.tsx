@@ -37,7 +37,8 @@ export function RunProgressLine({ run }: { run: RunReply }) {
     const until = step.endedAt ?? now
     if (variant === 'now') return t('run:stepSoFar', { time: formatDuration(until - step.startedAt, locale, true) })
     if (variant === 'stop' && run.pausedFor === 'pve') return t('run:paused-pve')
-    if (variant === 'stop' && run.state === 'paused') return t('run:stepWaiting', { time: formatClock(step.startedAt) })
+    if (variant === 'stop' && run.state === 'paused' && step.state !== 'failed')
+      return t('run:stepWaiting', { time: formatClock(step.startedAt) })
     if (variant === 'stop') return t('run:stepStopped', { time: formatClock(step.endedAt ?? step.startedAt, true) })
     return formatDuration(until - step.startedAt, locale, true)
   }

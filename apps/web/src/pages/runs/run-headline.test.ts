@@ -32,6 +32,7 @@ test('the headline says what a child run waits for, with the number of finished 
   expect(runHeadlineOf(waiting, said, 'en')).toBe('run:head-person {"node":"attic"}')
   expect(runSubtitlesOf(waiting, said, 'en')).toEqual(['run:headMany {"done":1,"total":3}'])
   expect(runHeadlineOf({ ...many, runs: [childRun, childRun] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
+  expect(runHeadlineOf({ ...many, children: { total: 3, ended: 1, failed: 1 } }, said, 'en')).toContain('"done":0')
   expect(runHeadlineOf(many, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
   const resumed = { ...waiting, state: 'paused', pausedFor: 'sign-in' } as const
   expect(runHeadlineOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')

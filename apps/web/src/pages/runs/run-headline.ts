@@ -38,6 +38,7 @@ export function runHeadlineOf(run: Said, t: T, locale: Locale): string {
       if (run.children) return waitingHead(run.runs, t) ?? doneOf(run.children, t)
       return t('run:headRunning', { step: translateRunMessage(t, step?.title ?? run.title) })
     case 'paused':
+      if (run.pausedFor === 'person' && isUndoing(run)) return t('run:headUndoByHand')
       // After a sign-in, the child runs continue before the parent run is saved again.
       if (run.children && run.pausedFor === 'sign-in' && run.runs.some(({ state }) => state === 'running'))
         return doneOf(run.children, t)
@@ -67,7 +68,14 @@ export function runHeadlineOf(run: Said, t: T, locale: Locale): string {
   }
 }
 
-const doneOf = ({ ended, total }: NonNullable<Said['children']>, t: T) => t('run:headMany', { done: ended, total })
+const doneOf = ({ ended, failed, total }: NonNullable<Said['children']>, t: T) =>
+  [
+    t('run:headMany', { done: ended - failed, total }),
+    ...(failed > 0 ? [t('run:childrenFailed', { count: failed })] : []),
+  ].join(t('comma'))
+
+/** A manual step is in progress while it waits, but one that is being undone is not. */
+const isUndoing = ({ children, steps }: Said): boolean => !children && steps.every(({ state }) => state !== 'doing')
 
 /** If a child run needs a user, that is the headline of the whole run: the others continue by themselves. */
 function waitingHead(childRuns: readonly RunRow[], t: T): string | null {

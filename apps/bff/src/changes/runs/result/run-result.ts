@@ -8,7 +8,7 @@ import { subjectIdOf, type BatchItem, type BatchProgress } from './batch-items.t
 import { guestsCreatedBy, guestsOfItem, isInProgress } from './created-guests.ts'
 import { remainderOf } from './remainder.ts'
 
-type Context = { viewer: Viewer; store: Pick<RunStore, 'continuationOf'>; now: number }
+type Context = { viewer: Viewer; store: Pick<RunStore, 'continuationOf' | 'heldGuests'>; now: number }
 
 /** PVE's list shows a new guest within ten seconds, and Steward may poll it late. */
 const listedWithinSec = 60
@@ -32,7 +32,7 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
       : guestsOf(batch ? items.flatMap(({ attempt }) => attempt ?? []) : [run], viewer),
     total: items.length,
     unfinished: unfinished.map((item) => toUnfinished(item, record, viewer)),
-    remainder: isInProgress(record) || continuation ? null : remainderFor(record, batch, viewer),
+    remainder: isInProgress(record) || continuation ? null : await remainderFor(record, batch, context),
     continues: record.continues ?? null,
     continuedBy: continuation && canSeeRun(viewer, continuation) ? continuation.record.id : null,
   }
@@ -49,16 +49,17 @@ function guestsOf(runs: readonly StoredRun[], viewer: Viewer): number[] {
   return [...new Set(current.map(({ plan }) => Number(plan.subject.id)))]
 }
 
-function remainderFor(
+async function remainderFor(
   record: RunRecord,
   batch: BatchProgress | null,
-  { user, clusterView }: Viewer,
-): RunResult['remainder'] {
+  { viewer: { user, clusterView }, store }: Context,
+): Promise<RunResult['remainder']> {
   const { runbook, input, state, parent, planned } = record
   // A schedule stores a time that it has missed as a failed run, which has no plan to repeat.
   const isRepeatable = state === 'failed' && parent === null && planned?.schedule === undefined && !hasSecrets(input)
   if (!batch) return isRepeatable ? { runbook, input } : null
-  const request = remainderOf(batch, (vmid) => isVmidTaken(vmid, clusterView))
+  const held = await store.heldGuests(record.cluster)
+  const request = remainderOf(batch, (vmid) => held.has(String(vmid)) || isVmidTaken(vmid, clusterView))
   // Passwords are only kept after a partial failure, and only for their user.
   return hasSecrets(request) && (state !== 'partly' || ownerOf(record) !== user) ? null : request
 }

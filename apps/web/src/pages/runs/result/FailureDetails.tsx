@@ -12,6 +12,7 @@ import { taskTypeLabel } from '../../activity/index.ts'
 import { useNextRuns, type NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { namesOf, type ResultGuest } from './result-guests.ts'
+import { PendingNotice } from './PendingNotice.tsx'
 import { ResultColumn, ResultColumns, type ResultLine } from './ResultColumn.tsx'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
@@ -29,8 +30,10 @@ export function FailureDetails({ run, guests, next }: Props) {
   const suggested = new Set(run.next.map(({ title }) => JSON.stringify(title)))
   const ofChild = useNextRuns(child ?? run).filter(({ title }) => !suggested.has(JSON.stringify(title)))
   const concurrent = useConcurrentTasks(step)
+  const undoneIn = run.state === 'undone' ? guests[0]?.row : undefined
   return (
     <>
+      {undoneIn?.state === 'running' && <PendingNotice key={undoneIn.startedAt} guest={undoneIn} />}
       {step?.words && (
         <Section
           bare

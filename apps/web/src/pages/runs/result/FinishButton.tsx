@@ -39,6 +39,11 @@ export function FinishButton({ run, isPrimary }: { run: RunReply; isPrimary: boo
       await invalidate('readRun', 'listRuns')
     }
   })
+  // The page may have been open for hours, and the remainder depends on which VMIDs are free.
+  const plan = useSubmit(async () => {
+    setRequest((await api.readRun({ params: { cluster, run: String(run.id) } })).result.remainder)
+    await invalidate('readRun')
+  })
   const label = labelOf(run, t)
   return (
     <>
@@ -46,13 +51,13 @@ export function FinishButton({ run, isPrimary }: { run: RunReply; isPrimary: boo
         <Button
           wrap
           variant={isPrimary ? 'primary' : 'plain'}
-          busy={finish.busy}
-          onClick={() => (remainder ? setRequest(remainder) : finish.run(null))}
+          busy={finish.busy || plan.busy}
+          onClick={() => (remainder ? plan.run() : finish.run(null))}
         >
           {label}
         </Button>
       )}
-      <FormError error={finish.error} />
+      <FormError error={finish.error ?? plan.error} />
       {request && (
         <LazyPlanDialog
           runRequest={{ ...uncheckedRequest(request), continues: run.id }}

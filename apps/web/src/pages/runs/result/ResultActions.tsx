@@ -1,5 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { useClusterId, useGuests, useNodes, useStorages } from '../../../cluster/index.ts'
+import { readSubmittedForm, storeUnsavedInput } from '../../../forms/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { runLabel, translateRunMessage, useRunNavItem } from '../../../runs/index.ts'
@@ -36,9 +37,25 @@ export function ResultActions({ run, guests, next }: Props) {
         </ButtonLink>
       )}
       <FinishButton run={run} isPrimary={unfinished.length > 0 && run.state !== 'cancelled'} />
+      {(run.state === 'failed' || run.state === 'undone') && continuedBy === null && <EditValuesLink run={run} />}
       {run.runbook.endsWith('-elsewhere') && <StrandedGuestsLink />}
       <SubjectLink run={run} />
     </div>
+  )
+}
+
+function EditValuesLink({ run: { id, runbook } }: { run: RunReply }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const form = readSubmittedForm(cluster, id)
+  if (!form) return null
+  return (
+    <ButtonLink
+      {...paths.askRun(cluster, { runbook, ...form.search })}
+      onClick={() => storeUnsavedInput(form.key, { draft: null, typed: form.typed })}
+    >
+      {t('run:editValues')}
+    </ButtonLink>
   )
 }
 

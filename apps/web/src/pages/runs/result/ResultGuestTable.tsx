@@ -3,7 +3,7 @@ import { GuestRowActions } from '../../../actions/index.ts'
 import { GuestStateText, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { CopyButton, StatusLabel, UntrustedText } from '../../../ui/index.ts'
+import { CopyButton, sanitizeInlineName, StatusLabel, UntrustedText } from '../../../ui/index.ts'
 import { sshLineOf, type ResultGuest } from './result-guests.ts'
 
 const headClass = 'py-2 pe-3 text-start text-xs font-normal text-ink-3'
@@ -41,15 +41,19 @@ function Row({ guest }: { guest: ResultGuest }) {
   const cluster = useClusterId()
   const { vmid, name, row, access } = guest
   const label = <UntrustedText text={row?.name ?? name} max={63} />
+  const node = access?.node ?? row?.node
   const address = access ? access.address : guest.state === 'changed' ? row?.address?.text : null
   return (
     <tr className="border-b border-line last:border-b-0 max-md:grid max-md:grid-cols-[minmax(0,1fr)_auto] max-md:items-center max-md:gap-2 max-md:py-3 md:h-14">
       <th scope="row" className={`${cellClass} text-start text-lg font-medium`}>
         {row ? <Link {...paths.guest(cluster, row.id)}>{label}</Link> : label}{' '}
-        <span className="ms-1 text-xs font-normal whitespace-nowrap text-ink-3">{vmid}</span>
+        <span className="ms-1 text-xs font-normal whitespace-nowrap text-ink-3">
+          {vmid}
+          {node && <span className="md:hidden"> · {sanitizeInlineName(node, 20)}</span>}
+        </span>
       </th>
       <td className={`${cellClass} max-md:hidden`}>
-        <UntrustedText text={access?.node ?? row?.node ?? '–'} max={63} />
+        <UntrustedText text={node ?? '–'} max={63} />
       </td>
       <td className={`${cellClass} tabular-nums max-md:hidden`}>{address ?? '–'}</td>
       <td className={`${cellClass} max-md:order-1 max-md:col-span-full`}>
@@ -81,7 +85,7 @@ function WayIn({ guest: { state, row, access } }: { guest: ResultGuest }) {
   if (state !== 'created' && state !== 'changed')
     return (
       <StatusLabel mark={marks[state]} tone={marks[state] === 'warn' ? 'warn' : 'plain'} wrap>
-        {t(`run:guest-${state}`)}
+        {t(state === 'pending' && row?.state === 'running' ? 'run:guest-booting' : `run:guest-${state}`)}
       </StatusLabel>
     )
   const line = access ? sshLineOf(access) : null

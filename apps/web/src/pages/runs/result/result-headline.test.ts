@@ -93,3 +93,10 @@ test.each([
   ]
   expect(identityLines(guests, t).map(({ text }) => text)).toEqual(lines)
 })
+
+test('a batch says that it waits for the first boot, once its guests run', () => {
+  const run = { state: 'running', runs: [], result: { ...result, total: 1 } }
+  const pending = (state: string) => ({ name: 'web', state: 'pending', row: { state } }) as never
+  expect(headline(run, [pending('running')])).toContain('Waiting for web to boot')
+  expect(headline(run, [pending('stopped')])).toBeNull()
+})

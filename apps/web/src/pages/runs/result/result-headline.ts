@@ -1,22 +1,27 @@
 import type { RunReply, TranslatableMessage } from '@steward/contracts'
 import type { T } from '../../../messages/index.ts'
-import { joinSentences, translateRunMessage } from '../../../runs/index.ts'
+import { joinSentences, needsUser, translateRunMessage } from '../../../runs/index.ts'
 import { sanitizeInlineName } from '../../../ui/index.ts'
 import { checkedGuestsOf, namesOf, type CheckedGuest, type ResultGuest } from './result-guests.ts'
 
 type Headline = { head: string; leads: string[] }
-type Run = Pick<RunReply, 'state' | 'result' | 'problem' | 'left' | 'steps' | 'title'>
+type Run = Pick<RunReply, 'state' | 'result' | 'problem' | 'left' | 'steps' | 'title' | 'runs'>
 
 /** What is true after a success, or the cause of a failure. null where the run's state says more. */
 export function resultHeadlineOf(run: Run, guests: readonly ResultGuest[], t: T): Headline | null {
   const { state, result, problem, left } = run
+  const pending = guests.filter((guest) => guest.state === 'pending')
+  // A batch has no step of its own that could say what it waits for.
+  const isBatch = state === 'running' && result.total > 0 && !run.runs.some(needsUser)
+  if (isBatch && pending.length > 0 && pending.every(({ row }) => row?.state === 'running'))
+    return { head: t('run:bootingHead', namesOf(pending, t)), leads: [t('run:bootingLead')] }
   if (state === 'failed' && problem && !left) {
     const { head, leads } = splitCause(problem, t)
     return { head, leads: [joinSentences([...leads, t('run:nothingChanged')])] }
   }
   if (state === 'undone' && problem && !left) {
     const { head, leads } = splitCause(problem, t)
-    return { head: t('run:offWhy', { what: t('run:headUndone'), reason: head }), leads }
+    return { head: t('run:offWhy', { what: t('run:headUndoneAfter'), reason: head }), leads }
   }
   if (state !== 'succeeded' && state !== 'partly') return null
   if (result.unfinished.length > 0) return unfinishedHeadline(run, t)
