@@ -34,7 +34,7 @@ test.describe('one of two is off', () => {
       await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum')
       await expect(page.getByText('Start, create, clone, restore, migrate')).toBeVisible()
       await expect(page.getByText('quorum returns with south')).toBeVisible()
-      await expect(page.getByText('only safe if no missing node is running')).toBeVisible()
+      await expect(page.getByText('but only if no missing node is running')).toBeVisible()
       await expect(page.getByRole('button', { name: /expected/ })).toHaveCount(0)
       await page.getByRole('link', { name: 'Set up QDevice' }).click()
       // A command that is meant to be copied must not contain shell metacharacters from the input.

@@ -1,4 +1,9 @@
-import { applyCorosyncConfigChange, scheduleMembershipUpdate, updateMembershipNow } from '../cluster/membership.ts'
+import {
+  applyCorosyncConfigChange,
+  scheduleMembershipUpdate,
+  updateMembershipNow,
+  votesOf,
+} from '../cluster/membership.ts'
 import { isReinstalled, markNodeJoined } from '../cluster/reinstall.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, noQuorumError } from '../protocol/errors.ts'
@@ -22,7 +27,8 @@ export async function removeMember(
   { name, user }: { name: string; user: string },
 ): Promise<void> {
   if (!world.isWritable(node)) throw noQuorumError()
-  if (!node.member && node.former?.includes(name) && name !== node.name) {
+  const lock = 'file-corosync_conf'
+  if (world.heldLocks.has(lock) || (!node.member && node.former?.includes(name) && name !== node.name)) {
     await world.scheduler.sleep(10)
     throw serverError("cfs-lock 'file-corosync_conf' error: got lock request timeout")
   }
@@ -47,6 +53,15 @@ export async function removeMember(
   gone.members = new Set([name])
   world.touch()
   applyCorosyncConfigChange(world)
+  const { present, quorum } = votesOf(
+    world,
+    node,
+    world.members().filter((other) => node.members.has(other.name)),
+  )
+  if (present >= quorum) return
+  // Without quorum the lock cannot be released, and expires instead.
+  world.heldLocks.add(lock)
+  world.scheduler.after(120, () => world.heldLocks.delete(lock))
 }
 
 function create(call: ApiCall): string {

@@ -10,6 +10,7 @@ const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Translatabl
     /(?:cfs-lock 'storage-|\/pve-storage-)([^']+)' (?:error: got lock request timeout|- got timeout)/,
     ([, storage = '']) => say('engine.storage-busy', { storage }),
   ],
+  [/cfs-lock 'file-corosync_conf' error: got lock request timeout/, () => say('engine.corosync-busy')],
   [/can't lock file/, () => say('engine.lock-file')],
   [/KVM virtualisation configured, but not available|failed to initialize kvm/i, () => say('engine.no-kvm')],
   [/cannot set up guest memory|Cannot allocate memory/i, () => say('engine.no-memory')],

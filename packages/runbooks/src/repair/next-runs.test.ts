@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { file, stopped } from '../testing/samples.ts'
+import { backup, file, stopped } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
 import { planIn } from '../testing/tables.ts'
 
@@ -24,7 +24,8 @@ test.each<[keyof typeof situations, string, Situation, string]>([
     { files: [file('fast:vm-101-disk-0')] },
     'guest-start-elsewhere guest-discard',
   ],
-  ['node-remove', 'has lost its disk', { files: [] }, 'guest-restore-elsewhere guest-discard'],
+  ['node-remove', 'has lost its disk', { files: [backup(19)] }, 'guest-restore-elsewhere guest-discard'],
+  ['node-remove', 'has neither disk nor backup', { files: [] }, 'guest-discard'],
 ])('the next steps after %s, if the guest %s', async (id, _, change, expected) => {
   const { book, input, plan } = await planIn(id, combine(situations[id], change))
   expect(

@@ -25,6 +25,8 @@ type Readings = {
   left: readonly ConfiguredGuest[]
   /** The VMIDs of those guests whose disks no online node has. */
   withoutDisks: readonly number[]
+  /** Those of them that have no backup either. */
+  withoutBackup: readonly number[]
   qdevice: boolean
   /** The cluster has HA resources. */
   hasHa: boolean | null
@@ -51,6 +53,9 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     ])
     const other = membership?.members.find(({ online }) => online)
     const side = other ? await pve.node.side(other.name) : null
+    const withoutDisks = await findWithoutDisks(pve, left, membership?.members ?? [])
+    const withoutBackup: number[] = []
+    for (const vmid of withoutDisks) if (!(await pve.guest.lastBackup(vmid, other?.name))) withoutBackup.push(vmid)
     return {
       hasHa: (side?.ha.length ?? 0) > 0,
       minority: await readMinority(node, side, pve),
@@ -59,20 +64,22 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
       life,
       mentions,
       left: left.map((one) => ({ ...one })),
-      withoutDisks: await findWithoutDisks(pve, left, membership?.members ?? []),
+      withoutDisks,
+      withoutBackup,
       qdevice: qdevice !== null,
     }
   },
   stored: {
     version: 4,
     upgrade: (
-      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks' | 'minority'>, 'mentions'> & {
+      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks' | 'withoutBackup' | 'minority'>, 'mentions'> & {
         mentions: WithOptional<Readings['mentions'], 'orphans'>
       },
     ) => ({
       hasHa: null,
       minority: null,
       withoutDisks: [],
+      withoutBackup: [],
       ...old,
       mentions: { orphans: [], ...old.mentions },
       left: old.left.map(upgradeConfiguredGuest),
@@ -99,13 +106,16 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   declaration: (input, readings) => declarationOf(input, readings).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   // The node's directory and its SSH key remain, and without guests in the directory no page would mention them.
-  next: ({ node }, { left, members, withoutDisks }) =>
-    left.length === 0
-      ? [suggestDirectoryRemoval(node)]
-      : left
-          .flatMap((guest) => leftoverNext(guest, members ?? [], withoutDisks))
-          .toSorted((a, b) => Number(a.runbook === 'guest-discard') - Number(b.runbook === 'guest-discard')),
+  next: ({ node }, readings) =>
+    readings.left.length === 0 ? [suggestDirectoryRemoval(node)] : nextForGuests(readings),
 })
+
+/** Guests that were running come first, and removals last. */
+const nextForGuests = (readings: Readings): NextRun[] =>
+  readings.left
+    .toSorted((a, b) => Number(b.ran === true) - Number(a.ran === true))
+    .flatMap((guest) => leftoverNext(guest, readings))
+    .toSorted((a, b) => Number(a.runbook === 'guest-discard') - Number(b.runbook === 'guest-discard'))
 
 const declarationOf = ({ node }: Wanted, { life, minority }: Readings) =>
   minority
@@ -129,10 +139,9 @@ async function findWithoutDisks(
 /** Each guest that remains in the node's directory is moved to another node, restored, or removed. */
 function leftoverNext(
   { vmid, name, template }: ConfiguredGuest,
-  members: MembershipNow['members'],
-  withoutDisks: readonly number[],
+  { members, withoutDisks, withoutBackup }: Readings,
 ): NextRun[] {
-  const by = members.find(({ online }) => online)?.name
+  const by = members?.find(({ online }) => online)?.name
   const moved = {
     runbook: 'guest-start-elsewhere' as const,
     input: { vmid },
@@ -147,7 +156,7 @@ function leftoverNext(
     title: say('restore.form', { name }),
     ask: true,
   }
-  if (withoutDisks.includes(vmid)) return template ? [discard] : [restore, discard]
+  if (withoutDisks.includes(vmid)) return template || withoutBackup.includes(vmid) ? [discard] : [restore, discard]
   return [
     template
       ? {
@@ -190,6 +199,9 @@ function removeStep(node: string): Step {
     isAlreadyDone: async (pve) => !(await isMember(pve, node)),
     guard: (pve) => nodeBackReason(pve, [node]),
     verify: async (pve) => ((await isMember(pve, node)) ? say('remove.still-member', { node }) : null),
+    // A removal that loses quorum cannot release its lock (docs/dev/pve-behaviour.md §6.11).
+    retry: async ({ words }) =>
+      words.includes('got lock request timeout') ? { says: say('engine.corosync-busy'), afterSec: 20, times: 7 } : null,
     undo: { notPossible: say('remove.undo') },
   }
 }

@@ -24,7 +24,9 @@ export const nodeOptions = ({ fits }: Picky<NodeRow>, about: FormContext, t: T):
 /** A shared storage has a row for each node, and is offered once. */
 export const storageOptions = ({ fits }: Picky<StorageRow>, about: FormContext, t: T): Option[] => {
   const fitting = about.storages.filter((row) => fits?.(row, about) ?? true)
-  return [...new Map(fitting.map((row) => [row.storage, ofStorage(row, t)])).values()]
+  return [...Map.groupBy(fitting, ({ storage }) => storage).values()]
+    .flatMap((rows) => rows.findLast(({ state }) => state === 'available') ?? rows.slice(-1))
+    .map((row) => ofStorage(row, t))
 }
 
 /** A guest may have a value that the field does not offer. It stays selected until the user chooses another. */
@@ -66,6 +68,6 @@ function ofStorage(row: StorageRow, t: T): Option {
   const { storage, state } = row
   const free = state === 'available' ? availableSpaceOf(row) : null
   if (hasStorageFailed(row)) return { value: storage, label: `${sanitizeInlineName(storage)} · ${t('run:targetAway')}` }
-  const room = free === null ? t('run:targetUnknown') : t('run:storageFree', { free: formatSize(free) })
+  const room = free === null ? t('run:storageUnknown') : t('run:storageFree', { free: formatSize(free) })
   return { value: storage, label: `${sanitizeInlineName(storage)} · ${room}` }
 }

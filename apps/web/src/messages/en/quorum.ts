@@ -121,7 +121,7 @@ export const quorum = {
   wakeEnough_other: 'This is harmless, and one of {{names}} is enough. A node needs about 90 seconds to start.',
   wakeTried: 'Tried to wake {{names}}',
   wakeWaiting: 'Wake-on-LAN at {{time}}: {{node}} has not answered yet',
-  wakeNoAnswer: 'At {{time}}, without success',
+  wakeNoAnswer: 'At {{time}}, no answer so far',
   wakeSkipped: 'Skipped: start {{names}}',
   alone: 'Let {{names}} work alone',
   aloneConfirm: 'Confirm and lower the votes',
@@ -263,4 +263,5 @@ export const quorum = {
   versionsMajor: 'Major PVE versions differ. Upgrade the remaining nodes soon.',
   versionsUnread: 'unknown',
   commandWhy: 'The command gives quorum to {{names}} without the missing votes, and prints nothing',
+  mayBoot: 'A node that was just woken may still be booting. Check that it is really off.',
 } as const satisfies Record<string, string>

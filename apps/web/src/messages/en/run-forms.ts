@@ -87,4 +87,5 @@ export const runForms = {
   askMoreGuests: 'and {{count}} more',
   askKeys_one: '{{count}} SSH key',
   askKeys_other: '{{count}} SSH keys',
+  storageUnknown: 'free space unknown',
 } as const

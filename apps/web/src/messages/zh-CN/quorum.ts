@@ -98,7 +98,7 @@ export const quorum = translationOf<typeof english>()({
   wakeEnough_other: '此操作没有风险。以下任一成员上线即可恢复仲裁：{{names}}。节点启动约需 90 秒。',
   wakeTried: '已尝试唤醒 {{names}}',
   wakeWaiting: '{{time}} 已尝试 Wake-on-LAN：{{node}} 尚未响应',
-  wakeNoAnswer: '{{time}}，未成功',
+  wakeNoAnswer: '{{time}}，至今没有响应',
   wakeSkipped: '已跳过：启动 {{names}}',
   alone: '让 {{names}} 独立运行',
   aloneConfirm: '确认并降低票数',
@@ -219,4 +219,5 @@ export const quorum = translationOf<typeof english>()({
   versionsMajor: '各节点的 PVE 大版本不同，请尽快升级其余节点。',
   versionsUnread: '未知',
   commandWhy: '该命令让 {{names}} 不依赖缺失的票数即获得仲裁，没有任何输出',
+  mayBoot: '刚被唤醒的节点可能仍在启动。请确认它确实已关机。',
 })

@@ -86,4 +86,5 @@ export const runForms = translationOf<typeof english>()({
   askValue: '{{label}} {{value}}',
   askMoreGuests: '另有 {{count}} 台',
   askKeys_other: '{{count}} 个 SSH 密钥',
+  storageUnknown: '可用空间未知',
 })

@@ -82,7 +82,7 @@ export const run = translationOf<typeof english>()({
   leadSignAgain: 'Steward 停机超过 2 小时，或 PVE 已结束登录会话。{{user}} 重新登录后，将按计划开始。',
   leadStep: '第 {{at}} 步，共 {{total}} 步',
   leadNothingSent: '尚未做任何更改',
-  leadSent_other: '已完成 {{count}} 步',
+  leadSent_other: '已有 {{count}} 个步骤做了更改',
   leadSentEnd_other: '已完成的 {{count}} 步已保留',
   leadCancelling: '将在下一次更改前取消',
   leadCancellingMany: '已开始的操作会继续完成，不再开始新的操作。',

@@ -81,6 +81,9 @@ export function RepairSteps({ online, offline, wakes, wakeNote, lowering, childr
               </Button>
             </div>
           )}
+          {current === 2 && wakes.some(({ state }) => state === 'running') && (
+            <Notice tone="warn">{t('quorum:mayBoot')}</Notice>
+          )}
           {current === 2 && <ConfirmNodesOff node={online[0] ?? ''} onClose={() => setConfirming(false)} />}
         </RepairStep>
         <RepairStep

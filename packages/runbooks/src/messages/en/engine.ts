@@ -75,4 +75,6 @@ export const engine = {
   'output.evidence': 'observation',
   'output.from-step': '‹{{what}} from step {{step}}›',
   'output.secret': '‹{{name}}›',
+  'engine.corosync-busy':
+    'The cluster configuration is still locked by an earlier change. PVE releases it within two minutes.',
 } as const

@@ -171,7 +171,8 @@ async function readFiledWhere(
       node,
       name: row.name ?? known?.name ?? name ?? String(vmid),
       lock: row.lock ?? null,
-      template: row.template === 1,
+      // PVE takes this from its statistics, which expire for an offline node.
+      template: row.template === undefined ? (known?.template ?? false) : row.template === 1,
       memory: row.maxmem ?? known?.memoryMax ?? 0,
       tags: row.tags ?? '',
       ha: { managed: row.hastate !== undefined && row.hastate !== 'ignored', state: row.hastate ?? null },

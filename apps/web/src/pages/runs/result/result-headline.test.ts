@@ -51,7 +51,7 @@ test('a restored guest that runs is still reported as restored', () => {
 
 test('a run that undid itself says why', () => {
   expect(headline({ state: 'undone', problem: { key: 'engine.no-space' } })).toBe(
-    'Undone: The storage has no space left',
+    'Undone after a failure: The storage has no space left',
   )
 })
 

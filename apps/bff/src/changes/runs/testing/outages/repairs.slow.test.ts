@@ -81,7 +81,7 @@ test('after a power cut without DNS, a dead node is emptied and removed, and joi
   await rejoin(lab, 'beech')
 })
 
-test('a node that works alone has quorum again after it has removed one of two dead nodes', async () => {
+test('a node that works alone removes two dead nodes in a row, and accepts changes in between', async () => {
   await open()
   for (const node of ['beech', 'chestnut']) await event('node-power-off', { node })
   const lower = { runbook: 'cluster-expected', input: { node: 'ash' } }
@@ -91,8 +91,17 @@ test('a node that works alone has quorum again after it has removed one of two d
     expect(await lab.plan(request.runbook, request.input)).toMatchObject({ confirm: 'beech chestnut' })
     expect(await lab.carryOut(request)).toMatchObject({ state: 'succeeded' })
   }
-  await lab.simulator.advance(60)
+  await lab.simulator.advance(130)
   expect(await lab.simulator.ask('/terminal', { node: 'ash', line: 'touch /etc/pve/a' })).toMatchObject({ status: 0 })
+
+  // As within two minutes of the first removal.
+  await event('cfs-lock-take', { lock: 'file-corosync_conf' })
+  const id = await lab.begin(await lab.plan('node-remove', { node: 'chestnut' }))
+  await lab.until('the wait for the lock', async () =>
+    (await lab.read(id)).log.some(({ text }) => text === 'again-in-20'),
+  )
+  await event('cfs-lock-release', { lock: 'file-corosync_conf' })
+  await lab.until('the second removal', async () => (await lab.read(id)).state === 'succeeded')
 })
 
 test('a node that dies while it is emptied leaves a run that says where its guests are, and offers to start them', async () => {
