@@ -28,10 +28,6 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
       isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
       explainFailure: ({ words }) => (/no wake on LAN MAC/i.test(words) ? say('wake.no-address', { node }) : null),
-      async abortReason(pve) {
-        const nodes = await pve.cluster.nodes()
-        return nodes.length === 0 || nodes.some(({ name }) => name === node) ? null : say('wake.removed', { node })
-      },
       waitSec: 600,
       undo: 'nothing-to-undo',
     },

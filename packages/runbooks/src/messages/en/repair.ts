@@ -320,5 +320,4 @@ export const repair = {
   'remove.watchdog': 'HA manages {{names}}, so the node reboots if quorum is not back within a minute',
   'remove.reload': 'Wait for corosync to reload its configuration',
   'remove.still-quorate': 'The cluster has kept its quorum',
-  'wake.removed': '{{node}} was removed from the cluster',
 } as const

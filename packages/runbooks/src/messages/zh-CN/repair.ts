@@ -269,5 +269,4 @@ export const repair = translationOf<typeof english>()({
   'remove.watchdog': '{{names}} 由 HA 管理，一分钟内未恢复仲裁，节点就会重启',
   'remove.reload': '等待 corosync 重新加载配置',
   'remove.still-quorate': '集群仍有仲裁',
-  'wake.removed': '{{node}} 已从集群中移除',
 })
