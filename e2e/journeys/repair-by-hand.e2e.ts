@@ -67,7 +67,10 @@ for (const [width, device] of [
       await expect(page.getByText('local-lvm:vm-303-disk-0 exists only on blue')).toBeVisible()
       expect(await fitsViewportWidth(page)).toBe(true)
       expect(await accessibilityViolations(page)).toEqual([])
-      const mail = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })
+      const mail = page
+        .getByRole('region', { name: /affected$/ })
+        .getByRole('listitem')
+        .filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })
       const start = mail.getByRole('link', { name: /^Start on / })
       const target = ((await start.textContent()) ?? '').replace('Start on ', '')
       await presses.on(start)

@@ -25,7 +25,10 @@ test.describe('a removed node has left guests', () => {
     await signIn(page)
     await page.getByRole('link', { name: 'What to do' }).click()
     await expect(headline(page)).toHaveText('walnut')
-    const mail = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'old-mail', exact: true }) })
+    const mail = page
+      .getByRole('region', { name: /affected$/ })
+      .getByRole('listitem')
+      .filter({ has: page.getByRole('link', { name: 'old-mail', exact: true }) })
     await mail.getByRole('link', { name: 'Remove', exact: true }).click()
     await expect(headline(page)).toHaveText('Remove old-mail (301)')
     await expect(page.getByText('nas:301/vm-301-disk-0.qcow2 is destroyed')).toBeVisible()
