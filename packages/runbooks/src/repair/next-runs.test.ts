@@ -25,6 +25,12 @@ test.each<[keyof typeof situations, string, Situation, string]>([
     'guest-start-elsewhere guest-discard',
   ],
   ['node-remove', 'has lost its disk', { files: [backup(19)] }, 'guest-restore-elsewhere guest-discard'],
+  [
+    'node-remove',
+    'is on a storage that hangs',
+    { 'storage.on': () => Promise.reject(new Error('hangs')) },
+    'guest-start-elsewhere guest-discard',
+  ],
   ['node-remove', 'has neither disk nor backup', { files: [] }, 'guest-discard'],
 ])('the next steps after %s, if the guest %s', async (id, _, change, expected) => {
   const { book, input, plan } = await planIn(id, combine(situations[id], change))

@@ -53,9 +53,11 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     ])
     const other = membership?.members.find(({ online }) => online)
     const side = other ? await pve.node.side(other.name) : null
-    const withoutDisks = await findWithoutDisks(pve, left, membership?.members ?? [])
+    // These only select the next steps, so a storage that does not answer must not prevent the removal.
+    const withoutDisks = await findWithoutDisks(pve, left, membership?.members ?? []).catch(() => [])
     const withoutBackup: number[] = []
-    for (const vmid of withoutDisks) if (!(await pve.guest.lastBackup(vmid, other?.name))) withoutBackup.push(vmid)
+    for (const vmid of withoutDisks)
+      if (!(await pve.guest.lastBackup(vmid, other?.name).catch(() => true))) withoutBackup.push(vmid)
     return {
       hasHa: (side?.ha.length ?? 0) > 0,
       minority: await readMinority(node, side, pve),
@@ -113,7 +115,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
 /** Guests that were running come first, and removals last. */
 const nextForGuests = (readings: Readings): NextRun[] =>
   readings.left
-    .toSorted((a, b) => Number(b.ran === true) - Number(a.ran === true))
+    .toSorted((a, b) => Number(b.ran === true) - Number(a.ran === true) || Number(a.template) - Number(b.template))
     .flatMap((guest) => leftoverNext(guest, readings))
     .toSorted((a, b) => Number(a.runbook === 'guest-discard') - Number(b.runbook === 'guest-discard'))
 
