@@ -102,7 +102,9 @@ export function updateSuggestions(
     fields.flatMap((field, at) => {
       const { name, suggest } = field
       if (written.has(name) || !suggest) return []
-      const after = JSON.stringify(fields.slice(0, at).map((one) => about.typed[one.name] ?? null))
+      const earlier = fields.slice(0, at).map((one) => about.typed[one.name] ?? null)
+      // The lists of files arrive after the first suggestion.
+      const after = JSON.stringify([earlier, field.kind === 'storage' && Boolean(about.withFiles?.length)])
       const last = before.get(name)
       if (last?.after === after && isStillThere(field, last.value, about)) return [[name, last]]
       const value = suggest(about)

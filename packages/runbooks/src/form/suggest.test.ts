@@ -96,6 +96,12 @@ test('a storage that has ISO images is suggested before a larger empty one', () 
     id,
     content: ['iso'],
   }))
-  expect(bestStorage(about({ storages, withFiles: ['small'] }), 'ash', 'iso')).toBe('small')
-  expect(bestStorage(about({ storages, withFiles: [] }), 'ash', 'iso')).toBe('large')
+  const input = z.object({ source: storage({ suggest: (now) => bestStorage(now, 'ash', 'iso') }) })
+  const form = formOf({ id: 'toy' as never, form: { title: 'config.title' }, input })
+  if (!form) throw new Error('the toy has no form')
+  const suggest = (withFiles: string[], before = new Map<string, Suggestion>()) =>
+    updateSuggestions(form, about({ storages, withFiles }), { written: new Set(), before })
+  const whileLoading = suggest([])
+  expect(whileLoading.get('source')?.value).toBe('large')
+  expect(suggest(['small'], whileLoading).get('source')?.value).toBe('small')
 })

@@ -115,7 +115,7 @@ export const template = {
   'template.image-found': '{{name}} from {{host}}',
   'template.image-sized': '{{name}} from {{host}}, {{size}}',
   'template.redirect': 'Redirected by {{hosts}}',
-  'template.mirror-away': 'Mirror does not have the image, downloading from {{host}}',
+  'template.mirror-away': 'The mirror lacks the image or does not answer, downloading from {{host}}',
   'template.sum': '{{algorithm}} checksum known, PVE compares it',
   'template.no-sum': 'No checksum, a damaged download is not noticed',
   'template.node-offline': '{{node}} is offline',

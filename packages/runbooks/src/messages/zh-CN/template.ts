@@ -114,7 +114,7 @@ export const template = translationOf<typeof english>()({
   'template.image-found': '{{name}}，来自 {{host}}',
   'template.image-sized': '{{name}}，来自 {{host}}，{{size}}',
   'template.redirect': '经 {{hosts}} 重定向',
-  'template.mirror-away': '镜像站没有此镜像，改从 {{host}} 下载',
+  'template.mirror-away': '镜像站没有此镜像或没有响应，改从 {{host}} 下载',
   'template.sum': '已知 {{algorithm}} 校验和，由 PVE 比对',
   'template.no-sum': '没有校验和，无法发现损坏的下载',
   'template.node-offline': '{{node}} 离线',
