@@ -70,3 +70,11 @@ export function worstFindingTone(found: readonly FindingRow[], ...about: readonl
 
 export const usageFraction = (used: number | null, max: number | null): number | null =>
   used === null || max === null || max === 0 ? null : used / max
+
+/** With such a problem, an empty list of updates does not mean that a node is up to date. */
+export const isRepositoryProblem = ({
+  rule,
+  severity,
+  state,
+}: Pick<FindingRow, 'rule' | 'severity' | 'state'>): boolean =>
+  rule.startsWith('repository-') && severity !== 'notice' && state !== 'resolved'

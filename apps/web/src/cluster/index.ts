@@ -33,7 +33,13 @@ export {
 export { GuestLinks } from './GuestLinks.tsx'
 export { MissingPermission } from './MissingPermission.tsx'
 export { nodeStateDisplay } from './node-state.ts'
-export { type FindingsBySubject, usageFraction, worstFindingTone, useFindingsBySubject } from './findings-by-subject.ts'
+export {
+  type FindingsBySubject,
+  isRepositoryProblem,
+  usageFraction,
+  worstFindingTone,
+  useFindingsBySubject,
+} from './findings-by-subject.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
 export { guestName, mayHideGuests, sectionOf, type ClusterData, seesOwnTasksOnly } from './cluster-data.ts'
 export {

@@ -1,6 +1,12 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useFindingsBySubject, useSummary, worstFindingTone } from '../../cluster/index.ts'
+import {
+  useClusterId,
+  isRepositoryProblem,
+  useFindingsBySubject,
+  useSummary,
+  worstFindingTone,
+} from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { StatusLabel } from '../../ui/index.ts'
@@ -10,9 +16,7 @@ export function UpdateCount({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const counts = useSummary().summary?.updates.byNode?.[node.name]
-  const hasBadRepository = useFindingsBySubject()
-    .node(node)
-    .some(({ rule, severity }) => rule.startsWith('repository-') && severity !== 'notice')
+  const hasBadRepository = useFindingsBySubject().node(node).some(isRepositoryProblem)
   if (!counts || (counts.packages === 0 && hasBadRepository))
     return <span className="text-ink-3">{t('node:healthUnread')}</span>
   return (

@@ -40,7 +40,7 @@ test('all backups have succeeded only if every scheduled guest has one of last n
 test('updates are only free of security fixes once every list and changelog has been read', () => {
   const say = (more: Partial<UpdatesSummary>, findings: Parameters<typeof summarizeUpdates>[2] = []) =>
     summarizeUpdates(t, { packages: 0, security: [], unchecked: 0, unknown: [], isReading: false, ...more }, findings)
-  expect(say({}, [{ rule: 'repository-none-enabled', state: 'open' }]).tone).toBe('unknown')
+  expect(say({}, [{ rule: 'repository-none-enabled', severity: 'warning', state: 'open' }]).tone).toBe('unknown')
   expect(say({})).toEqual({ value: 'Up to date', note: 'No packages are waiting' })
   expect(say({ unknown: [{ node: 'alder', why: 'not-refreshed' }] })).toMatchObject({
     value: 'Unknown',

@@ -1,5 +1,5 @@
 import type { BackupTally, QuorumStatus, FindingRow, GuestUpdatesSummary, UpdatesSummary } from '@steward/contracts'
-import { type DistinctStorage, formatNameList, unknownReasonLabel } from '../../cluster/index.ts'
+import { type DistinctStorage, formatNameList, isRepositoryProblem, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
@@ -35,7 +35,7 @@ export function summarizeBackups(t: T, tally: BackupTally, now: number): Summary
 export function summarizeUpdates(
   t: T,
   { unchecked, unknown, isReading, ...onNodes }: UpdatesSummary,
-  findings: readonly Pick<FindingRow, 'rule' | 'state'>[],
+  findings: readonly Pick<FindingRow, 'rule' | 'severity' | 'state'>[],
   inGuests: GuestUpdatesSummary = { packages: 0, security: [], unmarked: 0, unchecked: 0 },
 ): SummaryText {
   const packages = onNodes.packages + inGuests.packages
@@ -54,12 +54,10 @@ export function summarizeUpdates(
       .map(({ node }) => node)
       .toSorted(),
   )
-  // Without a repository, PVE's own updates are in no list.
-  const lacksRepository = findings.some(({ rule, state }) => rule === 'repository-none-enabled' && state !== 'resolved')
   const why = gap
     ? t(`overview:updates-${gap.why}`, { nodes })
-    : lacksRepository
-      ? t('overview:updatesNoRepository')
+    : findings.some(isRepositoryProblem)
+      ? t('overview:updatesBadRepository')
       : guestGap
   if (packages === 0)
     return why ? unknownSummary(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }

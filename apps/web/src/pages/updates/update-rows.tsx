@@ -42,9 +42,10 @@ function describeOutage({ guests, minutes }: GuestOutage, t: T): string {
   return t('updates:outage', { names, minutes })
 }
 
-function nodeCount({ node, count, isUnread, isOld, isUnrefreshed }: NodeLine, t: T): ReactNode {
+function nodeCount({ node, count, isUnread, isOld, isUnrefreshed, hasRepositoryProblem }: NodeLine, t: T): ReactNode {
   if (count === 0 && (isOld || isUnrefreshed))
     return <UnknownValue why={t(isOld ? 'updates:oldShort' : 'updates:unrefreshedShort')} />
+  if (count === 0 && hasRepositoryProblem) return <UnknownValue why={t('overview:updatesBadRepository')} />
   if (count !== null) return count === 0 ? t('updates:upToDate') : t('updates:count', { count })
   if (node.state !== 'online') return <NodeStateText node={node} />
   return isUnread ? <UnknownValue why={t('updates:unread')} /> : '…'

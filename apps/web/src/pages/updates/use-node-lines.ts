@@ -20,6 +20,7 @@ export type NodeLine = {
   isOld: boolean
   /** PVE knows of no refresh. */
   isUnrefreshed: boolean
+  hasRepositoryProblem: boolean
   hasWork: boolean
   /** null while its plan is being made, or if it cannot be made. */
   estimate: UpdateEstimate | null
@@ -82,6 +83,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
       isReadingFixes: found.news.isReading && updatesOf(node).some(({ name }) => !found.news.found.has(name)),
       isUnread: found.failed.includes(node.name),
       isOld: found.missed.some((one) => one.node === node.name),
+      hasRepositoryProblem: found.repositoryProblems.some(({ subject }) => subject.id === node.name),
       isUnrefreshed: found.unrefreshed.includes(node.name),
       hasWork: working.includes(node),
       estimate: estimates[index] ?? null,

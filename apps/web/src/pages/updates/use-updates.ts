@@ -2,7 +2,7 @@ import type { NodeRow } from '@steward/contracts'
 import { type ChangelogExcerpt, changelogSince, parseAptUpdateLog } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
-import { useClusterId, useFindingsBySubject } from '../../cluster/index.ts'
+import { useClusterId, isRepositoryProblem, useFindingsBySubject } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { mergeUpdates, type MergedUpdate } from './merge-updates.ts'
 
@@ -26,9 +26,7 @@ export function useUpdates(nodes: readonly NodeRow[]) {
   const fetched = useMissed(online)
   const findings = useFindingsBySubject()
   return {
-    repositoryProblems: nodes
-      .flatMap((node) => findings.node(node))
-      .filter(({ rule, severity }) => rule.startsWith('repository-') && severity !== 'notice'),
+    repositoryProblems: nodes.flatMap((node) => findings.node(node)).filter(isRepositoryProblem),
     told,
     missed: fetched.missed,
     unrefreshed: fetched.unrefreshed,

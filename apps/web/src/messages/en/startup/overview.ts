@@ -196,5 +196,5 @@ export const overview = {
   jobGuests_other: '{{count}} guests',
   nothingPlanned: 'Nothing is scheduled',
   jobsUnknown: 'Backup jobs are not known',
-  updatesNoRepository: 'No PVE repository is enabled',
+  updatesBadRepository: 'The repositories need a fix',
 } as const satisfies Record<string, string>

@@ -170,5 +170,5 @@ export const overview = translationOf<typeof english>()({
   jobGuests_other: '{{count}} 台客户机',
   nothingPlanned: '没有计划',
   jobsUnknown: '备份作业未知',
-  updatesNoRepository: '未启用 PVE 软件源',
+  updatesBadRepository: '软件源需要修复',
 })

@@ -16,17 +16,19 @@ export function PendingNotice({ guest: { node, kind, vmid, id, name } }: { guest
   if (keys.length === 0) return null
   const title = translateRunMessage(t, { key: 'power.title-reboot', params: { name: name ?? id } })
   return (
-    <Notice tone="warn">
-      <p>{t('run:stillPending', { keys: sanitizeInlineName(keys.join(t('comma')), 200) })}</p>
-      {mayReboot && (
-        <div className="pt-2">
-          <Button
-            onClick={() => confirmRun(cluster, { runbook: 'guest-power', input: { vmid, action: 'reboot' } }, title)}
-          >
-            {title}
-          </Button>
-        </div>
-      )}
-    </Notice>
+    <div className="pb-5">
+      <Notice tone="warn">
+        <p>{t('run:stillPending', { keys: sanitizeInlineName(keys.join(t('comma')), 200) })}</p>
+        {mayReboot && (
+          <div className="pt-2">
+            <Button
+              onClick={() => confirmRun(cluster, { runbook: 'guest-power', input: { vmid, action: 'reboot' } }, title)}
+            >
+              {title}
+            </Button>
+          </div>
+        )}
+      </Notice>
+    </div>
   )
 }
