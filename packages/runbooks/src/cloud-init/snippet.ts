@@ -77,7 +77,9 @@ export async function readSnippet(
     if (settings.everyNode && isUsable) writeOn.push(name)
     else absentOn.push(name)
   }
-  const presentOn = [node, ...others.map(({ name }) => name)].filter((name) => !absentOn.includes(name))
+  const presentOn = [node, ...others.flatMap(({ name, online }) => (online ? name : []))].filter(
+    (name) => !absentOn.includes(name),
+  )
   return { ...built, storage, content: content.toSorted(), writeOn, presentOn, absentOn }
 }
 
