@@ -2,7 +2,7 @@
 export const releaseNotes = [
   {
     version: '0.9.1',
-    keys: ['newQuorumAfterRemoval', 'newPlanValues', 'newArrowKeys'],
+    keys: ['newQuorumAfterRemoval', 'newPlanValues', 'newEditAfterFailure', 'newReportedAddress', 'newArrowKeys'],
   },
   {
     version: '0.9.0',

@@ -147,4 +147,6 @@ export const about = {
   newQuorumAfterRemoval: 'A node that works alone gets its quorum back after it removes another node',
   newPlanValues: 'Plans show the values of a wizard, and the problems that a restore or rollback would bring back',
   newArrowKeys: 'The graphical console has arrow keys on phones and tablets',
+  newEditAfterFailure: 'After a failed change, its form can be opened again with the same values',
+  newReportedAddress: 'A guest that does not use its configured IP address is shown with the one that it reports',
 } as const

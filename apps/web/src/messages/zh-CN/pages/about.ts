@@ -131,4 +131,6 @@ export const about = translationOf<typeof english>()({
   newQuorumAfterRemoval: '单独工作的节点移除其他节点后会恢复仲裁',
   newPlanValues: '计划会显示向导中的取值，以及还原或回滚会带回的问题',
   newArrowKeys: '手机和平板上的图形控制台有了方向键',
+  newEditAfterFailure: '变更失败后，可以带着原来的取值重新打开表单',
+  newReportedAddress: '客户机未使用配置的 IP 地址时，会显示它实际报告的地址',
 })
