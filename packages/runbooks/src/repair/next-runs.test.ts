@@ -28,7 +28,11 @@ test.each<[keyof typeof situations, string, Situation, string]>([
   [
     'node-remove',
     'is on a storage that hangs',
-    { 'storage.on': () => Promise.reject(new Error('hangs')) },
+    {
+      'storage.on': () => {
+        throw new Error('hangs')
+      },
+    },
     'guest-start-elsewhere guest-discard',
   ],
   ['node-remove', 'has neither disk nor backup', { files: [] }, 'guest-discard'],

@@ -35,7 +35,7 @@ import { addressChecks, readAddressConflicts, type AddressReadings } from './add
 import { readVmid, vmidChecks, type VmidReadings } from './vmid.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
 
-export const CloneInput = z.object({
+const Input = z.object({
   vmid: Vmid,
   newid: Vmid,
   name: z.string().max(253),
@@ -57,7 +57,7 @@ export const CloneInput = z.object({
   /** Checks that its VMID and addresses are still free. The wizard has only done so for its own run. */
   recheck: z.literal(true).optional(),
 })
-export type CloneInput = z.infer<typeof CloneInput>
+export type CloneInput = z.infer<typeof Input>
 export type CloneReadings = GuestReadings & {
   disk: string | null
   /** Missing in a forecast, and in the runs of earlier releases. */
@@ -70,7 +70,7 @@ export type CloneReadings = GuestReadings & {
 /** One clone of a guest, with its own name, address and size. */
 export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   id: 'guest-clone',
-  input: CloneInput,
+  input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
   async read({ vmid, newid, lines, recheck }, pve) {
