@@ -205,6 +205,9 @@ importers:
       '@peculiar/x509':
         specifier: ^3.1.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../../packages/causes
       '@steward/cluster-state':
         specifier: workspace:*
         version: link:../../packages/cluster-state
@@ -329,6 +332,9 @@ importers:
       '@steward/bff':
         specifier: workspace:*
         version: link:../bff
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../../packages/causes
       '@steward/contracts':
         specifier: workspace:*
         version: link:../../packages/contracts
@@ -507,6 +513,19 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
 
+  packages/causes:
+    dependencies:
+      '@steward/contracts':
+        specifier: workspace:*
+        version: link:../contracts
+      '@steward/pve-format':
+        specifier: workspace:*
+        version: link:../pve-format
+    devDependencies:
+      '@steward/messages':
+        specifier: workspace:*
+        version: link:../messages
+
   packages/cluster-state:
     dependencies:
       '@steward/contracts':
@@ -531,6 +550,9 @@ importers:
 
   packages/diagnostics:
     dependencies:
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../causes
       '@steward/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -623,6 +645,9 @@ importers:
 
   packages/runbooks:
     dependencies:
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../causes
       '@steward/contracts':
         specifier: workspace:*
         version: link:../contracts

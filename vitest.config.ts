@@ -14,6 +14,7 @@ const packages = [
   'runbooks',
   'cluster-state',
   'verdicts',
+  'causes',
 ]
 
 const tests = '**/*.test.{ts,tsx}'

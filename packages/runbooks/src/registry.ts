@@ -34,6 +34,7 @@ import { guestCloudInitMove } from './cloud-init/move-drive.ts'
 import { guestCloudInit } from './guest/config/cloud-init.ts'
 import { guestCloudInitSettings } from './guest/config/cloud-init-settings.ts'
 import { guestConfig } from './guest/config/config.ts'
+import { guestRepairStart } from './guest/power/repair-start.ts'
 import { guestCpuLimit } from './guest/config/cpu-limit.ts'
 import { guestDiskGrow } from './guest/config/disk.ts'
 import { guestFix } from './guest/config/fix.ts'
@@ -157,6 +158,7 @@ export const runbooks: readonly Runbook[] = [
   accessRevert,
   networkRevert,
   guestCpuLimit,
+  guestRepairStart,
   guestNotes,
   guestWebPage,
   nodeNotes,

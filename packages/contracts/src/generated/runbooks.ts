@@ -61,6 +61,7 @@ export type RunbookInputs = {
   'guest-pool': { vmid: number; pool?: string | undefined }
   'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume"; awaitPage?: boolean | undefined }
   'guest-put-back': { vmid: number; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'guest-repair-start': { vmid: number; changes?: ReadonlyArray<{ key: string; from: string | null; to: string | null }> | undefined; prepare?: { action: "enable-storage" | "create-directory" | "make-executable"; target: string } | undefined; debug?: boolean | undefined }
   'guest-rescue': { vmid: number; after: "off" | "start" }
   'guest-restore': { vmid: number; archive: string; from: string; over: boolean }
   'guest-restore-elsewhere': { vmid: number; target: string; storage?: string | undefined }

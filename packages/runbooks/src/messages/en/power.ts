@@ -151,4 +151,20 @@ export const power = {
   'rescue.started-again': 'The guest is running, HA or a running reboot may have started it again',
   'rescue.agent-silent': 'Guest agent not running yet, the guest may still be booting',
   'rescue.next-agent': 'Enable guest agent on {{name}} for clean shutdowns',
+  'repair-start.title': 'Repair and start {{name}}',
+  'done.repair-start.title': '{{name}} is running again',
+  'repair-start.title-debug': 'Start {{name}} with a debug log',
+  'done.repair-start.title-debug': '{{name}} started without an error this time',
+  'repair-start.running': '{{name}} is already running',
+  'repair-start.outdated': 'The settings have changed since this repair was proposed. Open the problem again.',
+  'repair-start.debug-ha':
+    'HA starts containers without a debug log. Run “pct set {{vmid}} --debug 1” on the node, then start the container.',
+  'repair-start.without-disk':
+    'The guest starts without the data of {{key}}. Programs that expect this data may fail, or write to the root disk instead. Nothing is deleted.',
+  'repair-start.enable-storage': 'Enable storage {{storage}}',
+  'repair-start.create-directory': 'Create {{path}} on the node, and start the container',
+  'repair-start.create-directory-risk':
+    'The new directory is empty and belongs to the node’s root user. If a disk or share should be mounted there, mount that instead: otherwise the container fills the node’s root disk.',
+  'repair-start.make-executable': 'Make {{path}} executable, and start the guest',
+  'repair-start.make-executable-risk': 'The script will run as root on the node',
 } as const

@@ -142,4 +142,19 @@ export const power = translationOf<typeof english>()({
   'rescue.started-again': '客户机正在运行，可能已被 HA 或进行中的重启再次启动',
   'rescue.agent-silent': 'Guest Agent 尚未运行，客户机可能仍在启动',
   'rescue.next-agent': '为 {{name}} 启用 Guest Agent，以便正常关机',
+  'repair-start.title': '修复并启动 {{name}}',
+  'done.repair-start.title': '{{name}} 已恢复运行',
+  'repair-start.title-debug': '带调试日志启动 {{name}}',
+  'done.repair-start.title-debug': '{{name}} 这次启动没有出错',
+  'repair-start.running': '{{name}} 已在运行',
+  'repair-start.outdated': '提出此修复后，设置已发生变化。请重新打开该问题。',
+  'repair-start.debug-ha': 'HA 启动容器时不会记录调试日志。请在节点上执行“pct set {{vmid}} --debug 1”，然后启动容器。',
+  'repair-start.without-disk':
+    '客户机启动后将没有 {{key}} 的数据。依赖这些数据的程序可能出错，或改为写入根磁盘。不会删除任何数据。',
+  'repair-start.enable-storage': '启用存储 {{storage}}',
+  'repair-start.create-directory': '在节点上创建 {{path}}，然后启动容器',
+  'repair-start.create-directory-risk':
+    '新目录为空，且属于节点的 root 用户。如果此处本应挂载磁盘或共享，请改为挂载，否则容器会写满节点的根磁盘。',
+  'repair-start.make-executable': '为 {{path}} 添加执行权限，然后启动客户机',
+  'repair-start.make-executable-risk': '该脚本将以 root 身份在节点上运行',
 })

@@ -1,0 +1,49 @@
+import type { Cause, Explanation, LogSource } from '@steward/contracts'
+import type { Context, Knowledge } from './context.ts'
+import type { Failure } from './define-cause.ts'
+import { findCauses, type FoundCause, tellingLines } from './find-causes.ts'
+import { buildRepairs, isStart, retry, startWithDebugLog, undoChangesAndStart } from './repairs/index.ts'
+import { ruledOutForStart } from './ruled-out.ts'
+import { fillCommand, localize } from './text.ts'
+
+export function describeCause({ definition, context }: FoundCause): Cause {
+  const { id, rank, en, zh, commands = [] } = definition
+  const { node, vmid, storage } = context
+  const values = { ...(node && { node }), ...(vmid && { vmid }), ...(storage && { storage }), ...context.values }
+  return {
+    id,
+    isConclusive: rank !== 'inconclusive',
+    title: localize([en[0], zh[0]]),
+    detail: localize([en[1], zh[1]], values),
+    remedy: localize([en[2], zh[2]]),
+    commands: commands.map((command) => fillCommand(command, values)),
+    isGone: definition.isGone?.(context) ?? false,
+  }
+}
+
+/** The likeliest cause of a failure with its evidence and repairs, or else the telling lines and the next check. */
+export function explain(failure: Failure, known: Knowledge = {}, source: LogSource | null = null): Explanation {
+  const [found] = findCauses(failure, known)
+  const context: Context = {
+    ...known,
+    ...found?.context,
+    values: { ...found?.context.values, taskType: failure.type ?? '' },
+  }
+  const cause = found ? describeCause({ ...found, context }) : null
+  const own = found?.definition.repairs ?? []
+  if (found && cause?.isConclusive) {
+    const repairs = buildRepairs(cause.isGone ? [retry] : own, context)
+    return { cause, lines: [{ text: found.evidence }], source, ruledOut: [], repairs }
+  }
+  const hasDebugLog = failure.log.some((line) => /\b(?:DEBUG|INFO) {2,}\w+ - /.test(line))
+  const checks = [startWithDebugLog, ...own, undoChangesAndStart].filter(
+    (one) => !hasDebugLog || one !== startWithDebugLog,
+  )
+  return {
+    cause,
+    lines: tellingLines(failure).map((text) => ({ text })),
+    source,
+    ruledOut: isStart(context) ? ruledOutForStart(known) : [],
+    repairs: buildRepairs(checks, context),
+  }
+}

@@ -1,0 +1,6 @@
+export * from './backups.ts'
+export * from './builders.ts'
+export * from './cluster.ts'
+export * from './guests.ts'
+export * from './start.ts'
+export * from './storage.ts'

@@ -1,0 +1,129 @@
+import type { RunCheck } from '@steward/contracts'
+import { type ConfigValues, isDiskKey, isHostPath, isStartSetting, parseDisk } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import { guestAclPath } from '../../permissions.ts'
+import type { GuestNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { configChangeOf } from '../../settings/lines.ts'
+import type { Step } from '../../step.ts'
+import { configChecks, configPermissions, type ConfigReadings, readConfigChange } from '../config/config.ts'
+import { asRootStep, configChangeStep, isSameConfigValue } from '../config/config-change.ts'
+import { privilegeForKey } from '../config/config-keys.ts'
+import { isCdrom } from '../config/drive-line.ts'
+import { notTemplateChecks } from '../shared/checks.ts'
+import { guestTitleParams, requireGuest, Vmid } from '../shared/read-guest.ts'
+import { noImpact } from './actions.ts'
+import { awaitPageStep } from './await-page.ts'
+import { Preparation, type Prepared, readPreparation, withPreparation } from './start-preparations.ts'
+import { powerStep } from './step.ts'
+
+const Line = z.string().max(8000).nullable()
+const Change = z
+  .object({ key: z.string().refine(isStartSetting, 'this option is not changed here'), from: Line, to: Line })
+  // Root executes these two.
+  .refine(({ key, to }) => to === null || !['args', 'hookscript'].includes(key), 'this option can only be removed')
+
+const Input = z.object({
+  vmid: Vmid,
+  /** `from` is the value on which the diagnosis was based. */
+  changes: z.array(Change).max(16).default([]),
+  prepare: Preparation.optional(),
+  /** Puts LXC's debug output into the log of the start task. */
+  debug: z.boolean().default(false),
+})
+type Wanted = z.infer<typeof Input>
+type Readings = ConfigReadings & { after: ConfigValues; prepared: Prepared | null; webPage: string | null }
+
+/** Removes what has kept a guest from starting, and starts it. The start is checked with the repaired settings. */
+export const guestRepairStart = defineRunbook<Wanted, Readings>({
+  id: 'guest-repair-start',
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, changes, prepare }, pve) {
+    const change = configChangeOf(Object.fromEntries(changes.map(({ key, to }) => [key, to])))
+    let config: ConfigValues = {}
+    const readings = await readConfigChange(
+      vmid,
+      (_, __, ___, next) => {
+        config = next
+        return change
+      },
+      pve,
+    )
+    const prepared = prepare ? await readPreparation(prepare, config, pve) : null
+    const omitted = new Set([...change.remove, ...(prepared?.keys ?? []), 'cipassword', 'description', 'sshkeys'])
+    const after = Object.fromEntries(Object.entries({ ...config, ...change.set }).filter(([key]) => !omitted.has(key)))
+    // The general form refuses keys that need root@pam, and the start checks the network cards itself.
+    return { ...readings, impossible: [], cards: [], after, prepared, webPage: pve.guestUpdate.webPage(vmid, '') }
+  },
+  title: ({ vmid, debug }, { guest }) =>
+    say(debug ? 'repair-start.title-debug' : 'repair-start.title', guestTitleParams(vmid, guest)),
+  checks: (input, readings) => [
+    ...configChecks(readings).filter(({ id }) => id !== 'same'),
+    ...notTemplateChecks(readings),
+    ...(readings.guest ? ownChecks(input, readings, readings.guest) : []),
+  ],
+  steps({ changes, debug }, readings) {
+    const guest = requireGuest(readings)
+    const { after, prepared, webPage } = readings
+    const change = configChangeStep(guest, readings)
+    // A debug start is meant to show the obstacles.
+    const start = powerStep('start', guest, { config: { values: after }, ...(debug && { optional: true }) })
+    return [
+      ...(changes.length === 0 ? [] : [changes.some((one) => needsRoot(one, guest)) ? asRootStep(change) : change]),
+      ...withPreparation(debug ? withDebugLog(start, guest) : start, prepared, guest),
+      ...(webPage === null ? [] : [{ ...awaitPageStep(guest.vmid, webPage), optional: true }]),
+    ]
+  },
+  impact: () => noImpact,
+  permissions: [
+    { privilege: 'VM.PowerMgmt', on: guestAclPath },
+    configPermissions,
+    ({ prepare }) =>
+      prepare?.action === 'enable-storage' ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : [],
+  ],
+})
+
+function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Readings, guest: GuestNow): RunCheck[] {
+  const isEdited = changes.some(
+    ({ key, from, to }) => ![from, to].some((line) => isSameConfigValue(key, before[key] ?? null, line)),
+  )
+  const detached = changes.filter(
+    ({ key, from, to }) => isDiskKey(key) && from !== null && to === null && !isCdrom(from),
+  )
+  return [
+    ...(guest.status === 'stopped' ? [] : [block('state', say('repair-start.running', { name: guest.name }))]),
+    ...(isEdited || (prepare && !prepared) ? [block('outdated', say('repair-start.outdated'))] : []),
+    ...(debug && guest.kind !== 'lxc' ? [block('kind', say('setting.only-containers'))] : []),
+    // pve-container: src/PVE/API2/LXC/Status.pm hands the start to HA without its parameters.
+    ...(debug && guest.ha.managed ? [block('debug', say('repair-start.debug-ha', { vmid: guest.vmid }))] : []),
+    ...detached.map(({ key }) => warn(`without-${key}`, say('repair-start.without-disk', { key }))),
+  ]
+}
+
+/** PVE reserves settings that reach into the node for root@pam, even their removal. */
+const needsRoot = ({ key, from, to }: Wanted['changes'][number], { kind }: GuestNow): boolean =>
+  privilegeForKey(kind, key) === null ||
+  [from, to].some(
+    (line) =>
+      line !== null &&
+      (isDiskKey(key)
+        ? isHostPath(parseDisk(key, line))
+        : /^(?:hostpci|usb|serial)\d/.test(key) && !/mapping=|^socket$|spice/.test(line)),
+  )
+
+const withDebugLog = (start: Step, { node, vmid }: GuestNow): Step => ({
+  ...start,
+  act: pveAct(
+    'POST /nodes/{node}/{kind}/{vmid}/status/start',
+    { node, kind: 'lxc', vmid },
+    {
+      node,
+      parameters: { debug: 1 },
+      shell: ['pct', 'start', String(vmid), '--debug'],
+      task: { types: ['vzstart'], id: String(vmid) },
+    },
+  ),
+})

@@ -1,0 +1,62 @@
+import { type ConfigValues, isHostPath, parseDisks } from '@steward/pve-format'
+import * as z from 'zod'
+import { onNodes } from '../../channel/manual-step.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { editEntryStep } from '../../settings/list-entry.ts'
+import { shellLine } from '../../shell-words.ts'
+import type { Step } from '../../step.ts'
+
+/** `target` is a storage, or a key of the guest's configuration. Paths are read from PVE, and never taken from a log. */
+export const Preparation = z.object({
+  action: z.enum(['enable-storage', 'create-directory', 'make-executable']),
+  target: z.string().regex(/^[A-Za-z][\w.-]{0,99}$/),
+})
+type Wanted = z.infer<typeof Preparation>
+
+/** `value`: the storage, path or volume. `keys`: the settings that only work after the preparation. */
+export type Prepared = { action: Wanted['action']; value: string; keys: readonly string[] }
+
+const readStorage = async (pve: PveReader, storage: string) =>
+  (await pve.storage.configs()).find(({ id }) => id === storage)?.settings
+
+/** Null if the guest has nothing that the preparation applies to. */
+export async function readPreparation(
+  { action, target }: Wanted,
+  config: ConfigValues,
+  pve: PveReader,
+): Promise<Prepared | null> {
+  const disks = parseDisks(config)
+  if (action === 'enable-storage') {
+    const keys = disks.flatMap(({ key, storage }) => (storage === target ? [key] : []))
+    return (await readStorage(pve, target)) ? { action, value: target, keys } : null
+  }
+  const mount = disks.find((disk) => disk.key === target && disk.role === 'mount' && isHostPath(disk))
+  const value = action === 'create-directory' ? mount?.volume : config['hookscript']
+  return value === undefined || value.startsWith('/dev/') ? null : { action, value, keys: [target] }
+}
+
+/** PVE's API does not show files of the node, so the manual command also starts the guest, which proves its effect. */
+export function withPreparation(start: Step, prepared: Prepared | null, { node, kind, vmid }: GuestNow): Step[] {
+  if (prepared === null) return [start]
+  const { action, value } = prepared
+  if (action === 'enable-storage') return [enableStep(value), start]
+  const command =
+    action === 'create-directory'
+      ? shellLine(['mkdir', '-p', value])
+      : `chmod +x "$(${shellLine(['pvesm', 'path', value])})"`
+  const commands = [onNodes([node], [command, `${kind === 'qemu' ? 'qm' : 'pct'} start ${vmid}`])]
+  const says = say(`repair-start.${action}`, { path: value })
+  return [{ ...start, act: { kind: 'person', says, commands, risk: say(`repair-start.${action}-risk`) } }]
+}
+
+const enableStep = (storage: string): Step =>
+  editEntryStep({
+    id: storage,
+    call: 'PUT /storage/{storage}',
+    entry: storage,
+    title: say('repair-start.enable-storage', { storage }),
+    current: { disable: '1' },
+    edits: { disable: null },
+    read: (pve) => readStorage(pve, storage),
+  })
