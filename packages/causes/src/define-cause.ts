@@ -1,4 +1,5 @@
 import type { Context, Knowledge, Values } from './context.ts'
+import type { Operation } from './log/operation.ts'
 import type { RepairBuilder } from './repairs/index.ts'
 
 /** A failed task or call. `type` is PVE's task type, such as `qmstart`. */
@@ -10,11 +11,31 @@ export type Failure = { type?: string | null; status?: string | null; log: reado
  */
 type Texts = readonly [title: string, detail: string, remedy: string]
 
+/** Why Steward offers no repair for a cause. */
+export const manualReasons = {
+  hardware: 'needs work on hardware or firmware',
+  shell: 'needs root’s shell on the node',
+  guest: 'needs work inside the guest',
+  remote: 'needs a change on another system',
+  request: 'needs another request, which only the user can choose',
+  secret: 'needs a password, key or permission that Steward does not have',
+} as const
+
 export type CauseDefinition = {
   /** In kebab case; never reused. */
   id: string
   /** The line that proves the cause. Named groups become values. */
   match: RegExp | readonly RegExp[]
+  /** Some line of the log must also match this. Named groups become values. */
+  requires?: RegExp
+  /** No line of the log may match this. */
+  unless?: RegExp
+  /** Only applies if the failure is known to be one of these operations. */
+  during?: readonly Operation[]
+  /** Also looks at warnings, which are otherwise taken to be routine. */
+  inWarnings?: true
+  /** For a message of the journal: the programs that print it. Its patterns begin with `^`. */
+  programs?: readonly string[]
   /** `symptom`: only counts if nothing else is found. `inconclusive`: the same, and the remedy is the next check. */
   rank?: 'symptom' | 'inconclusive'
   /** Causes that are consequences or vaguer forms of this one. */
@@ -30,6 +51,8 @@ export type CauseDefinition = {
   commands?: readonly string[]
   /** The gentlest first. */
   repairs?: readonly RepairBuilder[]
+  /** Required without `repairs`. */
+  manual?: keyof typeof manualReasons
   /** Logs for which this must be the likeliest cause. They are the entry's tests. */
   examples: readonly (string | { log: string; type?: string; known?: Knowledge })[]
 }

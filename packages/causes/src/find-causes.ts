@@ -1,37 +1,84 @@
+import { capturedValues } from './captured-values.ts'
 import { catalogue } from './catalogue/index.ts'
 import type { Context, Knowledge } from './context.ts'
 import type { CauseDefinition, Failure } from './define-cause.ts'
+import { failedParts } from './log/failed-parts.ts'
+import { operationOf } from './log/operation.ts'
+import type { LogLine } from './log/read-log.ts'
+import { indexPatterns } from './pattern-index.ts'
+
+export { tellingLines } from './log/telling-lines.ts'
 
 export type FoundCause = { definition: CauseDefinition; context: Context; evidence: string }
+type Match = { definition: CauseDefinition; line: LogLine; match: RegExpExecArray }
 
-const rankOf = ({ definition: { rank } }: FoundCause): number => [undefined, 'symptom', 'inconclusive'].indexOf(rank)
-const linesOf = ({ log, status }: Failure): string[] => [...log, ...(status ? [status] : [])]
+/** Later lines may still be accepted by `refine`, but a flood of them must stay cheap. */
+const maxMatchesPerCause = 20
 
-/** The causes of a failure, the likeliest first. */
-export function findCauses(failure: Failure, known: Knowledge = {}): FoundCause[] {
-  const found = new Map<string, FoundCause>()
-  for (const evidence of linesOf(failure))
-    for (const definition of catalogue) {
-      const context = found.has(definition.id) ? null : matchLine(definition, evidence, known)
-      if (context) found.set(definition.id, { definition, context, evidence })
+const candidatesFor = indexPatterns(
+  catalogue.flatMap((definition) => [definition.match].flat().map((pattern) => ({ definition, pattern }))),
+)
+
+const levelOf = ({ rank }: CauseDefinition): number => [undefined, 'symptom', 'inconclusive'].indexOf(rank)
+
+function mayProve({ program, isWarning }: LogLine, { programs, inWarnings }: CauseDefinition): boolean {
+  if (programs) return program === null || programs.includes(program)
+  return program !== 'kernel' && (!isWarning || inWarnings === true)
+}
+
+function matchLines(lines: readonly LogLine[]): Match[] {
+  const counts = new Map<CauseDefinition, number>()
+  const matches: Match[] = []
+  for (const line of lines)
+    for (const { definition, pattern } of candidatesFor(line.text)) {
+      const count = counts.get(definition) ?? 0
+      const match = count < maxMatchesPerCause && mayProve(line, definition) ? pattern.exec(line.text) : null
+      if (!match || match.index >= line.ownLength) continue
+      counts.set(definition, count + 1)
+      matches.push({ definition, line, match })
     }
-  const overridden = new Set([...found.values()].flatMap(({ definition }) => definition.overrides ?? []))
-  return [...found.values()]
-    .filter(({ definition }) => !overridden.has(definition.id))
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
+  return matches
 }
 
-function matchLine(definition: CauseDefinition, line: string, known: Knowledge): Context | null {
-  const match = [definition.match]
-    .flat()
-    .map((pattern) => pattern.exec(line))
-    .find(Boolean)
-  if (!match) return null
-  const values = { ...match.groups }
-  const more = definition.refine ? definition.refine({ ...known, values }) : {}
-  return more && { ...known, values: { ...values, ...more } }
+/** Searches the log once for each pattern. */
+function searchIn(lines: readonly LogLine[]): (pattern: RegExp) => RegExpExecArray | null {
+  const results = new Map<RegExp, RegExpExecArray | null>()
+  return (pattern) => {
+    if (!results.has(pattern))
+      results.set(pattern, pattern.exec(lines.find(({ text }) => pattern.test(text))?.text ?? ''))
+    return results.get(pattern) ?? null
+  }
 }
 
-/** Up to five lines that say most about a failure, in the order of the log. */
-export const tellingLines = (failure: Failure): string[] =>
-  [...new Set(linesOf(failure).filter((line) => /error|fail|cannot|can't|unable/i.test(line)))].slice(-5)
+function causesOfPart(lines: readonly LogLine[], type: Failure['type'], known: Knowledge): FoundCause[] {
+  const matches = matchLines(lines)
+  const operation = matches.some(({ definition }) => definition.during) ? operationOf(type, lines) : null
+  const search = searchIn(lines)
+  const found = matches.flatMap(({ definition, line, match }): FoundCause[] => {
+    const { during, requires, unless } = definition
+    if (during && !during.some((one) => one === operation)) return []
+    if ((requires && !search(requires)) || (unless && search(unless))) return []
+    const values = { ...(requires && capturedValues(search(requires))), ...capturedValues(match) }
+    const more = definition.refine ? definition.refine({ ...known, values }) : {}
+    return more ? [{ definition, evidence: line.raw, context: { ...known, values: { ...values, ...more } } }] : []
+  })
+  const overridden = new Set(found.flatMap(({ definition }) => definition.overrides ?? []))
+  const left = found.filter(({ definition }) => !overridden.has(definition.id))
+  const level = Math.min(...left.map(({ definition }) => levelOf(definition)))
+  const best = left.filter(({ definition }) => levelOf(definition) === level)
+  // The first error causes the later ones. Among vague entries, the catalogue lists the more telling ones first.
+  if (level === 0) return firstOfEach(best, ({ evidence }) => evidence)
+  return best.toSorted((a, b) => catalogue.indexOf(a.definition) - catalogue.indexOf(b.definition)).slice(0, 1)
+}
+
+const firstOfEach = (causes: readonly FoundCause[], keyOf: (cause: FoundCause) => string): FoundCause[] =>
+  [...Map.groupBy(causes, keyOf).values()].flatMap((group) => group.slice(0, 1))
+
+/** The causes of a failure, the likeliest first. In the log of a backup job, `known.vmid` selects the guest. */
+export function findCauses(failure: Failure, known: Knowledge = {}): FoundCause[] {
+  const parts = failedParts(failure, known.vmid)
+  const causes = parts.flatMap((lines) => causesOfPart(lines, failure.type, known))
+  return firstOfEach(causes, ({ definition }) => definition.id).toSorted(
+    (a, b) => levelOf(a.definition) - levelOf(b.definition),
+  )
+}

@@ -33,3 +33,21 @@ export const isBackOrUnused =
     const isStarting = /start$/.test(String(context.values['taskType']))
     return isStarting && context.guest !== undefined && keysUsing(context, value).length === 0
   }
+
+/** For `refine`: adds `key`, if only one setting of this kind exists, or only one contains the captured `device`. */
+export const withOnlyKey =
+  (kind: RegExp) =>
+  ({ guest, values }: Context): Values => {
+    if (values['key'] !== undefined) return {}
+    const all = Object.entries(guest?.config ?? {}).filter(([key, line]) => kind.test(key) && line !== 'socket')
+    // PVE reports a PCI address with its domain and function, which the setting may leave out.
+    const device = String(values['device'] ?? '').replaceAll(/^0000:|\.\d$/g, '')
+    const [only, ...others] = all.filter(([, line]) => line.includes(device))
+    return only && others.length === 0 ? { key: only[0] } : {}
+  }
+
+/** For `isGone`: the guest has no setting of this kind any more. */
+export const hasNo =
+  (kind: RegExp) =>
+  ({ guest }: Knowledge): boolean =>
+    guest !== undefined && !Object.keys(guest.config).some((key) => kind.test(key))

@@ -1,0 +1,102 @@
+export type LogLine = {
+  /** The line as it was given. */
+  raw: string
+  /** The message, without quoting, colours, time stamps and prefixes. A wrapped line is followed by its continuation. */
+  text: string
+  /** Where the continuation begins in `text`. */
+  ownLength: number
+  /** From the prefix of a journal's line. */
+  program: string | null
+  isWarning: boolean
+}
+
+const maxLength = 1000
+const maxPrefixes = 12
+const maxContinuations = 4
+
+/** A failed command is quoted in full between its name and its error, so the middle says least. */
+export const shorten = (text: string): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength / 2)} … ${text.slice(-maxLength / 2)}` : text
+
+const time = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: [AP]M)?(?:Z| ?[+-]\d\d:?\d\d| UTC| [A-Z]{2,3}T\b)?`
+const date = String.raw`(?:\p{L}{2,3},? )?(?:\d{1,4}[-/.]\d\d?[-/.]\d{2,4}|[\p{L}\d]{1,4}\p{L}\.? {1,2}\d\d?(?:,? \d{4})?),?[ T]`
+const stamp = new RegExp(
+  String.raw`^(?:\[?(?:${date})?${time}(?: \d{4}(?=\]))?\]?|\[ *\+?\d+\.\d+\]|\d{10}\.\d+):?\s*`,
+  'u',
+)
+const decoration = /^(?:[>│|]|`+|\[code[^\]]{0,20}\]|<\d>|\d{3,9}(?:-\d+)?: |(?:INFO|ERROR|TASK ERROR):)\s*/i
+const remoteNode = /^\[[a-z][\w.-]*\] (?!crit:|notice:)/
+const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w.@()-]+)\[\d+\]):\s*/
+const senderWithoutPid = /^[\w.-]+ (?!error|failed)([a-z][\w.-]*): /
+const colour = /(?:\p{Cc}|\\u001b|\\x1b|\\033|#033|\^\[|␛)\[[\d;?]{0,20}[a-zA-Z]/gu
+const warning = /^(?:[\w-]+: (?:-\w+ \S+ )?)?warn(?:ing)?\b|^W: |^lxc-start \d+ [\d.]+ WARN /i
+
+/** Lines that repeat names, notes and options that a user has chosen. */
+const echo =
+  /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):|#|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
+
+const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&gt;': '>', '&lt;': '<', '&amp;': '&' }
+
+const toPlainText = (text: string): string =>
+  text
+    .replaceAll(colour, '')
+    .replaceAll(/\\u(00[2-7][\da-f])/gi, (_, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)))
+    .replaceAll(/\\{1,7}(["'/])/g, '$1')
+    .replaceAll(/[‘’]|&#0?39;|&#x27;|&apos;/g, "'")
+    .replaceAll(/[“”]/g, '"')
+    .replaceAll(/&(?:quot|gt|lt|amp);/g, (entity) => entities[entity] ?? entity)
+    .replaceAll(/\p{Cf}|`{1,3}$|\[\/code\]/giu, '')
+    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+
+function readMessage(raw: string, message: string): LogLine {
+  let text = toPlainText(shorten(message))
+  let program: string | null = null
+  let isSyslog = false
+  for (let count = 0; count < maxPrefixes; count++) {
+    const stamped = stamp.exec(text)
+    let prefix = stamped ?? decoration.exec(text)
+    if (!prefix && program === null) {
+      prefix = sender.exec(text) ?? (isSyslog ? senderWithoutPid.exec(text) : remoteNode.exec(text))
+      program = prefix?.[1] ?? prefix?.[2] ?? null
+    }
+    if (!prefix) break
+    isSyslog = stamped !== null && /^\p{L}/u.test(text)
+    text = text.slice(prefix[0].length)
+  }
+  return { raw, text, ownLength: text.length, program, isWarning: warning.test(text) }
+}
+
+/** A reply of the API, or a tool's output in JSON, holds a whole log in one line. */
+function messagesOf(raw: string): string[] {
+  const fields = [...raw.matchAll(/"(?:t|MESSAGE)" ?: ?"((?:[^"\\]|\\.){0,8000})"/g)].map(([, text = '']) => text)
+  return fields.length > 0 ? fields : raw.split(/\\{1,2}[rn]|#012/)
+}
+
+function readLine(raw: string): LogLine[] {
+  const whole = readMessage(raw, raw)
+  if (echo.test(whole.text) || !/(?<! \\)\\n|#012|"(?:t|MESSAGE)"/.test(raw)) return [whole]
+  return messagesOf(raw).map((message) => {
+    const line = readMessage(raw, message)
+    return { ...line, program: whole.program ?? line.program }
+  })
+}
+
+const isBoxed = (line: LogLine): boolean => line.text !== '' && line.raw.slice(0, 60).includes('│')
+
+/** Terraform wraps a message at any word, and draws a bar beside it. */
+function withContinuation(line: LogLine, at: number, lines: readonly LogLine[]): LogLine {
+  if (!isBoxed(line)) return line
+  const next = lines.slice(at, at + 1 + maxContinuations)
+  const end = next.findIndex((one) => !isBoxed(one))
+  const paragraph = end === -1 ? next : next.slice(0, end)
+  return { ...line, text: shorten(paragraph.map(({ text }) => text).join(' ')) }
+}
+
+/** Reads a log as PVE returns it or as people paste it. Empty lines and echoes of names and notes are left out. */
+export const readLog = (log: readonly string[]): LogLine[] =>
+  log
+    .flatMap((line) => line.split(/\r\n?|\n/))
+    .flatMap(readLine)
+    .map(withContinuation)
+    .filter(({ text }) => text !== '' && !echo.test(text))

@@ -1,0 +1,28 @@
+import { capturedValues } from './captured-values.ts'
+import { journalCluster } from './catalogue/journal-cluster.ts'
+import { journalHardware } from './catalogue/journal-hardware.ts'
+import { journalKernel } from './catalogue/journal-kernel.ts'
+import type { FoundCause } from './find-causes.ts'
+import { shorten } from './log/read-log.ts'
+
+const byProgram = Map.groupBy(
+  [...journalKernel, ...journalHardware, ...journalCluster].flatMap((definition) =>
+    (definition.programs ?? []).flatMap((program) =>
+      [definition.match].flat().map((pattern) => ({ program, pattern, definition })),
+    ),
+  ),
+  ({ program }) => program,
+)
+
+/**
+ * The cause that one message of the journal shows. No prefix is removed and the program must be the right one, so text
+ * that is quoted inside another message does not match. The captured values are untrusted.
+ */
+export function matchJournalMessage(program: string, message: string): FoundCause | null {
+  const text = shorten(message)
+  for (const { pattern, definition } of byProgram.get(program) ?? []) {
+    const match = pattern.exec(text)
+    if (match) return { definition, context: { values: capturedValues(match) }, evidence: message }
+  }
+  return null
+}

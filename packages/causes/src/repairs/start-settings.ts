@@ -1,0 +1,94 @@
+import { configuredMemoryMib, withOption } from '@steward/pve-format'
+import type { Context } from '../context.ts'
+import { cardsOf, disksOf } from '../settings.ts'
+import type { Translations } from '../text.ts'
+import { type RepairBuilder, withValues } from './builders.ts'
+import { changeAndStart, startWithout } from './start.ts'
+
+export const startWithoutSetting = (key: string): RepairBuilder => withValues(() => ({ key }), startWithout)
+
+export const startWith = (label: Translations, lines: Readonly<Record<string, string | null>>): RepairBuilder =>
+  changeAndStart(label, () => lines)
+
+export const startWithFewerCores = changeAndStart(
+  ['Set cores to {{max}} and start', '将核心数设为 {{max}} 并启动'],
+  (config, { values }) => ({
+    cores: String(values['max']),
+    ...(Number(config['sockets']) > 1 && { sockets: '1' }),
+    ...(Number(config['vcpus']) > Number(values['max']) && { vcpus: null }),
+  }),
+)
+
+const memoryStepMib = 128
+
+/** The earlier size if that fits; otherwise most of what is free, because QEMU and the node need some too. */
+function fittingMemoryMib({ guest, freeMemoryBytes = 0, changedSettings }: Context): number | undefined {
+  const freeMib = freeMemoryBytes / 1024 ** 2
+  const configured = Number(configuredMemoryMib(guest?.config ?? {}))
+  const sizes = [Number(changedSettings?.['memory']), Math.floor((freeMib * 0.75) / memoryStepMib) * memoryStepMib]
+  return sizes.find((mib) => mib > 0 && mib < freeMib && mib < configured)
+}
+
+export const startWithLessMemory = withValues(
+  (context) => ({ mib: fittingMemoryMib(context) }),
+  changeAndStart(['Use {{mib}} MiB and start', '改用 {{mib}} MiB 并启动'], (config, { values }) => ({
+    memory: String(values['mib']),
+    ...(Number(config['balloon']) > Number(values['mib']) && { balloon: null }),
+  })),
+)
+
+/** The CPU type `host` only exists with KVM. */
+export const startEmulated = changeAndStart(['Start without KVM (slow)', '不使用 KVM 启动（较慢）'], (config) => ({
+  kvm: '0',
+  ...(/\bhost\b/.test(config['cpu'] ?? '') && { cpu: 'max' }),
+}))
+
+export const startWithNodeCpu = changeAndStart(
+  ['Use a supported CPU type and start', '改用受支持的 CPU 类型并启动'],
+  (config) => ({
+    cpu: config['kvm'] === '0' ? 'max' : 'host',
+  }),
+)
+
+export const startWithLatestMachine = changeAndStart(
+  ['Use installed version and start', '改用已安装的版本并启动'],
+  ({ machine }) =>
+    machine === undefined ? null : { machine: machine.replace(/\bpc-[^,]+/, machine.includes('q35') ? 'q35' : 'pc') },
+)
+
+export const startWithoutSnippet = changeAndStart(
+  ['Remove snippet and start', '移除代码片段并启动'],
+  ({ cicustom = '' }, { values }) => ({
+    cicustom:
+      cicustom
+        .split(',')
+        .filter((part) => !part.endsWith(`=${values['volume']}`))
+        .join(',') || null,
+  }),
+)
+
+export const startWithBridgeMtu = changeAndStart(
+  ['Use the bridge’s MTU and start', '改用网桥的 MTU 并启动'],
+  (config, context) =>
+    Object.fromEntries(
+      cardsOf(context)
+        .filter(({ key }) => key === context.values['key'])
+        .map(({ key }) => [key, withOption(config[key] ?? '', 'mtu', null)]),
+    ),
+)
+
+export const startWithPageCache = changeAndStart(
+  ['Use cache “Write through” and start', '改用“直写”缓存并启动'],
+  (config, { values }) => {
+    const key = String(values['key'])
+    const line = config[key]
+    return line === undefined ? null : { [key]: withOption(line, 'cache', 'writethrough') }
+  },
+)
+
+/** Only helps if the guest needs nothing else from the storage. */
+export const ejectFromStorageAndStart = changeAndStart(['Eject and start', '弹出并启动'], (_, context) => {
+  const drives = disksOf(context).filter(({ storage }) => storage === context.values['storage'])
+  if (!drives.every(({ volume }) => volume.includes(':iso/'))) return null
+  return Object.fromEntries(drives.map(({ key }) => [key, 'none,media=cdrom']))
+})
