@@ -34,7 +34,8 @@ export function newRule({ create, before }: SourceEditor, [id = '', area = 'gues
   const folder = 'packages/diagnostics/src'
   create(
     `${folder}/rules/${area}/${id}.ts`,
-    `import { defineRule } from '../../engine/define-rule.ts'
+    `import { editOptions } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
@@ -49,6 +50,7 @@ export const ${toCamelCase(id)} = defineRule({
   // Remove this as soon as a simulated world shows the problem.
   onlyInTests: 'no simulated world shows it yet',
   fix: 'look-at-start',
+  repairs: [editOptions],
   check: ({ guests }) =>
     guests.value
       .filter((guest) => guest.tags.includes('${id}'))

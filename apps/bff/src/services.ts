@@ -178,6 +178,10 @@ export async function createServices(deps: AppDeps) {
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs, pages }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
+    failureSources: (cluster) => ({
+      shell: (node) => (command) => channel.ask(cluster, node, command),
+      versions: (subject) => versions.latest(cluster, [{ kind: 'guest', subject }], { before: undefined, most: 10 }),
+    }),
     damagedBackups: (cluster) => runs.restoreTests.damagedBackups(cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),

@@ -28,7 +28,7 @@ export type {
   StuckVerdict,
 } from './stuck/inputs.ts'
 export { haHandlingOf } from './stuck/ha-handling.ts'
-export { diagnoseStuckGuest, guideByStuckVerdict } from './stuck/why-stuck.ts'
+export { diagnoseStuckGuest } from './stuck/why-stuck.ts'
 export {
   groupByCause,
   isRuleEnabled,
@@ -43,3 +43,7 @@ export { classifyAbsence } from './engine/absence.ts'
 export type { Absence } from './engine/define-rule.ts'
 export { isStandardBridgeName } from './helpers/bridges.ts'
 export { forecastProblems } from './engine/forecast.ts'
+export { repairingRunbooks, repairsOf, uniqueRepairs } from './engine/repairs.ts'
+export { repairsOfStuckGuide, stuckFixes } from './stuck/fixes.ts'
+export { knowledgeOf, type FailurePlace } from './helpers/knowledge.ts'
+export { isConsoleTask, isGuestTask, isStartTask } from './helpers/task-kinds.ts'

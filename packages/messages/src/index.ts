@@ -49,3 +49,22 @@ export const translationOf =
   <English extends Record<string, string>>() =>
   <const Other extends CheckedTranslation<English, Other>>(texts: Other): Other =>
     texts
+
+type Params = Readonly<Record<string, string | number>>
+
+/** Parameters that are texts of Steward's own come in both languages, as `name` and `name.zh-CN`. Returns only those. */
+export const localizeParams = (params: Params, locale: Locale): Params =>
+  Object.fromEntries(
+    Object.entries(params).flatMap(([name, value]) => {
+      const chinese = params[`${name}.zh-CN`]
+      return chinese === undefined ? [] : [[name, locale === 'en' ? value : chinese]]
+    }),
+  )
+
+/** Completes the headline of a problem with its cause, which is the parameter `because`. */
+export function withCause(headline: string, params: Params, locale: Locale): string {
+  const { because } = localizeParams(params, locale)
+  return because === undefined ? headline : `${headline}${locale === 'en' ? ': ' : '：'}${because}`
+}
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -76,7 +76,7 @@ export {
   type ExternalClient,
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
-export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
+export { readPathExistence } from './guest/shared/host-paths.ts'
 export { execPrivilege, missingAgentReason, unsupportedReason } from './guest-update/access.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'
 export type { PageState } from './guest-update/health.ts'

@@ -1,4 +1,5 @@
-import type { RunbookId, TranslatableMessage } from '@steward/contracts'
+import { toParams } from '@steward/causes'
+import type { Repair, RunbookId, TranslatableMessage } from '@steward/contracts'
 import { configFixesByRule } from './guest/config/fixes.ts'
 import { powerActions, type PowerAction } from './guest/power/actions.ts'
 import { say } from './say.ts'
@@ -6,8 +7,7 @@ import { say } from './say.ts'
 /** Builds the title of an offer. `textOf` returns a value of the offer's input as a string. */
 type Title = (guest: { name: string }, textOf: (key: string) => string) => TranslatableMessage
 
-/** A runbook can only be offered if it has a title here. */
-const titles = {
+const titles: Partial<Record<RunbookId, Title>> = {
   'guest-rescue': (guest, textOf) =>
     textOf('after') === 'start' ? say('offer.rescue-start', guest) : say('rescue.title', guest),
   'guest-power': (guest, textOf) => {
@@ -32,17 +32,16 @@ const titles = {
   'node-start-service': (_, textOf) => say('service.title', { node: textOf('node'), service: textOf('service') }),
   'network-apply': (_, textOf) => say('network.apply-title', { node: textOf('node') }),
   'network-discard': (_, textOf) => say('network.discard-title', { node: textOf('node') }),
-} satisfies Partial<Record<RunbookId, Title>>
-
-export type OfferedRunbook = keyof typeof titles
+}
 
 /** The label of an offer before it is planned: the title of its future plan, with the guest's name. */
 export function offerTitle(
-  { runbook, input }: { runbook: OfferedRunbook; input: object },
+  { runbook, input, label }: Extract<Repair, { kind: 'plan' }>,
   name: string,
 ): TranslatableMessage {
-  const title: Title = titles[runbook]
-  const values = new Map<string, unknown>(Object.entries(input))
+  const title = titles[runbook]
+  if (!title) return say('offer.repair', toParams('label', label))
+  const values = new Map<string, unknown>(Object.entries(input ?? {}))
   return title({ name }, (key) => {
     const value = values.get(key)
     return typeof value === 'string' ? value : ''

@@ -3,7 +3,7 @@ import { suggestSnapshotName } from '@steward/pve-format'
 import { hasCrashed } from '@steward/verdicts'
 import type { ActionName } from '../messages/index.ts'
 import { type GuestTab, paths } from '../routes/index.ts'
-import { guestFixRunFor, bulkPlanSearch, toPlanSearch } from '../runs/index.ts'
+import { bulkPlanSearch, toPlanSearch } from '../runs/index.ts'
 import { cleanText, type IconName } from '../ui/index.ts'
 import type { Action, ActionContext, ActionGroup, ActionTarget } from './action.ts'
 
@@ -43,9 +43,8 @@ const wasRunning = ({ unknown, rawState }: GuestRow) => unknown !== null && rawS
 const hangs: Of<boolean> = (guest, { isShutdownOverdue, findingsOf }) =>
   mayBeOn(guest) && (isShutdownOverdue(guest.id) || findingsOf(guest).some(({ rule }) => rule === 'shutdown-stuck'))
 const hasStaleLock: Of<boolean> = (guest, { findingsOf, offered }) =>
-  findingsOf(guest).some(({ fix, rule }) =>
-    [fix, rule].some((name) => guestFixRunFor(name ?? '', guest.vmid, offered)?.runbook === 'guest-clear-lock'),
-  )
+  offered.has('guest-clear-lock') &&
+  findingsOf(guest).some(({ repairs }) => repairs?.[0]?.runbook === 'guest-clear-lock')
 const usualUnlessHanging: Of<Action['head']> = (guest, context) => (hangs(guest, context) ? undefined : 'usual')
 
 const many =

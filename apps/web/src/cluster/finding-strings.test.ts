@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { guideByStuckVerdict } from '@steward/diagnostics'
+import { stuckFixes } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
 import { loadHelpStrings, loadRuleStrings, loadStartupStrings } from '../messages/index.ts'
 import { translateRuleString, findingDisplayState, stuckGuide } from './finding-strings.ts'
@@ -81,7 +81,7 @@ test('two dead services of one node name it once', () => {
 test.each(['en', 'zh-CN'] as const)('no guide of a diagnosis shows a placeholder in %s', async (locale) => {
   const t = await loadStartupStrings(locale)
   await loadHelpStrings(locale)
-  const lines = Object.values(guideByStuckVerdict).flatMap((fix) => stuckGuide(t, fix, { VMID: '103', NODE: 'ash' }))
+  const lines = Object.values(stuckFixes).flatMap(({ guide: fix }) => stuckGuide(t, fix, { VMID: '103', NODE: 'ash' }))
   expect(lines).toContain('$ qm start 103')
   expect(lines.filter((line) => line.includes('{{'))).toEqual([])
 })

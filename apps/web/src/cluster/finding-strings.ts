@@ -1,5 +1,5 @@
 import { problemRankOf, type FindingRow } from '@steward/contracts'
-import { type Locale, localizeListSeparators } from '@steward/messages'
+import { type Locale, localizeListSeparators, localizeParams, withCause } from '@steward/messages'
 import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { truncateAtWord } from '../ui/index.ts'
@@ -17,7 +17,9 @@ export function translateRuleString(
   part: RuleStringKind,
   params: FindingRow['params'] = {},
 ): string {
-  return sayer(t)(`rules:${rule}.${part}`, clean(params, localeOf(t)))
+  const locale = localeOf(t)
+  const text = sayer(t)(`rules:${rule}.${part}`, { ...clean(params, locale), ...localizeParams(params, locale) })
+  return part === 'says' ? withCause(text, params, locale) : text
 }
 
 /** A guide as lines; those that start with "$ " are commands. */

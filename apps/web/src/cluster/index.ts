@@ -48,6 +48,7 @@ export {
   type Problem,
   problemsOf,
   formatNameList,
+  problemLeadOf,
   problemTitleOf,
   withGuestNames,
   worstCauseFirst,

@@ -1,3 +1,4 @@
+import { withCause } from '@steward/messages'
 import { problemRankOf, type FindingRow } from '@steward/contracts'
 import { localeOf, type T } from '../messages/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
@@ -26,10 +27,13 @@ const neverGrouped = new Set(['shutdown-stuck', 'guest-frozen'])
  */
 const groupedFrom = { critical: 4, warning: 4, notice: 2 } as const
 
-/** Findings that are not a consequence of others, grouped by rule, severity and shown state. Worst first. */
+/** Findings that are not a consequence of others, grouped by rule, cause, severity and shown state. Worst first. */
 export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] {
   const roots = rows.filter(({ under }) => under === null).toSorted(compareFindingsByRank)
-  const groups = Map.groupBy(roots, (row) => `${row.rule} ${row.severity} ${findingDisplayState(row, now)}`)
+  const groups = Map.groupBy(
+    roots,
+    (row) => `${row.rule} ${row.params['because']} ${row.severity} ${findingDisplayState(row, now)}`,
+  )
   // The id stays the same when it is confirmed, so that a problem stays open on the page.
   const toProblem = (first: FindingRow, members: readonly FindingRow[]): Problem => ({
     id: first.id,
@@ -84,7 +88,7 @@ export function problemTitleOf(t: T, { rule, rows }: Pick<Problem, 'rule' | 'row
   const [first] = rows
   if (!first || rows.length > 1)
     return t('findings:together', {
-      title: translateRuleString(t, rule, 'title'),
+      title: withCause(translateRuleString(t, rule, 'title'), first?.params ?? {}, localeOf(t)),
       names: formatNameList(t, subjectNamesOf(rows)),
     })
   const { names, count } = first.params
@@ -96,6 +100,14 @@ export function problemTitleOf(t: T, { rule, rows }: Pick<Problem, 'rule' | 'row
     ...(isList && { names: formatNameList(t, names.split(', '), count) }),
     ...(lacksNode && { storage: subjectNameOf(first) }),
   })
+}
+
+/** The sentence below a problem's title: what has happened if the cause is known, or else the consequence. */
+export function problemLeadOf(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>): string {
+  const row = rows.length === 1 ? rows[0] : undefined
+  const cause = row?.explanation?.cause
+  if (cause?.isGone) return t('findings:causeGone')
+  return cause?.detail?.[localeOf(t)] ?? translateRuleString(t, rule, 'cost', row?.params)
 }
 
 type Named = Pick<FindingRow, 'subject' | 'params'>

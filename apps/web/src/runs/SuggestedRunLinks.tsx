@@ -9,23 +9,16 @@ import { toPlanSearch } from './run-request.ts'
 import { translateRunMessage } from './run-strings.ts'
 
 type Props = {
-  fixes: readonly [guide: string, rule?: string]
-  about: { vmid: string } | { node: string; service: string }
-  snapshot?: string
+  guide: string
+  about: { node: string; service: string }
 }
 
 /** Links to the runs that the server offers for a guide. Renders nothing if there are none. */
-export function SuggestedRunLinks({ fixes: [guide, rule], about, snapshot }: Props) {
+export function SuggestedRunLinks({ guide, about }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const asked = {
-    guide,
-    ...about,
-    ...(rule !== undefined && { rule }),
-    ...(snapshot !== undefined && { snapshot }),
-  }
   const { data = [] } = useQuery({
-    ...apiQuery('listOffers', { params: { cluster }, query: asked }),
+    ...apiQuery('listOffers', { params: { cluster }, query: { guide, ...about } }),
     staleTime: Infinity,
   })
   if (data.length === 0) return null

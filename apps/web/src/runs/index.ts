@@ -1,4 +1,3 @@
-export { guestFixRunFor } from './fixes.ts'
 export { PlanSummary } from './plan/PlanSummary.tsx'
 export { confirmRun, followRun } from './run-host-state.ts'
 export { RunHost } from './RunHost.tsx'
@@ -8,7 +7,6 @@ export { ForceStop } from './ForceStop.tsx'
 export { SuggestedRunLinks } from './SuggestedRunLinks.tsx'
 export { planKind } from './plan/plan-kind.ts'
 export { PlanImpact, PlanNotes } from './plan/PlanNotes.tsx'
-export { FixLink } from './FixLink.tsx'
 export { RunFollowUp, RunResult } from './RunResult.tsx'
 export {
   changedSteps,

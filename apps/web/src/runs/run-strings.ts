@@ -1,5 +1,5 @@
 import type { ValuePlaceholder, PlannedText, TranslatableMessage } from '@steward/contracts'
-import { localizeListSeparators, type Locale } from '@steward/messages'
+import { localizeListSeparators, localizeParams, type Locale } from '@steward/messages'
 import { formatClock, formatDay } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { truncateAtWord } from '../ui/index.ts'
@@ -42,7 +42,7 @@ export function translateRunMessage(t: T, { key, params = {} }: TranslatableMess
         : value,
     ]),
   )
-  return sayer(t)(`runs:${key}`, clean)
+  return sayer(t)(`runs:${key}`, { ...clean, ...localizeParams(params, locale) })
 }
 
 /** Formats a call's text, naming the placeholders for values that are not known yet. */

@@ -1,3 +1,4 @@
+import { LocalizedText } from './causes.ts'
 import { z } from 'zod'
 
 export const GuestBackup = z.object({
@@ -43,6 +44,7 @@ export const BackupAttempt = z
     storage: z.string().nullable().describe('null if it is not known, or the user may not see the storage.'),
     upid: z.string().nullable().describe('Its task; null if the user may not read the log.'),
     line: z.string().nullable().describe('The line of the log that explains a failure, if the user may read it.'),
+    reason: LocalizedText.exactOptional().describe('The title of its cause, if that is known.'),
   })
   .describe('A backup of the last 15 days that is not among the listed ones.')
 export type BackupAttempt = z.infer<typeof BackupAttempt>
@@ -54,7 +56,7 @@ export const GuestBackupHistory = z.object({
   attempts: z.array(BackupAttempt).describe('Newest first.'),
   failures: z
     .array(
-      BackupAttempt.pick({ upid: true, line: true }).extend({
+      BackupAttempt.pick({ upid: true, line: true, reason: true }).extend({
         job: z.string().nullable().describe('null for a backup outside its jobs, or if the user may not see jobs.'),
         cause: z.enum(['failed', 'damaged', 'missing']),
         at: z.number().describe('When the backup began or was due, in Unix seconds.'),

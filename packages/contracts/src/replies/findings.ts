@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Explanation, Repair } from './causes.ts'
 
 export const FindingSeverity = z.enum(['critical', 'warning', 'notice'])
 export type FindingSeverity = z.infer<typeof FindingSeverity>
@@ -31,6 +32,8 @@ export const FindingRow = z
     params: z.record(z.string(), z.union([z.string(), z.number()])),
     evidence: z.array(FindingEvidence),
     fix: z.string().describe('The guide that explains the fix: the strings `guides:<fix>.*`.'),
+    repairs: z.array(Repair).exactOptional().describe('The gentlest first. Absent if only the guide helps.'),
+    explanation: Explanation.omit({ repairs: true }).exactOptional().describe('For a problem that is about a failure.'),
     state: z.enum(['pending', 'open', 'resolved']),
     under: z.string().nullable().describe('The ID of the problem that causes this one.'),
     firstSeenAt: z.number(),
@@ -171,6 +174,7 @@ export const StuckReply = z
       .array(z.string())
       .describe('The inputs that could not be read. If there are any, no conclusion counts as proven.'),
     fix: z.string().nullable(),
+    repairs: z.array(Repair),
     forecast: z.object({
       will: z.enum(['works', 'likely', 'may-hang', 'refused', 'forced', 'unknown']),
       why: z.string(),

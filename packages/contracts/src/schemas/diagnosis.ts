@@ -9,6 +9,13 @@ export const diagnosis = {
     params: cluster,
     response: (r) => r.FindingList,
   },
+  explainTask: {
+    summary: 'Explain why a task has failed, from its log and the state of the cluster',
+    access: 'session',
+    params: cluster,
+    query: z.object({ upid: z.string().max(600) }),
+    response: (r) => r.Explanation,
+  },
   readStuck: {
     summary: 'Explain why a guest is stuck and whether a shutdown would work',
     access: 'session',

@@ -15,6 +15,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   nodes: 'context',
   storages: 'context',
   tasks: 'context',
+  failedTasks: 'context',
 
   backupJobs: 'lasting',
   backupResults: 'lasting',

@@ -1,4 +1,5 @@
-import type { EffectKind, FindingArea, GuestWithoutMetrics } from '@steward/contracts'
+import type { RepairBuilder } from '@steward/causes/repairs'
+import type { EffectKind, Explanation, FindingArea, GuestWithoutMetrics, RunbookId } from '@steward/contracts'
 import type { RuleInput, InputName, RuleInputs } from './rule-input.ts'
 
 export type Severity = 'critical' | 'warning' | 'notice'
@@ -28,6 +29,8 @@ export type RuleMatch = {
   /** Parameters for the strings `rules:<id>.*`. Names and PVE's messages are escaped when they are shown. */
   params?: MessageParams
   evidence: readonly Evidence[]
+  /** The cause goes into the headline, and its repairs come before those of the rule. */
+  explanation?: Explanation | undefined
   /** Overrides the severity of the rule for this problem. */
   severity?: Severity
   impact?: Impact
@@ -108,11 +111,12 @@ export type Rule<
   secondReading?: true
   /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */
   onlyInTests?: string
-  /**
-   * How to fix the problem: the name of a guide with exact commands (`guides:<name>`), or of a guided run if there is
-   * one.
-   */
+  /** The guide that tells how to fix the problem by hand (`guides:<name>`). */
   fix: string
+  /** The gentlest first; or the reason why only a person can repair it. `repairs.ts` has the values that they get. */
+  repairs: readonly [RepairBuilder, ...RepairBuilder[]] | { manual: string }
+  /** Further runbooks with which users repair the problem. Their plans do not warn about it. */
+  alsoRepairedBy?: readonly RunbookId[]
   /** By default a notice is advice, and anything else a risk. */
   impact?: Impact
   /** For a rule that cannot see its problem in every state of the subject. `absence.ts` has the defaults. */

@@ -1,3 +1,4 @@
+import type { Knowledge } from '@steward/causes'
 import type {
   GuestRow,
   GuestUpdateOutcome,
@@ -93,7 +94,17 @@ export type NewestBackups = readonly {
   former?: { unprotected: number; prunable: number; isUnsure: boolean }
 }[]
 /** `error` is the task's status, and `line` the line of its log that explains one guest's failure. */
-export type FailedBackupTask = { upid: string; node: string; error: string | null; line: string | null }
+export type FailedBackupTask = {
+  upid: string
+  node: string
+  error: string | null
+  line: string | null
+  /** Further lines, if the cause does not follow from `line` alone. */
+  excerpt?: readonly string[] | undefined
+  storage?: string | null
+}
+/** What was looked up for a guest after its start had failed. */
+export type StartFacts = Pick<Knowledge, 'exists' | 'changedSettings' | 'gpuDevices'>
 /** A guest whose newest backup in a job, or outside its jobs (`job` is null), is not a good one. */
 export type BackupFailure = {
   vmid: string
@@ -225,6 +236,8 @@ export type RuleInput = {
   nodeSubscription: KeyedReadings<Subscription>
   nodeTime: KeyedReadings<NodeTime>
   nodeReplication: KeyedReadings<readonly ReplicationJob[]>
+  /** The logs of failed tasks by UPID, and by VMID what was looked up after a failed start. */
+  failedTasks: InputReading<{ logs: ReadonlyMap<string, readonly string[]>; starts: ReadonlyMap<string, StartFacts> }>
   observed: InputReading<ObservedSince>
   /** Steward's failing notification targets. They belong to no cluster, so only the first cluster gets this input. */
   failingTargets: InputReading<readonly FailingTarget[]>

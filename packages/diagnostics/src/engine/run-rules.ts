@@ -1,3 +1,5 @@
+import { toParams } from '@steward/causes'
+import type { Explanation } from '@steward/contracts'
 import {
   subjectKey,
   type AnyRule,
@@ -37,6 +39,7 @@ export type DetectedProblem = {
   params: MessageParams
   evidence: readonly Evidence[]
   explains: readonly ProblemSubject[]
+  explanation?: Explanation
   /** See `RuleMatch.unsure`. */
   unsure?: boolean
   began?: number
@@ -151,13 +154,20 @@ function impactOf(rule: AnyRule, { severity = rule.severity, impact = rule.impac
   return severity === 'critical' && impact === 'advice' ? 'risk' : impact
 }
 
+const unknownCause = { en: 'the cause is not known', 'zh-CN': '原因未知' }
+
+/** Every headline is built from the parameters, also in notifications and the history. */
+const withCause = (params: MessageParams, explanation: Explanation | undefined): MessageParams =>
+  explanation ? { ...toParams('because', explanation.cause?.title ?? unknownCause), ...params } : params
+
 const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): DetectedProblem => ({
   id: `${rule.id}:${subjectKey(found.subject)}`,
   rule: rule.id,
   subject: found.subject,
   severity: found.severity ?? rule.severity,
   impact: impactOf(rule, found),
-  params: paramsOf(found, guests),
+  params: withCause(paramsOf(found, guests), found.explanation),
+  ...(found.explanation && { explanation: found.explanation }),
   evidence: found.evidence,
   explains: found.explains ?? [],
   ...(found.unsure ? { unsure: true } : {}),

@@ -4,7 +4,7 @@ export const isConsoleTask = (type: string) => consoles.has(type)
 
 /** Whether a task's exit message shows that a user or a service restart interrupted it (docs/dev/pve-behaviour.md §4.3). */
 export const wasTaskInterrupted = (exit: string | null) =>
-  /received interrupt|interrupted by signal|unexpected status|aborted/i.test(exit ?? '')
+  /received interrupt|interrupted by signal|unexpected status|(?<!migration )aborted/i.test(exit ?? '')
 
 export const isGuestTask = (type: string, subject: string) => /^\d+$/.test(subject) && /^(qm|vz|ha|pct)/.test(type)
 

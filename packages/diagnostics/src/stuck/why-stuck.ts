@@ -1,3 +1,4 @@
+import { stuckFixes } from './fixes.ts'
 import { hasCrashed } from '@steward/verdicts'
 import { isMissingInput } from '../engine/rule-input.ts'
 import { isCreationLock } from '../helpers/lock-owners.ts'
@@ -34,7 +35,7 @@ export function diagnoseStuckGuest(facts: StuckInputs): StuckDiagnosis {
   const answer = judge(facts, new Map(stations.map((station) => [station.name, station])))
   return {
     missing: missingOf(facts),
-    fix: guideByStuckVerdict[answer.verdict] ?? null,
+    fix: stuckFixes[answer.verdict]?.guide ?? null,
     params: answer.params ?? {},
     verdict: answer.verdict,
     stations: markCause(stations, answer.verdict),
@@ -205,22 +206,3 @@ const markCause = (stations: readonly StuckCheckResult[], verdict: StuckVerdict)
         ? { ...station, state: 'held' }
         : station,
   )
-
-export const guideByStuckVerdict: Partial<Record<StuckVerdict, string>> = {
-  'no-quorum': 'restore-quorum',
-  'waiting-shutdown': 'end-waiting-shutdown',
-  'guest-ignores-request': 'end-waiting-shutdown',
-  'left-over-lock': 'clear-left-over-lock',
-  'half-made': 'remove-half-made-guest',
-  hibernated: 'resume-hibernated',
-  'mounted-container': 'unmount-container',
-  'lock-file-held': 'name-lock-holder',
-  'held-by-process': 'end-lock-holder',
-  'storage-hangs': 'free-hung-storage',
-  'storage-full': 'make-room-and-resume',
-  'io-error': 'make-room-and-resume',
-  'qemu-frozen': 'stop-frozen-guest',
-  'ha-error': 'reset-ha-error',
-  crashed: 'restart-broken-guest',
-  paused: 'resume-paused',
-}

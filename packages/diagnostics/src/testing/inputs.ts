@@ -138,6 +138,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'networkChange',
     'corosyncRestart',
     'storedDisks',
+    'failedTasks',
     'pveMessages',
   ]
   const blank = Object.fromEntries(names.map((name) => [name, notRead]))

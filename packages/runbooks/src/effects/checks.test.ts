@@ -58,7 +58,7 @@ const problem = (changes: Partial<ProblemNow>): Situation => {
   const found = {
     id: 'p1',
     rule: 'zfs-pool-degraded',
-    guide: '',
+    repairedBy: [],
     subject: { kind: 'node', id: 'alder' },
     params: {},
   } as const

@@ -114,7 +114,7 @@ test.each([
   const problem: ProblemNow = {
     id: 'p',
     rule: 'r',
-    guide: 'share-ha-disks',
+    repairedBy: ['guest-disk-move'],
     subject,
     params: {},
     blocks: false,

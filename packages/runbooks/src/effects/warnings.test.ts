@@ -26,7 +26,7 @@ const self = { vmid: 101, node }
 const problem = (rule: string, changes: Partial<ProblemNow> = {}): ProblemNow => ({
   id: 'p1',
   rule,
-  guide: '',
+  repairedBy: [],
   subject: { kind: 'node', id: node },
   params: {},
   blocks: true,

@@ -8,7 +8,6 @@ import { toPlannedEffect, type Effect } from '../effects/effect.ts'
 import { newProblemChecks } from '../effects/forecast/new-problems.ts'
 import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
-import { isRepairOf } from '../effects/repairs.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
@@ -51,7 +50,7 @@ export async function makePlan(
   const ofRun = book.effects?.(input, readings) ?? []
   const steps = await withAllEffects(book.steps(input, readings, outputLookupFor({ steps: [] })), ofRun, pve)
   const safety = await checkEffects([...steps.flatMap(({ effects = [] }) => effects), ...ofRun], pve, {
-    repairs: (problem) => isRepairOf(book.id, problem),
+    repairs: (problem) => problem.repairedBy.includes(book.id),
     touched: touchedBy(steps),
     overrides,
   })

@@ -21,7 +21,8 @@ export type TouchedObject = {
 export type ProblemNow = {
   id: string
   rule: string
-  guide: string
+  /** The runbooks whose plans leave the problem out. */
+  repairedBy: readonly string[]
   subject: FindingSubject
   params: Record<string, string | number>
   blocks: boolean

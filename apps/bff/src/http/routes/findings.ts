@@ -1,3 +1,4 @@
+import { explainTask } from '../../pve/failures/explain-task.ts'
 import type { FindingRow, RulesReply } from '@steward/contracts'
 import { queryLockHolders } from '../../changes/channel/lock-holders.ts'
 import type { SshAccessService } from '../../changes/channel/service.ts'
@@ -12,6 +13,7 @@ import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
 type Names =
+  | 'explainTask'
   | 'readStuck'
   | 'listFindings'
   | 'listRules'
@@ -70,6 +72,10 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
   return {
     listFindings: async ({ params }, { request }) =>
       (await requestAuth.readingView(request, params.cluster)).view.bytes('findings'),
+    explainTask: ({ params, query }, { request }) => {
+      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      return explainTask(requestAuth.clusterView(request, params.cluster).clusterView, cluster.api(auth), query.upid)
+    },
     readStuck: async ({ params }, { request }) => {
       const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)

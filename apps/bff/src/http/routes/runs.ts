@@ -1,10 +1,10 @@
+import { offersFor } from '../../pve/diagnosis/offers.ts'
 import type { FastifyRequest } from 'fastify'
 import { contract } from '@steward/contracts/schemas'
 import {
   vmsClonedBy,
   isRunbookOffered,
   linesAtNextStart,
-  offersFor,
   offerTitle,
   runbooks,
   guestsWrittenBy,
@@ -108,7 +108,8 @@ export function runHandlers({
       const { clusterView } = sessionViewer(requestAuth, request, params.cluster)
       if (node !== undefined && service !== undefined)
         return offersFor({ guide, subject: { kind: 'node', id: node }, params: { service } }).map((offer) => ({
-          ...offer,
+          runbook: offer.runbook,
+          input: offer.input,
           title: offerTitle(offer, node),
         }))
       const row = clusterView.poller.clusterState().guests.get(vmid)
@@ -120,7 +121,11 @@ export function runHandlers({
         ...(rule !== undefined && { rule }),
         ...(snapshot !== undefined && { params: { count: 1, snapshots: snapshot } }),
       })
-      return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
+      return offers.map((offer) => ({
+        runbook: offer.runbook,
+        input: offer.input,
+        title: offerTitle(offer, guest.name ?? vmid),
+      }))
     },
     listRuns: async ({ params }, { request }) => runs.list(await viewerOf(requestAuth, request, params.cluster)),
     listChildRuns: async ({ params }, { request }) =>

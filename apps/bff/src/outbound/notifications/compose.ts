@@ -42,6 +42,8 @@ export async function composeNotification(
   const say = await notificationTranslator(locale)
   if (shape === 'headline') return { ...(await composeNotification(due, locale, place)), lines: [] }
   const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
+  const detailOf = ({ rule, params, explanation }: FindingRow) =>
+    explanation?.cause?.detail?.[locale] ?? say(`rules:${rule}.detail`, params)
   // A locked device cannot be unlocked: its problem only ends when it is removed.
   const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
     row.rule === 'board-device-locked'
@@ -62,11 +64,10 @@ export async function composeNotification(
     return {
       title: titleOf(first),
       lines: [
-        say(`rules:${first.rule}.detail`, first.params),
+        detailOf(first),
         ...(first.flaps > 0 ? [say('notification:again', { times: first.flaps + 1 })] : []),
-        ...(hasNamedCause(first)
-          ? []
-          : [say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) })]),
+        first.explanation?.cause?.remedy[locale] ??
+          say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) }),
         cluster,
       ],
       severity: first.severity,
@@ -82,7 +83,7 @@ export async function composeNotification(
   const lines = [
     ...problems.map((row, index) => [
       say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
-      ...(index < mostDetailed ? [`– ${say(`rules:${row.rule}.detail`, row.params)}`] : []),
+      ...(index < mostDetailed ? [`– ${detailOf(row)}`] : []),
     ]),
     ...resolved.map((row) => [resolvedTitleOf(row)]),
   ]
@@ -97,9 +98,6 @@ export async function composeNotification(
     ],
   }
 }
-
-/** Whether the message already quotes the cause from PVE, so that the guide for finding it can be omitted. */
-const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix === 'look-at-start' && error !== '–'
 
 /**
  * Composes the message that a target works again. It is sent even with nothing to report, because silence would look

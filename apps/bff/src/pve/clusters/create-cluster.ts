@@ -1,3 +1,4 @@
+import type { FailureSources } from '../failures/start-facts.ts'
 import type { ClusterStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'
@@ -56,6 +57,7 @@ export type ClusterDeps = {
   /** Rule input from Steward itself, in addition to the token's readings. */
   own(cluster: string): InternalRuleInput
   renumbered(cluster: string): Promise<readonly RenumberedGuest[]>
+  failureSources(cluster: string): FailureSources
   damagedBackups(cluster: string): Promise<DamagedBackups>
   /** Called after the rules have evaluated new readings: a notification may be due at once. */
   onJudged(): void
@@ -134,6 +136,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     record: () => record,
     own: () => deps.own(id),
     renumbered: () => deps.renumbered(id),
+    failureSources: deps.failureSources(id),
     ticketOf: (user) => deps.ticketOf(id, user),
     askedAt: (poller) => views.askedAt(poller),
     onClusterState: publish,

@@ -1,3 +1,4 @@
+import type { FailureSources } from '../failures/start-facts.ts'
 import type { GuestObservations } from '@steward/cluster-state'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
@@ -39,6 +40,8 @@ type Deps = {
   record: () => StoredConnection
   own(): InternalRuleInput
   renumbered(): Promise<readonly RenumberedGuest[]>
+  /** Only for the shared poller: they are not limited to one user's permissions. */
+  failureSources: FailureSources
   confirmedPage: (vmid: string) => string | null
   isOnBoard: (vmid: string) => boolean
   observations: Omit<GuestObservations, 'frozenAt'>
@@ -93,6 +96,7 @@ export function createPollers(deps: Deps) {
       damagedBackups: deps.damagedBackups,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
       renumbered: () => deps.renumbered(),
+      failureSources: prefix === sharedPrefix ? deps.failureSources : undefined,
       onHistory: () => deps.onHistory(prefix),
       restored,
     })

@@ -1,8 +1,12 @@
+import type { Knowledge } from '@steward/causes'
+import { withRepairs } from './finding-repairs.ts'
 import type { FindingRow, DiagnosisStatus, PlannedGuest, RuleSettings, RulesReply } from '@steward/contracts'
 import {
   classifyAbsence,
   forecastProblems,
   groupByCause,
+  knowledgeOf,
+  type FailurePlace,
   rules,
   runRule,
   type Absence,
@@ -60,6 +64,8 @@ export type Diagnosis = {
   outcomeForPlans(rule: AnyRule): RuleOutcome | undefined
   /** The problems that a planned change of a guest would add. */
   forecast(guest: PlannedGuest): DetectedProblem[]
+  /** What the newest readings say about the place of a failure. */
+  knowledge(place: FailurePlace): Knowledge
   /** The nodes that runs have told to reboot or shut down. PVE only shows that some seconds later. */
   stoppingNodes(): string[]
   rules(): RulesReply
@@ -117,7 +123,9 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   const startedAt = unixSeconds(clock)
   const storedRows = remembered?.rows ?? []
   let life: FindingsState = {
-    rows: new Map(storedRows.map((row) => [row.id, clampFindingTimes(row, startedAt)])),
+    rows: new Map(
+      storedRows.map((row) => [row.id, clampFindingTimes(withRepairs(row, byId.get(row.rule)), startedAt)]),
+    ),
     absences: new Map(),
   }
   let observed = clampObservedTimes(parseObservations(remembered?.observed ?? null), startedAt)
@@ -280,6 +288,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     },
     outcomeForPlans: (rule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
     forecast: (guest) => (newest ? forecastProblems(rules, ...newest, guest) : []),
+    knowledge: (place) => (newest ? knowledgeOf(newest[0], place) : place),
     stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed, meters }),

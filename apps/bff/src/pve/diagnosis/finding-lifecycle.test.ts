@@ -9,6 +9,7 @@ const rule = {
   needs: [],
   confirmSec: 60,
   fix: 'guide',
+  repairs: { manual: 'a test' },
   check: () => [],
 } as AnyRule
 const judged = (id = 'alder', values: Partial<DetectedProblem> = {}): DetectedProblem => ({

@@ -1,3 +1,4 @@
+import { repairFieldsOf } from './finding-repairs.ts'
 import type { FindingEvidence, FindingRow } from '@steward/contracts'
 import {
   type Absence,
@@ -134,6 +135,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     params: sameJson(held?.params, finding.params) && held ? held.params : { ...finding.params },
     evidence: keepEvidence(again ? undefined : held?.evidence, finding.evidence),
     fix: rule?.fix ?? '',
+    ...repairFieldsOf(finding, rule),
     state: confirmedAt === null ? 'pending' : 'open',
     under: under.get(finding.id) ?? null,
     firstSeenAt,

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { rules, subjectKey, type DetectedProblem, type ProblemSubject } from '@steward/diagnostics'
+import { findRunbook } from '@steward/runbooks'
+import { repairsOf, rules, subjectKey, type DetectedProblem, type ProblemSubject } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
 import { watchScenario, type ProfileDiagnoser, type ScenarioWatcher, type WatchOptions } from '../../testing/watcher.ts'
 import type { OneOffDiagnosis } from './diagnose-once.ts'
@@ -156,9 +157,23 @@ function findingLines(judge: ProfileDiagnoser): string[] {
   const home = judge('home')
   const production = judge('production')
   expect([...home.outcomes, ...production.outcomes].filter(({ state }) => state === 'crashed')).toEqual([])
+  production.roots.flatMap(({ cause, folded }) => [cause, ...folded]).forEach(expectWorkingRepairs)
   const atHome = new Set(linesOf(home))
   const more = linesOf(production).filter((text) => !atHome.has(text))
   return [...atHome, ...more.map((text) => `${text}, in production`)].toSorted()
+}
+
+/** A repair silently disappears if the problem lacks a value that it needs. */
+function expectWorkingRepairs(problem: DetectedProblem) {
+  const rule = rules.find(({ id }) => id === problem.rule)
+  if (!rule || 'manual' in rule.repairs) return
+  const repairs = repairsOf(rule, problem)
+  expect.soft(repairs, problem.id).not.toEqual([])
+  for (const repair of repairs) {
+    const runbook = findRunbook(repair.runbook ?? '')
+    if (repair.kind === 'plan') expect.soft(runbook?.input.safeParse(repair.input).success, problem.id).toBe(true)
+    if (repair.kind === 'form') expect.soft(runbook?.form, problem.id).toBeDefined()
+  }
 }
 
 const goldenLines = (name: string): string[] => JSON.parse(readFileSync(fileOf(name), 'utf8'))

@@ -162,6 +162,7 @@ export function ruleInputsOf(
           })),
     observed: keep('observed', observed, () => ({ value: observed, readAt: readAt ?? 0, call: 'seen by Steward' })),
     backupResults: backupResultsOf(gathered, clusterState).ruleInput,
+    failedTasks: gathered.failedTasks,
     storedDisks: keep('storedDisks', guests, () => storedDisksOf(poller)),
     ...own,
     ...gatheredInputs,

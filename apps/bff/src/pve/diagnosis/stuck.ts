@@ -7,6 +7,7 @@ import {
   isMissingInput,
   forecastShutdown,
   diagnoseStuckGuest,
+  repairsOfStuckGuide,
   type ActiveTask,
   type GuestCurrentStatus,
   type PveHaRow,
@@ -132,6 +133,7 @@ export async function readStuckDiagnosis({
   return {
     checkedAt: inputs.now,
     ...answer,
+    repairs: repairsOfStuckGuide(answer.fix, guest.vmid),
     params: { ...answer.params },
     missing: [...answer.missing],
     stations: answer.stations.map((station) => ({ ...station, params: { ...station.params } })),

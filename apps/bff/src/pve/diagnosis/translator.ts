@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { type Locale, localizeListSeparators } from '@steward/messages'
+import { type Locale, localizeListSeparators, localizeParams, withCause } from '@steward/messages'
 import { addStrings, createI18n, type StringTree } from '@steward/messages/i18n'
 import { toPrintableText } from './printable-text.ts'
 
@@ -18,7 +18,10 @@ export async function createRuleTranslator(locale: Locale, more: StringTree = {}
   addStrings(instance, locale, texts)
   addStrings(instance, locale, more)
   const t = instance.getFixedT(locale)
-  return (key, params = {}) => toPrintableText(String(t(key, clean(params, locale))), 1000)
+  return (key, params = {}) => {
+    const text = String(t(key, { ...clean(params, locale), ...localizeParams(params, locale) }))
+    return toPrintableText(key.endsWith('.says') ? withCause(text, params, locale) : text, 1000)
+  }
 }
 
 /** Parameters are cleaned before they are inserted: an escape sequence must not swallow words of the sentence. */

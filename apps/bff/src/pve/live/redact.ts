@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import type { FindingRow, Repair } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
 
 type Rows = Pick<ClusterState, 'guests' | 'storages'>
@@ -26,6 +26,14 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
   const piece = (text: string) => (hidden.has(text) ? placeholder : text.replaceAll(/\d{3,9}/g, byId))
   const byId = (digits: string) => (hidden.has(digits) ? placeholder : digits)
   const plain = (text: string) => text.replaceAll(/[A-Za-z0-9][A-Za-z0-9_.-]*/g, piece)
+  /** Numbers and the names of runbooks are left out: 512 may be an amount of memory, and "start" a guest's name. */
+  const namesHidden = (repair: Repair): boolean => {
+    const { storage, id, prepare }: { storage?: string; id?: string; prepare?: { target: string } } = Object(
+      repair.kind === 'plan' ? repair.input : repair.kind === 'form' ? repair.given : null,
+    )
+    const inPath = repair.kind === 'page' ? /^(?:guests|storage\/[^/]+)\/([^/?]+)/.exec(repair.path)?.[1] : undefined
+    return [storage, id, prepare?.target, inPath].some((name) => name !== undefined && plain(name) !== name)
+  }
   return {
     key: [...hidden].toSorted().join(' '),
     hides: (word) => hidden.has(word),
@@ -33,7 +41,13 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
       if (hidden.size === 0) return row
       const params = Object.entries(row.params).map(([key, value]) => [
         key,
-        typeof value === 'string' ? plain(value) : idKeys.has(key) && hidden.has(String(value)) ? placeholder : value,
+        key.startsWith('because')
+          ? value
+          : typeof value === 'string'
+            ? plain(value)
+            : idKeys.has(key) && hidden.has(String(value))
+              ? placeholder
+              : value,
       ])
       return {
         ...row,
@@ -44,9 +58,23 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
           value: plain(one.value),
           call: plain(one.call),
         })),
+        ...(row.repairs && { repairs: row.repairs.filter((repair) => !namesHidden(repair)) }),
+        ...(row.explanation && { explanation: redactExplanation(row.explanation, plain) }),
         snooze: row.snooze && { ...row.snooze, reason: plain(row.snooze.reason) },
         onPurpose: row.onPurpose && { ...row.onPurpose, reason: plain(row.onPurpose.reason) },
       }
     },
   }
 }
+
+type Explanation = NonNullable<FindingRow['explanation']>
+
+const redactExplanation = ({ cause, lines, ...rest }: Explanation, plain: (text: string) => string): Explanation => ({
+  ...rest,
+  lines: lines.map((line) => ({ ...line, text: plain(line.text) })),
+  cause: cause && {
+    ...cause,
+    detail: cause.detail && { en: plain(cause.detail.en), 'zh-CN': plain(cause.detail['zh-CN']) },
+    commands: cause.commands.filter((command) => plain(command) === command),
+  },
+})

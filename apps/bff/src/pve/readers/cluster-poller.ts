@@ -43,6 +43,7 @@ export type PollerDeps = Omit<ListDeps, 'onClusterState'> &
     agentViewerOf?: RoundContext['agentViewerOf']
     isRuleOff?: RoundContext['isRuleOff']
     renumbered?: RoundContext['renumbered']
+    failureSources?: RoundContext['failureSources']
     restored: {
       clusterState: ClusterState
       readAt: number
@@ -146,6 +147,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       agentViewerOf: deps.agentViewerOf,
       isRuleOff: deps.isRuleOff,
       renumbered: deps.renumbered,
+      failureSources: deps.failureSources,
       signal: stop.signal,
       nowSec,
       clusterState: clusterState.latest(),

@@ -19,6 +19,7 @@ export type ReadingName = Exclude<
   | 'clusterNodes'
   | 'observed'
   | 'storedDisks'
+  | 'failedTasks'
   | 'backupResults'
   | keyof InternalRuleInput
 >

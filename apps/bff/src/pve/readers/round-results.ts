@@ -1,3 +1,4 @@
+import type { RuleInput } from '@steward/diagnostics'
 import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { BackupLog, ConfigValues, PveNodeStatus, PveTask } from '@steward/pve-format'
@@ -79,6 +80,8 @@ export type RoundResults = {
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
   failures: Map<string, readonly PveTask[]>
+  /** Replaced as a whole, so that the rules notice a change. */
+  failedTasks: RuleInput['failedTasks']
   /** By node, the start of a `stopall` task that is known not to belong to a shutdown of the node. */
   bulkStops: Map<string, number>
   /** The nodes' own views of the cluster, where they were asked directly. */
@@ -128,6 +131,7 @@ export const emptyRoundResults = (
   storageChecks: createStorageChecks(sources.nowSec ?? (() => 0)),
   reserved: new Map(),
   failures: new Map(),
+  failedTasks: { value: { logs: new Map(), starts: new Map() }, readAt: 0, call: 'GET /nodes/{node}/tasks/{upid}/log' },
   bulkStops: new Map(),
   answers: new Map(),
   unreached: new Map(),

@@ -1,5 +1,5 @@
 import type { FindingRow, RunPlan } from '@steward/contracts'
-import { offersFor } from '@steward/runbooks/offers'
+import { plansOf } from '../repairs.ts'
 import type { LabRequest } from '../../changes/runs/testing/outages/lab.ts'
 import type { SeededRandom } from '../../changes/runs/testing/promises/draw.ts'
 import { params } from '../../changes/runs/testing/world.ts'
@@ -20,7 +20,7 @@ const onGuest =
 
 export const changes = {
   async 'offered repair'(lab, random) {
-    const offers = (await readWarnings(lab)).flatMap((row) => offersFor({ ...row, guide: row.fix }))
+    const offers = (await readWarnings(lab)).flatMap(plansOf)
     return random.one(offers)
   },
   start: onGuest('guest-power', () => ({ action: 'start' })),

@@ -1,3 +1,4 @@
+import { withoutForbiddenEvidence } from './log-evidence.ts'
 import { createHash } from 'node:crypto'
 import type {
   ClusterStatus,
@@ -20,7 +21,7 @@ export type PermissionMap = Record<string, Record<string, number>>
 export type AccessFilter = {
   /** Equal for users with the same access. */
   key: string
-  /** No guest, storage, node or task is hidden. Data from guest agents may still be. */
+  /** No guest, storage, node or task is hidden. Data from guest agents and journals may still be. */
   seesAll: boolean
   row: { [N in CollectionName]: (row: Collections[N]) => Collections[N] | null }
   cluster(clusterStatus: ClusterStatus): ClusterStatus
@@ -60,16 +61,23 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
     .update(JSON.stringify([audit ? '' : user, canonical(permissions), [...denied].toSorted()]))
     .digest('hex')
     .slice(0, 16)
+  // Auditors share a view, in which no task is one's own.
+  const viewer = {
+    user: audit ? null : user,
+    may: (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege),
+  }
+  const withoutSecrets = (row: FindingRow) => withoutForbiddenEvidence(withoutPackages(permissions, row), viewer)
   if (everything && [...denied].every(isOutdatedGuestDenyKey)) {
     // Before PVE 9, the role PVEAuditor does not include the agent.
-    if (guestAgentPrivileges.some((privilege) => coversAllBelow(permissions, '/vms', privilege))) return fullAccess
+    const seesAgents = guestAgentPrivileges.some((privilege) => coversAllBelow(permissions, '/vms', privilege))
+    if (seesAgents && coversAllBelow(permissions, '/nodes', 'Sys.Syslog')) return fullAccess
     return {
       ...fullAccess,
       key,
       row: {
         ...fullAccess.row,
-        guests: (row) => withoutAgent(permissions, row),
-        findings: (row) => withoutPackages(permissions, row),
+        ...(!seesAgents && { guests: (row: GuestRow) => withoutAgent(permissions, row) }),
+        findings: withoutSecrets,
       },
     }
   }
@@ -81,8 +89,7 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
       nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
       storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
-      findings: (row) =>
-        seesSubject(permissions, denied, row) ? withoutPackages(permissions, withoutGuestNames(row)) : null,
+      findings: (row) => (seesSubject(permissions, denied, row) ? withoutSecrets(withoutGuestNames(row)) : null),
     },
     cluster: (whole) => {
       const clusterStatus = withoutErrorMessages(whole)

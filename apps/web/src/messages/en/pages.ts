@@ -1,3 +1,4 @@
+import { causes } from './pages/causes.ts'
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
 import { backups } from './pages/backups.ts'
@@ -43,6 +44,7 @@ export const pages = {
   permissions,
   palette,
   about,
+  causes,
   ownData,
   guests,
   guest,

@@ -1,4 +1,5 @@
 import type { pages as en } from '../en/pages.ts'
+import { causes } from './pages/causes.ts'
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
 import { backups } from './pages/backups.ts'
@@ -44,6 +45,7 @@ export const pages = {
   permissions,
   palette,
   about,
+  causes,
   ownData,
   guests,
   guest,

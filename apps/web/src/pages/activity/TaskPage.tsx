@@ -27,7 +27,7 @@ import {
   Section,
   UnknownValue,
 } from '../../ui/index.ts'
-import { exitMeaningOf } from './exit-messages.ts'
+import { TaskEnd } from './TaskEnd.tsx'
 import { taskGuestId, taskFilterStateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
 import { parseProgress } from './progress.ts'
@@ -67,7 +67,7 @@ function OneTask({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
         <Notice tone="warn">{t('activity:unconfirmedLead', { node: sanitizeInlineName(task.node) })}</Notice>
       )}
       {error && <ErrorNotice error={error} onAgain={again} />}
-      <TaskEnd task={task} />
+      <TaskEnd task={task} name={nameInTask(task, names) ?? task.subject} isAway={isAway} />
       <Section label={t('activity:facts')}>
         <TaskDetails task={task} names={names} />
       </Section>
@@ -151,23 +151,6 @@ function levelOf(task: TaskRow) {
   if (state === 'failed') return 'critical'
   if (state === 'warnings') return 'warn'
   return state === 'unknown' ? 'unknown' : 'fine'
-}
-
-/** Shows PVE's exit message, with an explanation if it is a known one. Nothing is shown for a success. */
-function TaskEnd({ task }: { task: TaskRow }) {
-  const t = useT()
-  if (task.exit === null || task.exit === 'OK') return null
-  const meaning = exitMeaningOf(task.exit)
-  return (
-    <Section label={t('activity:said')}>
-      <p className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-        <UntrustedText text={task.exit} max={1000} />
-      </p>
-      <p className="max-w-[68ch] pt-2 text-sm text-ink-2">
-        {meaning === null ? t('activity:noMeaning') : t(`activity:exit-${meaning}`)}
-      </p>
-    </Section>
-  )
 }
 
 /** The progress of a running task. Hidden if the log does not contain it. */

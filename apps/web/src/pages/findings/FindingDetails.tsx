@@ -1,9 +1,11 @@
+import { RepairButtons } from '../../repairs/index.ts'
 import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import {
   badgeKindBySeverity,
   guideLines,
   guideTitle,
+  subjectNameOf,
   translateRuleString,
   useClusterId,
   useGuests,
@@ -11,17 +13,8 @@ import {
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { FixLink, SuggestedRunLinks, runLabel, useOfferedRunbooks } from '../../runs/index.ts'
-import {
-  ButtonLink,
-  Card,
-  CodeLine,
-  Notice,
-  StatusListItem,
-  StatusList,
-  UntrustedText,
-  WithRunStrings,
-} from '../../ui/index.ts'
+import { runLabel, useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink, Card, CodeLine, Notice, StatusListItem, StatusList, UntrustedText } from '../../ui/index.ts'
 import { BackupLinks } from './BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
@@ -48,7 +41,7 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
         <LogLinks row={row} />
         <ServiceLinks row={row} />
       </div>
-      <Notes row={row} />
+      <FindingNotes row={row} />
       {effects.length > 0 && (
         <div>
           <p className="pb-2 text-sm font-medium">{t('findings:effects')}</p>
@@ -66,13 +59,13 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
         </div>
       )}
       <FindingCauses row={row} />
-      <Guide row={row} />
+      <FindingGuide row={row} />
       <FindingEvidence row={row} />
     </div>
   )
 }
 
-function Notes({ row }: { row: FindingRow }) {
+export function FindingNotes({ row }: { row: FindingRow }) {
   const { t, locale } = useLocale()
   const { snooze, onPurpose } = row
   return (
@@ -108,27 +101,15 @@ function Recurred({ row }: { row: FindingRow }) {
   return <Notice>{t(row.resolvedAt === null ? 'findings:recurring' : 'findings:recurred', params)}</Notice>
 }
 
-function Guide({ row }: { row: FindingRow }) {
+export function FindingGuide({ row }: { row: FindingRow }) {
   const t = useT()
   const isReturning = useNetworkChange(unreachableNodeOf(row))?.isReturning
   return (
     <Card variant="next">
       <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
       <p className="font-medium">{guideTitle(t, row)}</p>
-      {row.subject.kind === 'guest' && row.resolvedAt === null && (
-        <FixLink
-          fixes={[row.fix, row.rule]}
-          vmid={Number(row.subject.id.split('/')[0])}
-          {...(row.params['count'] === 1 && { snapshot: String(row.params['snapshots'] ?? '') })}
-        />
-      )}
-      {row.subject.kind === 'node' && row.resolvedAt === null && row.params['service'] !== undefined && (
-        <WithRunStrings>
-          <SuggestedRunLinks
-            fixes={[row.fix, row.rule]}
-            about={{ node: row.subject.id.split('/')[0] ?? '', service: String(row.params['service']) }}
-          />
-        </WithRunStrings>
+      {row.resolvedAt === null && !row.explanation && (
+        <RepairButtons repairs={row.repairs?.slice(1) ?? []} name={subjectNameOf(row)} variant="plain" />
       )}
       {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
       {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}

@@ -40,7 +40,7 @@ export function FindingFrame(props: Props) {
           )}
         </div>
         <div className="col-start-2 row-span-2 row-start-1 flex items-center gap-x-1 @min-[36rem]:col-start-3 @min-[36rem]:row-span-1 @min-[36rem]:gap-x-2">
-          {action !== undefined && <span className="grid min-w-27">{action}</span>}
+          {action !== undefined && <span className="grid min-w-27 max-sm:max-w-36">{action}</span>}
           {menu ?? <span className="w-control max-sm:hidden" />}
         </div>
       </div>

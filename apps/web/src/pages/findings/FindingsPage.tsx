@@ -1,3 +1,4 @@
+import { CausePage } from './CausePage.tsx'
 import type { FindingRow } from '@steward/contracts'
 import { useMemo } from 'react'
 import { useNow } from '../../api/index.ts'
@@ -29,11 +30,14 @@ import { ProblemItem } from './ProblemItem.tsx'
 const severities = ['critical', 'warning', 'notice'] as const
 const states = ['open', 'pending', 'snoozed', 'on-purpose', 'resolved'] as const
 
-/** All findings, worst first, with consequences below their cause. */
+/** All findings, worst first, with consequences below their cause. A failure has a page of its own. */
 export function FindingsPage() {
+  const { id } = useUrlSearch().search
+  const { rows } = useFindings()
+  const row = rows.find((one) => one.id === id)
   return (
     <WithRuleStrings rows={8}>
-      <Findings />
+      {row?.explanation ? <CausePage row={row} explanation={row.explanation} all={rows} /> : <Findings />}
     </WithRuleStrings>
   )
 }

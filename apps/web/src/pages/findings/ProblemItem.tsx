@@ -1,8 +1,10 @@
+import { Link } from '@tanstack/react-router'
+import { paths } from '../../routes/index.ts'
 import type { FindingRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
-import { badgeKindBySeverity, type Problem, problemTitleOf, translateRuleString } from '../../cluster/index.ts'
+import { badgeKindBySeverity, type Problem, problemTitleOf, problemLeadOf, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Badge, Button, HeadlineClauses, WithHelpStrings, Loading } from '../../ui/index.ts'
+import { Badge, Button, ButtonLink, HeadlineClauses, WithHelpStrings, Loading } from '../../ui/index.ts'
 import { FindingFrame } from './FindingFrame.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
@@ -30,14 +32,17 @@ const intoView = (element: HTMLElement | null): void => element?.scrollIntoView(
 /** One row. Its title opens the details, or for several guests or nodes a row for each. */
 export function ProblemItem({ problem, all, marked }: Props) {
   const t = useT()
+  const cluster = useClusterId()
   const named = useNamedProblem(problem)
-  const { rows, rule, severity, state } = problem
+  const { rows, severity, state } = problem
   const isMarked = rows.some((row) => leadsTo(row, all, marked))
   const [open, setOpen] = useState(isMarked)
   const [first] = rows
   if (!first) return null
   const isSingle = rows.length === 1
   const goneNode = isSingle ? unreachableNodeOf(first) : null
+  const page = isSingle && first.explanation ? paths.finding(cluster, first.id) : null
+  const title = <HeadlineClauses text={problemTitleOf(t, named)} />
   const opener = { 'aria-expanded': open, onClick: () => setOpen(!open), onPointerEnter: () => void loadDetails() }
   const otherwise = isSingle
     ? t(state === 'resolved' ? 'findings:show' : 'findings:next')
@@ -53,14 +58,24 @@ export function ProblemItem({ problem, all, marked }: Props) {
         }
         since={<ProblemAge row={first} />}
         title={
-          <button type="button" className="tap link-quiet cursor-pointer text-start" {...opener}>
-            <HeadlineClauses text={problemTitleOf(t, named)} />
-          </button>
+          page ? (
+            <Link {...page} className="tap link-quiet">
+              {title}
+            </Link>
+          ) : (
+            <button type="button" className="tap link-quiet cursor-pointer text-start" {...opener}>
+              {title}
+            </button>
+          )
         }
-        detail={translateRuleString(t, rule, 'cost', isSingle ? first.params : {})}
+        detail={problemLeadOf(t, problem)}
         essential={open}
         action={
-          <ProblemFixButton problem={problem} variant="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />
+          <ProblemFixButton
+            problem={problem}
+            variant="plain"
+            otherwise={page ? <ButtonLink {...page}>{otherwise}</ButtonLink> : <Button {...opener}>{otherwise}</Button>}
+          />
         }
         menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}
       >

@@ -16,6 +16,7 @@ export function evidenceAsText(
       `## ${translateRuleString(t, row.rule, 'title', row.params)} (${row.severity}, ${row.subject.kind} ${row.subject.id})`,
       translateRuleString(t, row.rule, 'says', row.params),
       translateRuleString(t, row.rule, 'detail', row.params),
+      ...(row.explanation?.lines.map(({ text }) => `    ${text}`) ?? []),
       ...row.evidence.map(
         (item) =>
           `- ${item.what}: ${item.value}  [${item.call}${item.readAt === null ? '' : `, ${new Date(item.readAt * 1000).toISOString()}`}]`,

@@ -1,4 +1,4 @@
-export { settingsSubjectOf } from './settings-subject.ts'
+export { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
 export { FindingFrame } from './FindingFrame.tsx'
 export { FindingMark } from './FindingMark.tsx'
 export { NetworkApplied } from './NetworkApplied.tsx'

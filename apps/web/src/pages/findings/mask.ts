@@ -49,6 +49,8 @@ export function createMask(rows: readonly FindingRow[]): (text: string) => strin
 /** Removes a finding's free-text values, which may contain anything. */
 export const withoutFreeText = (row: FindingRow): FindingRow => ({
   ...row,
+  // Their addresses have user names in an encoding that the mask does not see.
+  ...(row.repairs && { repairs: [] }),
   snooze: row.snooze && { ...row.snooze, reason: '[text]', by: '[user]' },
   onPurpose: row.onPurpose && { ...row.onPurpose, reason: '[text]', by: '[user]' },
   evidence: row.evidence.map((item) =>

@@ -5,7 +5,6 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { problemTitleOf, translateRuleString, withGuestNames } from '../../cluster/index.ts'
 import { testFinding } from '../../cluster/testing/world.ts'
 import { loadRuleStrings, loadStartupStrings, type T } from '../../messages/index.ts'
-import { problemFixOf } from './problem-fixes.ts'
 
 const texts: Record<string, string> = { ...english }
 const guests = new Map([['111', 'paperless']])
@@ -72,32 +71,4 @@ describe.each(['en', 'zh-CN'] as const)('the rows of all rules in %s', (locale) 
       expect(translateRuleString(t, rule, 'cost'), rule).not.toContain('{{')
     }
   })
-})
-
-const verb = (rule: string, more: Partial<FindingRow>) =>
-  problemFixOf(testFinding(rule, { fix: rules.find(({ id }) => id === rule)?.fix ?? '', ...more }), 'lab')
-const guest = { kind: 'guest', id: '111' } as const
-
-test('a hanging shutdown has Force stop, also after it has timed out', () => {
-  expect(verb('shutdown-stuck', { subject: guest })).toEqual({
-    label: 'actions:rescue',
-    plan: { runbook: 'guest-rescue', input: { vmid: 111, after: 'off' } },
-  })
-  expect(verb('shutdown-stuck', { subject: guest, params: { context: 'ended' } })).toEqual({
-    label: 'actions:rescue',
-    plan: { runbook: 'guest-power', input: { vmid: 111, action: 'stop' } },
-  })
-})
-
-test('the verb is a plan where there is one, else a page, else nothing', () => {
-  const service = { subject: { kind: 'node', id: 'alder/pvescheduler' }, params: { service: 'pvescheduler' } } as const
-  expect(verb('node-service-down', service)).toMatchObject({
-    plan: { input: { node: 'alder', service: 'pvescheduler' } },
-  })
-  expect(verb('guest-io-error', { subject: guest })).toMatchObject({ label: 'actions:resume' })
-  expect(verb('guest-restarts-often', { subject: guest })).toMatchObject({ link: { params: { tab: 'activity' } } })
-  expect(verb('quorum-lost', { area: 'quorum', subject: { kind: 'cluster', id: 'quorum' } })).toMatchObject({
-    link: { to: '/c/$cluster/quorum' },
-  })
-  expect(verb('disk-worn', {})).toBeNull()
 })

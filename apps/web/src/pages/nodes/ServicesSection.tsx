@@ -70,7 +70,7 @@ function Services({ services, node }: { services: readonly Service[]; node: stri
       {bad.length > 0 && (
         <WithRunStrings>
           {bad.map(({ service }) => (
-            <SuggestedRunLinks key={service} fixes={['repair-service']} about={{ node, service }} />
+            <SuggestedRunLinks key={service} guide="repair-service" about={{ node, service }} />
           ))}
         </WithRunStrings>
       )}

@@ -1,6 +1,5 @@
-import type { FindingRow, ObjectVersion } from '@steward/contracts'
+import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { apiQuery, useNow } from '../../api/index.ts'
 import {
   badgeKindBySeverity,
   type ClusterData,
@@ -12,29 +11,19 @@ import {
   VotesDiagram,
   compareFindingsByRank,
 } from '../../cluster/index.ts'
-import { formatDateTime } from '../../format/index.ts'
-import { loadRuleStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
+import { loadRuleStrings, loadVersionStrings, localeOf, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { AwaitStrings, cx, sanitizeInlineName, StatusIcon } from '../../ui/index.ts'
+import { AwaitStrings, cx, StatusIcon } from '../../ui/index.ts'
 import {
-  ChangedLines,
-  changesBefore,
-  changeTimeOf,
-  RevertButton,
-  useFreshVersionsQuery,
-  useVersionedObjectLabels,
-} from '../../versions/index.ts'
-import {
-  settingsSubjectOf,
+  usePrecedingChanges,
   unreachableNodeOf,
-  NetworkApplied,
+  LatestChange,
   ServiceLinks,
   useWithGuestNames,
 } from '../findings/index.ts'
 import { CauseChart } from './CauseChart.tsx'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 
-const day = 86_400
 const effectsAtMost = 3
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
@@ -52,16 +41,8 @@ export function HeadlineProblemDetails({ problem, clusterData }: { problem: Prob
 
 function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
-  const cluster = useClusterId()
-  const about = settingsSubjectOf(row)
-  const versions = useFreshVersionsQuery((fresh) =>
-    apiQuery('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', ...fresh } }),
-  )
-  // A storage fills up for weeks. Other problems follow their cause within a day.
-  const changes =
-    about === null
-      ? []
-      : changesBefore(versions.data?.versions ?? [], row.since, row.subject.kind === 'storage' ? 30 * day : day)
+  const preceding = usePrecedingChanges(row)
+  const { about, changes } = preceding
   const [latest] = changes
   const { quorum } = clusterData.cluster
   const goneNode = unreachableNodeOf(row)
@@ -72,16 +53,7 @@ function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
       {about !== null && (
         <div className={cx('min-w-0', !latest && goneNode === null && 'max-md:hidden')}>
           <OverviewColumn label={t('versions:changedBefore')}>
-            <div className="border-t border-line pt-1.75">
-              {goneNode !== null && <NetworkApplied node={goneNode} />}
-              {latest ? (
-                <Change version={latest} />
-              ) : (
-                <p className="text-ink-3">
-                  {versions.data ? t('overview:noChangeSeen') : t(versions.error ? 'facts:why-read-failed' : 'asking')}
-                </p>
-              )}
-            </div>
+            <LatestChange row={row} preceding={preceding} />
           </OverviewColumn>
         </div>
       )}
@@ -111,7 +83,8 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
   const shown = effects.slice(0, effectsAtMost - Math.min(1, lost.length)).map(named)
-  const detail = translateRuleString(t, row.rule, 'detail', named(row).params)
+  const detail =
+    row.explanation?.cause?.remedy[localeOf(t)] ?? translateRuleString(t, row.rule, 'detail', named(row).params)
   const item = 'grid grid-cols-[0.75rem_minmax(0,1fr)] gap-x-2 border-line pb-1.75 *:[svg]:mt-1 md:border-t md:pt-1.75'
   if (shown.length + lost.length === 0)
     return (
@@ -161,26 +134,5 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
         ))}
       </ul>
     </OverviewColumn>
-  )
-}
-
-function Change({ version }: { version: ObjectVersion }) {
-  const { t, locale } = useLocale()
-  const now = useNow()
-  const { nameOf, pageOf } = useVersionedObjectLabels()
-  const time = formatDateTime(changeTimeOf(version), locale, now)
-  return (
-    <div className="flex flex-wrap items-start justify-between gap-x-4">
-      <div className="min-w-0 flex-[1_1_12rem]">
-        <Link {...pageOf(version)} className="link-quiet font-medium wrap-anywhere">
-          {nameOf(version)}
-        </Link>
-        <ChangedLines changes={version.changes} atMost={2} />
-        <p className="text-xs text-ink-3">
-          {version.by ? `${sanitizeInlineName(version.by.user, 60)}${t('comma')}${time}` : time}
-        </p>
-      </div>
-      <RevertButton version={version} />
-    </div>
   )
 }

@@ -8,7 +8,7 @@ import {
   type Problem,
   runningCountOf,
   problemTitleOf,
-  translateRuleString,
+  problemLeadOf,
   StaleNote,
   useClusterId,
 } from '../../cluster/index.ts'
@@ -67,7 +67,7 @@ function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { probl
       <PageHead
         title={title}
         size="headline"
-        lead={translateRuleString(t, problem.rule, 'cost', problem.rows.length === 1 ? row.params : {})}
+        lead={problemLeadOf(t, named)}
         aside={
           <div className="flex min-h-control items-center gap-2 max-sm:*:not-last:flex-1">
             <Suspense>

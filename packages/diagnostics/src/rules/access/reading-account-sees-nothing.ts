@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -9,6 +10,7 @@ export const readingAccountSeesNothing = defineRule({
   needs: ['nodes', 'guests', 'storages'],
   lasting: false,
   fix: 'grant-reading',
+  repairs: [page(['Check permissions', '查看权限'], 'permissions')],
   check: ({ nodes, guests, storages }) => {
     if (nodes.value.length === 0 || guests.value.length > 0 || storages.value.length > 0) return []
     return [

@@ -8,6 +8,7 @@ export const userEnabledButExpired = defineRule({
   offIn: ['home'],
   needs: ['users'],
   fix: 'clean-users',
+  repairs: { manual: 'users are edited in PVE' },
   check: ({ users }, { now }) =>
     users.value.flatMap((user) => {
       const expire = user.expire ?? 0

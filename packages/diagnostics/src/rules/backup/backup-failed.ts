@@ -1,13 +1,12 @@
+import { explainFailure } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
+import { backUpNow, showTaskLog } from '@steward/causes/repairs'
 import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { FailedBackupTask } from '../../engine/rule-input.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
-
-/** A guest's users may not read the log, so only these fixed words are taken from it. */
-const commonCause =
-  /No space left on device|Disk quota exceeded|Permission denied|Read-only file system|Input\/output error|cannot mount subvol snapshots/
 
 /**
  * A job's failure stays until that job's storage has a new backup of the guest; `within` only ends other failures. A
@@ -21,20 +20,27 @@ export const backupFailed = defineRule({
     optOut: { from: 'dependents', reason: 'a backup that broke off says nothing about the other guests of its node' },
   },
   needs: ['guests', 'backupResults'],
+  wants: knowledgeInputs,
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
   fix: 'look-at-backup',
-  check: ({ guests, backupResults }, { now, settings }) => {
+  repairs: [showTaskLog, backUpNow],
+  alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
+  check: ({ guests, backupResults, ...inputs }, { now, settings }) => {
     const rows = new Map(guests.value.map((guest) => [guest.id, guest]))
     const isRecent = (at: number) => now - at <= settings.within * 86_400
-    const about = ({ upid, node, error, line }: FailedBackupTask, params: RuleMatch['params'] = {}) => ({
-      params: {
-        node,
-        error: (error === 'job errors' && commonCause.exec(line ?? '')?.[0]) || (error ?? '–'),
-        about: error ?? '–',
-        ...params,
-      },
-      evidence: [evidenceFrom(backupResults, upid, error)],
-    })
+    const about = (task: FailedBackupTask, params: RuleMatch['params'] = {}, vmid?: number) => {
+      const { upid, node, error, line, excerpt, storage } = task
+      const failure = {
+        type: 'vzdump',
+        status: line === null ? error : null,
+        log: excerpt ?? (line === null ? [] : [line]),
+      }
+      return {
+        params: { node, error: error ?? '–', about: error ?? '–', ...params },
+        explanation: explainFailure(inputs, task, { failure, upid, node, vmid, storage: storage ?? undefined }),
+        evidence: [evidenceFrom(backupResults, upid, error)],
+      }
+    }
     const { failures, aborted } = backupResults.value
     const matches = [
       ...failures.flatMap(({ vmid, job, cause, since: began, at, task }): RuleMatch[] => {
@@ -47,7 +53,7 @@ export const backupFailed = defineRule({
           {
             subject: guestSubject(guest),
             began,
-            ...about(task, { ...guestParams(guest), about: guest.name ?? vmid, ...origin }),
+            ...about(task, { ...guestParams(guest), about: guest.name ?? vmid, ...origin }, guest.vmid),
           },
         ]
       }),

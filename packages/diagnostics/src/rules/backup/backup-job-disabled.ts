@@ -1,3 +1,4 @@
+import { plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
@@ -9,6 +10,9 @@ export const backupJobDisabled = defineRule({
   severity: 'notice',
   needs: ['backupJobs'],
   fix: 'mend-backup-job',
+  repairs: [
+    plan(['Enable job', '启用作业'], 'backup-job-pause', (context) => ({ id: valueOf(context, 'job'), paused: false })),
+  ],
   check: ({ backupJobs }) =>
     backupJobs.value
       .filter((job) => job.enabled === 0)

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -12,6 +13,7 @@ export const backupJobMissing = defineRule({
   effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },
   needs: ['backupJobs', 'guests'],
   fix: 'make-backup-job',
+  repairs: [page(['Set up backups', '设置备份'], 'backups/setup', 'backup-job-create')],
   check: ({ backupJobs, guests }) => {
     const count = guests.value.filter((guest) => !guest.template).length
     if (backupJobs.value.length > 0 || count === 0) return []

@@ -13,6 +13,7 @@ export const backupKeyNotSaved = defineRule({
   needs: ['storageConfig'],
   lasting: true,
   fix: 'save-backup-key',
+  repairs: { manual: 'only the user can put the key in a safe place' },
   check: ({ storageConfig }) =>
     storageConfig.value.flatMap(({ storage, type, 'encryption-key': key }) => {
       if (type !== 'pbs' || key === undefined) return []

@@ -1,3 +1,4 @@
+import { plan, showJobs, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
@@ -13,6 +14,8 @@ export const backupMissed = defineRule({
   needs: ['guests', 'backupResults'],
   onlyInTests: 'a job has to be watched from before its time until after it',
   fix: 'run-missed-backup',
+  repairs: [plan(['Run now', '立即运行'], 'backup-job-run', (context) => ({ id: valueOf(context, 'job') })), showJobs],
+  alsoRepairedBy: ['guest-backup', 'backup-job-edit'],
   check: ({ guests, backupResults }) => {
     const names = new Map(guests.value.map(({ id, name }) => [id, name]))
     const missing = backupResults.value.failures.filter(({ cause }) => cause === 'missing')

@@ -1,3 +1,4 @@
+import { showJobs } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobSubject, hasNoRetentionLimit } from '../../helpers/backup-jobs.ts'
@@ -9,6 +10,7 @@ export const backupRetentionMissing = defineRule({
   severity: 'notice',
   needs: ['backupJobs', 'storageConfig'],
   fix: 'limit-backups',
+  repairs: [showJobs],
   check: ({ backupJobs, storageConfig }) =>
     backupJobs.value
       .filter((job) => job.enabled !== 0 && hasNoRetentionLimit(job, storageConfig.value))

@@ -1,3 +1,4 @@
+import { showJobs } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobSubject, jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
@@ -10,6 +11,8 @@ export const backupStorageMissing = defineRule({
   needs: ['backupJobs', 'storageConfig'],
   wants: ['tasks'],
   fix: 'mend-backup-job',
+  repairs: [showJobs],
+  alsoRepairedBy: ['backup-job-edit', 'backup-job-remove'],
   check: ({ backupJobs, storageConfig, tasks }) =>
     backupJobs.value
       .filter(

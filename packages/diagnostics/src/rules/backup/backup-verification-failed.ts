@@ -1,3 +1,4 @@
+import { showJobs } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -17,6 +18,8 @@ export const backupVerificationFailed = defineRule({
   wants: ['guests'],
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'replace-broken-backup',
+  repairs: [showJobs],
+  alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   check: ({ storages, brokenBackups, guests }) => {
     const names = new Map(isMissingInput(guests) ? [] : guests.value.map(({ vmid, name }) => [vmid, name]))
     return uniqueStorages(storages.value).flatMap((row) => {

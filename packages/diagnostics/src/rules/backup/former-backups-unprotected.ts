@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -16,6 +17,7 @@ export const formerBackupsUnprotected = defineRule({
   needs: ['guests', 'newestBackups'],
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'protect-former-backups',
+  repairs: [plan(['Protect backups', '保护备份'], 'backup-protect-former', ({ vmid }) => ({ vmid }))],
   check: ({ guests, newestBackups }) => {
     const all = [...newestBackups.read.values()].flatMap((reading) =>
       reading.value.flatMap(({ vmid, takenAt, former }) => (former ? [{ ...former, vmid, takenAt, reading }] : [])),

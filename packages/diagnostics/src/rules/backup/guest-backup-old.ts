@@ -1,3 +1,4 @@
+import { backUpNow } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -30,6 +31,8 @@ export const guestBackupOld = defineRule({
   settings: { age: { unit: 'days', home: 10, production: 8, min: 1, max: 365 } },
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'look-at-old-backup',
+  repairs: [backUpNow],
+  alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   check: ({ guests, backupJobs, newestBackups, backupResults }, { settings }) => {
     const defaults = isMissingInput(backupResults) ? null : backupResults.value.defaultStorages
     const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((one) => ({ ...one, part })))

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -15,6 +16,8 @@ export const guestLostInRestore = defineRule({
   onlyInTests: 'a simulated world has no changes of Steward',
   impact: 'outage',
   fix: 'restore-other-backup',
+  repairs: [page(['Open backups', '打开备份'], 'backups/removed')],
+  alsoRepairedBy: ['guest-restore', 'backup-restore'],
   check: ({ removedGuests }) =>
     removedGuests.value
       .filter(({ hasFailed }) => hasFailed)

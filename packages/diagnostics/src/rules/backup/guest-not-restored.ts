@@ -1,3 +1,4 @@
+import { openChange } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -14,6 +15,8 @@ export const guestNotRestored = defineRule({
   onlyInTests: 'a simulated world has no changes of Steward',
   impact: 'outage',
   fix: 'restore-removed-guest',
+  repairs: [openChange],
+  alsoRepairedBy: ['guest-restore', 'backup-restore'],
   check: ({ removedGuests }) =>
     removedGuests.value
       .filter(({ hasFailed }) => !hasFailed)

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -12,6 +13,8 @@ export const restoreTestFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no restore tests of Steward',
   fix: 'replace-untestable-backup',
+  repairs: [page(['Show tests', '查看测试'], 'backups/tests')],
+  alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit', 'restore-test'],
   check: ({ guests, restoreTests }) =>
     restoreTests.value.failed.flatMap(({ vmid, run, volume, reason }) => {
       const guest = guests.value.find((one) => one.vmid === vmid)

@@ -10,6 +10,7 @@ export const certificateExpired = defineRule({
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   fix: 'renew-certificate',
+  repairs: { manual: 'a new certificate comes from its issuer' },
   learnMore: 'https://pve.proxmox.com/wiki/Certificate_Management',
   check: ({ nodes, nodeCertificates }, { now }) =>
     certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {

@@ -25,6 +25,7 @@ export const certificateExpiring = defineRule({
     soon: { unit: 'days', home: 7, production: 7, min: 1, max: 90 },
   },
   fix: 'renew-certificate',
+  repairs: { manual: 'a new certificate comes from its issuer' },
   check: ({ nodes, nodeCertificates }, { now, settings }) =>
     certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {
       const { filename, notafter } = certificate

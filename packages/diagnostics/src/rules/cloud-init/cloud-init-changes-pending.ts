@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PendingRow } from '../../engine/rule-input.ts'
@@ -15,6 +16,7 @@ export const cloudInitChangesPending = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'cloudInit'],
   fix: 'regenerate-cloud-init',
+  repairs: [plan(['Regenerate', '重新生成'], 'guest-cloudinit', ({ vmid }) => ({ vmid }))],
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
   check: (facts) =>
     cloudInitVmsOf(facts)

@@ -1,3 +1,4 @@
+import { form } from '@steward/causes/repairs'
 import { bootDevices } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
@@ -18,6 +19,7 @@ export const cloudInitDiskTiny = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'grow-cloud-disk',
+  repairs: [form(['Resize disk', '扩容磁盘'], 'guest-disk-grow', { vmid: 'vmid', disk: 'disk' })],
   check: (facts) =>
     cloudInitVmsOf(facts).flatMap((item) => {
       const disks = dataDisksOf(item.config).filter((disk) => disk.storage !== null)

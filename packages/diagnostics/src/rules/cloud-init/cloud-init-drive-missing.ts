@@ -1,3 +1,4 @@
+import { form, withValues } from '@steward/causes/repairs'
 import { isCloudInitVolume, parseDisk } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -26,6 +27,12 @@ export const cloudInitDriveMissing = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'move-cloud-init-drive',
+  repairs: [
+    withValues(
+      () => ({ drive: 'cloudinit' }),
+      form(['Add drive', '添加驱动器'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
+    ),
+  ],
   check: (facts) =>
     // Only names are shown, because a value may be a password.
     settingsWithoutDrive(facts).map(({ item, held: keys }) =>

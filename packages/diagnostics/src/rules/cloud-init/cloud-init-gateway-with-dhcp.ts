@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf, customSnippetsOf, ipConfigsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -23,6 +24,8 @@ export const cloudInitGatewayWithDhcp = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'mend-cloud-init-network',
+  repairs: [fixSettings],
+  alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) => {
     const driven = new Set(cloudInitVmsOf(facts).map(({ guest }) => guest.id))
     return contradicting(facts).map(({ item, held: keys }) => {

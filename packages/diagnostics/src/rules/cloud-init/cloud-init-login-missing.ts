@@ -1,3 +1,4 @@
+import { editOptions } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -12,6 +13,8 @@ export const cloudInitLoginMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'set-cloud-init-login',
+  repairs: [editOptions],
+  alsoRepairedBy: ['guest-cloudinit-settings'],
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
   check: (facts) =>
     cloudInitVmsOf(facts)

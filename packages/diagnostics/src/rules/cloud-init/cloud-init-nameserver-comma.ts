@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
@@ -13,5 +14,7 @@ export const cloudInitNameserverComma = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'mend-cloud-init-network',
+  repairs: [fixSettings],
+  alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) => joined(facts).map(({ item }) => guestMatch(item, ['nameserver'])),
 })

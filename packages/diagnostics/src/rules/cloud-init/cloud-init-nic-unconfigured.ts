@@ -1,3 +1,4 @@
+import { editOptions } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
 import { networkCardsOf } from '../../helpers/guest-config.ts'
@@ -16,6 +17,8 @@ export const cloudInitNicUnconfigured = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'mend-cloud-init-network',
+  repairs: [editOptions],
+  alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const set = new Set(item.ipConfigs.map(({ index }) => `net${index}`))

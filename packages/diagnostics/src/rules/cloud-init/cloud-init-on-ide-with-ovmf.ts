@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -11,6 +12,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'move-cloud-init-drive',
+  repairs: [plan(['Fix', '修复'], 'guest-cloudinit-move', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter(({ config, drive }) => drive.bus === 'ide' && config.values['bios'] === 'ovmf')

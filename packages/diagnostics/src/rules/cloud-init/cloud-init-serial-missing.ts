@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch, isLinux } from '../../helpers/inspected-guests.ts'
@@ -10,6 +11,7 @@ export const cloudInitSerialMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'add-serial-console',
+  repairs: [fixSettings],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && !Object.keys(item.config.values).some((key) => /^serial\d$/.test(key)))

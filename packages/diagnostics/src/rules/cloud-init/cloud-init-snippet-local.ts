@@ -13,6 +13,7 @@ export const cloudInitSnippetLocal = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   fix: 'share-snippets',
+  repairs: { manual: 'PVE has no call that copies a snippet' },
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []
     return cloudInitVmsOf(facts).flatMap((item) => {

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch, isLinux } from '../../helpers/inspected-guests.ts'
@@ -12,6 +13,7 @@ export const cloudInitUpgradeDefault = defineRule({
   offIn: ['home'],
   needs: ['guests', 'guestConfigs'],
   fix: 'choose-cloud-init-upgrades',
+  repairs: [fixSettings],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && item.config.values['ciupgrade'] === undefined)

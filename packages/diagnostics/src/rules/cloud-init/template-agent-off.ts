@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
 import { agentEnabled } from '../../helpers/guest-config.ts'
@@ -11,6 +12,7 @@ export const templateAgentOff = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'only',
   fix: 'install-agent-in-clones',
+  repairs: [plan(['Set up agent', '设置 Agent'], 'guest-cloudinit-custom', ({ vmid }) => ({ vmid, agent: true }))],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && !agentEnabled(item.config))

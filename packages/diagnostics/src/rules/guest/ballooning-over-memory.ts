@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { parseCountSetting, memoryMibOf } from '../../helpers/guest-config.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -19,5 +20,6 @@ export const ballooningOverMemory = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'size-guest',
+  repairs: [fixSettings],
   check: (facts) => overfull(facts).map(({ item, held }) => guestMatch(item, ['balloon', 'memory'], { params: held })),
 })

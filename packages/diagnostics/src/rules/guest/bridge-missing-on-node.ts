@@ -1,3 +1,4 @@
+import { editHardware, editNetwork } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeInterfacesForGuest, isStandardBridgeName } from '../../helpers/bridges.ts'
@@ -21,6 +22,8 @@ export const bridgeMissingOnNode = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   fix: 'mend-guest-network',
+  repairs: [editHardware, editNetwork],
+  alsoRepairedBy: ['guest-network', 'guest-network-remove', 'guest-repair-start'],
   check: (facts) =>
     bridged(facts).flatMap(({ item, held }) => {
       const interfaces = nodeInterfacesForGuest(item, facts)

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { baseTemplateVmid, findBootDifference, parseDisks } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -19,6 +20,7 @@ export const cloneUnlikeTemplate = defineRule({
   needs: ['guests', 'guestConfigs'],
   onlyInTests: 'clones are made with the hardware of their template',
   fix: 'make-like-template',
+  repairs: [plan(['Fix', '修复'], 'guest-like-template', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     templates(facts).flatMap(({ item, held: source }) => {
       const template = facts.guestConfigs.read.get(String(source))

@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -12,6 +13,8 @@ export const containerMemoryFull = defineRule({
   settings: { full: { unit: 'percent', home: 95, production: 92, min: 50, max: 100 } },
   confirmSec: 600,
   fix: 'give-container-more',
+  repairs: [editHardware],
+  alsoRepairedBy: ['guest-config'],
   whenAbsent: ({ guest }) => (guest?.state === 'running' ? 'gone' : 'obsolete'),
   check: ({ guestUsage }, { settings }) =>
     guestUsage.value.flatMap((guest) => {

@@ -12,6 +12,7 @@ export const containerPrivileged = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'make-container-unprivileged',
+  repairs: { manual: 'only the user knows whether its programs work without privileges' },
   learnMore: 'https://pve.proxmox.com/wiki/Unprivileged_LXC_containers',
   check: (facts) => unshifted(facts).map(({ item }) => guestMatch(item, ['unprivileged'])),
 })

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { cpuTypeOf, unmappedDevicesOf } from '../../helpers/guest-config.ts'
@@ -16,6 +17,7 @@ export const cpuHostInMixedCluster = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'choose-cpu-type',
+  repairs: [fixSettings],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => {
     const known = onlineNodesOf(facts.nodes).filter((node) => node.cpuModel !== null && !node.ghost)

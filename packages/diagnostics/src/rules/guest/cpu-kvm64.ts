@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { isSettingEnabled } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cpuTypeOf } from '../../helpers/guest-config.ts'
@@ -22,6 +23,7 @@ export const cpuKvm64 = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'choose-cpu-type',
+  repairs: [fixSettings],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => onDefault(facts).map(({ item }) => guestMatch(item, ['cpu'])),
 })

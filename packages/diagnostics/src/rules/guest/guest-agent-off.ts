@@ -1,3 +1,4 @@
+import { setUpAgent } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { agentEnabled } from '../../helpers/guest-config.ts'
 import { guestMatch, isLinux, isRunning, isWindows } from '../../helpers/inspected-guests.ts'
@@ -18,6 +19,7 @@ export const guestAgentOff = defineRule({
   // The problem ends as soon as the guest stops.
   atOnce: true,
   fix: 'install-guest-agent',
+  repairs: [setUpAgent],
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
   check: (facts) =>
     withoutAgent(facts)

@@ -1,3 +1,4 @@
+import { setUpAgent } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { installsAgentAtBoot, parseProperty } from '@steward/pve-format'
@@ -35,6 +36,7 @@ export const guestAgentSilent = defineRule({
   needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
   impact: 'advice',
   fix: 'install-guest-agent',
+  repairs: [setUpAgent],
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
   whenAbsent: ({ guest }) => (guest?.state === 'running' && !guest.frozen ? 'gone' : 'obsolete'),
   check: (facts, { now }) => {

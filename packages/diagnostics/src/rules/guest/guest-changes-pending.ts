@@ -1,3 +1,4 @@
+import { rebootGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { GuestConfig } from '../../engine/rule-input.ts'
@@ -23,6 +24,7 @@ export const guestChangesPending = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'apply-pending-changes',
+  repairs: [rebootGuest],
   check: (facts) =>
     waiting(facts)
       .filter(({ item }) => isRunning(item))

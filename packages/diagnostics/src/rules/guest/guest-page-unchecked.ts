@@ -1,3 +1,4 @@
+import { openGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { pageEvidence } from '../../helpers/web-pages.ts'
@@ -11,6 +12,7 @@ export const guestPageUnchecked = defineRule({
   lasting: true,
   onlyInTests: 'a user has to confirm the web page first',
   fix: 'allow-page-checks',
+  repairs: [openGuest],
   check: ({ guests }) =>
     guests.value.flatMap((guest) => {
       const { webPage: url, pageCheck: check } = guest

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { parseProperty } from '@steward/pve-format'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -18,6 +19,7 @@ export const guestVgaSerialWithoutSerial = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'add-serial-console',
+  repairs: [fixSettings],
   check: (facts) =>
     portMissing(facts).map(({ item, held: port }) => guestMatch(item, ['vga', port], { params: { port } })),
 })

@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanConfigs } from '../../helpers/scan-configs.ts'
@@ -15,5 +16,6 @@ export const guestWithoutNetwork = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-guest-network',
+  repairs: [editHardware],
   check: (facts) => unconnected(facts).map(({ item }) => guestMatch(item, ['net0'])),
 })

@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { type GuestNetworkCard } from '@steward/pve-format'
@@ -39,6 +40,8 @@ export const macDuplicate = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'give-own-mac',
+  repairs: [editHardware],
+  alsoRepairedBy: ['guest-network', 'guest-network-remove'],
   check: (facts) =>
     twins(ports(facts)).map(({ item, net, mac, other }) =>
       guestMatch(item, [net.key], {

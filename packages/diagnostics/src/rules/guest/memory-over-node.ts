@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { memoryMibOf } from '../../helpers/guest-config.ts'
@@ -18,6 +19,8 @@ export const memoryOverNode = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',
+  repairs: [editHardware],
+  alsoRepairedBy: ['guest-config', 'guest-repair-start'],
   check: (facts) => {
     // A VM that fits on the smallest node fits on all, so most guests need no further check.
     const least = Math.min(...facts.nodes.value.map((node) => node.memoryMax ?? 0).filter((bytes) => bytes > 0))

@@ -1,3 +1,4 @@
+import { editOptions } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -9,6 +10,7 @@ export const nameWithDot = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'rename-guest',
+  repairs: [editOptions],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter(({ config }) => customSnippetsOf(config)['user'] === undefined)

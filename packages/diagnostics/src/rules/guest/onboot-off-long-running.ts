@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
@@ -18,6 +19,7 @@ export const onbootOffLongRunning = defineRule({
   // The problem ends as soon as the guest stops.
   atOnce: true,
   fix: 'start-with-node',
+  repairs: [fixSettings],
   check: (facts, { now, settings }) =>
     unset(facts).flatMap(({ item }) => {
       const { startedAt, ha } = item.guest

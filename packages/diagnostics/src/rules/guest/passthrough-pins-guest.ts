@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { unmappedDevicesOf } from '../../helpers/guest-config.ts'
 import { guestMatch, hasSeveralNodes } from '../../helpers/inspected-guests.ts'
@@ -16,6 +17,7 @@ export const passthroughPinsGuest = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'map-devices',
+  repairs: [editHardware],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#resource_mapping',
   check: (facts) =>
     hasSeveralNodes(facts.nodes)

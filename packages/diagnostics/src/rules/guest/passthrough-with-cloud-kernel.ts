@@ -24,6 +24,7 @@ export const passthroughWithCloudKernel = defineRule({
   needs: ['guests', 'guestConfigs', 'agents'],
   lasting: true,
   fix: 'install-full-kernel',
+  repairs: { manual: 'the kernel is installed inside the guest' },
   check: (facts) =>
     withDevices(facts).flatMap(({ item, held: devices }) => {
       const agent = facts.agents.read.get(item.guest.id)

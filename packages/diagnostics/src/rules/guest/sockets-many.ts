@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { isPveTrue } from '@steward/pve-format'
 import { parseCountSetting } from '../../helpers/guest-config.ts'
@@ -17,6 +18,7 @@ export const socketsMany = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'size-guest',
+  repairs: [fixSettings],
   check: (facts) =>
     several(facts).map(({ item, held: sockets }) =>
       guestMatch(item, ['sockets', 'cores', 'numa'], { params: { sockets } }),

@@ -1,3 +1,4 @@
+import { editHardware, editNetwork } from '@steward/causes/repairs'
 import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -28,6 +29,8 @@ export const vlanTagOnUnawareBridge = defineRule({
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   wants: ['vnets'],
   fix: 'mend-guest-network',
+  repairs: [editHardware, editNetwork],
+  alsoRepairedBy: ['guest-network', 'guest-network-remove', 'guest-repair-start'],
   learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',
   check: (facts) =>
     tagged(facts).flatMap(({ item, held }) => {

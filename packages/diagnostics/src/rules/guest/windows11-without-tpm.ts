@@ -1,3 +1,4 @@
+import { form, withValues } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
@@ -13,6 +14,12 @@ export const windows11WithoutTpm = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
+  repairs: [
+    withValues(
+      () => ({ drive: 'tpm' }),
+      form(['Add TPM', '添加 TPM'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
+    ),
+  ],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_tpm',
   check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['ostype', 'tpmstate0', 'bios'])),
 })

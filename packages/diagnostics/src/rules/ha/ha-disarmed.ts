@@ -16,6 +16,7 @@ export const haDisarmed = defineRule({
   // HA is disarmed on purpose for maintenance, so this is only a problem once it seems forgotten.
   confirmSec: 3600,
   fix: 'arm-ha',
+  repairs: { manual: 'HA is armed in PVE' },
   check: ({ ha }) => {
     const row = ha.value.find((item) => item.type === 'fencing')
     if (!isHaDisarmed(ha.value)) return []

@@ -1,3 +1,4 @@
+import { form, moveDisk } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
@@ -15,6 +16,8 @@ export const haGuestOnLocalStorage = defineRule({
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
   lasting: true,
   fix: 'share-ha-disks',
+  repairs: [moveDisk, form(['Set up replication', '设置复制'], 'replication-create', { vmid: 'vmid' })],
+  alsoRepairedBy: ['guest-disk-move', 'guest-disk-detach', 'guest-cd'],
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, guests, guestConfigs, storages, nodeReplication }) => {
     const replicated = new Set(

@@ -1,3 +1,4 @@
+import { startService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { activeHaServicesOf, isHaManagerDead } from '../../helpers/ha.ts'
@@ -13,6 +14,8 @@ export const haManagerOfNodeDead = defineRule({
   confirmSec: 60,
   onlyInTests: 'in the scenarios, HA managers only die together with their nodes',
   fix: 'restart-lrm',
+  repairs: [startService('pve-ha-lrm')],
+  alsoRepairedBy: ['node-start-service'],
   check: ({ ha, nodes }, { passed }) => {
     const members = new Set(
       nodes.value

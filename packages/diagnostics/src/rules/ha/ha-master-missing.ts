@@ -1,3 +1,4 @@
+import { page, withValues } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { activeHaServicesOf, isHaManagerDead } from '../../helpers/ha.ts'
@@ -11,6 +12,13 @@ export const haMasterMissing = defineRule({
   needs: ['ha'],
   confirmSec: 180,
   fix: 'restart-lrm',
+  repairs: [
+    withValues(
+      ({ values }) => ({ node: values['master'] }),
+      page(['Show services', '查看服务'], 'nodes/{{node}}/system'),
+    ),
+  ],
+  alsoRepairedBy: ['node-start-service'],
   check: ({ ha }) => {
     const quorate = ha.value.find((row) => row.type === 'quorum')?.quorate
     const master = ha.value.find((row) => row.type === 'master')

@@ -13,6 +13,7 @@ export const haRequestUnfulfilled = defineRule({
   needs: ['ha', 'guests'],
   confirmSec: 180,
   fix: 'unstick-ha',
+  repairs: { manual: 'HA resources and their rules are edited in PVE' },
   check: ({ ha, guests }) =>
     activeHaServicesOf(ha.value).flatMap((service) => {
       const guest = guests.value.find((row) => row.id === service.vmid)

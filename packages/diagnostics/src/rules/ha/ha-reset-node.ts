@@ -1,3 +1,4 @@
+import { showJournal } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
@@ -15,6 +16,7 @@ export const haResetNode = defineRule({
   atOnce: true,
   onlyInTests: 'Steward has to watch the node lose quorum first',
   fix: 'find-reboot-cause',
+  repairs: [showJournal],
   whenAbsent: () => 'obsolete',
   check: ({ observed }, { passed }) =>
     [...(observed.value.isolations ?? [])].flatMap(([node, { since, bootedAt, run, guests }]) => {

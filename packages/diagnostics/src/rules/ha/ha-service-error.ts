@@ -1,3 +1,4 @@
+import { clearHaError, clearHaErrorAndStop } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { haServicesOf } from '../../helpers/ha.ts'
@@ -12,6 +13,7 @@ export const haServiceError = defineRule({
   lasting: true,
   impact: 'outage',
   fix: 'clear-ha-error',
+  repairs: [clearHaError, clearHaErrorAndStop],
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#ha_manager_error_recovery',
   check: ({ ha }) =>
     haServicesOf(ha.value)

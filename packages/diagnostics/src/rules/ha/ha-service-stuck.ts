@@ -15,6 +15,7 @@ export const haServiceStuck = defineRule({
   needs: ['ha', 'tasks'],
   confirmSec: 600,
   fix: 'unstick-ha',
+  repairs: { manual: 'HA resources and their rules are edited in PVE' },
   check: ({ ha, tasks }) => {
     const moving = new Set(
       tasks.value.flatMap((task) =>

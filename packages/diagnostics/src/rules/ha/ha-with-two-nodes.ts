@@ -1,3 +1,4 @@
+import { form, repairQuorum } from '@steward/causes/repairs'
 import { isHaDisarmed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -12,6 +13,8 @@ export const haWithTwoNodes = defineRule({
   needs: ['ha', 'quorum'],
   confirmSec: 300,
   fix: 'add-qdevice',
+  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
+  alsoRepairedBy: ['qdevice-remove', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, quorum }) => {
     const { votes, qdevice } = quorum.value

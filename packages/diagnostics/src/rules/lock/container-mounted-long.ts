@@ -1,3 +1,4 @@
+import { unmountContainer } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const containerMountedLong = defineRule({
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'hours', home: 12, production: 4, min: 1, max: 168 } },
   fix: 'unmount-mounted',
+  repairs: [unmountContainer],
   check: (facts, { passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, since }) => {
       if (lock.word !== 'mounted' || since === null || !passed(since, settings.after * 3600)) return []

@@ -1,3 +1,4 @@
+import { removeGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -15,6 +16,7 @@ export const guestHalfMade = defineRule({
   settings: { after: { unit: 'minutes', home: 10, production: 10, min: 2, max: 1440 } },
   lasting: true,
   fix: 'remove-half-made',
+  repairs: [removeGuest],
   check: (facts, { passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since }) => {
       if (owner !== 'none' || !lock.halfMade || since === null || !passed(since, settings.after * 60)) return []

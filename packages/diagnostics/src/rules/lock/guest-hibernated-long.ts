@@ -1,3 +1,4 @@
+import { discardHibernation, resumeGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const guestHibernatedLong = defineRule({
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'days', home: 14, production: 7, min: 1, max: 365 } },
   fix: 'resume-hibernated-guest',
+  repairs: [resumeGuest, discardHibernation],
   check: (facts, { now, passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, since }) => {
       if (lock.word !== 'suspended' || since === null || !passed(since, settings.after * 86_400)) return []

@@ -1,3 +1,4 @@
+import { openGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -14,6 +15,7 @@ export const lockHeldLong = defineRule({
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'hours', home: 6, production: 4, min: 1, max: 168 } },
   fix: 'ask-why-stuck',
+  repairs: [openGuest],
   check: (facts, { now, passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since }) => {
       if (typeof owner === 'string' || since === null || !passed(since, settings.after * 3600)) return []

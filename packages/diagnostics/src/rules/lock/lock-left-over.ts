@@ -1,3 +1,4 @@
+import { unlockGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -18,6 +19,7 @@ export const lockLeftOver = defineRule({
   settings: { after: { unit: 'minutes', home: 3, production: 5, min: 2, max: 1440 } },
   lasting: true,
   fix: 'ask-why-stuck',
+  repairs: [unlockGuest],
   check: (facts, { now, passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since: seenSince, brokeOffAt }) => {
       if (owner !== 'none' || lock.lasting || lock.halfMade || seenSince === null) return []

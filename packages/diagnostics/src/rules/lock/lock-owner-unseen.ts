@@ -1,3 +1,4 @@
+import { openGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const lockOwnerUnseen = defineRule({
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 30, production: 30, min: 2, max: 1440 } },
   fix: 'ask-why-stuck',
+  repairs: [openGuest],
   check: (facts, { passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since }) => {
       if (owner !== 'unseen' || lock.lasting || since === null || !passed(since, settings.after * 60)) return []

@@ -1,3 +1,4 @@
+import { editInterface } from '@steward/causes/repairs'
 import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -15,6 +16,8 @@ export const bridgePortMissing = defineRule({
   severity: 'warning',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',
+  repairs: [editInterface],
+  alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces

@@ -1,3 +1,4 @@
+import { editNetwork } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -10,6 +11,8 @@ export const defaultGatewayTwice = defineRule({
   effects: { optOut: { from: 'dependents', reason: 'it only affects how the node itself is reached' } },
   needs: ['nodes', 'nodeNetwork'],
   fix: 'one-gateway',
+  repairs: [editNetwork],
+  alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const gates = part.value.interfaces.filter((item) => item.gateway !== undefined && item.gateway !== '')

@@ -1,3 +1,4 @@
+import { editNetwork } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
@@ -15,6 +16,8 @@ export const interfaceInactive = defineRule({
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,
   fix: 'bring-interface-up',
+  repairs: [editNetwork],
+  alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -11,6 +12,10 @@ export const networkChangesPending = defineRule({
   confirmSec: 900,
   atOnce: true,
   fix: 'apply-network',
+  repairs: [
+    plan(['Apply', '应用'], 'network-apply', ({ node }) => ({ node })),
+    plan(['Discard', '丢弃'], 'network-discard', ({ node }) => ({ node })),
+  ],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const lines = (part.value.changes ?? '').split('\n').filter((line) => /^[+-](?![+-]{2} )/.test(line))

@@ -1,3 +1,4 @@
+import { editInterface } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -9,6 +10,8 @@ export const nodeAddressByDhcp = defineRule({
   effects: { optOut: { from: 'dependents', reason: 'it only affects how the node itself is reached' } },
   needs: ['nodes', 'nodeNetwork'],
   fix: 'fix-address',
+  repairs: [editInterface],
+  alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const { interfaces } = part.value

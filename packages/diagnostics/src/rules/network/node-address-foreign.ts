@@ -17,6 +17,7 @@ export const nodeAddressForeign = defineRule({
   confirmSec: 30,
   onlyInTests: 'the simulated nodes do not take their address from /etc/hosts',
   fix: 'correct-hosts-file',
+  repairs: { manual: 'only the user knows which of the two addresses is right' },
   check: ({ nodes, clusterNodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node: { name, address }, part }) => {
       const member = clusterNodes.value.find(({ node }) => node === name)

@@ -1,3 +1,4 @@
+import { editInterface } from '@steward/causes/repairs'
 import { isWireless, parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -11,6 +12,8 @@ export const wirelessInBridge = defineRule({
   severity: 'warning',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'replace-wireless',
+  repairs: [editInterface],
+  alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   learnMore: 'https://pve.proxmox.com/wiki/WLAN',
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>

@@ -1,3 +1,4 @@
+import { startNamedService } from '@steward/causes/repairs'
 import type { QuorumView } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -21,6 +22,7 @@ export const nodeApiDown = defineRule({
   atOnce: true,
   impact: 'outage',
   fix: 'repair-service',
+  repairs: [startNamedService],
   check: ({ quorum }) =>
     quorum.value.views.flatMap(({ node, notAsked }) => {
       const service = notAsked === null ? undefined : services[notAsked]

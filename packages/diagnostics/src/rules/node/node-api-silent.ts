@@ -1,3 +1,4 @@
+import { startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
@@ -23,6 +24,7 @@ export const nodeApiSilent = defineRule({
   // An update restarts pveproxy, which takes a few seconds.
   confirmSec: 4,
   fix: 'repair-service',
+  repairs: [startNamedService],
   check: ({ quorum, nodes, observed }, { now, passed }) =>
     quorum.value.views.flatMap(({ node, notAsked, refused, unreachable }) => {
       const row = nodes.value.find(({ name }) => name === node)

@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -12,6 +13,7 @@ export const nodeCoresOvercommitted = defineRule({
   settings: { perCore: { unit: 'ratio', home: 8, production: 4, min: 1, max: 32 } },
   confirmSec: 120,
   fix: 'relieve-cpu',
+  repairs: [showNodeLoad],
   check: ({ nodes, guests }, { settings }) =>
     onlineNodesOf(nodes).flatMap(({ name, cpuMax }) => {
       const here = guests.value.filter((guest) => guest.node === name && guest.state === 'running')

@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -15,6 +16,7 @@ export const nodeCpuHigh = defineRule({
   // Short peaks are normal.
   confirmSec: 300,
   fix: 'relieve-cpu',
+  repairs: [showNodeLoad],
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, cpu, cpuMax }) => {
       const percent = cpu === null ? null : cpu * 100

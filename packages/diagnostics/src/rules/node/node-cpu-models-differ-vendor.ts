@@ -10,6 +10,7 @@ export const nodeCpuModelsDifferVendor = defineRule({
   needs: ['nodes'],
   lasting: true,
   fix: 'plan-migration',
+  repairs: { manual: 'the hardware differs' },
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_requirements',
   check: ({ nodes }) => {
     const known = onlineNodesOf(nodes).flatMap(({ name, cpuModel }) => {

@@ -1,3 +1,4 @@
+import { repairNode } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestSubjectsOnNode, nodeSubject } from '../../helpers/nodes.ts'
@@ -9,6 +10,7 @@ export const nodeGhost = defineRule({
   needs: ['nodes', 'guests'],
   confirmSec: 5,
   fix: 'clean-ghost-node',
+  repairs: [repairNode],
   check: ({ nodes, guests }) =>
     nodes.value
       .filter((node) => node.ghost)

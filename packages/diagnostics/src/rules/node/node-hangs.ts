@@ -1,3 +1,4 @@
+import { repairNode, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeMetricSubjects, guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
@@ -16,6 +17,7 @@ export const nodeHangs = defineRule({
   confirmSec: 2,
   impact: 'outage',
   fix: 'repair-service',
+  repairs: [repairNode, startNamedService],
   onlyInTests: 'reading once beside a node that hangs waits for minutes',
   check: ({ quorum, nodes, guests, storages }) =>
     quorum.value.views.flatMap(({ node, notAsked }) => {

@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -13,6 +14,7 @@ export const nodeIowaitHigh = defineRule({
   confirmSec: 600,
   impact: 'advice',
   fix: 'relieve-disks',
+  repairs: [showNodeLoad],
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, ioWait }) => {
       const percent = ioWait === null ? null : ioWait * 100

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
@@ -10,6 +11,7 @@ export const nodeMaintenanceLong = defineRule({
   needs: ['nodes'],
   confirmSec: 24 * 3600,
   fix: 'end-maintenance',
+  repairs: [plan(['End maintenance', '结束维护'], 'node-maintenance', ({ node }) => ({ node, on: false }))],
   check: ({ nodes }) =>
     nodes.value
       .filter((node) => node.maintenance && node.state === 'online')

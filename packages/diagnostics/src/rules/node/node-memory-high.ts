@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveNodeStatus } from '../../engine/rule-input.ts'
@@ -16,6 +17,7 @@ export const nodeMemoryHigh = defineRule({
   },
   confirmSec: 300,
   fix: 'relieve-node',
+  repairs: [showNodeLoad],
   check: ({ nodes, nodeStatus }, { settings }) =>
     readingsOfOnlineNodes(nodeStatus, nodes).flatMap(({ node, part }) => {
       const { memory, arc } = part.value

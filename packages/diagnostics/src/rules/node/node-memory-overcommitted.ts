@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -24,6 +25,7 @@ export const nodeMemoryOvercommitted = defineRule({
   },
   confirmSec: 120,
   fix: 'relieve-node',
+  repairs: [showNodeLoad],
   check: ({ nodeUsage, guests, guestConfigs }, { settings }) => {
     const byNode = promisedOn(guests.value, balloonsOf(guestConfigs))
     return onlineNodesOf(nodeUsage).flatMap(({ name, memory, memoryMax }) => {

@@ -1,3 +1,4 @@
+import { repairNode } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics, NodeWithoutMetrics } from '@steward/contracts'
 import { expectedAbsenceSec, mayStillRun } from '@steward/verdicts'
 import { isDataDisk, isPveTrue, parseDisks, type Disk } from '@steward/pve-format'
@@ -26,6 +27,8 @@ export const nodeOffline = defineRule({
   wants: ['quorum', 'guestConfigs', 'storedDisks', 'networkChange'],
   atOnce: true,
   fix: 'bring-node-back',
+  repairs: [repairNode],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
   check: ({ nodes, guests, storages, tasks, quorum, guestConfigs, storedDisks, networkChange }, { passed }) => [
     ...nodes.value
       .filter(

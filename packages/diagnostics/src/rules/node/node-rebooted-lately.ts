@@ -1,3 +1,4 @@
+import { showJournal } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf, wasShutDownInOrder } from '../../helpers/nodes.ts'
@@ -17,6 +18,7 @@ export const nodeRebootedLately = defineRule({
   },
   confirmSec: 60,
   fix: 'find-reboot-cause',
+  repairs: [showJournal],
   whenAbsent: () => 'obsolete',
   check: ({ nodes, tasks }, { now, settings }) =>
     onlineNodesOf(nodes).flatMap((node) => {

@@ -1,3 +1,5 @@
+import { freeRootSpace } from '@steward/causes/repairs'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -16,6 +18,8 @@ export const nodeRootFilling = defineRule({
   },
   confirmSec: 120,
   fix: 'free-root',
+  repairs: [freeRootSpace],
+  alsoRepairedBy: spaceFreeingRunbooks,
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, rootUsed, rootMax }) => {
       const percent = percentOf(rootUsed, rootMax)

@@ -1,3 +1,4 @@
+import { startNamedService } from '@steward/causes/repairs'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -15,6 +16,7 @@ export const nodeServiceDown = defineRule({
   // The problem ends as soon as a reading shows the service running.
   atOnce: true,
   fix: 'repair-service',
+  repairs: [startNamedService],
   check: ({ nodes, nodeServices, tasks }, { passed }) => {
     const members = nodes.value.filter(({ ghost }) => !ghost).length
     return readingsOfOnlineNodes(nodeServices, nodes).flatMap(({ node, part }) =>

@@ -1,3 +1,4 @@
+import { page, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -28,6 +29,8 @@ export const nodeStatisticsStalled = defineRule({
   atOnce: true,
   confirmSec: 5,
   fix: 'find-dead-storage',
+  repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
+  alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ nodes, guests, storages, pvestatd, quorum }, { now, passed, settings }) =>
     nodes.value.flatMap(({ name, state, stalledSince }) => {
       const standing = stalledSince === null ? 0 : now - stalledSince

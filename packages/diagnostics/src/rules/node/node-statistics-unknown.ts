@@ -1,3 +1,4 @@
+import { page, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
@@ -17,6 +18,8 @@ export const nodeStatisticsUnknown = defineRule({
   // After a node has created or joined a cluster or was started, its data is unknown until the first update.
   confirmSec: 30,
   fix: 'find-dead-storage',
+  repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
+  alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ nodes, guests, storages }) =>
     nodes.value
       .filter((node) => node.state === 'unknown' && node.unknown === 'statistics-stalled')

@@ -1,3 +1,4 @@
+import { openChange } from '@steward/causes/repairs'
 import { expectedAbsenceSec, nodeVerdict } from '@steward/verdicts'
 import { defineRule, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -15,6 +16,8 @@ export const nodeStoppedByChange = defineRule({
   atOnce: true,
   onlyInTests: 'it is about a shutdown that is under way',
   fix: 'wait-for-node',
+  repairs: [openChange],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
   check: ({ stoppingNodes, nodes, guests, storages }, { passed }) =>
     nodes.value.flatMap((row): RuleMatch[] => {
       const node = row.name

@@ -1,3 +1,4 @@
+import { showNodeLoad } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -15,6 +16,7 @@ export const nodeSwapHeavy = defineRule({
   },
   confirmSec: 600,
   fix: 'relieve-node',
+  repairs: [showNodeLoad],
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, swapUsed, swapMax, memory, memoryMax }) => {
       const swap = percentOf(swapUsed, swapMax)

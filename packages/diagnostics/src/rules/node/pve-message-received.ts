@@ -20,6 +20,7 @@ export const pveMessageReceived = defineRule({
   atOnce: true,
   onlyInTests: 'nothing in a simulated world sends such notifications by itself',
   fix: 'read-pve-message',
+  repairs: { manual: 'the message can be about anything' },
   check: ({ pveMessages }, { now, settings }) =>
     pveMessages.value.flatMap((message) => {
       const { at, node, kind, topic, title, text } = message

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
@@ -13,6 +14,7 @@ export const removedNodeRunning = defineRule({
   needs: ['strangers'],
   atOnce: true,
   fix: 'switch-off-removed-node',
+  repairs: [repairQuorum],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_remove_a_cluster_node',
   check: ({ strangers }) =>
     strangers.value.map((node) => ({

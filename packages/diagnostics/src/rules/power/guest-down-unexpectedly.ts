@@ -1,3 +1,4 @@
+import { startGuest } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
@@ -25,6 +26,8 @@ export const guestDownUnexpectedly = defineRule({
   confirmSec: 120,
   impact: 'outage',
   fix: 'look-at-start',
+  repairs: [startGuest],
+  alsoRepairedBy: ['guest-repair-start'],
   check: ({ guests, guestConfigs, nodes, tasks, observed }, { passed }) => {
     const bootedAt = new Map(nodes.value.map(({ name, startedAt }) => [name, startedAt]))
     return guestsDownFor('stopped', guests).flatMap((guest) => {

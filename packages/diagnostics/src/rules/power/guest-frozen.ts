@@ -1,3 +1,4 @@
+import { forceStopAndStart } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const guestFrozen = defineRule({
   secondReading: true,
   impact: 'outage',
   fix: 'end-frozen-guest',
+  repairs: [forceStopAndStart],
   check: ({ guests, qemuAnswers }) =>
     guestsDownFor('frozen', guests).flatMap((guest) => {
       const answer = qemuAnswers.read.get(guest.id)

@@ -1,3 +1,4 @@
+import { forceStopAndStart } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const guestInternalError = defineRule({
   atOnce: true,
   impact: 'outage',
   fix: 'restart-broken-guest',
+  repairs: [forceStopAndStart],
   check: ({ guests }) =>
     guestsDownFor('internal-error', guests).map((guest) => ({
       subject: guestSubject(guest),

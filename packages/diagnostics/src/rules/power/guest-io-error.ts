@@ -1,3 +1,4 @@
+import { resumeGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -15,6 +16,7 @@ export const guestIoError = defineRule({
   atOnce: true,
   impact: 'outage',
   fix: 'resume-after-io-error',
+  repairs: [resumeGuest],
   check: ({ guests }) =>
     guestsDownFor('io-error', guests).map((guest) => ({
       subject: guestSubject(guest),

@@ -1,3 +1,4 @@
+import { startGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isPveTrue } from '@steward/pve-format'
@@ -15,6 +16,8 @@ export const guestLostWithNode = defineRule({
   atOnce: true,
   impact: 'outage',
   fix: 'look-at-start',
+  repairs: [startGuest],
+  alsoRepairedBy: ['guest-repair-start'],
   check: ({ guests, guestConfigs }) =>
     guestsDownFor('stopped', guests).flatMap((guest) => {
       if (!guest.lostWithNode || guest.ha !== null) return []

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { endOfOutage } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -15,6 +16,8 @@ export const guestPageDown = defineRule({
   onlyInTests: 'a user has to confirm the web page first',
   impact: 'outage',
   fix: 'restart-service',
+  repairs: [plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true }))],
+  alsoRepairedBy: ['guest-rescue', 'guest-web-page'],
   check: ({ guests }) =>
     guestsDownFor('web-page', guests).flatMap((guest) => {
       const { webPage, pageCheck } = guest

@@ -1,3 +1,4 @@
+import { resumeGuest, stopGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -13,6 +14,7 @@ export const guestPaused = defineRule({
   needs: ['guests'],
   confirmSec: 900,
   fix: 'resume-or-stop',
+  repairs: [resumeGuest, stopGuest],
   check: ({ guests }) =>
     guestsDownFor('paused', guests)
       .filter((guest) => guest.lock === null)

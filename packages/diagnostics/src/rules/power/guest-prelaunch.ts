@@ -1,3 +1,4 @@
+import { resumeGuest, stopGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -10,6 +11,7 @@ export const guestPrelaunch = defineRule({
   needs: ['guests'],
   confirmSec: 600,
   fix: 'resume-or-stop',
+  repairs: [resumeGuest, stopGuest],
   check: ({ guests }) =>
     guestsDownFor('prelaunch', guests)
       .filter((guest) => guest.lock === null)

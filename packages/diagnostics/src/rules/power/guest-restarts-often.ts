@@ -1,3 +1,4 @@
+import { showGuestTasks, startGuest } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -19,6 +20,8 @@ export const guestRestartsOften = defineRule({
   },
   lasting: true,
   fix: 'look-at-start',
+  repairs: [showGuestTasks, startGuest],
+  alsoRepairedBy: ['guest-repair-start'],
   check: ({ tasks, guests }, { now, settings }) => {
     const recent = tasks.value.filter((task) => now - task.startedAt <= settings.within * 3600)
     const byGuest = Map.groupBy(recent, (task) => task.subject)

@@ -1,3 +1,4 @@
+import { stopGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
@@ -11,6 +12,7 @@ export const guestShutInside = defineRule({
   confirmSec: 300,
   impact: 'outage',
   fix: 'end-shut-guest',
+  repairs: [stopGuest],
   check: ({ guests }) =>
     guestsDownFor('shutdown', guests)
       .filter((guest) => guest.lock === null)

@@ -1,3 +1,6 @@
+import { explainTask } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
+import { showTaskLog, startGuest } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -12,11 +15,14 @@ export const guestStartFailed = defineRule({
   area: 'power',
   severity: 'warning',
   needs: ['tasks', 'guests'],
+  wants: knowledgeInputs,
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
   lasting: true,
   impact: 'outage',
   fix: 'look-at-start',
-  check: ({ tasks, guests }, { now, settings }) =>
+  repairs: [showTaskLog, startGuest],
+  alsoRepairedBy: ['guest-repair-start'],
+  check: ({ tasks, guests, ...inputs }, { now, settings }) =>
     guests.value.flatMap((guest) => {
       if (guest.state !== 'stopped' || guest.template) return []
       const own = tasks.value.filter(
@@ -38,6 +44,7 @@ export const guestStartFailed = defineRule({
         {
           subject: guestSubject(guest),
           began: last.endedAt ?? last.startedAt,
+          explanation: explainTask(inputs, last),
           params: {
             ...guestParams(guest),
             error: last.exit ?? '–',

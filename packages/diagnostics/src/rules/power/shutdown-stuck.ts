@@ -1,3 +1,4 @@
+import { forceStop, forceStopAndStart, stopGuest, when } from '@steward/causes/repairs'
 import { shutdownHangAfterSec, type TaskRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -22,6 +23,10 @@ export const shutdownStuck = defineRule({
   },
   atOnce: true,
   fix: 'shut-down-otherwise',
+  repairs: [
+    when(({ values }) => values['context'] === 'ended', stopGuest),
+    ...[forceStop, forceStopAndStart].map((repair) => when(({ values }) => values['context'] !== 'ended', repair)),
+  ],
   check: ({ tasks, guests }, { now, passed, settings }) =>
     guests.value.flatMap((guest) => {
       if (guest.state === 'stopped' || guest.template) return []

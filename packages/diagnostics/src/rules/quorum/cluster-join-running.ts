@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -9,6 +10,7 @@ export const clusterJoinRunning = defineRule({
   needs: ['tasks'],
   confirmSec: 0,
   fix: 'wait-for-join',
+  repairs: [repairQuorum],
   check: ({ tasks }) => {
     const running = tasks.value.find(
       (task) =>

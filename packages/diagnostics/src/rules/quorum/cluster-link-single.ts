@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -12,6 +13,7 @@ export const clusterLinkSingle = defineRule({
   needs: ['clusterNodes'],
   wants: ['haResources'],
   fix: 'add-corosync-link',
+  repairs: [repairQuorum],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
   check: ({ clusterNodes, haResources }) => {
     const nodes = sortByName(clusterNodes.value, (node) => node.node)

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
@@ -15,6 +16,7 @@ export const clusterLinksShareCard = defineRule({
   severity: 'notice',
   needs: ['clusterNodes', 'nodes', 'nodeNetwork'],
   fix: 'separate-corosync-links',
+  repairs: [repairQuorum],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
   check: ({ clusterNodes, nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {

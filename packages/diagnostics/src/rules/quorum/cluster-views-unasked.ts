@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { sortByName, joinSorted } from '../../helpers/numbers.ts'
@@ -9,6 +10,7 @@ export const clusterViewsUnasked = defineRule({
   needs: ['quorum'],
   confirmSec: 300,
   fix: 'add-addresses',
+  repairs: [repairQuorum],
   check: ({ quorum }) => {
     const unasked = sortByName(quorum.value.views, (view) => view.node).filter((view) => view.notAsked === 'no-address')
     if (unasked.length === 0 || quorum.value.state === 'single-node') return []

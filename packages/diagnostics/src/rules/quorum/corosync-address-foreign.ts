@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { normalizeAddress } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -17,6 +18,8 @@ export const corosyncAddressForeign = defineRule({
   confirmSec: 3,
   onlyInTests: 'the simulated nodes are found by their names, whatever corosync.conf says',
   fix: 'correct-corosync-address',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
   check: ({ quorum, clusterNodes, nodeNetwork }) =>
     clusterNodes.value.flatMap((member) => {
       const { node } = member

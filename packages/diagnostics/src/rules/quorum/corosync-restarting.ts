@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
@@ -15,6 +16,7 @@ export const corosyncRestarting = defineRule({
   impact: 'outage',
   onlyInTests: 'it is about a change that is under way',
   fix: 'wait-for-corosync',
+  repairs: [repairQuorum],
   check({ corosyncRestart, nodes, guests, storages }, { passed }) {
     const restart = corosyncRestart.value
     if (!restart || passed(restart.at, expectedSec)) return []

@@ -1,3 +1,4 @@
+import { form, repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -12,6 +13,7 @@ export const evenVotesWithoutQdevice = defineRule({
   needs: ['quorum'],
   confirmSec: 300,
   fix: 'add-qdevice',
+  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
   check: ({ quorum }) => {
     const { state, votes, qdevice } = quorum.value
     const sum = votes.reduce((total, vote) => total + vote.votes, 0)

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -11,6 +12,8 @@ export const expectedVotesLowered = defineRule({
   // The votes are already debounced: they only change after two readings.
   atOnce: true,
   fix: 'raise-expected-votes',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
   check: ({ quorum }) => {
     const { expectedLowered, expected, present } = quorum.value
     if (!expectedLowered) return []

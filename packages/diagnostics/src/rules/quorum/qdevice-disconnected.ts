@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -13,6 +14,8 @@ export const qdeviceDisconnected = defineRule({
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'repair-qdevice',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['qdevice-setup', 'qdevice-remove', 'cluster-join'],
   check: ({ quorum }) => {
     const { qdevice } = quorum.value
     if (qdevice === null || qdevice.state === 'Connected') return []

@@ -1,3 +1,4 @@
+import { plan, repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -11,6 +12,8 @@ export const qdeviceWithOddNodes = defineRule({
   severity: 'warning',
   needs: ['quorum'],
   fix: 'remove-qdevice',
+  repairs: [plan(['Remove QDevice', '移除 QDevice'], 'qdevice-remove', () => ({})), repairQuorum],
+  alsoRepairedBy: ['qdevice-setup', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_corosync_external_vote_support',
   check: ({ quorum }) => {
     const { qdevice, votes } = quorum.value

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import type { QuorumVote } from '@steward/contracts'
 import { armedNodes, resetWithinSec } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
@@ -19,6 +20,8 @@ export const quorumLost = defineRule({
   atOnce: true,
   impact: 'outage',
   fix: 'restore-quorum',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_quorum',
   check: ({ quorum, ha, guests }, { passed }) => {
     const { state, present, needed, expected, votes, views, unheard } = quorum.value

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { resetWithinSec } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -21,6 +22,8 @@ export const quorumSplit = defineRule({
   confirmSec: 3,
   impact: 'outage',
   fix: 'heal-split',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
   check: ({ quorum, observed, guests }, { passed }) => {
     const { state } = quorum.value
     const views = sortByName(quorum.value.views, (view) => view.node)

@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -9,6 +10,7 @@ export const quorumStatusStale = defineRule({
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'refresh-status',
+  repairs: [repairQuorum],
   check: ({ quorum }) => {
     const { statusIsStale, state } = quorum.value
     if (!statusIsStale) return []

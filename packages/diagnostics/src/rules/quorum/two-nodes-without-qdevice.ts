@@ -1,3 +1,4 @@
+import { form, repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -10,6 +11,8 @@ export const twoNodesWithoutQdevice = defineRule({
   // The QDevice is read less often than the nodes.
   confirmSec: 300,
   fix: 'add-qdevice',
+  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
+  alsoRepairedBy: ['qdevice-remove', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_corosync_external_vote_support',
   check: ({ quorum }) => {
     const { state, votes, qdevice, needed } = quorum.value

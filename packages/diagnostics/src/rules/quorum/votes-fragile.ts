@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
@@ -14,6 +15,8 @@ export const votesFragile = defineRule({
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'bring-node-back',
+  repairs: [repairQuorum],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
   check: ({ quorum }) => {
     const { state, votes, mayFail, present, needed, expected, qdevice } = quorum.value
     if (state !== 'quorate' || mayFail !== 0 || votes.length < 2) return []

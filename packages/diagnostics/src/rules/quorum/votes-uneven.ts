@@ -1,3 +1,4 @@
+import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
@@ -8,6 +9,7 @@ export const votesUneven = defineRule({
   severity: 'notice',
   needs: ['quorum'],
   fix: 'even-out-votes',
+  repairs: [repairQuorum],
   check: ({ quorum }) => {
     const { votes, state } = quorum.value
     if (state === 'single-node' || new Set(votes.map((vote) => vote.votes)).size < 2) return []

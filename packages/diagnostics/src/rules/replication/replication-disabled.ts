@@ -1,3 +1,4 @@
+import { plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { replicationJobsOf } from '../../helpers/replication.ts'
@@ -9,6 +10,9 @@ export const replicationDisabled = defineRule({
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 3600,
   fix: 'repair-replication',
+  repairs: [
+    plan(['Enable job', '启用作业'], 'replication-edit', (context) => ({ id: valueOf(context, 'job'), enabled: true })),
+  ],
   check: ({ nodes, nodeReplication }) =>
     replicationJobsOf(nodeReplication, nodes)
       .filter(({ job }) => Boolean(job.disable))

@@ -1,3 +1,4 @@
+import { replicateNow, showReplication } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { replicationJobsOf, waitsForOfflineTarget } from '../../helpers/replication.ts'
@@ -13,6 +14,8 @@ export const replicationOverdue = defineRule({
   needs: ['nodes', 'nodeReplication'],
   settings: { late: { unit: 'minutes', home: 120, production: 60, min: 10, max: 2880 } },
   fix: 'repair-replication',
+  repairs: [replicateNow, showReplication],
+  alsoRepairedBy: ['replication-run', 'replication-edit', 'replication-remove'],
   check: ({ nodes, nodeReplication }, { settings }) =>
     replicationJobsOf(nodeReplication, nodes).flatMap((listed) => {
       const { job, part, guest, source, subject } = listed

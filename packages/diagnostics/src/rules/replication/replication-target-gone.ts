@@ -1,3 +1,4 @@
+import { plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { replicationJobsOf } from '../../helpers/replication.ts'
@@ -10,6 +11,8 @@ export const replicationTargetGone = defineRule({
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 120,
   fix: 'remove-replication',
+  repairs: [plan(['Remove job', '删除作业'], 'replication-remove', (context) => ({ id: valueOf(context, 'job') }))],
+  alsoRepairedBy: ['replication-run', 'replication-edit'],
   check: ({ nodes, nodeReplication }) =>
     replicationJobsOf(nodeReplication, nodes)
       .filter(({ job, target }) => job.target !== undefined && (target === undefined || target.ghost))

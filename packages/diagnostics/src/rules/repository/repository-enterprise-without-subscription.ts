@@ -1,3 +1,4 @@
+import { useFreeRepositories } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -16,6 +17,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   },
   needs: ['nodes', 'nodeRepositories', 'nodeSubscription'],
   fix: 'set-repositories',
+  repairs: [useFreeRepositories],
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',
   check: ({ nodes, nodeRepositories, nodeSubscription }) =>
     readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {

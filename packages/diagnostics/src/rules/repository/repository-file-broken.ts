@@ -13,6 +13,7 @@ export const repositoryFileBroken = defineRule({
   },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
+  repairs: { manual: 'PVE has no call that edits a repository file' },
   check: ({ nodes, nodeRepositories }) =>
     readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
       const { errors } = part.value

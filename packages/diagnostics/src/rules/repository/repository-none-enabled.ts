@@ -1,3 +1,4 @@
+import { useFreeRepositories } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -14,6 +15,7 @@ export const repositoryNoneEnabled = defineRule({
   },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
+  repairs: [useFreeRepositories],
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',
   check: ({ nodes, nodeRepositories }) =>
     readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {

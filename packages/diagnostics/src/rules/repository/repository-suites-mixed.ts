@@ -17,6 +17,7 @@ export const repositorySuitesMixed = defineRule({
   },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
+  repairs: { manual: 'PVE has no call that edits a repository file' },
   check: ({ nodes, nodeRepositories }) =>
     readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
       const basic = enabledRepositoriesOf(part.value).filter((item) => isPveRepository(item) || isOfDebian(item))

@@ -1,3 +1,4 @@
+import { showRepositories } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -11,6 +12,7 @@ export const repositoryTestEnabled = defineRule({
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' } },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
+  repairs: [showRepositories],
   check: ({ nodes, nodeRepositories }, { profile }) =>
     readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
       const components = enabledRepositoriesOf(part.value).flatMap((item) => item.Components ?? [])

@@ -1,3 +1,4 @@
+import { useFreeRepositories } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -13,6 +14,7 @@ export const subscriptionExpired = defineRule({
   },
   needs: ['nodes', 'nodeSubscription'],
   fix: 'check-subscription',
+  repairs: [useFreeRepositories],
   check: ({ nodes, nodeSubscription }) =>
     readingsOfOnlineNodes(nodeSubscription, nodes).flatMap(({ node, part }) => {
       const { status, nextduedate, message } = part.value

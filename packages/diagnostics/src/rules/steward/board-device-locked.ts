@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -14,6 +15,7 @@ export const boardDeviceLocked = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no household boards',
   fix: 'pair-device-again',
+  repairs: [page(['Open settings', '打开设置'], '/settings/boards')],
   check: ({ lockedDevices }) =>
     lockedDevices.value.map(({ id, name }) => ({
       subject: { kind: 'steward', id: `boards/${id}` },

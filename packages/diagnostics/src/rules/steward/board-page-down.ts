@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { pageEvidence, pageParams } from '../../helpers/web-pages.ts'
@@ -14,6 +15,7 @@ export const boardPageDown = defineRule({
   onlyInTests: 'a simulated world has no household boards',
   impact: 'outage',
   fix: 'check-tile-page',
+  repairs: [page(['Open settings', '打开设置'], '/settings/boards')],
   check: ({ tilePages }) =>
     tilePages.value
       .filter(({ check, isOff }) => check.state === 'down' && !isOff)

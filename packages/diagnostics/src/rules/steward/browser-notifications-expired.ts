@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -11,6 +12,7 @@ export const browserNotificationsExpired = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no notification targets',
   fix: 'allow-browser-again',
+  repairs: [page(['Open settings', '打开设置'], '/settings/notifications/{{part}}')],
   check: ({ failingTargets }) =>
     failingTargets.value
       .filter(({ isExpired }) => isExpired)

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -12,6 +13,7 @@ export const notificationTargetFailing = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no notification targets',
   fix: 'mend-notification-target',
+  repairs: [page(['Open settings', '打开设置'], '/settings/notifications/{{part}}')],
   check: ({ failingTargets }, { settings }) =>
     failingTargets.value
       .filter(({ tries, isExpired }) => !isExpired && tries >= settings.failures)

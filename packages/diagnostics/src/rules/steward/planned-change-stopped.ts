@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -13,6 +14,7 @@ export const plannedChangeStopped = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no changes of Steward',
   fix: 'continue-planned-change',
+  repairs: [page(['Open change', '打开操作'], 'runs/{{part}}')],
   check: ({ plannedChanges }) =>
     plannedChanges.value.map(({ id, state }) => ({
       subject: { kind: 'steward', id: `runs/${id}` },

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -12,6 +13,7 @@ export const restoreTestLeftover = defineRule({
   confirmSec: 90,
   onlyInTests: 'a simulated world has no restore tests of Steward',
   fix: 'remove-test-copy',
+  repairs: [page(['Show tests', '查看测试'], 'backups/tests')],
   check: ({ restoreTests }) =>
     restoreTests.value.leftovers.map((vmid) => ({
       subject: { kind: 'steward', id: `restore-tests/${vmid}` },

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { scheduleFindings } from '../../helpers/schedules.ts'
 
@@ -11,5 +12,6 @@ export const scheduleFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no schedules of Steward',
   fix: 'fix-schedule',
+  repairs: [page(['Show schedules', '查看计划任务'], 'schedules')],
   check: ({ schedules }) => scheduleFindings(schedules, 'failed'),
 })

@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -12,6 +13,7 @@ export const stewardBackupFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no backups of Steward',
   fix: 'fix-steward-backup',
+  repairs: [page(['Open settings', '打开设置'], '/settings/backup')],
   check: ({ ownData }) => {
     const { backupFailure } = ownData.value
     if (backupFailure === null) return []

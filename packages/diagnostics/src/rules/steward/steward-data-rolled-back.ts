@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -10,6 +11,7 @@ export const stewardDataRolledBack = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world cannot roll back Steward',
   fix: 'review-steward-rollback',
+  repairs: [page(['Open settings', '打开设置'], '/settings/backup')],
   check: ({ ownData }) => {
     const { rolledBackAt } = ownData.value
     if (rolledBackAt === null) return []

@@ -10,6 +10,7 @@ export const stewardDiskFull = defineRule({
   atOnce: true,
   onlyInTests: 'the disk is not part of a simulated world',
   fix: 'free-steward-disk',
+  repairs: { manual: 'Steward does not change its own host' },
   check: ({ ownData }) => {
     const { fullFolder } = ownData.value
     if (fullFolder === null) return []

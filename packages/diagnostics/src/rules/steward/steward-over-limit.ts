@@ -13,6 +13,7 @@ export const stewardOverLimit = defineRule({
   atOnce: true,
   onlyInTests: 'it needs more than 20,000 guests, or a small heap',
   fix: 'relieve-steward',
+  repairs: { manual: 'Steward does not change its own host' },
   check: ({ overload }) => {
     if (overload.value === null) return []
     const { of, value, max } = overload.value

@@ -13,6 +13,7 @@ export const stewardReleaseNewer = defineRule({
   atOnce: true,
   onlyInTests: 'nobody asks for releases until it is switched on',
   fix: 'update-steward',
+  repairs: { manual: 'Steward does not change its own host' },
   check: ({ newerVersions }) =>
     newerVersions.value.map((version) => ({
       subject: { kind: 'steward', id: 'release' },

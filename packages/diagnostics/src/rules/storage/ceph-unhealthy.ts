@@ -14,6 +14,7 @@ export const cephUnhealthy = defineRule({
   needs: ['ceph'],
   atOnce: true,
   fix: 'look-at-ceph',
+  repairs: { manual: 'Ceph is managed in PVE' },
   learnMore: 'https://docs.ceph.com/en/latest/rados/operations/health-checks/',
   check: ({ ceph }) => {
     const status = ceph.value

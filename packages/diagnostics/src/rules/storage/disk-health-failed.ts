@@ -10,6 +10,7 @@ export const diskHealthFailed = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeDisks'],
   fix: 'replace-disk',
+  repairs: { manual: 'a disk or its cable has to be replaced' },
   check: ({ nodes, nodeDisks }) =>
     readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value

@@ -14,6 +14,7 @@ export const diskWorn = defineRule({
     wornOut: { unit: 'percent', home: 95, production: 85, min: 50, max: 100 },
   },
   fix: 'replace-disk',
+  repairs: { manual: 'a disk or its cable has to be replaced' },
   check: ({ nodes, nodeDisks }, { settings }) =>
     readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((disk) => {

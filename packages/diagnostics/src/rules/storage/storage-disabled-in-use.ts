@@ -1,3 +1,4 @@
+import { enableStorage } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { disksOf } from '../../helpers/guest-config.ts'
@@ -11,6 +12,8 @@ export const storageDisabledInUse = defineRule({
   effects: { warns: ['starts-guest'], scope: 'storage' },
   needs: ['storageConfig', 'guests', 'guestConfigs'],
   fix: 'enable-storage',
+  repairs: [enableStorage],
+  alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back', 'guest-repair-start'],
   check: ({ storageConfig, guests, guestConfigs }) =>
     storageConfig.value
       .filter((storage) => storage.disable === 1)

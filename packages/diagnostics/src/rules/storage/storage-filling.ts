@@ -1,3 +1,5 @@
+import { freeStorageSpace } from '@steward/causes/repairs'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
 import { storageVerdict } from '@steward/verdicts'
@@ -46,6 +48,8 @@ export const storageFilling = defineRule({
   },
   confirmSec: 60,
   fix: 'free-storage',
+  repairs: [freeStorageSpace],
+  alsoRepairedBy: spaceFreeingRunbooks,
   whenAbsent({ subject, params, inputs: { storages } }) {
     const rows = isMissingInput(storages) ? [] : uniqueStorages(storages.value)
     const row = rows.find((storage) => storageSubject(storage).id === subject.id)

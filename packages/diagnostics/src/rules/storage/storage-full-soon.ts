@@ -1,3 +1,4 @@
+import { freeStorageSpace } from '@steward/causes/repairs'
 import { usableCapacityOf } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -14,6 +15,7 @@ export const storageFullSoon = defineRule({
   needs: ['storages', 'observed'],
   settings: { within: { unit: 'days', home: 14, production: 30, min: 1, max: 180 } },
   fix: 'free-storage',
+  repairs: [freeStorageSpace],
   check: ({ storages, observed }, { settings }) =>
     uniqueStorages(storages.value).flatMap((row) => {
       const points = observed.value.storageUsed.get(row.shared ? row.storage : row.id) ?? []

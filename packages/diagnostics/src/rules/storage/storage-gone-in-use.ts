@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { disksOf } from '../../helpers/guest-config.ts'
@@ -14,6 +15,8 @@ export const storageGoneInUse = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'goneStorages'],
   fix: 'leave-storage',
+  repairs: [editHardware],
+  alsoRepairedBy: ['guest-disk-move', 'guest-disk-detach', 'guest-cd', 'replication-create', 'guest-repair-start'],
   check: ({ guests, guestConfigs, goneStorages }) =>
     goneStorages.value.flatMap((storage) =>
       guests.value.flatMap((guest) => {

@@ -1,3 +1,4 @@
+import { editStorage } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
@@ -9,6 +10,7 @@ export const storageNodeUnknown = defineRule({
   severity: 'notice',
   needs: ['storageConfig', 'nodes'],
   fix: 'mend-storage-nodes',
+  repairs: [editStorage],
   check: ({ storageConfig, nodes }) => {
     const members = new Set(nodes.value.filter((node) => !node.ghost).map((node) => node.name))
     return storageConfig.value.flatMap((storage) => {

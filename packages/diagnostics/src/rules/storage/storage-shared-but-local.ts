@@ -12,6 +12,8 @@ export const storageSharedButLocal = defineRule({
   severity: 'warning',
   needs: ['storageConfig', 'nodes'],
   fix: 'unshare-storage',
+  repairs: { manual: 'only the user knows whether the nodes should mount the same share there' },
+  alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ storageConfig, nodes }) =>
     nodes.value.filter((node) => !node.ghost).length < 2
       ? []

@@ -1,3 +1,6 @@
+import { explainFailure, ifConclusive } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
+import { editStorage } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
 import { guestVerdict, hasStorageFailed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
@@ -29,10 +32,13 @@ export const storageUnavailable = defineRule({
   severity: 'warning',
   effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
-  wants: ['pvestatd', 'backupJobs', 'tasks'],
+  wants: [...knowledgeInputs, 'pvestatd', 'backupJobs', 'tasks'],
   atOnce: true,
   fix: 'find-dead-storage',
-  check: ({ storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks }) => {
+  repairs: [editStorage],
+  alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
+  check: (inputs) => {
+    const { storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks } = inputs
     const hangs = isStorageHanging(pvestatd)
     const online = new Set(onlineNodesOf(nodes).map((node) => node.name))
     const isMissed = (row: StorageRow) => hangs(row) || (hasStorageFailed(row) && online.has(row.node))
@@ -40,7 +46,9 @@ export const storageUnavailable = defineRule({
       const [first] = rows
       if (!first) return []
       const users = rows.flatMap((row) => guestsUsingStorage(row, guests, guestConfigs))
-      const error = rows.find(({ fault }) => fault?.error)?.fault?.error
+      const { fault, node, storage } = rows.find((row) => row.fault?.error) ?? first
+      const error = fault?.error
+      const failure = { type: 'storage', status: error ?? null, log: [] }
       const jobs = isMissingInput(backupJobs) ? [] : backupJobs.value
       const isAsleep =
         users.length === 0 &&
@@ -51,6 +59,7 @@ export const storageUnavailable = defineRule({
           subject: storageSubject(first),
           severity: isAsleep ? ('notice' as const) : users.length > 0 ? ('critical' as const) : ('warning' as const),
           ...(users.length > 0 && { impact: 'outage' as const }),
+          explanation: error ? ifConclusive(explainFailure(inputs, fault, { failure, node, storage })) : undefined,
           params: {
             ...storageParams(first),
             nodes: joinSorted(rows.map(({ node }) => node)),

@@ -1,3 +1,5 @@
+import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -21,6 +23,8 @@ export const thinPoolMetadataFilling = defineRule({
   },
   whenAbsent: thinPoolAbsence,
   fix: 'free-thin-pool',
+  repairs: [freeStorageSpace, showDisks],
+  alsoRepairedBy: spaceFreeingRunbooks,
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {

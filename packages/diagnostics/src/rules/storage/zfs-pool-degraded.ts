@@ -12,6 +12,7 @@ export const zfsPoolDegraded = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs',
+  repairs: { manual: 'a disk or its cable has to be replaced' },
   learnMore: 'https://pve.proxmox.com/wiki/ZFS_on_Linux#_zfs_administration',
   check: ({ nodes, nodeZfs }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>

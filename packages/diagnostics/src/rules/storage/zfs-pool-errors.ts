@@ -14,6 +14,7 @@ export const zfsPoolErrors = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs-errors',
+  repairs: { manual: 'a disk or its cable has to be replaced' },
   learnMore: 'https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A/',
   check: ({ nodes, nodeZfs }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>

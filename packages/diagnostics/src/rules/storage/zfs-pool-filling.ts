@@ -1,3 +1,5 @@
+import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -17,6 +19,8 @@ export const zfsPoolFilling = defineRule({
     nearlyFull: { unit: 'percent', home: 90, production: 90, min: 60, max: 100 },
   },
   fix: 'free-zfs',
+  repairs: [freeStorageSpace, showDisks],
+  alsoRepairedBy: spaceFreeingRunbooks,
   check: ({ nodes, nodeZfs, storages, storageConfig }, { settings }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, alloc, size }) => {

@@ -1,3 +1,4 @@
+import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -9,6 +10,7 @@ export const zfsPoolFragmented = defineRule({
   needs: ['nodes', 'nodeZfs'],
   settings: { fragmented: { unit: 'percent', home: 60, production: 50, min: 20, max: 100 } },
   fix: 'free-zfs',
+  repairs: [freeStorageSpace, showDisks],
   check: ({ nodes, nodeZfs }, { settings }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, frag }) =>

@@ -1,3 +1,6 @@
+import { explainTask } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
+import { showTaskLog } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -9,13 +12,16 @@ export const taskFailedRepeatedly = defineRule({
   area: 'task',
   severity: 'warning',
   needs: ['tasks'],
+  wants: knowledgeInputs,
   settings: {
     failures: { unit: 'count', home: 3, production: 3, min: 2, max: 20 },
     within: { unit: 'hours', home: 24, production: 24, min: 1, max: 168 },
   },
   lasting: true,
   fix: 'look-at-task',
-  check: ({ tasks }, { now, settings }) =>
+  repairs: [showTaskLog],
+  alsoRepairedBy: ['guest-repair-start'],
+  check: ({ tasks, ...inputs }, { now, settings }) =>
     [...grouped(tasks.value)].flatMap(([key, group]) => {
       const sorted = group.toSorted((a, b) => b.startedAt - a.startedAt)
       const well = sorted.findIndex((task) => task.state === 'ok' || task.state === 'warnings')
@@ -29,6 +35,7 @@ export const taskFailedRepeatedly = defineRule({
         {
           subject: subjectOf(last, key),
           began: last.endedAt ?? last.startedAt,
+          explanation: explainTask(inputs, last),
           params: {
             type: last.type,
             about: last.subject === '' ? last.node : last.subject,

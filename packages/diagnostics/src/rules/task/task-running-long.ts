@@ -1,3 +1,4 @@
+import { showTaskLog } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isConsoleTask } from '../../helpers/task-kinds.ts'
@@ -10,6 +11,7 @@ export const taskRunningLong = defineRule({
   settings: { hours: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 } },
   lasting: false,
   fix: 'look-at-task',
+  repairs: [showTaskLog],
   check: ({ tasks }, { now, passed, settings }) =>
     tasks.value
       .filter((task) => task.state === 'running' && !task.unconfirmed && !isConsoleTask(task.type))

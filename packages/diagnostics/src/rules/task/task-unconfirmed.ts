@@ -1,3 +1,4 @@
+import { repairNode } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -10,6 +11,7 @@ export const taskUnconfirmed = defineRule({
   confirmSec: 60,
   atOnce: true,
   fix: 'bring-node-back',
+  repairs: [repairNode],
   check: ({ tasks }) =>
     tasks.value
       .filter((task) => task.unconfirmed)

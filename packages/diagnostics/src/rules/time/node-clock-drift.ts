@@ -13,6 +13,7 @@ export const nodeClockDrift = defineRule({
   needs: ['nodes', 'nodeTime'],
   settings: { apart: { unit: 'seconds', home: 5, production: 5, min: 2, max: 120 } },
   fix: 'set-clock',
+  repairs: { manual: 'the time service is configured on the node' },
   check: ({ nodes, nodeTime }, { settings }) => {
     const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))

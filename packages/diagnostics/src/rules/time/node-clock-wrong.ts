@@ -13,6 +13,7 @@ export const nodeClockWrong = defineRule({
   needs: ['nodes', 'nodeTime'],
   settings: { wrong: { unit: 'seconds', home: 60, production: 60, min: 10, max: 3600 } },
   fix: 'set-clock',
+  repairs: { manual: 'the time service is configured on the node' },
   check: ({ nodes, nodeTime }, { settings }) => {
     const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))

@@ -11,6 +11,7 @@ export const nodeTimezonesDiffer = defineRule({
   needs: ['nodes', 'nodeTime'],
   lasting: true,
   fix: 'set-timezone',
+  repairs: { manual: 'only the user knows which time zone is right' },
   check: ({ nodes, nodeTime }) => {
     const zones = readingsOfOnlineNodes(nodeTime, nodes).filter(({ part }) => part.value.timezone !== '')
     // "UTC" and "Etc/UTC" are the same.

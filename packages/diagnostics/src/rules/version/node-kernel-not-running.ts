@@ -1,3 +1,4 @@
+import { rebootNode } from '@steward/causes/repairs'
 import { compareKernels } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -10,6 +11,7 @@ export const nodeKernelNotRunning = defineRule({
   needs: ['nodes', 'nodePackages'],
   confirmSec: 3600,
   fix: 'reboot-into-kernel',
+  repairs: [rebootNode],
   check: ({ nodes, nodePackages }) =>
     readingsOfOnlineNodes(nodePackages, nodes).flatMap(({ node, part }) => {
       const { running, newest, rebootNeeded } = compareKernels(part.value)

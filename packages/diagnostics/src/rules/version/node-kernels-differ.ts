@@ -1,3 +1,4 @@
+import { updateNodes } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { onlineNodesOf } from '../../helpers/nodes.ts'
@@ -10,6 +11,7 @@ export const nodeKernelsDiffer = defineRule({
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',
+  repairs: [updateNodes],
   check: ({ nodes }) => {
     const known = onlineNodesOf(nodes).flatMap(({ name, kernel }) => (kernel === null ? [] : [{ name, kernel }]))
     if (new Set(known.map((node) => node.kernel)).size < 2) return []

@@ -14,6 +14,7 @@ export const nodeVersionEndOfLife = defineRule({
   settings: { ahead: { unit: 'days', home: 60, production: 180, min: 0, max: 730 } },
   lasting: true,
   fix: 'upgrade-release',
+  repairs: { manual: 'a major upgrade asks questions at the console' },
   learnMore: 'https://pve.proxmox.com/pve-docs/chapter-pve-faq.html',
   check: ({ nodes }, { now, settings }) =>
     pveReleases.flatMap(({ major, endsAt, ends }) => {

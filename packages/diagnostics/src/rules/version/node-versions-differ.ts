@@ -1,3 +1,4 @@
+import { updateNodes } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { onlineNodesOf } from '../../helpers/nodes.ts'
@@ -14,6 +15,8 @@ export const nodeVersionsDiffer = defineRule({
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',
+  repairs: [updateNodes],
+  alsoRepairedBy: ['node-update'],
   check: ({ nodes }) => {
     const known = onlineNodesOf(nodes).flatMap(({ name, version }) => (version === null ? [] : [{ name, version }]))
     if (new Set(known.map((node) => node.version)).size < 2) return []

@@ -1,5 +1,5 @@
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { isPathList } from '../../channel/commands.ts'
+import { isPathList, type ShellCommand } from '../../channel/commands.ts'
 import { parsePathTypes, type PathType } from '../../channel/output-parsers.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -49,7 +49,10 @@ export async function readHostPathProblems(
 ): Promise<DeviceProblem[]> {
   const needed = hostPathsIn(lines)
   if (needed.length === 0) return []
-  const types = await readTypes(needed, node, pve)
+  const types = await readTypes(
+    needed.map(({ path }) => path),
+    (command) => pve.node.printed(command, node),
+  )
   const problems = needed.flatMap(({ key, path, type }, at): DeviceProblem[] => {
     const found = types?.[at]
     if (found === undefined || (found !== 'missing' && (type === null || type === found))) return []
@@ -71,8 +74,21 @@ export async function readHostPathProblems(
   ]
 }
 
-async function readTypes(needed: readonly HostPath[], node: string, pve: PveReader): Promise<PathType[] | null> {
-  const content = needed.map(({ path }) => `${path}\n`).join('')
-  const printed = isPathList(content) ? await pve.node.printed({ name: 'path-types', content }, node) : null
+type Shell = (command: ShellCommand) => Promise<{ status: number | null; output: string } | null>
+
+/** Whether the paths that a guest needs, and some others, exist on its node. Those that cannot be read are left out. */
+export async function readPathExistence(
+  lines: ConfigValues,
+  others: readonly string[],
+  shell: Shell,
+): Promise<Record<string, boolean>> {
+  const paths = [...others, ...hostPathsIn(lines).map(({ path }) => path)]
+  const types = paths.length === 0 ? [] : ((await readTypes(paths, shell)) ?? [])
+  return Object.fromEntries(paths.slice(0, types.length).map((path, at) => [path, types[at] !== 'missing']))
+}
+
+async function readTypes(paths: readonly string[], shell: Shell): Promise<PathType[] | null> {
+  const content = paths.map((path) => `${path}\n`).join('')
+  const printed = isPathList(content) ? await shell({ name: 'path-types', content }) : null
   return printed?.status === 0 ? parsePathTypes(printed.output) : null
 }

@@ -77,4 +77,6 @@ export const engine = {
   'output.secret': '‹{{name}}›',
   'engine.corosync-busy':
     'The cluster configuration is still locked by an earlier change. PVE releases it within two minutes.',
+  'offer.repair': '{{label}}',
+  'engine.cause': '{{title}}. {{detail}} {{remedy}}',
 } as const

@@ -70,4 +70,6 @@ export const engine = translationOf<typeof english>()({
   'output.from-step': '‹第 {{step}} 步的{{what}}›',
   'output.secret': '‹{{name}}›',
   'engine.corosync-busy': '集群配置仍被之前的变更锁定。PVE 会在两分钟内解除锁定。',
+  'offer.repair': '{{label}}',
+  'engine.cause': '{{title}}。{{detail}}{{remedy}}',
 })

@@ -1,5 +1,5 @@
 import type { FindingRow, PlannedGuest } from '@steward/contracts'
-import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
+import { repairingRunbooks, rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
 import type { EffectTarget, ProblemNow, ProblemsNow, TouchedObject } from '@steward/runbooks'
 import { createRedactor } from '../../../pve/live/redact.ts'
@@ -129,10 +129,11 @@ const unlisted = {
 } satisfies Partial<FindingRow>
 
 function toProblem(
-  { id, rule, subject, severity, params, unsure }: DetectedProblem,
-  { fix }: AnyRule,
+  problem: DetectedProblem,
+  definition: AnyRule,
   { blocks, view }: { blocks: boolean; view: ReaderView },
 ): ProblemNow | null {
+  const { id, rule, subject, severity, params, unsure } = problem
   const row: FindingRow | undefined = view.diagnosis.findings?.().get(id)
   // A warning that is not confirmed yet may be a short disturbance.
   if (!blocks && (severity === 'notice' || unsure || row?.state === 'pending')) return null
@@ -140,7 +141,7 @@ function toProblem(
   return {
     id,
     rule,
-    guide: fix,
+    repairedBy: repairingRunbooks(definition, problem, { blocks }),
     subject,
     params: { ...(visible ? withoutHiddenNames(visible, view).params : params) },
     blocks,

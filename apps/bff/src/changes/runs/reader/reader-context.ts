@@ -14,7 +14,7 @@ export type ReaderView = StuckView & {
   poller: Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'> &
     Partial<Pick<ClusterPoller, 'configsNow' | 'readNow'>>
   /** The diagnosis; empty where no rules run. */
-  diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes'>>
+  diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes' | 'knowledge'>>
   refresh?: () => void
 }
 

@@ -1,32 +1,46 @@
 import { rules } from '@steward/diagnostics'
-import { en } from '@steward/diagnostics/messages/en'
-import { findRunbook, configFixesByRule, offersByGuide, offersFor, offerTitle } from '@steward/runbooks'
+import { configFixesByRule, offerTitle } from '@steward/runbooks'
 import { describe, expect, test } from 'vitest'
+import { offersFor as repairsFor } from '../../../pve/diagnosis/offers.ts'
 
-const guides = new Set(
-  Object.keys(en.guides).flatMap((key) => (key.endsWith('.title') ? [key.slice(0, -'.title'.length)] : [])),
-)
 const subject = { kind: 'guest', id: '105/lock' } as const
-/** The rules that lead to this guide; none for the answer to "why is it stuck?". */
-const rulesOf = (guide: string) => rules.filter((rule) => rule.fix === guide).map((rule) => rule.id)
+const offersFor = (asked: Parameters<typeof repairsFor>[0]) =>
+  repairsFor(asked).map(({ runbook, input }) => ({ runbook, input }))
 
 describe('each offered fix exists:', () => {
-  test.each(Object.keys(offersByGuide))('%s is a guide, and its runbooks accept the offered input', (guide) => {
-    expect(guides).toContain(guide)
-    const given = [undefined, ...rulesOf(guide)].map((rule) => ({
-      guide,
-      subject,
-      params: { count: 1, snapshots: 'before-update' },
-      ...(rule !== undefined && { rule }),
-    }))
-    const offers = given.flatMap(offersFor)
-    expect(offers.length).toBeGreaterThan(0)
-    for (const { runbook, input } of offers) {
-      expect(input).toMatchObject({ vmid: 105 })
-      expect(findRunbook(runbook)?.input.safeParse(input), `${runbook} ${JSON.stringify(input)}`).toMatchObject({
-        success: true,
-      })
-    }
+  test.each([
+    ['end-waiting-shutdown', 'guest-rescue'],
+    ['protect-former-backups', 'backup-protect-former'],
+    ['clear-left-over-lock', 'guest-clear-lock'],
+    ['unmount-container', 'guest-clear-lock'],
+    ['unmount-mounted', 'guest-clear-lock'],
+    ['remove-half-made-guest', 'guest-delete'],
+    ['remove-half-made', 'guest-delete'],
+    ['resume-hibernated', 'guest-power'],
+    ['resume-hibernated-guest', 'guest-power'],
+    ['make-room-and-resume', 'guest-power'],
+    ['resume-after-io-error', 'guest-power'],
+    ['stop-frozen-guest', 'guest-rescue'],
+    ['end-frozen-guest', 'guest-rescue'],
+    ['end-shut-guest', 'guest-power'],
+    ['restart-broken-guest', 'guest-rescue'],
+    ['resume-paused', 'guest-power'],
+    ['resume-or-stop', 'guest-power'],
+    ['restart-service', 'guest-power'],
+    ['look-at-start', 'guest-power'],
+    ['reset-ha-error', 'ha-clear-error'],
+    ['clear-ha-error', 'ha-clear-error'],
+    ['install-guest-agent', 'guest-agent'],
+    ['regenerate-cloud-init', 'guest-cloudinit'],
+    ['install-agent-in-clones', 'guest-cloudinit-custom'],
+    ['apply-pending-changes', 'guest-power'],
+    ['update-guest', 'guest-update'],
+    ['make-like-template', 'guest-like-template'],
+    ['mend-boot-order', 'guest-boot-order'],
+  ])('the guide %s offers %s, with a title of its own', (guide, runbook) => {
+    const [offer] = repairsFor({ guide, subject })
+    expect(offer).toMatchObject({ runbook, input: { vmid: 105 } })
+    expect(offer && offerTitle(offer, 'web').key).not.toMatch(/^offer\.(any|repair)$/)
   })
 
   test.each(Object.keys(configFixesByRule))('%s is a rule whose guide offers its fix', (rule) => {
@@ -41,9 +55,9 @@ describe('each offered fix exists:', () => {
 
 test('a stopped service can be started on its node if the list of services has it', () => {
   const given = { guide: 'repair-service', subject: { kind: 'node', id: 'pve2/api' } } as const
-  const [offer, ...more] = offersFor({ ...given, params: { node: 'pve2', service: 'pve-cluster' } })
+  const [offer, ...more] = repairsFor({ ...given, params: { node: 'pve2', service: 'pve-cluster' } })
   expect(more).toEqual([])
-  expect(offer).toEqual({ runbook: 'node-start-service', input: { node: 'pve2', service: 'pve-cluster' } })
+  expect(offer).toMatchObject({ runbook: 'node-start-service', input: { node: 'pve2', service: 'pve-cluster' } })
   expect(offer && offerTitle(offer, 'pve2').key).toBe('service.title')
   expect(offersFor({ ...given, params: { service: 'syslog' } })).toEqual([])
 })
@@ -57,14 +71,20 @@ test('problems that no configuration change fixes, and those not about a guest, 
   expect(offersFor({ guide: 'remove-unfinished-snapshot', subject, params: several })).toEqual([])
 })
 
-test("an offer is shown with the guest's name before it is planned", () => {
-  const offers = Object.keys(offersByGuide).flatMap((guide) =>
-    [undefined, ...rulesOf(guide)].flatMap((rule) =>
-      offersFor({ guide, subject, params: { count: 1, snapshots: 'x1' }, ...(rule !== undefined && { rule }) }),
-    ),
-  )
-  const unsaid = offers.filter((offer) => offerTitle(offer, 'web').key === 'offer.any')
-  expect(unsaid).toEqual([])
+test('a hanging shutdown offers Force stop, also after it has timed out', () => {
+  const given = { guide: 'shut-down-otherwise', subject, rule: 'shutdown-stuck' }
+  expect(offersFor(given)[0]).toEqual({ runbook: 'guest-rescue', input: { vmid: 105, after: 'off' } })
+  expect(offersFor({ ...given, params: { context: 'ended' } })).toEqual([
+    { runbook: 'guest-power', input: { vmid: 105, action: 'stop' } },
+  ])
+})
+
+test('an unfinished snapshot is deleted without force first', () => {
+  const offers = offersFor({ guide: 'remove-unfinished-snapshot', subject, params: { count: 1, snapshots: 'x1' } })
+  expect(offers.map(({ input }) => input)).toEqual([
+    { vmid: 105, name: 'x1' },
+    { vmid: 105, name: 'x1', force: true },
+  ])
 })
 
 test('pending network changes can be applied or discarded where they are reported', () => {

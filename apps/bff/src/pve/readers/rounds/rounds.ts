@@ -1,3 +1,4 @@
+import { failedStartRound, taskLogRound } from '../../failures/rounds.ts'
 import { archivedConfigsRound, containerCreationsRound } from '../../backup-catalog/rounds.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
@@ -21,6 +22,8 @@ export const pollingRounds: readonly PollingRound[] = [
   bulkStopRound,
   doubtedStorageRound,
   failedTasksRound,
+  taskLogRound,
+  failedStartRound,
   nodeLoadHistoryRound,
   configRound,
   ...versionRounds,

@@ -1,3 +1,4 @@
+import type { FailureSources } from '../../failures/start-facts.ts'
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
@@ -19,6 +20,7 @@ export type RoundContext = {
   isRuleOff?: ((rule: string) => boolean) | undefined
   /** The guests that got another VMID when their node joined. */
   renumbered?: (() => Promise<readonly RenumberedGuest[]>) | undefined
+  failureSources?: FailureSources | undefined
   signal: AbortSignal
   nowSec: () => number
   clusterState: ClusterState

@@ -7,13 +7,19 @@ import { formatClock } from '../../../format/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { translateRunMessage } from '../../../runs/index.ts'
-import { sanitizeInlineName, Section, UntrustedText } from '../../../ui/index.ts'
+import {
+  sanitizeInlineName,
+  Section,
+  UntrustedText,
+  ResultColumn,
+  ResultColumns,
+  type ResultLine,
+} from '../../../ui/index.ts'
 import { taskTypeLabel } from '../../activity/index.ts'
 import { useNextRuns, type NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { namesOf, type ResultGuest } from './result-guests.ts'
 import { PendingNotice } from './PendingNotice.tsx'
-import { ResultColumn, ResultColumns, type ResultLine } from './ResultColumn.tsx'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
 

@@ -4,11 +4,10 @@ import { useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { startOrConfirm, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
-import { CopyButton } from '../../../ui/index.ts'
+import { CopyButton, ResultColumn, type ResultLine } from '../../../ui/index.ts'
 import { jobOfAll } from './guest-facts.ts'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
 import { namesOf, sshConfigOf, type CheckedGuest } from './result-guests.ts'
-import { ResultColumn, type ResultLine } from './ResultColumn.tsx'
 
 const suggestedUpTo = 3
 const actionClass = 'link-action tap whitespace-nowrap'

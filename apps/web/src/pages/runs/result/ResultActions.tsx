@@ -1,3 +1,4 @@
+import { FailureRepair } from './FailureRepair.tsx'
 import type { RunReply } from '@steward/contracts'
 import { useClusterId, useGuests, useNodes, useStorages } from '../../../cluster/index.ts'
 import { readSubmittedForm, storeUnsavedInput } from '../../../forms/index.ts'
@@ -36,6 +37,7 @@ export function ResultActions({ run, guests, next }: Props) {
           {translateRunMessage(t, next.title)}
         </ButtonLink>
       )}
+      {continuedBy === null && <FailureRepair run={run} />}
       <FinishButton run={run} isPrimary={unfinished.length > 0 && run.state !== 'cancelled'} />
       {(run.state === 'failed' || run.state === 'undone') && continuedBy === null && <EditValuesLink run={run} />}
       {run.runbook.endsWith('-elsewhere') && <StrandedGuestsLink />}

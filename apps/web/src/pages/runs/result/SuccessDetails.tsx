@@ -12,7 +12,7 @@ import type { NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { checkedGuestsOf, type ResultGuest } from './result-guests.ts'
 import { leadRemarkOf } from './result-headline.ts'
-import { ResultColumn, ResultColumns, type ResultLine } from './ResultColumn.tsx'
+import { ResultColumn, ResultColumns, type ResultLine } from '../../../ui/index.ts'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
 

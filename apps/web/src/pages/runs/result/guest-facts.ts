@@ -1,10 +1,9 @@
 import type { BackupJobRow, GuestAccess } from '@steward/contracts'
 import { formatDateTime, formatSize } from '../../../format/index.ts'
 import { localeOf, type T } from '../../../messages/index.ts'
-import { sanitizeInlineName } from '../../../ui/index.ts'
+import { sanitizeInlineName, type ResultLine } from '../../../ui/index.ts'
 import { jobNameOf } from '../../backups/index.ts'
 import { namesOf, type CheckedGuest } from './result-guests.ts'
-import type { ResultLine } from './ResultColumn.tsx'
 
 export function agentLines(guests: readonly CheckedGuest[], t: T): ResultLine[] {
   // A system that has yet to be installed has no agent.

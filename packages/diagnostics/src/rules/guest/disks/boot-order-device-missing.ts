@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { analyzeBootOrder } from '../../../helpers/boot-order.ts'
 import { guestMatch } from '../../../helpers/inspected-guests.ts'
@@ -19,6 +20,7 @@ export const bootOrderDeviceMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'mend-boot-order',
+  repairs: [plan(['Fix', '修复'], 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     gone(facts).map(({ item, held: { missing, boots } }) =>
       guestMatch(item, ['boot', ...missing], {

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { analyzeBootOrder } from '../../../helpers/boot-order.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
@@ -20,6 +21,7 @@ export const bootOrderWithoutDisk = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'mend-boot-order',
+  repairs: [plan(['Fix', '修复'], 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     disksPassedOver(facts).map(({ item, held: keys }) =>
       guestMatch(item, ['boot', ...keys], { params: { disks: joinSorted(keys) } }),

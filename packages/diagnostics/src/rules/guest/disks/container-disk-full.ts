@@ -1,3 +1,4 @@
+import { growDisk } from '@steward/causes/repairs'
 import type { GuestRow } from '@steward/contracts'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
@@ -18,6 +19,8 @@ export const containerDiskFull = defineRule({
   },
   confirmSec: 300,
   fix: 'free-container-disk',
+  repairs: [growDisk],
+  alsoRepairedBy: ['guest-disk-grow'],
   whenAbsent: ({ guest, inputs: { guestUsage } }) =>
     !isMissingInput(guestUsage) && guestUsage.value.some(({ id, diskUsed }) => id === guest?.id && diskUsed !== null)
       ? 'gone'

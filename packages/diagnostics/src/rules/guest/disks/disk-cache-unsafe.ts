@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
 import { guestMatch } from '../../../helpers/inspected-guests.ts'
@@ -16,6 +17,8 @@ export const diskCacheUnsafe = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'adjust-disk-options',
+  repairs: [fixSettings],
+  alsoRepairedBy: ['guest-disk-options'],
   learnMore: 'https://pve.proxmox.com/wiki/Performance_Tweaks#Disk_Cache',
   check: (facts) =>
     unsafe(facts).map(({ item, held: keys }) => guestMatch(item, keys, { params: { disks: joinSorted(keys) } })),

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
@@ -18,6 +19,7 @@ export const diskDiscardMissing = defineRule({
   needs: ['guests', 'guestConfigs', 'storages'],
   templates: 'too',
   fix: 'adjust-disk-options',
+  repairs: [fixSettings],
   check: (facts) =>
     keeping(facts).flatMap(({ item, held }) => {
       const disks = held.flatMap((disk) => {

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { joinSorted } from '../../../helpers/numbers.ts'
 import { isPveTrue, type Disk } from '@steward/pve-format'
@@ -24,6 +25,7 @@ export const diskExcludedFromBackup = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'sort-out-disks',
+  repairs: [fixSettings],
   check: (facts) =>
     leftOut(facts).map(({ item, held: keys }) => guestMatch(item, keys, { params: { disks: joinSorted(keys) } })),
 })

@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { joinSorted } from '../../../helpers/numbers.ts'
 import { isPveTrue } from '@steward/pve-format'
@@ -25,6 +26,7 @@ export const diskIothreadIneffective = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'adjust-disk-options',
+  repairs: [fixSettings],
   check: (facts) =>
     sharing(facts).map(({ item, held: keys }) =>
       guestMatch(item, [...keys, 'scsihw'], { params: { disks: joinSorted(keys) } }),

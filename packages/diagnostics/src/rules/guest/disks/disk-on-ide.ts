@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
 import { guestMatch, isLinux } from '../../../helpers/inspected-guests.ts'
@@ -20,6 +21,7 @@ export const diskOnIde = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'adjust-disk-options',
+  repairs: [editHardware],
   check: (facts) =>
     emulated(facts).map(({ item, held: keys }) => guestMatch(item, keys, { params: { disks: joinSorted(keys) } })),
 })

@@ -1,3 +1,4 @@
+import { editHardware } from '@steward/causes/repairs'
 import { isCloudInitVolume } from '@steward/pve-format'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { disksOf } from '../../../helpers/guest-config.ts'
@@ -20,6 +21,7 @@ export const diskUnused = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'sort-out-disks',
+  repairs: [editHardware],
   check: (facts) =>
     unused(facts).map(({ item, held: keys }) =>
       guestMatch(item, keys, { params: { disks: joinSorted(keys), count: keys.length } }),

@@ -1,3 +1,4 @@
+import { form, withValues } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { guestMatch } from '../../../helpers/inspected-guests.ts'
 import { scanVms } from '../../../helpers/scan-configs.ts'
@@ -15,6 +16,12 @@ export const efiDiskMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'add-firmware-disks',
+  repairs: [
+    withValues(
+      () => ({ drive: 'efi' }),
+      form(['Add EFI disk', '添加 EFI 磁盘'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
+    ),
+  ],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_bios_and_uefi',
   check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['bios', 'efidisk0'])),
 })

@@ -1,3 +1,4 @@
+import { growDisk } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { memoizeByObject } from '../../../engine/memoize.ts'
@@ -28,6 +29,8 @@ export const guestFilesystemFull = defineRule({
     nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
   },
   fix: 'free-guest-disk',
+  repairs: [growDisk],
+  alsoRepairedBy: ['guest-disk-grow'],
   whenAbsent({ guest, inputs: { agents } }) {
     const agent = guest?.state === 'running' && !isMissingInput(agents) ? agents.read.get(guest.id) : undefined
     return agent?.value.fileSystems && agent.readAt >= (guest?.startedAt ?? 0) ? 'gone' : 'unchecked'

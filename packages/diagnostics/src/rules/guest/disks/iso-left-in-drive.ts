@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { disksOf } from '../../../helpers/guest-config.ts'
@@ -20,6 +21,7 @@ export const isoLeftInDrive = defineRule({
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   templates: 'too',
   fix: 'eject-iso',
+  repairs: [fixSettings],
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []
     return discs(facts).flatMap(({ item, held }) => {

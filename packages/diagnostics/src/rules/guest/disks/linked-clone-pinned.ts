@@ -1,3 +1,4 @@
+import { moveDisk } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
@@ -19,6 +20,7 @@ export const linkedClonePinned = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   fix: 'detach-linked-clone',
+  repairs: [moveDisk],
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []
     return clones(facts).flatMap(({ item, held }) => {

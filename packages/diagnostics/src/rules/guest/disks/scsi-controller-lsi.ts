@@ -1,3 +1,4 @@
+import { fixSettings } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
 import { guestMatch, isLinux, isWindows } from '../../../helpers/inspected-guests.ts'
@@ -18,6 +19,7 @@ export const scsiControllerLsi = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'adjust-disk-options',
+  repairs: [fixSettings],
   check: (facts) =>
     onLsi(facts).map(({ item, held: keys }) =>
       guestMatch(item, ['scsihw', ...keys], { params: { disks: joinSorted(keys) } }),

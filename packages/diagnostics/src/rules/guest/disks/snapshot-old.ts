@@ -1,3 +1,4 @@
+import { showSnapshots } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
@@ -13,6 +14,7 @@ export const snapshotOld = defineRule({
   needs: ['guests', 'snapshots'],
   settings: { age: { unit: 'days', home: 30, production: 30, min: 1, max: 3650 } },
   fix: 'tidy-snapshots',
+  repairs: [showSnapshots],
   check: (facts, { now, settings }) =>
     guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       // PVE returns a `snaptime` of 0 if the configuration has none.

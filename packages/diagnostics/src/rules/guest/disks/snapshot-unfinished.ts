@@ -1,3 +1,6 @@
+import { explainTask } from '../../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../../helpers/knowledge.ts'
+import { deleteSnapshot, forceDeleteSnapshot, showSnapshots } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import type { RuleInput, InputReading, Snapshot } from '../../../engine/rule-input.ts'
@@ -18,15 +21,21 @@ export const snapshotUnfinished = defineRule({
   severity: 'warning',
   effects: { warns: ['takes-snapshot', 'rolls-back-snapshot'] },
   needs: ['guests', 'snapshots', 'tasks'],
+  wants: knowledgeInputs,
   confirmSec: readEverySec + 300,
   fix: 'remove-unfinished-snapshot',
+  repairs: [deleteSnapshot, forceDeleteSnapshot, showSnapshots],
   check: (facts) =>
     guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       const open = snapshots.filter(({ snapstate }) => snapstate !== undefined && snapstate !== '')
       if (open.length === 0 || wasBusy(guest.id, part, facts.tasks)) return []
+      const [last] = facts.tasks.value
+        .filter(({ subject, type }) => subject === guest.id && type.endsWith('snapshot'))
+        .toSorted((a, b) => b.startedAt - a.startedAt)
       return [
         {
           subject: guestSubject(guest, 'snapshots'),
+          explanation: last?.state === 'failed' ? explainTask(facts, last) : undefined,
           params: { ...guestParams(guest), count: open.length, snapshots: joinSorted(open.map(({ name }) => name)) },
           evidence: open.map(({ name, snapstate }) => evidenceFrom(part, `snapstate of ${name}`, snapstate)),
         },

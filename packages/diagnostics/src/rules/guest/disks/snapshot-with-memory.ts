@@ -1,3 +1,4 @@
+import { showSnapshots } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
@@ -10,6 +11,7 @@ export const snapshotWithMemory = defineRule({
   offIn: ['home'],
   needs: ['guests', 'snapshots'],
   fix: 'tidy-snapshots',
+  repairs: [showSnapshots],
   check: (facts) =>
     guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       const heavy = snapshots.filter((snapshot) => Boolean(snapshot.vmstate))

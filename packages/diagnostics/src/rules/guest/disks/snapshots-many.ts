@@ -1,3 +1,4 @@
+import { showSnapshots } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { joinSorted } from '../../../helpers/numbers.ts'
@@ -11,6 +12,7 @@ export const snapshotsMany = defineRule({
   needs: ['guests', 'snapshots'],
   settings: { most: { unit: 'count', home: 5, production: 5, min: 1, max: 500 } },
   fix: 'tidy-snapshots',
+  repairs: [showSnapshots],
   check: (facts, { settings }) =>
     guestsWithSnapshots(facts)
       .filter(({ snapshots }) => snapshots.length > settings.most)

@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
@@ -15,6 +16,7 @@ export const guestSecurityFixesWaiting = defineRule({
   lasting: true,
   onlyInTests: 'a simulated world has no checks for updates by Steward',
   fix: 'update-guest',
+  repairs: [plan(['Update', '更新'], 'guest-update', ({ vmid }) => ({ vmid }))],
   check: ({ guests, guestUpdates }, { passed, settings }) =>
     guestUpdates.value.securityFixes.flatMap(({ vmid, since, count, packages }) => {
       const guest = guests.value.find((one) => one.vmid === vmid)

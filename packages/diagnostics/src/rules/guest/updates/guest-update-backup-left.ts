@@ -1,3 +1,4 @@
+import { page } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
@@ -12,6 +13,7 @@ export const guestUpdateBackupLeft = defineRule({
   lasting: true,
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'remove-update-backup',
+  repairs: [page(['Open backups', '打开备份'], 'guests/{{vmid}}/backups')],
   check: ({ guests, guestUpdates }) =>
     (guestUpdates.value.leftBackups ?? []).flatMap(({ vmid, volid }) => {
       const guest = guests.value.find((candidate) => candidate.vmid === vmid)

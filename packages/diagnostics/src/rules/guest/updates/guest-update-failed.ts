@@ -1,3 +1,4 @@
+import { openChange } from '@steward/causes/repairs'
 import { guestVerdict } from '@steward/verdicts'
 import { endOfOutage } from '../../../engine/absence.ts'
 import { defineRule } from '../../../engine/define-rule.ts'
@@ -14,6 +15,8 @@ export const guestUpdateFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'review-guest-update',
+  repairs: [openChange],
+  alsoRepairedBy: ['guest-update', 'guest-rollback', 'guest-restore'],
   whenAbsent({ guest }) {
     if (!guest) return 'obsolete'
     // The guest's row learns of a repair with the next poll.

@@ -1,5 +1,5 @@
+import { plansOf } from '../../../../testing/repairs.ts'
 import type { NodeLoss, RunReply } from '@steward/contracts'
-import { offersFor } from '@steward/runbooks'
 import { cluster, params } from '../world.ts'
 import { hasStopped, obstaclesOf, type OutageLab, type LabRequest } from './lab.ts'
 
@@ -123,10 +123,7 @@ const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', '
 export async function repairOffersFor(lab: OutageLab, id: number | null, vmid: number): Promise<LabRequest[]> {
   const { rows } = await lab.root.call('listFindings', { params })
   const open = rows.filter(({ state }) => state === 'open')
-  const all = [
-    ...(id === null ? [] : (await lab.read(id)).next),
-    ...open.flatMap(({ fix, subject, rule, params: given }) => offersFor({ guide: fix, subject, rule, params: given })),
-  ]
+  const all = [...(id === null ? [] : (await lab.read(id)).next), ...open.flatMap(plansOf)]
   return all.filter(({ runbook, input }) => {
     const { vmid: about, action } = Object(input)
     return about === vmid && (repairs.has(runbook) || action === 'start')

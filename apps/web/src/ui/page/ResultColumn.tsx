@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
-import { Icon, Section, StatusIcon, type StatusIconName } from '../../../ui/index.ts'
+import { Icon } from '../graphics/Icon.tsx'
+import { StatusIcon, type StatusIconName } from '../graphics/StatusIcon.tsx'
+import { Section } from './Section.tsx'
 
 export type ResultLine = { text: string; small?: string | undefined; mark?: StatusIconName; action?: ReactNode }
 

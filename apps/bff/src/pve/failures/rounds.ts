@@ -1,0 +1,97 @@
+import type { ClusterState } from '@steward/cluster-state'
+import type { TaskRow } from '@steward/contracts'
+import { isConsoleTask, isGuestTask, isStartTask } from '@steward/diagnostics'
+import { forbiddenRetryMs } from '../readers/scheduler/backoff.ts'
+import type { PollingRound, RoundContext } from '../readers/scheduler/round.ts'
+import { isNodeReadable } from '../readers/sources/node-views.ts'
+import { excerptOf } from './excerpt.ts'
+import { readStartFacts } from './start-facts.ts'
+import { readTaskLogEnds } from './task-log.ts'
+
+/** When hundreds of guests fail at once, they have the same cause. */
+const logsAtMost = 50
+const startsAtMost = 8
+
+const cached = new WeakMap<ClusterState['tasks'], Map<string, TaskRow>>()
+
+/** The last task of each kind and subject, if it has failed and a rule may report it; the newest first. */
+function lastFailures({ tasks }: ClusterState): Map<string, TaskRow> {
+  const known = cached.get(tasks)
+  if (known) return known
+  // The logs of backups are read for their results anyway.
+  const ended = [...tasks.values()].filter(
+    ({ type, state }) => state !== 'running' && type !== 'vzdump' && !isConsoleTask(type),
+  )
+  const groups = Map.groupBy(
+    ended.toSorted((a, b) => b.startedAt - a.startedAt),
+    ({ node, type, subject }) => `${isGuestTask(type, subject) ? '' : node} ${type} ${subject}`,
+  )
+  const failures = [...groups].flatMap(([key, [last, before]]) =>
+    last?.state === 'failed' && (isStartTask(last.type) || last.type.endsWith('snapshot') || before?.state === 'failed')
+      ? [[key, last] as const]
+      : [],
+  )
+  const found = new Map(failures.slice(0, logsAtMost))
+  cached.set(tasks, found)
+  return found
+}
+
+function isReadable({ nodes }: ClusterState, { node }: TaskRow): boolean {
+  const row = nodes.get(node)
+  return row !== undefined && isNodeReadable(row)
+}
+
+type Value = RoundContext['gathered']['failedTasks']['value']
+
+/** Adds readings, and drops those of tasks that no longer matter. */
+function record({ gathered, clusterState, nowSec, showNow }: RoundContext, added: Partial<Value>): void {
+  const keys = new Set([...lastFailures(clusterState).values()].flatMap(({ id, subject }) => [id, subject]))
+  const merge = <Entry>(held: ReadonlyMap<string, Entry>, more?: ReadonlyMap<string, Entry>) =>
+    new Map([...held, ...(more ?? [])].filter(([key]) => keys.has(key)))
+  const { logs, starts } = gathered.failedTasks.value
+  const value = { logs: merge(logs, added.logs), starts: merge(starts, added.starts) }
+  gathered.failedTasks = { ...gathered.failedTasks, value, readAt: nowSec() }
+  showNow?.()
+}
+
+/** Reads each log once. The interval only applies to one that could not be read. */
+export const taskLogRound: PollingRound = {
+  id: 'taskLogs',
+  section: null,
+  everySec: { watched: 300, idle: 3600 },
+  refusedRetryMs: forbiddenRetryMs * 15,
+  targets: ({ clusterState, gathered }) =>
+    [...lastFailures(clusterState)].flatMap(([id, task]) =>
+      isReadable(clusterState, task) && !gathered.failedTasks.value.logs.has(task.id) ? [{ id, due: task.id }] : [],
+    ),
+  async read({ id }, context) {
+    const task = lastFailures(context.clusterState).get(id)
+    if (!task) return
+    const log = await readTaskLogEnds(context.api, task.id, { signal: context.signal })
+    record(context, { logs: new Map([[task.id, excerptOf({ type: task.type, log })]]) })
+  },
+}
+
+const failedStarts = (clusterState: ClusterState): TaskRow[] =>
+  [...lastFailures(clusterState).values()]
+    .filter((task) => isStartTask(task.type) && clusterState.guests.get(task.subject)?.state === 'stopped')
+    .filter((task) => isReadable(clusterState, task))
+    .slice(0, startsAtMost)
+
+/** Repeats while the guest is off, to notice that the cause has gone. */
+export const failedStartRound: PollingRound = {
+  id: 'failedStarts',
+  section: null,
+  slow: true,
+  everySec: { watched: 120, idle: 3600 },
+  refusedRetryMs: forbiddenRetryMs * 15,
+  targets: ({ clusterState, gathered }) =>
+    failedStarts(clusterState).flatMap(({ id, subject }) => {
+      const config = gathered.inputs.guestConfigs.read.get(subject)
+      return config ? [{ id: subject, due: `${id} ${config.readAt}` }] : []
+    }),
+  async read({ id }, context) {
+    const task = failedStarts(context.clusterState).find(({ subject }) => subject === id)
+    if (task) record(context, { starts: new Map([[id, await readStartFacts(task, context)]]) })
+  },
+}

@@ -1,0 +1,76 @@
+import type { SettingsVersion, TaskRow } from '@steward/contracts'
+import { isStartTask, type StartFacts } from '@steward/diagnostics'
+import { type ConfigValues, isDiskKey, isStartSetting, parseDisks } from '@steward/pve-format'
+import { readPathExistence } from '@steward/runbooks'
+import type { RoundContext } from '../readers/scheduler/round.ts'
+import { gpuCandidates, readGpuDevices } from './gpu-devices.ts'
+
+/** The sources besides PVE's API. `shell` returns null without SSH access. */
+export type FailureSources = {
+  shell(node: string): Parameters<typeof readPathExistence>[2]
+  /** Newest first. */
+  versions(vmid: string): Promise<readonly SettingsVersion[]>
+}
+
+const volumesAtMost = 4
+const recentSec = 7 * 86_400
+
+/** Looks up what the log of a failed start does not say. */
+export async function readStartFacts(task: TaskRow, context: RoundContext): Promise<StartFacts> {
+  const { node, subject: vmid } = task
+  const { gathered, failureSources: sources } = context
+  const config = gathered.inputs.guestConfigs.read.get(vmid)?.value.values ?? {}
+  const candidates = task.exit?.includes('/dev/dri/') ? gpuCandidates : []
+  const paths = sources ? await readPathExistence(config, candidates, sources.shell(node)) : {}
+  const gpuDevices = candidates.every((path) => path in paths)
+    ? candidates.filter((path) => paths[path])
+    : await readGpuDevices(node, context)
+  return {
+    exists: { ...paths, ...(await readExistingVolumes(config, node, context)) },
+    gpuDevices: candidates.length > 0 ? gpuDevices : undefined,
+    changedSettings: earlierSettings((await sources?.versions(vmid)) ?? [], task, context.clusterState.tasks.values()),
+  }
+}
+
+/** An error does not prove that a volume is missing, and the task's log says so anyway. */
+async function readExistingVolumes(
+  config: ConfigValues,
+  node: string,
+  context: RoundContext,
+): Promise<Record<string, boolean>> {
+  const { api, signal, clusterState } = context
+  const found: Record<string, boolean> = {}
+  const disks = parseDisks(config).filter(({ role }) => role !== 'unused' && role !== 'cloudinit')
+  for (const { storage, volume } of disks.slice(0, volumesAtMost)) {
+    if (storage === null || clusterState.storages.get(`${node}/${storage}`)?.fault !== null) continue
+    // A read-only token may not see the disks of guests.
+    const reply = await (context.backupViewerOf(storage) ?? api)
+      .call('storageVolume', { node, storage, volume }, { signal, timeoutMs: 5000 })
+      .catch(() => null)
+    if (reply) found[volume] = true
+  }
+  return found
+}
+
+/** The values before the changes since the last good start. Disks may have moved, and root executes the other two. */
+export function earlierSettings(
+  versions: readonly Pick<SettingsVersion, 'after' | 'at' | 'changes'>[],
+  failed: Pick<TaskRow, 'subject' | 'startedAt'>,
+  tasks: Iterable<TaskRow>,
+): Record<string, string | null> {
+  const starts = [...tasks].filter(
+    ({ type, subject, state }) =>
+      subject === failed.subject && isStartTask(type) && (state === 'ok' || state === 'warnings'),
+  )
+  const since = Math.max(failed.startedAt - recentSec, ...starts.map(({ startedAt }) => startedAt))
+  return Object.fromEntries(
+    versions
+      .filter(({ after }) => after >= since && after <= failed.startedAt)
+      .flatMap(({ changes }) => changes)
+      .filter(
+        ({ key, from }) =>
+          isStartSetting(key) && !isDiskKey(key) && (from === null || !/^(?:args|hookscript)$/.test(key)),
+      )
+      .map(({ key, from }) => [key, from]),
+  )
+}

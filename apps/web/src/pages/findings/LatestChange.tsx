@@ -1,0 +1,78 @@
+import type { FindingRow, ObjectVersion } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { apiQuery, useNow } from '../../api/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
+import {
+  ChangedLines,
+  changesBefore,
+  changeTimeOf,
+  RevertButton,
+  useFreshVersionsQuery,
+  useVersionedObjectLabels,
+} from '../../versions/index.ts'
+import { NetworkApplied } from './NetworkApplied.tsx'
+import { settingsSubjectOf } from './settings-subject.ts'
+import { unreachableNodeOf } from './use-network-change.ts'
+
+const day = 86_400
+
+/** The changes of settings before a problem, newest first. `about` is null if its subject has no settings. */
+export function usePrecedingChanges(row: FindingRow) {
+  const cluster = useClusterId()
+  const about = settingsSubjectOf(row)
+  const { data, error } = useFreshVersionsQuery((fresh) =>
+    apiQuery('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', ...fresh } }),
+  )
+  // A storage fills up for weeks. Other problems follow their cause within a day.
+  const withinSec = row.subject.kind === 'storage' ? 30 * day : day
+  const changes = about === null ? [] : changesBefore(data?.versions ?? [], row.since, withinSec)
+  return { about, changes, isRead: data !== undefined, error }
+}
+
+export function LatestChange({
+  row,
+  preceding,
+}: {
+  row: FindingRow
+  preceding: ReturnType<typeof usePrecedingChanges>
+}) {
+  const t = useT()
+  const { changes, isRead, error } = preceding
+  const goneNode = unreachableNodeOf(row)
+  return (
+    <div className="border-t border-line pt-1.75 text-sm">
+      {goneNode !== null && <NetworkApplied node={goneNode} />}
+      {changes[0] ? (
+        <Change version={changes[0]} />
+      ) : (
+        <p className="text-ink-3">
+          {isRead ? t('overview:noChangeSeen') : t(error ? 'facts:why-read-failed' : 'asking')}
+        </p>
+      )}
+    </div>
+  )
+}
+
+function Change({ version }: { version: ObjectVersion }) {
+  const { t, locale } = useLocale()
+  const now = useNow()
+  const { nameOf, pageOf } = useVersionedObjectLabels()
+  const time = formatDateTime(changeTimeOf(version), locale, now)
+  return (
+    <div className="flex flex-wrap items-start justify-between gap-x-4">
+      <div className="min-w-0 flex-[1_1_12rem]">
+        <Link {...pageOf(version)} className="link-quiet font-medium wrap-anywhere">
+          {nameOf(version)}
+        </Link>
+        <ChangedLines changes={version.changes} atMost={2} />
+        <p className="text-xs text-ink-3">
+          {version.by ? `${sanitizeInlineName(version.by.user, 60)}${t('comma')}${time}` : time}
+        </p>
+      </div>
+      <RevertButton version={version} />
+    </div>
+  )
+}

@@ -1,0 +1,47 @@
+import type { InputOf } from '@steward/contracts'
+import type { Context } from '../context.ts'
+import { form, page, plan, type RepairBuilder, valueOf } from './builders.ts'
+import { startService } from './cluster.ts'
+
+// Repairs that need the parameters of a problem.
+
+export const fixSettings = plan(['Fix', '修复'], 'guest-fix', (context) => ({
+  vmid: context.vmid,
+  rule: valueOf(context, 'rule'),
+}))
+export const showTaskLog = page(['Show log', '查看日志'], 'activity/{{upid}}')
+export const openChange = page(['Open change', '打开操作'], 'runs/{{run}}')
+export const editInterface = form(['Edit {{iface}}', '编辑 {{iface}}'], 'network-edit', { node: 'node', name: 'iface' })
+
+/** Without its API, a node can only start the services that the shell commands list. */
+const startable: readonly InputOf<'node-start-service'>['service'][] = [
+  'pvestatd',
+  'pvedaemon',
+  'pveproxy',
+  'pvescheduler',
+  'pve-ha-lrm',
+  'pve-ha-crm',
+  'corosync',
+  'corosync-qdevice',
+  'pve-cluster',
+  'pve-firewall',
+  'qmeventd',
+  'chrony',
+]
+
+export const startNamedService: RepairBuilder = (context) => {
+  const service = startable.find((name) => name === context.values['service'])
+  return service === undefined ? null : startService(service)(context)
+}
+
+/** A problem may list several snapshots in one string. */
+const onlySnapshot = (context: Context) => ({
+  vmid: context.vmid,
+  name: context.values['count'] === 1 ? valueOf(context, 'snapshots') : undefined,
+})
+
+export const deleteSnapshot = plan(['Delete snapshot', '删除快照'], 'guest-snapshot-delete', onlySnapshot)
+export const forceDeleteSnapshot = plan(['Force deletion', '强制删除'], 'guest-snapshot-delete', (context) => ({
+  ...onlySnapshot(context),
+  force: true,
+}))
