@@ -148,6 +148,35 @@ const hangingShutdown: Benchmark = {
     ),
 }
 
+/** Measures the time from a failed start in PVE's task list until a page names a cause that only its log has. */
+const failedStart: Benchmark = {
+  figures: ['notice.cause-seconds'],
+  run: () =>
+    withLab((lab) =>
+      withPage(lab, async (page) => {
+        const seconds: number[] = []
+        const vm = { node: 'birch', vmid: 110 }
+        for (const [round, afterMs] of offsetsMs.entries()) {
+          // The two causes alternate, so that the last headline does not count.
+          const [config, cause] =
+            round % 2 === 0
+              ? [{ memory: 4_000_000, kvm: 1 }, /start:.* memory/]
+              : [{ memory: 512, kvm: 0, cpu: 'host' }, /start:.* KVM/]
+          await lab.simulator.event('guest-set', { vmid: vm.vmid, state: 'stopped', config })
+          await wait(12_000 + afterMs)
+          const upid = await sendPower(lab.api, 'qemu', vm, 'start')
+          const listedAt = await momentOf(async () =>
+            (await lab.api.call('clusterTasks', {})).data.some((task) => task.upid === upid && task.endtime),
+          )
+          seconds.push(
+            secondsBetween(listedAt, await momentOf(() => page.getByRole('heading', { name: cause }).isVisible())),
+          )
+        }
+        return [resultWithMaximum('notice.cause-seconds', Math.max(...seconds), 6, 's')]
+      }),
+    ),
+}
+
 /** A page fails right after a check, which is the worst moment. No page or board is open. */
 const serviceOutage: Benchmark = {
   figures: ['notice.service-seconds'],
@@ -193,6 +222,7 @@ export const detectionDelayBenchmarks: readonly Benchmark[] = [
   nodeInMetrics,
   guestState,
   hangingShutdown,
+  failedStart,
   serviceOutage,
   storageOutage,
 ]

@@ -77,6 +77,11 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
     },
   ],
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
+  'break-guest': [
+    { type: 'directory-remove', node: 'cedar', path: '/dev/dri/card1' },
+    { type: 'guest-set', vmid: 112, state: 'stopped', config: { dev0: '/dev/dri/card1,gid=44' } },
+    { type: 'guest-start', vmid: 112 },
+  ],
 }
 
 function elsewhere(cluster: string): never {

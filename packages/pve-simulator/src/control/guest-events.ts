@@ -1,3 +1,4 @@
+import { startGuest } from '../guests/start.ts'
 import { holdFlock, powerOffFromInside, handleGuestExit, handleGuestStart } from '../guests/power.ts'
 import { runStates } from '../world/description.ts'
 import { isRunning } from '../world/guest.ts'
@@ -84,6 +85,12 @@ function killTask(world: World, body: JsonFields): void {
 
 export const guestEvents: Readonly<Record<string, WorldEvent>> = {
   'guest-set': setGuest,
+  'guest-start': (world, body) => {
+    const guest = guestOf(world, body)
+    const type = guest.type === 'lxc' ? 'vzstart' : 'qmstart'
+    const task = { node: guest.node, type, id: String(guest.vmid), authid: 'root@pam' }
+    return { upid: world.tasks.start(task, (worker) => startGuest(world, guest, worker)) }
+  },
   'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
   // The application in a guest stops until the guest's next start.
   'guest-service-crash': (world, body) => {

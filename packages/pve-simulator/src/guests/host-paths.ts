@@ -7,6 +7,9 @@ const missing = new WeakMap<Node, ReadonlySet<string>>()
 export const markHostPathMissing = (node: Node, path: string): void =>
   void missing.set(node, new Set([...(missing.get(node) ?? []), path]))
 
+export const createHostPath = (node: Node, path: string): void =>
+  void missing.set(node, new Set([...(missing.get(node) ?? [])].filter((other) => other !== path)))
+
 export const hasHostPath = (node: Node, path: string): boolean => !missing.get(node)?.has(path)
 
 export type HostPath = { key: string; path: string; isOptional?: boolean }
@@ -25,3 +28,14 @@ export function hostPathsOf({ config }: Guest): HostPath[] {
 
 export const findMissingHostPath = (node: Node, guest: Guest): HostPath | undefined =>
   hostPathsOf(guest).find(({ path, isOptional }) => !isOptional && !hasHostPath(node, path))
+
+const withoutExecuteBit = new WeakMap<Node, ReadonlySet<string>>()
+const nameOf = (file: string): string => file.slice(file.lastIndexOf('/') + 1)
+
+/** Scripts are told apart by their file names, so `file` may be a path or a volume. */
+export function setExecutable(node: Node, file: string, isOn: boolean): void {
+  const others = [...(withoutExecuteBit.get(node) ?? [])].filter((name) => name !== nameOf(file))
+  withoutExecuteBit.set(node, new Set(isOn ? others : [...others, nameOf(file)]))
+}
+
+export const isExecutable = (node: Node, file: string): boolean => !withoutExecuteBit.get(node)?.has(nameOf(file))

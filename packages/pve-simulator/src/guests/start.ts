@@ -14,7 +14,7 @@ import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { findMissingStorage, lockedErrorMessage, findMissingVolume, requireWritableConfig, takeFlock } from './files.ts'
-import { findMissingHostPath } from './host-paths.ts'
+import { findMissingHostPath, isExecutable } from './host-paths.ts'
 import { findNetworkCardFault, networkCardsOf } from './network-cards.ts'
 import { applyPendingChanges, handleGuestStart } from './power.ts'
 
@@ -39,6 +39,8 @@ async function activateStorages(world: World, guest: Guest, worker: TaskWorker):
   const gone = findMissingStorage(world, guest)
   if (gone !== undefined) throw new Error(`storage '${gone}' does not exist`)
   const ids = drivesOf(guest.config).flatMap((drive) => (drive.storage === undefined ? [] : [drive.storage]))
+  const disabled = ids.find((id) => world.storages.get(id)?.disabled)
+  if (disabled !== undefined) throw new Error(`storage '${disabled}' is disabled`)
   while (ids.some((id) => world.hangs(guest.node, id))) await worker.sleep(1)
   const offline = ids.find((id) => world.storages.get(id)?.offlineOn.has(guest.node))
   if (offline !== undefined) throw new Error(`storage '${offline}' is not online`)
@@ -95,6 +97,8 @@ function refuseScript(world: World, { vmid, node, config }: Guest): void {
   const isThere = storage && volumesOn(storage, node).some(({ name }) => `${storage.id}:${name}` === volid)
   if (volid !== undefined && !isThere)
     throw new Error(`hookscript error for ${vmid} on pre-start: script '${volid}' does not exist`)
+  if (volid !== undefined && !isExecutable(world.node(node), String(volid)))
+    throw new Error(`hookscript error for ${vmid} on pre-start: script '${volid}' is not executable`)
 }
 
 /** PVE reads the files of `cicustom` at each start, on the guest's node. */
@@ -201,7 +205,12 @@ function warnings(guest: Guest, worker: TaskWorker): void {
     worker.warn('iothread is only valid with virtio disk or virtio-scsi-single controller, ignoring')
 }
 
-export async function startContainer(world: World, guest: Guest, worker: TaskWorker, byHa = false): Promise<void> {
+export async function startContainer(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  { byHa = false, debug = false } = {},
+): Promise<void> {
   if (byHa) worker.log('task started by HA resource agent')
   await takeFlock(worker, guest)
   if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
@@ -213,7 +222,14 @@ export async function startContainer(world: World, guest: Guest, worker: TaskWor
   const lacking = findMissingHostPath(world.node(guest.node), guest)
   if (lacking?.key.startsWith('dev')) throw new Error(`Device ${lacking.path} does not exist`)
   if (String(guest.config.hostname ?? '').startsWith(neverStarts) || lacking) {
-    worker.log(`run_buffer: 571 Script exited with status 255`)
+    worker.log(`run_buffer: 571 Script exited with status ${lacking ? 2 : 255}`)
+    worker.log(`lxc_init: 845 Failed to run lxc.hook.pre-start for container "${guest.vmid}"`)
+    worker.log(`__lxc_start: 2039 Failed to initialize container "${guest.vmid}"`)
+    if (debug && lacking)
+      worker.log(
+        'DEBUG    utils - ../src/lxc/utils.c:run_buffer:560 - Script exec /usr/share/lxc/hooks/lxc-pve-prestart-hook ' +
+          `${guest.vmid} lxc pre-start produced output: directory '${lacking.path}' does not exist`,
+      )
     throw new Error(`startup for container '${guest.vmid}' failed`)
   }
   applyPendingChanges(world, guest)
@@ -222,7 +238,7 @@ export async function startContainer(world: World, guest: Guest, worker: TaskWor
 }
 
 export const startGuest = (world: World, guest: Guest, worker: TaskWorker, byHa = false): Promise<void> =>
-  guest.type === 'lxc' ? startContainer(world, guest, worker, byHa) : startVm(world, guest, worker, byHa)
+  guest.type === 'lxc' ? startContainer(world, guest, worker, { byHa }) : startVm(world, guest, worker, byHa)
 
 export function setLock(world: World, guest: Guest, lock: string): void {
   requireWritableConfig(world, guest)

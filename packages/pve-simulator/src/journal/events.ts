@@ -43,6 +43,7 @@ export function bootEntries(node: Node, time: number, kernel: string): JournalEn
     `Linux version ${kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC`,
     `Command line: BOOT_IMAGE=/boot/vmlinuz-${kernel} root=/dev/mapper/pve-root ro quiet`,
     `smp: Brought up 1 node, ${node.cpus} CPUs`,
+    '[drm] Initialized i915 1.6.0 for 0000:00:02.0 on minor 0',
     'vmbr0: port 1(eno1) entered forwarding state',
   ].map((text) => ({ time, unit: 'kernel', source: 'kernel', text }))
   const units = ['chrony', 'ssh', 'pve-cluster', 'cron', 'pvestatd', 'pvedaemon', 'pveproxy', 'pvescheduler']

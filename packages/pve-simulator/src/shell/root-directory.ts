@@ -90,9 +90,9 @@ export class NodeRootDirectory {
     this.#fillHostPaths(world, node)
   }
 
-  /** Creates the host paths of all guests in the cluster, because a guest may be about to move here. */
+  /** Creates the GPU, and the host paths of all guests in the cluster, because a guest may be about to move here. */
   #fillHostPaths(world: World, node: Node): void {
-    for (const { path } of [...world.guests.values()].flatMap(hostPathsOf)) {
+    for (const { path } of [{ path: '/dev/dri/card0' }, ...[...world.guests.values()].flatMap(hostPathsOf)]) {
       const place = this.#at(normalize(path))
       if (place === `${this.#root}/`) continue
       if (!hasHostPath(node, path)) rmSync(place, { recursive: true, force: true })

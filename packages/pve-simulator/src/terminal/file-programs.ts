@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { hasHostPath } from '../guests/host-paths.ts'
+import { createHostPath, hasHostPath, setExecutable } from '../guests/host-paths.ts'
 import { unifiedDiff } from '../world/interfaces.ts'
 import { isUp } from '../world/node.ts'
 import { absolutePath, filesAt, listFiles, moveFile, readFile, removeFile, writeFile } from './files.ts'
@@ -37,6 +37,15 @@ const fromTo =
 export const filePrograms: Programs = {
   cat: (words, session) => (words.length === 0 ? session.input : words.map((path) => readFile(session, path)).join('')),
   cp: fromTo((session, from, to) => writeFile(session, to, readFile(session, from))),
+  mkdir: (words, { node }) => {
+    for (const path of operandsOf(words)) createHostPath(node, absolutePath(path))
+    return ''
+  },
+  chmod: ([mode, ...files], { node }) => {
+    if (mode !== '+x' && mode !== '-x') throw new Error('the simulation only has the modes +x and -x')
+    for (const file of files) setExecutable(node, file, mode === '+x')
+    return ''
+  },
   mv: fromTo(moveFile),
   scp: fromTo((session, from, to) => {
     const [, host, path = ''] = /^root@(.+):(\/.*)$/.exec(from) ?? []

@@ -45,7 +45,7 @@ function start(call: ApiCall): string {
   return world.tasks.start(
     { node: node.name, type: 'vzstart', id: String(vmid), authid: call.authid },
     async (worker) => {
-      await startContainer(world, world.guest(node.name, vmid, 'lxc'), worker)
+      await startContainer(world, world.guest(node.name, vmid, 'lxc'), worker, { debug: call.flag('debug') })
     },
   )
 }

@@ -68,7 +68,9 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
     guests: guests.map((guest) => ({
       ...guest,
       uptime: uptimeOf(guest),
-      ...(guest.vmid === 112 && { config: { ...guest.config, mp0: '/mnt/recordings,mp=/media/frigate' } }),
+      ...(guest.vmid === 112 && {
+        config: { ...guest.config, mp0: '/mnt/recordings,mp=/media/frigate', dev0: '/dev/dri/card1,gid=44' },
+      }),
       ...(guest.vmid === 900 && { config: { ...guest.config, ...usableTemplate } }),
     })),
     storages: (lab.storages ?? []).map((storage) =>
