@@ -30,6 +30,8 @@ export type Knowledge = {
   gpuDevices?: readonly string[] | undefined
   /** Whether the volumes and the paths of the node that the guest uses exist, by volume ID or path. */
   exists?: Readonly<Record<string, boolean>> | undefined
+  /** The parts that were read before the failure. They cannot show that its cause has gone. */
+  outdated?: readonly ('guest' | 'storages' | 'bridges' | 'exists')[] | undefined
   /** The guest's settings that were changed since its last good start, with the earlier value (null: not set). */
   changedSettings?: Readonly<Record<string, string | null>> | undefined
 }

@@ -6,6 +6,11 @@ import { buildRepairs, isStart, retry, startWithDebugLog, undoChangesAndStart } 
 import { ruledOutForStart } from './ruled-out.ts'
 import { fillCommand, localize } from './text.ts'
 
+const withoutOutdated = (context: Context): Context => ({
+  ...context,
+  ...Object.fromEntries((context.outdated ?? []).map((part) => [part, undefined])),
+})
+
 export function describeCause({ definition, context }: FoundCause): Cause {
   const { id, rank, en, zh, commands = [] } = definition
   const { node, vmid, storage } = context
@@ -17,7 +22,7 @@ export function describeCause({ definition, context }: FoundCause): Cause {
     detail: localize([en[1], zh[1]], values),
     remedy: localize([en[2], zh[2]]),
     commands: commands.map((command) => fillCommand(command, values)),
-    isGone: definition.isGone?.(context) ?? false,
+    isGone: definition.isGone?.(withoutOutdated(context)) ?? false,
   }
 }
 
@@ -41,9 +46,13 @@ export function explain(failure: Failure, known: Knowledge = {}, source: LogSour
   )
   return {
     cause,
-    lines: tellingLines(failure).map((text) => ({ text })),
+    lines: tellingLines(failure, known.vmid).map((text) => ({ text })),
     source,
-    ruledOut: isStart(context) ? ruledOutForStart(known) : [],
+    ruledOut: isStart(context) ? ruledOutForStart(withoutOutdated(context)) : [],
     repairs: buildRepairs(checks, context),
   }
 }
+
+/** Whether an error message alone shows this cause. */
+export const hasCause = (status: string, id: string): boolean =>
+  findCauses({ status, log: [] }).some(({ definition }) => definition.id === id)

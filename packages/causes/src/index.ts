@@ -1,7 +1,7 @@
 export { catalogue } from './catalogue/index.ts'
 export type { Knowledge, KnownStorage } from './context.ts'
 export type { Failure } from './define-cause.ts'
-export { describeCause, explain } from './explain.ts'
+export { describeCause, explain, hasCause } from './explain.ts'
 export { findCauses, tellingLines } from './find-causes.ts'
 export { toParams } from './text.ts'
 export { matchJournalMessage } from './match-journal.ts'

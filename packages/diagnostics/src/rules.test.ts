@@ -71,6 +71,10 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
     expect(guides[`${rule.fix}.steps`], rule.fix).toBeTruthy()
   })
 
+  test('has a repair, or says why only a person can do it', () => {
+    expect('manual' in rule.repairs ? rule.repairs.manual : rule.repairs).not.toHaveLength(0)
+  })
+
   test('has valid thresholds', () => {
     for (const setting of Object.values(rule.settings ?? {})) {
       for (const profile of ['home', 'production'] as const) {
@@ -90,6 +94,11 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
     })
     expect(outcome.state).toBe('not-checked')
   })
+})
+
+test('at most 20 rules have text alone, besides those for what Steward does not manage: users, HA, time and disks', () => {
+  const managed = rules.filter(({ id, area }) => !['access', 'ha', 'time'].includes(area) && !/^(disk|zfs)-/.test(id))
+  expect(managed.filter(({ repairs }) => 'manual' in repairs).length).toBeLessThanOrEqual(20)
 })
 
 test('a rule that waits for time to pass returns the time of its next run', () => {

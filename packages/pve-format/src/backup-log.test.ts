@@ -20,22 +20,6 @@ test('each guest has its own result, and a failure has its reason', () => {
   })
 })
 
-test('an exit code is explained by the output of its own command only', () => {
-  const failed = (vmid: number) =>
-    `ERROR: Backup of VM ${vmid} failed - command 'tar cpf - | zstd' failed: exit code 70`
-  const { results } = parseBackupLog([
-    'INFO: Starting Backup of VM 101 (lxc)',
-    'INFO: zstd: error 70 : Write error : cannot write block : No space left on device',
-    failed(101),
-    'INFO: Starting Backup of VM 102 (lxc)',
-    failed(102),
-  ])
-  expect(results.map(({ line }) => line)).toEqual([
-    'zstd: error 70 : Write error : cannot write block : No space left on device',
-    "command 'tar cpf - | zstd' failed: exit code 70",
-  ])
-})
-
 test('an aborted task fails the guests that it did not reach, but not those of other nodes', () => {
   const { results } = parseBackupLog([
     'INFO: starting new backup job: vzdump 101 102 103 --storage nas',

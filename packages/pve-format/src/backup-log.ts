@@ -1,19 +1,25 @@
 /** One guest's result in a backup task. `line` is the line of the log that explains a failure. */
-export type GuestBackupResult = { vmid: number; isOk: boolean; line?: string }
+export type GuestBackupResult = {
+  vmid: number
+  isOk: boolean
+  line?: string
+  /** Further lines, if the cause does not follow from `line` alone. */
+  excerpt?: readonly string[]
+}
 export type BackupLog = { storage: string | null; results: GuestBackupResult[] }
 
 const maxLineLength = 400
-/** A failed command is only reported with its exit code; the reason is in its own output, further up. */
-const lacksReason = /failed: (?:exit code \d+|got signal \d+)$|err -5 - Input\/output error$|Broken pipe$/
-const namesCause = /No space left|quota exceeded|Permission denied|Read-only file system|Input\/output error|Error: /i
+
+/** Picks the evidence from the part of the log that is about one failed guest. */
+type PickEvidence = (part: readonly string[]) => Pick<GuestBackupResult, 'line' | 'excerpt'>
 
 /** Reads the results of a vzdump task from its log (pve-manager: PVE/VZDump.pm, exec_backup). */
-export function parseBackupLog(lines: Iterable<string>): BackupLog {
+export function parseBackupLog(lines: Iterable<string>, pick: PickEvidence = () => ({})): BackupLog {
   const results = new Map<number, GuestBackupResult>()
   let storage: string | null = null
   let selected: number[] = []
   let skipped: number[] = []
-  let cause: string | null = null
+  let part: string[] = []
   let abort: string | null = null
   for (const line of lines) {
     const [, listed, options] = /^INFO: starting new backup job: vzdump((?: \d+)*)(.*)/.exec(line) ?? []
@@ -25,14 +31,17 @@ export function parseBackupLog(lines: Iterable<string>): BackupLog {
       storage = / --storage ([A-Za-z][\w.-]*)/.exec(options.replaceAll(/'[^']*'/g, ''))?.[1] ?? null
     } else if (line.startsWith('INFO: skip external VMs:')) skipped = numbersIn(line)
     else if (started !== undefined) {
-      cause = null
+      part = [line]
       selected.push(Number(started))
     } else if (done !== undefined) results.set(Number(done), { vmid: Number(done), isOk: true })
     else if (failed !== undefined) {
-      const best = cause !== null && lacksReason.test(reason) ? cause : reason || line
-      results.set(Number(failed), failure(Number(failed), best))
+      const { line: best = line, excerpt } = pick([...part.splice(0), line])
+      results.set(Number(failed), {
+        ...failure(Number(failed), (best === line && reason) || best),
+        ...(excerpt && { excerpt }),
+      })
     } else if (/^(?:ERROR: Backup job failed -|TASK ERROR:) /.test(line)) abort ??= line
-    else if (namesCause.test(line)) cause ??= line
+    else part.push(line)
   }
   // A task that is aborted, for example by its hook script, never reaches the remaining guests.
   if (abort !== null)

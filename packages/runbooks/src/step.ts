@@ -120,7 +120,7 @@ type OnFailure = {
   atomic?: boolean
   /** True if the failure changed nothing. By default the undo's `verify` decides. */
   isUnchanged?(pve: PveReader): Promise<boolean>
-  /** A clearer message than PVE's own error, or null. */
+  /** What the failure means for this run in particular, or null. Causes belong in `@steward/causes`. */
   explainFailure?(end: TaskEndNow): TranslatableMessage | null
   /** The same from the log of the failed task, where its last line does not tell the cause. */
   explainLog?(log: readonly string[]): TranslatableMessage | null

@@ -22,7 +22,7 @@ export function Evidence({ lines, source }: Pick<Explanation, 'lines' | 'source'
   return (
     <Section
       bare
-      label={t('findings:evidence')}
+      label={t('causes:evidence')}
       small={source && t(`causes:source-${source.kind}`, { node, time: formatDateTime(at ?? 0, locale, now) })}
       action={
         link && (

@@ -29,7 +29,10 @@ const useDevice = changeAndStart(['Use {{device}} and start', '改用 {{device}}
 })
 
 const useOnlyBridge = withValues(
-  ({ bridges }) => ({ other: bridges?.length === 1 ? bridges[0] : undefined }),
+  ({ bridges = [], values }) => {
+    const others = bridges.filter((bridge) => bridge !== values['bridge'])
+    return { other: others.length === 1 ? others[0] : undefined }
+  },
   changeAndStart(['Use {{other}} and start', '改用 {{other}} 并启动'], (config, context) =>
     Object.fromEntries(
       keysUsing(context, context.values['bridge']).map((key) => [

@@ -61,3 +61,9 @@ function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes,
   const hasLostSide = rule.id === 'quorum-split' && votes.some(({ present }) => present === false)
   return state === 'lost' || state === 'split' || hasLostSide ? 'obsolete' : null
 }
+
+/** For a problem about a stopped guest, which a start ends for certain. */
+export function whenStarted({ guest }: { guest?: GuestWithoutMetrics }): Absence {
+  const end = guest ? endOfOutage(guest) : 'gone'
+  return guest && end === 'gone' ? 'repaired' : end
+}

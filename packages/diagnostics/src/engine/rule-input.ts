@@ -104,7 +104,7 @@ export type FailedBackupTask = {
   storage?: string | null
 }
 /** What was looked up for a guest after its start had failed. */
-export type StartFacts = Pick<Knowledge, 'exists' | 'changedSettings' | 'gpuDevices'>
+export type StartFacts = Pick<Knowledge, 'exists' | 'changedSettings' | 'gpuDevices'> & { readAt?: number }
 /** A guest whose newest backup in a job, or outside its jobs (`job` is null), is not a good one. */
 export type BackupFailure = {
   vmid: string

@@ -34,7 +34,9 @@ export function explainTask(inputs: KnowledgeInputs, task: TaskRow): Explanation
     upid,
     node,
     vmid,
+    failedAt: task.endedAt ?? undefined,
     failure: { type, status, log: log ?? [] },
   })
-  return log ? explanation : ifConclusive(explanation)
+  // The log may still lead to a better repair.
+  return log ? explanation : ifConclusive({ ...explanation, repairs: [] })
 }

@@ -23,22 +23,36 @@ export const knowledgeInputs = [
   'vnets',
 ] as const
 export type KnowledgeInputs = Pick<RuleInputs, (typeof knowledgeInputs)[number]>
-export type FailurePlace = { node: string; vmid?: number | undefined; storage?: string | undefined }
+export type FailurePlace = {
+  node: string
+  vmid?: number | undefined
+  storage?: string | undefined
+  /** Unix seconds; left out for a failure that still lasts. */
+  failedAt?: number | undefined
+}
 
 const ifRead = <Input extends object>(input: Input | MissingInput): Input | undefined =>
   isMissingInput(input) ? undefined : input
 
 /** What the catalogue of causes may use besides a log. */
-export function knowledgeOf(inputs: KnowledgeInputs, place: FailurePlace): Knowledge {
+export function knowledgeOf(inputs: KnowledgeInputs, { failedAt = Infinity, ...place }: FailurePlace): Knowledge {
   const { node, vmid } = place
-  const config = ifRead(inputs.guestConfigs)?.read.get(String(vmid))?.value
+  const config = ifRead(inputs.guestConfigs)?.read.get(String(vmid))
+  const { readAt, ...facts } = ifRead(inputs.failedTasks)?.value.starts.get(String(vmid)) ?? {}
+  const times = [
+    ['guest', config?.readAt],
+    ['storages', ifRead(inputs.storageConfig)?.readAt],
+    ['bridges', ifRead(inputs.nodeNetwork)?.read.get(node)?.readAt],
+    ['exists', readAt],
+  ] as const
   const status = ifRead(inputs.nodeStatus)?.read.get(node)?.value
   const { total, used } = status?.memory ?? {}
   const quorum = ifRead(inputs.quorum)?.value.state
   return {
     ...place,
-    ...ifRead(inputs.failedTasks)?.value.starts.get(String(vmid)),
-    guest: config && { kind: 'rootfs' in config.values ? 'lxc' : 'qemu', config: atNextStart(config) },
+    ...facts,
+    outdated: times.flatMap(([part, at = 0]) => (at < failedAt ? [part] : [])),
+    guest: config && { kind: 'rootfs' in config.value.values ? 'lxc' : 'qemu', config: atNextStart(config.value) },
     storages: storagesOn(node, inputs),
     bridges: bridgesOn(node, inputs),
     isQuorate: quorum === 'quorate' || quorum === 'lost' ? quorum === 'quorate' : undefined,

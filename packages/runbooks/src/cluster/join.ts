@@ -180,7 +180,6 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup
       },
       verify: (pve) => isMember(pve, node),
       outputs: { name: () => Promise.resolve(node) },
-      explainFailure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),
       isUnchanged: async (pve) => !(await pve.cluster.membership())?.members.some(({ name }) => name === node),
       // The node's services restart, and the members count its vote before they see it online.
       waitSec: 240,

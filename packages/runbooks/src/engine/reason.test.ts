@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
-import { failureReasonInLog } from './reason.ts'
+import { destroyStep } from '../guest/delete.ts'
+import { guest } from '../guest/testing/guest.ts'
+import { explainPveError } from './reason.ts'
 
 const at = (line: string) => `2026-11-22 16:14:40 ${line}`
 
@@ -63,5 +65,25 @@ test.each([
   ],
   ['a log without a reason', 'migration aborted', ['no content'], 'migration aborted'],
 ])('%s is explained from the log', (_, words, log, reason) => {
-  expect(failureReasonInLog(log, words)).toBe(reason)
+  expect(explainPveError({ log, words }, 'engine.task-failed').words).toBe(reason)
+})
+
+test('a known cause is told in both languages', () => {
+  expect(explainPveError({ words: "bridge 'vmbr7' does not exist" }, 'engine.refused').says).toMatchObject({
+    key: 'engine.cause',
+    params: { cause: 'bridge-missing', title: 'A network bridge is missing', 'title.zh-CN': '缺少网桥' },
+  })
+})
+
+test('an unknown text is shown as PVE wrote it', () => {
+  expect(explainPveError({ words: 'something odd\n' }, 'engine.refused').says).toEqual({
+    key: 'engine.refused-words',
+    params: { words: 'something odd' },
+  })
+  expect(explainPveError({ words: '' }, 'engine.task-failed').says).toEqual({ key: 'engine.task-failed' })
+})
+
+test('a read-only /etc/pve means lost quorum, which leaves a removal half done', () => {
+  const words = "unable to open file '/etc/pve/nodes/alder/lxc/202.conf.tmp.1332' - Permission denied"
+  expect(destroyStep(guest).explainFailure?.({ outcome: 'failed', words, warnings: 0 })?.key).toBe('delete.lost-quorum')
 })

@@ -1,41 +1,38 @@
-import type { PveReader, TaskEndNow } from '../pve-reader.ts'
-import { ReadRefused } from './ports.ts'
+import { explain, type Failure, type Knowledge, tellingLines, toParams } from '@steward/causes'
+import type { Cause, TranslatableMessage } from '@steward/contracts'
+import { capitalize } from '@steward/messages'
+import { parseUpid } from '@steward/pve-format'
+import { say } from '../say.ts'
 
-/** Final messages of PVE tasks that give no reason. The reason is then in the log lines before them. */
-const saysNothing =
-  /^(migration (aborted|problems)|start failed: QEMU exited with code \d+|job errors|command '.*' failed: exit code \d+|.*can't migrate VM - check log)$/
+/** Final messages of tasks that only refer to the log. */
+const saysNothing = /^(?:migration (?:aborted|problems)|job errors)$|exit(?:ed with)? code \d+$|check log$/
+const prefix = /^(?:\d{4}-\d\d-\d\d \d\d:\d\d:\d\d )?(?:(?:TASK )?ERROR: )?(?:migration aborted \(duration [\d:]+\): )?/
 
-const causeOfStart =
-  /^(no physical interface|vlan aware|can't |cannot |unable to |(?:kvm|qemu-system-\w+): (?!.*(?:network script|warning:)))/i
+const emptyLog = 'no content'
 
-const stamp = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /
-const heading = /^(?:ERROR: )?(?:migration aborted \(duration [\d:]+\): )?/
+type Failed = { words: string; upid?: string | null; log?: readonly string[]; known?: Knowledge | undefined }
 
-/** The line of a failed task's log that gives the reason, or the task's final message if that gives it. */
-export function failureReasonInLog(log: readonly string[], words: string): string {
-  if (!saysNothing.test(words)) return words
-  const lines = log.map((line) => line.replace(stamp, '').trim()).filter((line) => !line.startsWith('TASK ERROR'))
-  const plain = (line: string) => line.replace(heading, '')
-  const tells = (line: string) => plain(line) !== '' && !saysNothing.test(plain(line))
-  const found =
-    lines.find((line) => line.startsWith("can't migrate ")) ??
-    lines.findLast((line) => line.startsWith('ERROR: ') && tells(line)) ??
-    // The findings of PVE's own script come before QEMU's complaint that the script failed.
-    (words.startsWith('start failed') ? lines.find((line) => causeOfStart.test(line)) : undefined) ??
-    // HA's own commands print the reason without a prefix, in the last line before the task's end.
-    (words.startsWith('command ') ? lines.findLast(tells) : undefined)
-  return found === undefined ? words : plain(found)
-}
-
-/**
- * Reads the reason for a task's failure from its log. Without permission for the log, returns the task's final message.
- */
-export async function readFailureReason(pve: PveReader, upid: string | null, { words }: TaskEndNow): Promise<string> {
-  if (upid === null || !saysNothing.test(words)) return words
-  try {
-    return failureReasonInLog(await pve.task.log(upid), words)
-  } catch (error) {
-    if (error instanceof ReadRefused) return words
-    throw error
+/** Why PVE has refused a call or its task has failed: the message for the run, and PVE's most telling words. */
+export function explainPveError(
+  { words: status, upid, log = [], known }: Failed,
+  otherwise: 'engine.task-failed' | 'engine.refused',
+): { says: TranslatableMessage; words: string } {
+  const failure: Failure = {
+    type: parseUpid(upid ?? '')?.type ?? null,
+    status,
+    log: log.filter((line) => line !== emptyLog),
   }
+  const { cause, lines } = explain(failure, known)
+  const line = cause?.isConclusive ? lines[0]?.text : saysNothing.test(status) ? tellingLines(failure)[0] : undefined
+  const words = (line?.replace(prefix, '') ?? status).trim()
+  if (cause) return { says: causeMessage(cause), words }
+  return { says: words === '' ? say(otherwise) : say(`${otherwise}-words`, { words }), words }
 }
+
+const causeMessage = ({ id, title, detail, remedy }: Cause): TranslatableMessage =>
+  say('engine.cause', {
+    cause: id,
+    ...toParams('title', { ...title, en: capitalize(title.en) }),
+    ...toParams('detail', detail ?? { en: '', 'zh-CN': '' }),
+    ...toParams('remedy', remedy),
+  })

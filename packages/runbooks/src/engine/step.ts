@@ -4,7 +4,6 @@ import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { awaitConfirmation } from './confirmation.ts'
 import { assertShellNodeOnline } from './node-offline.ts'
-import { explainPveError } from './plain-reason.ts'
 import {
   RunReplaced,
   type EnginePorts,
@@ -14,7 +13,7 @@ import {
   taskAppearsMs,
   wasNeverSent,
 } from './ports.ts'
-import { readFailureReason } from './reason.ts'
+import { explainPveError } from './reason.ts'
 import { updateStep, isCancelled, isCancelling, newIntent, wasSent, type RunRecord, type StepRecord } from './record.ts'
 import { resumeRun } from './states.ts'
 import {
@@ -166,7 +165,7 @@ async function refused(doing: StepContext, words: string): Promise<StepResult> {
   const end: TaskEndNow = { outcome: 'failed', words, warnings: 0 }
   const again = await sendAgain(doing, end)
   if (again) return again
-  const says = step.explainFailure?.(end) ?? explainPveError(words, 'engine.refused')
+  const says = step.explainFailure?.(end) ?? explainPveError({ words }, 'engine.refused').says
   if (!step.optional) return failStep(doing, { says, words, doubtful: false })
   updateStep(record, { problem: says, unanswered: true })
   return completeStep(doing, 'done')
@@ -360,26 +359,27 @@ async function stopTask(doing: StepContext, upid: string, act: Act | null): Prom
 async function afterFailure(doing: StepContext, end: TaskEndNow): Promise<StepResult> {
   const { step, record, ports } = doing
   const at = callTargetOf(step.act)
-  const words = await readFailureReason(at ? await ports.proof.at(at) : ports.proof, record.upid, end)
+  const { task } = at ? await ports.proof.at(at) : ports.proof
+  const { upid } = record
+  const lost = end.outcome === 'lost'
+  // The node of a lost task may be off.
+  const log = upid === null || lost ? [] : await task.log(upid).catch(nothingIfRefused)
+  const known = upid === null ? undefined : task.knowledge?.(upid, log)
+  const { says: explained, words } = explainPveError({ words: end.words, upid, log, known }, 'engine.task-failed')
   record.words = words
   if (!step.isFinalFailure?.(words) && (await isAsRequested(doing))) return completeStep(doing, 'done')
   await recordTargetAfterFailure(doing)
   const again = await sendAgain(doing, end)
   if (again) return again
-  const lost = end.outcome === 'lost'
   record.untouched = !lost && (step.atomic === true || (await isAsBefore(doing)))
   const says = lost
     ? say('engine.task-lost')
-    : ((await explainByLog(doing)) ??
+    : ((upid === null ? null : step.explainLog?.(log)) ??
       step.explainFailure?.({ ...end, words }) ??
-      explainPveError(words, 'engine.task-failed'))
+      step.explainFailure?.(end) ??
+      explained)
   return failStep(doing, { says, words, doubtful: lost })
 }
-
-const explainByLog = async ({ step, record, ports }: StepContext): Promise<TranslatableMessage | null> =>
-  step.explainLog && record.upid !== null
-    ? step.explainLog(await ports.proof.task.log(record.upid).catch(nothingIfRefused))
-    : null
 
 /** Whether a failure has left everything as it was. The user then has nothing to decide. */
 async function isAsBefore({ step, record, ports }: StepContext): Promise<boolean> {

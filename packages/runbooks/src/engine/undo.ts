@@ -3,7 +3,7 @@ import { callTargetOf, type Act } from '../acts.ts'
 import { say } from '../say.ts'
 import type { Step, Undo } from '../step.ts'
 import { findLaterEdits } from './changed-since.ts'
-import { explainPveError } from './plain-reason.ts'
+import { explainPveError } from './reason.ts'
 import { taskAppearsMs, wasNeverSent, type EnginePorts, type WriteResult } from './ports.ts'
 import { updateStep, mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from './record.ts'
 import { pauseRun, stepRecordOf, resumeRun, stopRun } from './states.ts'
@@ -162,7 +162,7 @@ async function followBack({ record, ports }: TakeBack, upid: string): Promise<Tr
   const ended = await ports.waitTask(upid, () => false, callTargetOf(record.back?.intent.act ?? null))
   if (ended === 'cancelled' || ended.outcome === 'ok' || ended.outcome === 'warnings') return null
   record.words = ended.words
-  return explainPveError(ended.words, 'engine.task-failed')
+  return explainPveError(ended, 'engine.task-failed').says
 }
 
 /** Why an undo did not succeed, or null. The current state decides, whatever the response was. */

@@ -3,7 +3,7 @@ import { baseTemplateVmid, isDataDisk, isSettingEnabled, ownerOfVolume, parseDis
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { noQuorum } from '../engine/plain-reason.ts'
+import { hasCause } from '@steward/causes'
 import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
@@ -192,7 +192,7 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
     },
     verify: async (pve) => ((await isGone(pve, guest)) ? null : say('delete.still-there')),
     // A node notices a lost link only after some seconds, so the guard cannot rule this out.
-    explainFailure: ({ words }) => (noQuorum.test(words) ? say('delete.lost-quorum', { node }) : null),
+    explainFailure: ({ words }) => (hasCause(words, 'no-quorum') ? say('delete.lost-quorum', { node }) : null),
     undo: { notPossible: say('delete.undo') },
   }
 }

@@ -127,8 +127,6 @@ function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
     capture: lies,
     stopTask: (upid) => stopTaskAct(guest.node, upid),
     isUnchanged: async (pve) => (await lies(pve)) === readings.from,
-    explainFailure: ({ words }) =>
-      /No space left|out of space|insufficient free space/i.test(words) ? say('storage.ran-full', { storage }) : null,
     verify: async (pve) => ((await lies(pve)) === storage ? null : say('hardware.not-moved', { disk })),
     undo: {
       says: say('hardware.move-back', { storage: readings.from ?? '' }),

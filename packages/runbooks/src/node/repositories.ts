@@ -135,12 +135,7 @@ export const refreshPackagesStep = (node: string): Step => ({
     const { missed, some } = parseAptUpdateLog(log)
     return some ? null : missed
   },
-  explainFailure: ({ words }) =>
-    /exit code 100/.test(words)
-      ? say('sources.refresh-failed')
-      : /^https?:/.test(words)
-        ? say('sources.unreachable')
-        : null,
+  explainFailure: ({ words }) => (/^https?:/.test(words) ? say('sources.unreachable') : null),
   // A single dead repository must not prevent all updates.
   async remark(pve, upid) {
     const missed = upid === null ? null : parseAptUpdateLog(await pve.task.log(upid)).missed

@@ -202,8 +202,9 @@ function nextOf(record: RunRecord) {
     title: say('storage.remove', { file: volume.volid }),
   }))
   // A process that holds the lock file would block the alternatives too.
-  const otherwise =
-    hasFailed && !told.has('engine.lock-file') ? book?.alternatives?.(record.input, record.facts, told) : []
+  const isLocked =
+    told.has('engine.lock-file') || record.steps.some(({ problem }) => problem?.params?.['cause'] === 'guest-busy')
+  const otherwise = hasFailed && !isLocked ? book?.alternatives?.(record.input, record.facts, told) : []
   return [...litter, ...(otherwise ?? [])]
 }
 

@@ -1,3 +1,4 @@
+import { backupReasonOf } from '../failures/backup-evidence.ts'
 import type { BackupAttempt, GuestBackup } from '@steward/contracts'
 import type { GuestBackupResult } from '@steward/pve-format'
 import type { BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
@@ -33,6 +34,7 @@ export function attemptsOf(
       storage: task.storage !== null && seesStorage(task.storage) ? task.storage : null,
       upid: mayReadLog(task) ? task.upid : null,
       line: mayReadLog(task) ? (result.line ?? null) : null,
+      ...(!result.isOk && backupReasonOf(result)),
     }))
     .toSorted((a, b) => b.at - a.at)
 }

@@ -1,3 +1,4 @@
+import { backupReasonOf } from '../failures/backup-evidence.ts'
 import type { BackupHistory, GuestBackup, GuestBackupHistory, GuestRow, RemovedGuestBackups } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
 import { notInBackup, parseUpid } from '@steward/pve-format'
@@ -63,6 +64,7 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
         cause: cause === 'aborted' ? 'failed' : cause,
         at,
         ...(task && mayReadLog(task) ? { upid: task.upid, line: task.line ?? task.error } : { upid: null, line: null }),
+        ...(task && backupReasonOf(task)),
       })),
       known: period ? { from: period.from, until: isNodeReadable(nodeRow) ? null : period.readAt } : null,
       notInBackup: config ? notInBackup(config.value.values) : null,

@@ -37,17 +37,17 @@ export function collectTaskResults({
   const completed: BackupResult[] = []
   for (const record of [...tasks.values()].toSorted((a, b) => b.endedAt - a.endedAt)) {
     const { upid, node, storage, startedAt, endedAt: at, error, results } = record
-    const task = { upid, node, error: error ?? null, line: null }
+    const task = { upid, node, error: error ?? null, line: null, storage }
     const success = { at, startedAt, storage, task, isOk: true }
     if (record.isForSeveral && !isCancelled(error)) {
       if (error === undefined || (error === 'job errors' && results.some(({ isOk }) => !isOk))) completed.push(success)
       else aborted.push({ ...success, isOk: false, cause: 'aborted' })
     }
-    for (const { vmid, isOk, line } of results) {
+    for (const { vmid, isOk, line, excerpt } of results) {
       const own = byGuest.get(String(vmid)) ?? []
       const successes = own.filter((result) => result.isOk && result.storage === storage).length
       if (successes >= successesKept || (!isOk && isCancelled(line ?? error))) continue
-      own.push(isOk ? success : { ...success, isOk, task: { ...task, line: line ?? null } })
+      own.push(isOk ? success : { ...success, isOk, task: { ...task, line: line ?? null, excerpt } })
       byGuest.set(String(vmid), own)
     }
   }

@@ -8,6 +8,9 @@ const withinMs = 60_000
 /** Caps the extra requests, however many problems are open. */
 const mostReadings = 4
 
+/** The readings that show that the cause of a failed task has gone. */
+const showCauseGone = ['guestConfigs', 'storageConfig', 'nodeNetwork'] as const
+
 /** For each rule, the inputs that are polled rarely but are cheap for PVE to serve. */
 const rareOf = new Map(
   rules.map(({ id, needs }) => [
@@ -31,10 +34,17 @@ export function readingsToRecheck(findings: Iterable<FindingRow>): RefreshReques
     .toSorted(
       (a, b) => Number(b.severity === 'critical') - Number(a.severity === 'critical') || b.firstSeenAt - a.firstSeenAt,
     )
-    .flatMap(({ rule, subject }) =>
-      (rareOf.get(rule) ?? []).flatMap((round) => {
+    .flatMap(({ rule, subject, params, explanation }) =>
+      [...(rareOf.get(rule) ?? []), ...(explanation?.source?.kind === 'task' ? showCauseGone : [])].flatMap((round) => {
         const { per } = readingDefinitions[round]
-        const target = per === 'cluster' ? clusterWideKey : per === subject.kind ? subject.id.split('/')[0] : undefined
+        const target =
+          per === 'cluster'
+            ? clusterWideKey
+            : per === subject.kind
+              ? subject.id.split('/')[0]
+              : per === 'node' && explanation
+                ? params['node']?.toString()
+                : undefined
         return target === undefined ? [] : [[`${round} ${target}`, { round, target, withinMs }] as const]
       }),
     )

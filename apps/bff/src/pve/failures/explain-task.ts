@@ -19,18 +19,18 @@ export function knowledgeOfTask(
   log: readonly string[],
 ): Knowledge {
   const { node = '', type, id = '' } = parseUpid(upid) ?? {}
-  const { guests, storages } = poller.clusterState()
+  const { guests, storages, tasks } = poller.clusterState()
   const backup = type === 'vzdump' ? parseBackupLog(log) : null
   const guest = guests.get(id || String(backup?.results.find(({ isOk }) => !isOk)?.vmid))
   const place = { node, vmid: guest && access.row.guests(guest)?.vmid, storage: backup?.storage ?? undefined }
-  const known = diagnosis.knowledge?.(place) ?? place
+  const known = diagnosis.knowledge?.({ ...place, failedAt: tasks.get(upid)?.endedAt ?? undefined }) ?? place
   if (access.seesAll) return known
   const isVisible = ({ storage }: { storage: string }): boolean => {
     const row = storages.get(`${node}/${storage}`)
     return row !== undefined && access.row.storages(row) !== null
   }
-  const { guest: settings, storages: all }: Knowledge = known
-  return { ...place, guest: settings, storages: all?.filter(isVisible) }
+  const { guest: settings, storages: all, outdated }: Knowledge = known
+  return { ...place, outdated, guest: settings, storages: all?.filter(isVisible) }
 }
 
 /** `api` has the user's own ticket, so PVE decides whether they may read the log. */

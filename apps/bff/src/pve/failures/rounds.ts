@@ -1,3 +1,4 @@
+import { readGpuDevices } from './gpu-devices.ts'
 import type { ClusterState } from '@steward/cluster-state'
 import type { TaskRow } from '@steward/contracts'
 import { isConsoleTask, isGuestTask, isStartTask } from '@steward/diagnostics'
@@ -58,6 +59,7 @@ function record({ gathered, clusterState, nowSec, showNow }: RoundContext, added
 export const taskLogRound: PollingRound = {
   id: 'taskLogs',
   section: null,
+  usesReserve: true,
   everySec: { watched: 300, idle: 3600 },
   refusedRetryMs: forbiddenRetryMs * 15,
   targets: ({ clusterState, gathered }) =>
@@ -68,7 +70,11 @@ export const taskLogRound: PollingRound = {
     const task = lastFailures(context.clusterState).get(id)
     if (!task) return
     const log = await readTaskLogEnds(context.api, task.id, { signal: context.signal })
-    record(context, { logs: new Map([[task.id, excerptOf({ type: task.type, log })]]) })
+    const gpuDevices = await readGpuDevices(task, context)
+    record(context, {
+      ...(gpuDevices && { starts: new Map([[task.subject, { gpuDevices }]]) }),
+      logs: new Map([[task.id, excerptOf({ type: task.type, log })]]),
+    })
   },
 }
 
@@ -83,6 +89,7 @@ export const failedStartRound: PollingRound = {
   id: 'failedStarts',
   section: null,
   slow: true,
+  usesReserve: true,
   everySec: { watched: 120, idle: 3600 },
   refusedRetryMs: forbiddenRetryMs * 15,
   targets: ({ clusterState, gathered }) =>

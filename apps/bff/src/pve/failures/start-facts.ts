@@ -3,7 +3,7 @@ import { isStartTask, type StartFacts } from '@steward/diagnostics'
 import { type ConfigValues, isDiskKey, isStartSetting, parseDisks } from '@steward/pve-format'
 import { readPathExistence } from '@steward/runbooks'
 import type { RoundContext } from '../readers/scheduler/round.ts'
-import { gpuCandidates, readGpuDevices } from './gpu-devices.ts'
+import { readGpuDevices } from './gpu-devices.ts'
 
 /** The sources besides PVE's API. `shell` returns null without SSH access. */
 export type FailureSources = {
@@ -20,14 +20,11 @@ export async function readStartFacts(task: TaskRow, context: RoundContext): Prom
   const { node, subject: vmid } = task
   const { gathered, failureSources: sources } = context
   const config = gathered.inputs.guestConfigs.read.get(vmid)?.value.values ?? {}
-  const candidates = task.exit?.includes('/dev/dri/') ? gpuCandidates : []
-  const paths = sources ? await readPathExistence(config, candidates, sources.shell(node)) : {}
-  const gpuDevices = candidates.every((path) => path in paths)
-    ? candidates.filter((path) => paths[path])
-    : await readGpuDevices(node, context)
+  const paths = sources ? await readPathExistence(config, [], sources.shell(node)) : {}
   return {
     exists: { ...paths, ...(await readExistingVolumes(config, node, context)) },
-    gpuDevices: candidates.length > 0 ? gpuDevices : undefined,
+    gpuDevices: await readGpuDevices(task, context),
+    readAt: context.nowSec(),
     changedSettings: earlierSettings((await sources?.versions(vmid)) ?? [], task, context.clusterState.tasks.values()),
   }
 }

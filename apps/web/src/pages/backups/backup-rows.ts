@@ -78,7 +78,14 @@ function toRow(
   const aborted = history.failures
     .filter((failure) => failure.job === job?.id && failure.cause === 'failed')
     .filter(({ at, upid }) => !history.attempts.some((attempt) => attempt.at === at && attempt.upid === upid))
-    .map(({ at, upid, line }): BackupAttempt => ({ at, upid, line, state: 'failed', storage: job?.storage ?? null }))
+    .map(({ at, upid, line, reason }): BackupAttempt => ({
+      at,
+      upid,
+      line,
+      ...(reason && { reason }),
+      state: 'failed',
+      storage: job?.storage ?? null,
+    }))
   const events = [
     ...history.backups.map((backup): BackupEvent => ({
       at: backup.takenAt,

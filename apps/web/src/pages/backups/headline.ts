@@ -1,4 +1,5 @@
-import type { BackupJobRow } from '@steward/contracts'
+import { capitalize } from '@steward/messages'
+import type { BackupJobRow, BackupAttempt } from '@steward/contracts'
 import { backupVerdict } from '@steward/verdicts'
 import { formatAge, formatDateTime } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
@@ -20,14 +21,19 @@ type Facts = {
 export const guestNameOf = ({ guest }: Pick<BackupRow, 'guest'>): string =>
   sanitizeInlineName(guest.name ?? guest.id, 63)
 
+function reasonText(t: T, { line, reason }: Pick<BackupAttempt, 'line' | 'reason'>): string {
+  const words = sanitizeInlineName(line ?? t('backups:noLine'), 400)
+  return reason ? [capitalize(reason[localeOf(t)]), ...(line === null ? [] : [words])].join(' · ') : words
+}
+
 export const failureText = (t: T, event: BackupEvent): string =>
   'backup' in event
     ? t(backupVerdict(event.backup).reason === 'restore-test' ? 'backups:failedTest' : 'backups:damaged')
-    : sanitizeInlineName(event.attempt.line ?? t('backups:noLine'), 400)
+    : reasonText(t, event.attempt)
 
 export function rowFailureText(t: T, { failure, events }: BackupRow): string {
   if (failure?.cause === 'missing') return t('backups:didNotRun', { time: formatDateTime(failure.at, localeOf(t)) })
-  if (failure?.cause !== 'damaged') return sanitizeInlineName(failure?.line ?? t('backups:noLine'), 400)
+  if (failure?.cause !== 'damaged') return reasonText(t, failure ?? { line: null })
   const damaged = events.find(({ state }) => state === 'damaged')
   return damaged ? failureText(t, damaged) : t('backups:newestDamaged')
 }

@@ -88,7 +88,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const item = 'grid grid-cols-[0.75rem_minmax(0,1fr)] gap-x-2 border-line pb-1.75 *:[svg]:mt-1 md:border-t md:pt-1.75'
   if (shown.length + lost.length === 0)
     return (
-      <OverviewColumn label={t('overview:particulars')}>
+      <OverviewColumn label={t(row.explanation?.cause ? 'findings:next' : 'overview:particulars')}>
         <p className="border-line wrap-anywhere text-ink-2 md:border-t md:pt-1.75">{detail}</p>
         <ServiceLinks row={row} />
       </OverviewColumn>

@@ -18,13 +18,14 @@ test.each<[string, Partial<BackupFailure>[], string[]]>([
 })
 
 test.each([
-  ['/mnt/private: No space left on device', 'No space left on device'],
-  ['/mnt/private: failed', 'job errors'],
-])('after the line “%s”, the problem names the guest, the job and “%s”', (line, error) => {
+  ['/mnt/private: No space left on device', 'the backup storage is full'],
+  ['/mnt/private: failed', 'the cause is not known'],
+])('after the line “%s”, the problem names the guest, the job and “%s”', (line, because) => {
   expect(paramsOf(backupFailed, backupInputs([{ task: { ...failedTask, line } }]))).toMatchObject({
     about: 'shop',
     job: 'nightly',
-    error,
+    because,
+    error: 'job errors',
   })
 })
 

@@ -28,7 +28,11 @@ export const backupFailed = defineRule({
   check: ({ guests, backupResults, ...inputs }, { now, settings }) => {
     const rows = new Map(guests.value.map((guest) => [guest.id, guest]))
     const isRecent = (at: number) => now - at <= settings.within * 86_400
-    const about = (task: FailedBackupTask, params: RuleMatch['params'] = {}, vmid?: number) => {
+    const about = (
+      task: FailedBackupTask,
+      params: RuleMatch['params'] = {},
+      { vmid, at: failedAt }: { vmid?: number; at?: number } = {},
+    ) => {
       const { upid, node, error, line, excerpt, storage } = task
       const failure = {
         type: 'vzdump',
@@ -37,7 +41,14 @@ export const backupFailed = defineRule({
       }
       return {
         params: { node, error: error ?? '–', about: error ?? '–', ...params },
-        explanation: explainFailure(inputs, task, { failure, upid, node, vmid, storage: storage ?? undefined }),
+        explanation: explainFailure(inputs, task, {
+          failure,
+          upid,
+          node,
+          vmid,
+          failedAt,
+          storage: storage ?? undefined,
+        }),
         evidence: [evidenceFrom(backupResults, upid, error)],
       }
     }
@@ -47,13 +58,13 @@ export const backupFailed = defineRule({
         const guest = rows.get(vmid)
         if (!guest || !task || (job === null && !isRecent(at))) return []
         if (cause === 'aborted' && job !== null)
-          return [{ subject: jobSubject({ id: job }), began, ...about(task, { job, context: 'job' }) }]
+          return [{ subject: jobSubject({ id: job }), began, ...about(task, { job, context: 'job' }, { at }) }]
         const origin = job === null ? { context: 'guest' } : { job, context: 'scheduled' }
         return [
           {
             subject: guestSubject(guest),
             began,
-            ...about(task, { ...guestParams(guest), about: guest.name ?? vmid, ...origin }, guest.vmid),
+            ...about(task, { ...guestParams(guest), about: guest.name ?? vmid, ...origin }, { vmid: guest.vmid, at }),
           },
         ]
       }),

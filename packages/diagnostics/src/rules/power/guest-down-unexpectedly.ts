@@ -1,3 +1,4 @@
+import { whenStarted } from '../../engine/absence.ts'
 import { startGuest } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
@@ -28,6 +29,7 @@ export const guestDownUnexpectedly = defineRule({
   fix: 'look-at-start',
   repairs: [startGuest],
   alsoRepairedBy: ['guest-repair-start'],
+  whenAbsent: whenStarted,
   check: ({ guests, guestConfigs, nodes, tasks, observed }, { passed }) => {
     const bootedAt = new Map(nodes.value.map(({ name, startedAt }) => [name, startedAt]))
     return guestsDownFor('stopped', guests).flatMap((guest) => {

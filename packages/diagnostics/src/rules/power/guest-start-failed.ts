@@ -1,3 +1,4 @@
+import { whenStarted } from '../../engine/absence.ts'
 import { explainTask } from '../../helpers/explanations.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { showTaskLog, startGuest } from '@steward/causes/repairs'
@@ -22,6 +23,7 @@ export const guestStartFailed = defineRule({
   fix: 'look-at-start',
   repairs: [showTaskLog, startGuest],
   alsoRepairedBy: ['guest-repair-start'],
+  whenAbsent: whenStarted,
   check: ({ tasks, guests, ...inputs }, { now, settings }) =>
     guests.value.flatMap((guest) => {
       if (guest.state !== 'stopped' || guest.template) return []

@@ -159,8 +159,6 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
         ...newBackupVerification({ vmid, node, storage }),
         deletes: kept?.deletes ?? [],
         stopTask: (upid) => stopTaskAct(node, upid),
-        explainFailure: ({ words }) =>
-          /max backup limit/.test(words) ? say('backup.limit-reached', { storage }) : null,
         undo: 'nothing-to-undo',
       },
     ]

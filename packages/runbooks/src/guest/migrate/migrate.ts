@@ -276,8 +276,6 @@ export function migrateStep(
       return now !== null && now.node === node && now.lock === null && now.status === guest.status
     },
     // After a join or a reinstallation, some nodes may lack the keys of others.
-    explainFailure: ({ words }) =>
-      words.includes('using public key') ? say('migrate.no-ssh', { node, target }) : null,
     waitSec: guest.ha.managed ? 600 : 60,
     stopTask: (upid) => stopTaskAct(node, upid),
     undo: { notPossible: say('migrate.undo', { node }) },

@@ -49,17 +49,6 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
       const now = await pve.guest.find(vmid)
       return now !== null && now.status === guest.status && now.lock === guest.lock && now.uptime >= guest.uptime
     },
-    explainFailure({ words }) {
-      const gone = /volume '([^']+:iso\/[^']+)' does not exist/.exec(words)?.[1]
-      if (gone !== undefined) return say('power.no-media', { volid: gone, node })
-      const volid = /volume '([^']+)' does not exist/.exec(words)?.[1]
-      if (volid !== undefined) return say('power.no-volume', { volid, node })
-      const storage = /storage '([^']+)' does not exist/.exec(words)?.[1]
-      if (storage !== undefined) return say('power.no-storage', { storage })
-      if (/startup for container '\d+' failed/.test(words))
-        return say('power.container-failed', { name: guest.name, node })
-      return ignored.test(words) ? say('power.ignored', { name: guest.name }) : null
-    },
     verify: async (pve, before) => {
       const now = await pve.guest.find(vmid)
       if (!now) return say('power.gone')
@@ -113,9 +102,6 @@ const toBefore = (before: Json): Before => {
   if (before === null || typeof before !== 'object' || !('uptime' in before)) return { uptime: 0, at: 0 }
   return { uptime: Number(before['uptime']), at: Number(before['at']) }
 }
-
-/** PVE's messages after the whole timeout for a shutdown. */
-const ignored = /powerdown failed - got timeout|container did not stop/
 
 type Failed = { end: TaskEndNow; pve: PveReader; before: Json; node: string; vmid: number }
 

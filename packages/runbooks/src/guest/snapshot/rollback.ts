@@ -180,8 +180,6 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
     neverRepeat: say('snapshot.once-rollback'),
     targetState: guestTargetState(guest),
     retry: retryAfterCleanUp(guest),
-    explainFailure: ({ words }) =>
-      /is not most recent snapshot/.test(words) ? say('snapshot.newer-on-storage') : null,
     async verify(pve) {
       const now = await pve.guest.find(guest.vmid)
       if (!now || now.lock === 'rollback') return say('snapshot.rollback-unfinished')

@@ -234,8 +234,6 @@ export const deleteStep = (guest: GuestNow, { name, force }: { name: string; for
   title: say('snapshot.step-delete'),
   act: deleteAct(guest, name, force),
   effects: [{ kind: 'deletes-snapshot', guest }],
-  explainFailure: ({ words }) =>
-    /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
   isAlreadyDone: async (pve) => !(await isThere(pve, guest, name)),
   targetState: {
     says: say('snapshot.other', { snapshot: name }),

@@ -1,14 +1,13 @@
+import { knowledgeOfTask } from '../../../pve/failures/explain-task.ts'
+import { readTaskLogEnds } from '../../../pve/failures/task-log.ts'
 import type { CallReply, PveApi } from '@steward/pve-client'
 import type { LiveTask, TaskReader } from '@steward/runbooks'
 import { readTaskResult } from '../execute/wait-task.ts'
 import type { ReaderContext } from './reader-context.ts'
 
-export const taskReader = ({ api, asked }: ReaderContext, hide: (text: string) => string): TaskReader => ({
-  log: (upid) =>
-    asked(async () => {
-      const node = upid.split(':')[1] ?? ''
-      return (await api().call('taskLog', { node, upid, limit: 500 })).data.map((line) => hide(line.t))
-    }),
+export const taskReader = ({ api, asked, clusterView }: ReaderContext, hide: (text: string) => string): TaskReader => ({
+  log: (upid) => asked(async () => (await readTaskLogEnds(api(), upid)).map(hide)),
+  knowledge: (upid, log) => knowledgeOfTask(clusterView(), upid, log),
   end: (upid) => readTaskResult(api(), upid),
 })
 

@@ -1,3 +1,4 @@
+import { pickBackupEvidence } from '../../failures/backup-evidence.ts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { parseBackupLog, type BackupLog } from '@steward/pve-format'
 import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
@@ -131,7 +132,7 @@ export async function readBackupLog(
     lines.push(...data.map(({ t }) => t))
     if (data.length < linesAtOnce) break
   }
-  const { storage: named, results } = parseBackupLog(lines)
+  const { storage: named, results } = parseBackupLog(lines, pickBackupEvidence)
   const usesDefault = lines.some((line) =>
     /^INFO: starting new backup job: (?!.* --(?:storage|dumpdir|stdout) )/.test(line),
   )

@@ -11,6 +11,8 @@ export type RequestBudget = {
    * enough.
    */
   hasRoom(nowMs: number, watched: boolean): boolean
+  /** Whether Steward's reading is below the whole budget, including the share for interactive requests. */
+  hasReserve(nowMs: number): boolean
   /** How many low-priority requests may be sent for users now. */
   room(nowMs: number): number
   /** The same for work that goes on for minutes, during which polling may come to use all of its own share. */
@@ -42,6 +44,10 @@ export function createRequestBudget(perMinute: number): RequestBudget {
     hasRoom(nowMs, watched) {
       trim(nowMs)
       return stamps.filter(({ own, isFree }) => own && !isFree).length < share() / (watched ? 1 : 2)
+    },
+    hasReserve(nowMs) {
+      trim(nowMs)
+      return stamps.filter(({ own, isFree }) => own && !isFree).length < budget.perMinute
     },
     room(nowMs) {
       trim(nowMs)

@@ -107,12 +107,22 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     if (hurried.has(kind)) return maySendAll(kind) ? readAllDue(kind) : undefined
     if (kind === 'slow' && !hasReadEarly && hurried.size === 0) return readEarly()
     const watched = deps.watched()
+    const awaited = watched ? nextAwaited(kind) : undefined
+    if (awaited) return read(awaited)
     for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.monotonic(), watched); left -= 1) {
       const next = nextDue[kind]()
       if (!next) return
       await read(next)
     }
   }
+
+  /** Only the first reading of a target: its repetitions take their turn. */
+  const nextAwaited = (kind: RoundKind): Turn | undefined =>
+    deps.budget.hasReserve(clock.monotonic())
+      ? ofKind(kind)
+          .flatMap((round) => (round.usesReserve ? turnsOf(round, context()) : []))
+          .find((turn) => entryOf(turn) === null)
+      : undefined
 
   let firstLook: RoundSchedule['firstLook'] = () => ({})
 

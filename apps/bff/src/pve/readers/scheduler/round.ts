@@ -62,6 +62,8 @@ export type PollingRound = {
   slow?: true
   /** Needed for the most urgent problems: all due targets are read at once, beside everything else. */
   urgent?: true
+  /** A user is waiting for it, so with a page open it may use the share of the budget for interactive requests. */
+  usesReserve?: true
   /** Never read at once, but in its turn, after everything else: no user waits for it. */
   last?: true
   /** Although `last`, it is read at once after the initial scan in a cluster with up to a hundred guests. */

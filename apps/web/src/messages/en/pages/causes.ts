@@ -16,4 +16,5 @@ export const causes = {
   askForHelp: 'Ask for help',
   reportHas: 'A report with the log lines. Known names and addresses are masked.',
   workedSince: 'A later task of this kind has succeeded',
+  evidence: 'Evidence',
 } as const

@@ -18,4 +18,5 @@ export const causes = translationOf<typeof english>()({
   askForHelp: '寻求帮助',
   reportHas: '包含日志内容的报告，已知的名称和地址已隐藏。',
   workedSince: '之后的同类任务已成功',
+  evidence: '证据',
 })

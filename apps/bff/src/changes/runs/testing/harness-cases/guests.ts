@@ -137,5 +137,11 @@ export const guestCases: readonly HarnessCase[] = [
   },
   { runbook: 'guest-notes', scenario: 'healthy', input: { vmid: 101, notes: '# Web\n\nAsk *Ada*', before: '' } },
   { runbook: 'guest-web-page', scenario: 'healthy', input: { vmid: 101, url: 'https://web.home.arpa/' } },
+  {
+    runbook: 'guest-repair-start',
+    scenario: 'healthy',
+    input: { vmid: 101, changes: [{ key: 'cores', from: '999', to: '2' }] },
+    prepare: [{ type: 'guest-set', vmid: 101, state: 'stopped', config: { cores: 999 } }],
+  },
   { runbook: 'guest-cpu-limit', scenario: 'healthy', input: { vmid: 101, limit: '1.5' } },
 ]

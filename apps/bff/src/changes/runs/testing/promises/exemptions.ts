@@ -13,7 +13,7 @@ export const foretold = [
     warning: /power\.(?:media-unseen|no-media)/,
     end: /power\.(?:no-media|is-still)|\.iso' does not exist/,
   },
-  { about: 'unlisted ZFS snapshots', warning: /safety\.zfs-unlisted/, end: /snapshot\.newer-on-storage/ },
+  { about: 'unlisted ZFS snapshots', warning: /safety\.zfs-unlisted/, end: /is not most recent snapshot/ },
   { about: 'the agent', warning: /convert\.agent-unseen/, end: /convert\.agent-silent/ },
 ] as const
 /** Refused although PVE accepts the call, because the result would be useless or harmful. */

@@ -92,6 +92,7 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     return { vmid: Number(guest.id), disk: draw.one(disks).key }
   },
   'guest-cloudinit-move': (draw, world) => ({ vmid: anyGuest(draw, world) }),
+  'guest-repair-start': (draw, world) => ({ vmid: anyGuest(draw, world), debug: draw.one([false, true]) }),
   'guest-like-template': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-cloudinit': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-agent': (draw, world) => ({ vmid: anyGuest(draw, world) }),
