@@ -25,7 +25,7 @@ export async function rulesPage(): Promise<string> {
     Object.entries(rule.settings ?? {})
       .map(([name, setting]) => threshold(name, setting))
       .join('<br>'),
-    inlineCode(rule.fix),
+    `${inlineCode(rule.fix)}${'manual' in rule.repairs ? `, by hand: ${rule.repairs.manual}` : ''}`,
   ]
   const areas = [...Map.groupBy(rules, (rule) => rule.area)].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const head = ['Id', 'Severity', 'Title', 'Needs', 'Thresholds (home / production)', 'Fix']
