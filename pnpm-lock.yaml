@@ -466,6 +466,9 @@ importers:
 
   bench:
     dependencies:
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../packages/causes
       '@steward/cluster-state':
         specifier: workspace:*
         version: link:../packages/cluster-state
@@ -704,6 +707,9 @@ importers:
 
   tools:
     dependencies:
+      '@steward/causes':
+        specifier: workspace:*
+        version: link:../packages/causes
       '@steward/cluster-state':
         specifier: workspace:*
         version: link:../packages/cluster-state

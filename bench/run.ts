@@ -4,6 +4,7 @@ import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluste
 import { consoleLatencyBenchmark } from './figures/console.ts'
 import { detectionDelayBenchmarks } from './figures/detection-delay.ts'
 import { rulesBenchmark } from './figures/diagnose.ts'
+import { explainBenchmark } from './figures/explain.ts'
 import { fanoutBenchmark } from './figures/fanout.ts'
 import { guestListBenchmark } from './figures/guests.ts'
 import { historyBenchmark } from './figures/history.ts'
@@ -33,6 +34,7 @@ const all = [
   clusterStateBuildBenchmark,
   patchSizeBenchmark,
   rulesBenchmark,
+  explainBenchmark,
   fanoutBenchmark,
   startTimeBenchmark,
   ...initialScanBenchmarks,

@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
+import { causesPage } from './generate/causes-page.ts'
 import { joinShellSources } from './generate/shell-sources.ts'
 import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
@@ -27,6 +28,7 @@ const accessLabels: Record<RouteAccess, string> = {
 }
 
 const pages: Record<string, string> = {
+  'causes.md': causesPage(),
   'errors.md': generatedPage(
     'Error codes',
     'Every error of the API has one of these codes. `retry`: the same request may succeed later.',

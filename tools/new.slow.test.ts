@@ -2,6 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { newCause } from './new/cause.ts'
 import { createSourceEditor } from './new/edit.ts'
 import { newEndpoint } from './new/endpoint.ts'
 import { newPage } from './new/page.ts'
@@ -17,6 +18,7 @@ let copy: string
 beforeEach(() => {
   copy = mkdtempSync(join(tmpdir(), 'steward-new-'))
   for (const folder of [
+    'packages/causes/src',
     'packages/diagnostics/src',
     'packages/contracts/src',
     'packages/runbooks/src',
@@ -36,6 +38,14 @@ test('a rule is four files: itself, its test, and its strings in both languages'
   expect(textOf('packages/diagnostics/src/messages/zh-CN/guest.ts')).toContain("'guest-tried-here.says'")
   expect(() => newRule(createSourceEditor(copy), ['guest-tried-here', 'guest'])).toThrow('already exists')
   expect(() => newRule(createSourceEditor(copy), ['Wrong'])).toThrow('A rule is named')
+})
+
+test('a cause is one entry in the file of its area', () => {
+  const changes = createSourceEditor(copy)
+  newCause(changes, ['tried-here', 'vm-start'])
+  expect(changes.save().map(textOf)).toEqual([expect.stringContaining("id: 'tried-here'")])
+  expect(() => newCause(changes, ['no-quorum', 'cluster'])).toThrow('already exists')
+  expect(() => newCause(changes, ['tried-here', 'nowhere'])).toThrow('Areas: ')
 })
 
 test('a runbook with a form is five files: itself, the registry, its strings in both languages, and a test world', () => {

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
+import { newCause } from './new/cause.ts'
 import { createSourceEditor, GeneratorError, type SourceEditor } from './new/edit.ts'
 import { newEndpoint } from './new/endpoint.ts'
 import { newPage } from './new/page.ts'
@@ -7,11 +8,12 @@ import { newRule } from './new/rule.ts'
 import { newRunbook } from './new/runbook.ts'
 
 /**
- * Implements `pnpm new:rule`, `new:runbook`, `new:endpoint` and `new:page`. Each writes a working example that passes
- * `pnpm check` as it is.
+ * Implements `pnpm new:rule`, `new:cause`, `new:runbook`, `new:endpoint` and `new:page`. Each writes a working example
+ * that passes `pnpm check` as it is.
  */
 const kinds: Readonly<Record<string, (edit: SourceEditor, words: readonly string[]) => void>> = {
   rule: newRule,
+  cause: newCause,
   endpoint: newEndpoint,
   runbook: newRunbook,
   page: newPage,

@@ -53,6 +53,14 @@ function createProgram(): Command {
 
   addDiagnose(command('diagnose', 'check a cluster once and print its problems; changes nothing'))
 
+  command('explain', 'name the cause of a failure in a task log or journal excerpt')
+    .argument('[FILE]', 'the log; without it, standard input')
+    .option('--json', 'print JSON instead of text')
+    .option('--lang <language>', 'en or zh-CN (en)')
+    .action(async (file: string | undefined, flags: { json?: boolean; lang?: string }) =>
+      (await import('./explain/explain.ts')).explainCommand(file, flags),
+    )
+
   command('backup', 'write Steward’s own data to one encrypted file')
     .argument('[FILE]', 'the file to create (steward-DATE.backup)')
     .addOption(dataDir())

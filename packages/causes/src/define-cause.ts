@@ -40,6 +40,8 @@ export type CauseDefinition = {
   rank?: 'symptom' | 'inconclusive'
   /** Causes that are consequences or vaguer forms of this one. */
   overrides?: readonly string[]
+  /** The rest of the log is the output of the owner's script, which may say anything. */
+  overridesAll?: true
   /** Compares the match with what Steward knows. Returns further values, or null if the entry does not apply. */
   refine?(context: Context): Values | null
   /** Whether the cause is known to have gone, which makes a retry the repair. */

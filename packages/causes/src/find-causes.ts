@@ -21,8 +21,12 @@ const candidatesFor = indexPatterns(
 
 const levelOf = ({ rank }: CauseDefinition): number => [undefined, 'symptom', 'inconclusive'].indexOf(rank)
 
-function mayProve({ program, isWarning }: LogLine, { programs, inWarnings }: CauseDefinition): boolean {
+/** In a journal, other programs complain all day about connections and permissions. */
+const pvePrograms = /^(?:pve|proxmox|qm|pct|vzdump|lxc|QEMU|kvm|apt)/
+
+function mayProve({ program, isWarning }: LogLine, { programs, inWarnings, rank }: CauseDefinition): boolean {
   if (programs) return program === null || programs.includes(program)
+  if (rank && program !== null && !pvePrograms.test(program)) return false
   return program !== 'kernel' && (!isWarning || inWarnings === true)
 }
 
@@ -44,8 +48,10 @@ function matchLines(lines: readonly LogLine[]): Match[] {
 function searchIn(lines: readonly LogLine[]): (pattern: RegExp) => RegExpExecArray | null {
   const results = new Map<RegExp, RegExpExecArray | null>()
   return (pattern) => {
-    if (!results.has(pattern))
-      results.set(pattern, pattern.exec(lines.find(({ text }) => pattern.test(text))?.text ?? ''))
+    if (!results.has(pattern)) {
+      const line = lines.find(({ text }) => pattern.test(text))
+      results.set(pattern, line ? pattern.exec(line.text) : null)
+    }
     return results.get(pattern) ?? null
   }
 }
@@ -62,6 +68,8 @@ function causesOfPart(lines: readonly LogLine[], type: Failure['type'], known: K
     const more = definition.refine ? definition.refine({ ...known, values }) : {}
     return more ? [{ definition, evidence: line.raw, context: { ...known, values: { ...values, ...more } } }] : []
   })
+  const sole = found.find(({ definition }) => definition.overridesAll)
+  if (sole) return [sole]
   const overridden = new Set(found.flatMap(({ definition }) => definition.overrides ?? []))
   const left = found.filter(({ definition }) => !overridden.has(definition.id))
   const level = Math.min(...left.map(({ definition }) => levelOf(definition)))

@@ -1,6 +1,6 @@
-export { catalogue } from './catalogue/index.ts'
+export { areas, catalogue } from './catalogue/index.ts'
 export type { Knowledge, KnownStorage } from './context.ts'
-export type { Failure } from './define-cause.ts'
+export { type Failure, manualReasons } from './define-cause.ts'
 export { describeCause, explain, hasCause } from './explain.ts'
 export { findCauses, tellingLines } from './find-causes.ts'
 export { toParams } from './text.ts'

@@ -33,7 +33,7 @@ export const hookScripts: readonly CauseDefinition[] = [
     id: 'hook-script-failed',
     match: /hookscript error for \d+ on (?<phase>pre-\w+): (?!script '|storage ')/,
     isGone: hasNo(/^hookscript$/),
-    overrides: ['storage-offline'],
+    overridesAll: true,
     en: [
       'the hook script has failed',
       'The guest’s hook script reported an error in the phase {{phase}}.',
@@ -46,7 +46,7 @@ export const hookScripts: readonly CauseDefinition[] = [
     ],
     repairs: [startWithoutSetting('hookscript'), retry],
     examples: [
-      "mount.nfs: Connection timed out\nTASK ERROR: hookscript error for 210 on pre-start: command '/h.sh 210 pre-start' failed: exit code 32",
+      "mount.nfs: access denied by server\nTASK ERROR: hookscript error for 210 on pre-start: command '/h.sh 210 pre-start' failed: exit code 32",
     ],
   },
   {

@@ -90,7 +90,7 @@ export const journalHardware: readonly CauseDefinition[] = [
     id: 'nvme-not-responding',
     programs: ['kernel'],
     match:
-      /^nvme (?<device>nvme\d+): (?:controller is down|I\/O .{1,80} timeout, (?:reset|abort|disable)|Device not ready|Removing after probe failure|Disabling device after reset)/,
+      /^nvme (?<device>nvme\d+): (?:controller is down|I\/O .{0,80}timeout, (?:reset|abort|disable)|Device not ready|Removing after probe failure|Disabling device after reset)/,
     overrides: ['disk-io-error'],
     en: [
       'an NVMe disk has stopped responding',
@@ -194,7 +194,7 @@ export const journalHardware: readonly CauseDefinition[] = [
     id: 'overheating',
     programs: ['kernel'],
     match: [
-      /^(?:mce: )?CPU\d+: (?:Core|Package) temperature (?:is )?above threshold/,
+      /^(?:mce: )?CPU\d+: (?:Core t|Package t|T)emperature (?:is )?above threshold/,
       /^thermal thermal_zone\d+: .{0,30}critical temperature reached/,
     ],
     en: [

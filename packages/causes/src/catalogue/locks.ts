@@ -122,4 +122,20 @@ export const locks: readonly CauseDefinition[] = [
     repairs: [retry],
     examples: ["can't lock file '/var/lock/pvesr.lck' - got timeout"],
   },
+  {
+    id: 'lock-directory-missing',
+    match: /can't lock file '(?<path>\/(?:var|run)\/[^']+)' - can't open file - No such file/,
+    en: [
+      'the directory for lock files is missing',
+      '{{path}} cannot be created.',
+      'Check that /var/lock is a link to /run/lock, then restart PVE’s services or the node.',
+    ],
+    zh: [
+      '锁文件目录不存在',
+      '无法创建 {{path}}。',
+      '请确认 /var/lock 是指向 /run/lock 的链接，然后重启 PVE 服务或节点。',
+    ],
+    manual: 'shell',
+    examples: ["can't lock file '/var/lock/pve-manager/a' - can't open file - No such file or directory"],
+  },
 ]

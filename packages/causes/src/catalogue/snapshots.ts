@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { showSnapshots } from '../repairs/index.ts'
+import { backUpNow, moveDisk, showSnapshots, shutDownGuest, unlockGuest, when } from '../repairs/index.ts'
 
 /** Creating, removing and rolling back snapshots. */
 export const snapshots: readonly CauseDefinition[] = [
@@ -20,5 +20,110 @@ export const snapshots: readonly CauseDefinition[] = [
     commands: ['zfs holds SNAPSHOT'],
     repairs: [showSnapshots],
     examples: ['zfs error: cannot destroy snapshot tank/vm-210-disk-0@a: dataset is busy'],
+  },
+  {
+    id: 'snapshot-unsupported',
+    match: /snapshot feature is not available|can't snapshot (?:this image format|'\w+' volume)/,
+    en: [
+      'a disk of the guest does not support snapshots',
+      'Raw files, plain LVM, bind mounts and passed-through disks have none. EFI and TPM disks count too.',
+      'Move the disk to ZFS, LVM-thin or Ceph, or convert it to qcow2.',
+    ],
+    zh: [
+      '客户机的某个磁盘不支持快照',
+      'raw 文件、普通 LVM、绑定挂载和直通磁盘均不支持快照，EFI 和 TPM 磁盘也计算在内。',
+      '请将磁盘移到 ZFS、LVM-thin 或 Ceph，或转换为 qcow2。',
+    ],
+    repairs: [moveDisk, backUpNow],
+    examples: ['snapshot feature is not available'],
+  },
+  {
+    id: 'snapshot-name-taken',
+    match:
+      /snapshot name '[^']+' already used|cannot create snapshot '[^']+': dataset already exists|Volume "snap_[^"]+" already exists/,
+    en: [
+      'a snapshot with this name exists',
+      'The guest or its storage already has one.',
+      'Choose another name, or remove the old snapshot.',
+    ],
+    zh: ['已存在同名快照', '客户机或其存储中已有该名称的快照。', '请选择其他名称，或删除旧快照。'],
+    repairs: [showSnapshots],
+    examples: ["snapshot name 'a' already used"],
+  },
+  {
+    id: 'snapshot-missing',
+    match:
+      /snapshot '[^']+' does not exist|could not find any snapshots to destroy|Failed to find logical volume "\S+\/snap_|Can't find the snapshot|snapshot not found/,
+    rank: 'symptom',
+    en: [
+      'the snapshot does not exist',
+      'The snapshot was already removed, at least from one disk.',
+      'If the guest still lists it, unlock the guest and remove the entry by force.',
+    ],
+    zh: [
+      '快照不存在',
+      '该快照已被删除，至少在某个磁盘上如此。',
+      '如果客户机仍列有该快照，请解锁客户机并强制删除该条目。',
+    ],
+    repairs: [when(({ guest }) => guest?.config['lock'] !== undefined, unlockGuest), showSnapshots],
+    examples: ['zfs error: could not find any snapshots to destroy; check snapshot names.'],
+  },
+  {
+    id: 'snapshot-not-newest',
+    match: /is not most recent snapshot|more recent snapshots (?:or bookmarks )?exist/,
+    en: [
+      'this storage only rolls back to the newest snapshot',
+      'Newer snapshots exist, possibly made by another tool.',
+      'Remove the newer snapshots, or restore a backup instead.',
+    ],
+    zh: ['此存储只能回滚到最新的快照', '存在更新的快照，可能由其他工具创建。', '请删除较新的快照，或改为从备份还原。'],
+    repairs: [showSnapshots],
+    examples: ["can't rollback, 'a' is not most recent snapshot on 'tank:vm-210-disk-0'"],
+  },
+  {
+    id: 'snapshot-incomplete',
+    match: /unable to rollback to incomplete snapshot/,
+    en: [
+      'the snapshot is incomplete',
+      'Creating or removing it was interrupted.',
+      'Remove it, and use another snapshot or a backup.',
+    ],
+    zh: ['快照不完整', '其创建或删除过程被中断。', '请将其删除，并使用其他快照或备份。'],
+    repairs: [showSnapshots],
+    examples: ['unable to rollback to incomplete snapshot (snapstate = prepare)'],
+  },
+  {
+    id: 'snapshots-in-the-way',
+    match:
+      /non-migratable snapshot exists|not possible if (?:non-replicated )?snapshot exists|migration with snapshots not supported|volume is still in use \(snapshot|can't move a (?:disk|volume) with snapshots|contains snapshots|resize an image which has snapshots/,
+    en: [
+      'the guest’s snapshots prevent this',
+      'The operation cannot preserve the snapshots of a disk.',
+      'Remove the snapshots. On ZFS and with qcow2, a stopped guest can migrate with them.',
+    ],
+    zh: [
+      '客户机的快照阻止了此操作',
+      '此操作无法保留磁盘的快照。',
+      '请删除快照。使用 ZFS 或 qcow2 时，已停止的客户机可以带快照迁移。',
+    ],
+    repairs: [showSnapshots],
+    examples: ["can't migrate local disk 'local-lvm:vm-210-disk-0': non-migratable snapshot exists"],
+  },
+  {
+    id: 'state-not-saveable',
+    match:
+      /VFIO migration is not supported|VFIO device doesn't support migration|blocked by non-migratable|cannot (?:suspend|snapshot) VM.*passed-through|virgl is not yet migratable|are not live migratable/i,
+    en: [
+      'the state of a device cannot be saved',
+      'Passed-through and some virtual devices prevent snapshots with RAM, hibernation and live migration.',
+      'Take the snapshot without RAM, or shut the VM down first.',
+    ],
+    zh: [
+      '无法保存某个设备的状态',
+      '直通设备和部分虚拟设备会阻止含内存的快照、休眠和在线迁移。',
+      '请创建不含内存的快照，或先关闭虚拟机。',
+    ],
+    repairs: [showSnapshots, shutDownGuest],
+    examples: ["qmp command 'savevm-start' failed - 0000:01:00.0: VFIO migration is not supported in kernel"],
   },
 ]

@@ -2,7 +2,7 @@ import type { CauseDefinition } from '../define-cause.ts'
 import { backUpNow, freeRootSpace, freeStorageSpace, showJobs } from '../repairs/index.ts'
 import { isFull, storageOf, withStorage } from '../storages.ts'
 
-const noSpace = /No space left on device|Disk quota exceeded|ENOSPC/i
+const noSpace = /No space left on device|Disk quota exceeded|ENOSPC: |Not enough free space available/i
 
 /** Storages and disks that are full. */
 export const space: readonly CauseDefinition[] = [

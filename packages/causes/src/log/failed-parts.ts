@@ -36,7 +36,7 @@ function splitByGuest(lines: readonly LogLine[]): Part[] {
     if (verb === 'Finished ') current.isSuccessful = true
     if (verb === 'Finished ' || line.text.startsWith('Failed at ')) current = job
   }
-  // A hook script or pruning can still fail after a guest's "Finished", which then opens a new part.
+  if (guests.length > 0) job.lines = job.lines.filter(({ text }) => text !== 'job errors')
   return [...guests, job]
 }
 

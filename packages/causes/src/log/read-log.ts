@@ -25,15 +25,20 @@ const stamp = new RegExp(
   'u',
 )
 const decoration = /^(?:[>│|]|`+|\[code[^\]]{0,20}\]|<\d>|\d{3,9}(?:-\d+)?: |(?:INFO|ERROR|TASK ERROR):)\s*/i
+/** What grep, and dmesg with -x or -H, put in front. */
+const toolPrefix = /^(?:\/var\/log\/[\w./-]+(?::(?:\d+:)?(?! )| (?=\d))|kern ?:\w+ ?: |\[\w{3} ?\d\d? \d\d:\d\d\] )/
 const remoteNode = /^\[[a-z][\w.-]*\] (?!crit:|notice:)/
-const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w.@()-]+)\[\d+\]):\s*/
-const senderWithoutPid = /^[\w.-]+ (?!error|failed)([a-z][\w.-]*): /
+const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w./@()-]+)\[\d+\]):\s*/
 const colour = /(?:\p{Cc}|\\u001b|\\x1b|\\033|#033|\^\[|␛)\[[\d;?]{0,20}[a-zA-Z]/gu
 const warning = /^(?:[\w-]+: (?:-\w+ \S+ )?)?warn(?:ing)?\b|^W: |^lxc-start \d+ [\d.]+ WARN /i
 
 /** Lines that repeat names, notes and options that a user has chosen. */
 const echo =
   /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):|#|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
+
+/** Complaints after which the task carries on: LXC's debug output apart from that of scripts, and notifications. */
+const routine =
+  /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*produced output)|could not notify via|^error writing '1' to '\S+\/reset'/
 
 const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&gt;': '>', '&lt;': '<', '&amp;': '&' }
 
@@ -52,16 +57,13 @@ const toPlainText = (text: string): string =>
 function readMessage(raw: string, message: string): LogLine {
   let text = toPlainText(shorten(message))
   let program: string | null = null
-  let isSyslog = false
   for (let count = 0; count < maxPrefixes; count++) {
-    const stamped = stamp.exec(text)
-    let prefix = stamped ?? decoration.exec(text)
+    let prefix = stamp.exec(text) ?? decoration.exec(text) ?? toolPrefix.exec(text)
     if (!prefix && program === null) {
-      prefix = sender.exec(text) ?? (isSyslog ? senderWithoutPid.exec(text) : remoteNode.exec(text))
+      prefix = sender.exec(text) ?? remoteNode.exec(text)
       program = prefix?.[1] ?? prefix?.[2] ?? null
     }
     if (!prefix) break
-    isSyslog = stamped !== null && /^\p{L}/u.test(text)
     text = text.slice(prefix[0].length)
   }
   return { raw, text, ownLength: text.length, program, isWarning: warning.test(text) }
@@ -75,7 +77,7 @@ function messagesOf(raw: string): string[] {
 
 function readLine(raw: string): LogLine[] {
   const whole = readMessage(raw, raw)
-  if (echo.test(whole.text) || !/(?<! \\)\\n|#012|"(?:t|MESSAGE)"/.test(raw)) return [whole]
+  if (echo.test(whole.text) || !/(?<!\s\\)\\n|#012|"(?:t|MESSAGE)"/.test(raw)) return [whole]
   return messagesOf(raw).map((message) => {
     const line = readMessage(raw, message)
     return { ...line, program: whole.program ?? line.program }
@@ -93,10 +95,10 @@ function withContinuation(line: LogLine, at: number, lines: readonly LogLine[]):
   return { ...line, text: shorten(paragraph.map(({ text }) => text).join(' ')) }
 }
 
-/** Reads a log as PVE returns it or as people paste it. Empty lines and echoes of names and notes are left out. */
+/** Reads a log as PVE returns it or as people paste it. Lines that cannot show a cause are left out. */
 export const readLog = (log: readonly string[]): LogLine[] =>
   log
     .flatMap((line) => line.split(/\r\n?|\n/))
     .flatMap(readLine)
     .map(withContinuation)
-    .filter(({ text }) => text !== '' && !echo.test(text))
+    .filter(({ text }) => text !== '' && !echo.test(text) && !routine.test(text))

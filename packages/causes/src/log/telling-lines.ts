@@ -6,7 +6,7 @@ const maxLines = 5
 const complaint =
   /error|fail|cannot|can't|could ?n[o']t|unable|denied|refused|invalid|no such|not (?:found|exist)|timed? ?out|fatal|produced output|\bkvm: |^E: /i
 const summary =
-  /^(?:job errors$|Failed at |Backup job finished|aborting |migration (?:aborted$|problems|finished)|notified via|(?:DEBUG|INFO|TRACE) (?!.*produced output))/
+  /^(?:job errors$|Failed at |Backup job finished|aborting |migration (?:aborted$|problems|finished)|notified via)/
 
 function select(lines: readonly LogLine[]): LogLine[] {
   const said = lines.filter(({ text, isWarning }) => !isWarning && !summary.test(text))

@@ -1,0 +1,49 @@
+import { Readable } from 'node:stream'
+import { gzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { explainCommand } from './explain.ts'
+import { readInput } from './read-input.ts'
+import { formatJson, formatText } from './report.ts'
+
+const line = "TASK ERROR: storage 'nas' is not online"
+const read = (bytes: Uint8Array) => readInput(Readable.from([bytes]), 'The input')
+
+test.each(['', '\uFEFF'])('reads UTF-8 and UTF-16, with and without a byte order mark (%#)', async (mark) => {
+  const text = `${mark}${line}\r\n存储`
+  for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+    expect(await read(bytes)).toEqual([line, '存储'])
+})
+
+test('reads a syslog in which a crash has left zeros', async () => {
+  expect(await read(Buffer.from(`${line}\n${'\0'.repeat(900)}${line}`))).toEqual([line, line])
+})
+
+test('says what is wrong with the input', async () => {
+  await expect(read(gzipSync(line))).rejects.toThrow('is not text')
+  await expect(read(Buffer.alloc(33 * 1024 ** 2))).rejects.toThrow('more than 32 MiB')
+  await expect(explainCommand(`${import.meta.dirname}/none.log`, {})).rejects.toThrow('does not exist')
+  await expect(explainCommand(import.meta.dirname, {})).rejects.toThrow('is a directory')
+  await expect(explainCommand('a.log', { lang: 'fr' })).rejects.toThrow('--lang takes')
+})
+
+test('JSON has four strings for each cause, or an empty list', () => {
+  expect(JSON.parse(formatJson([`> ${line}`], 'zh-CN'))).toEqual({
+    causes: [
+      { id: 'storage-offline', title: '存储已离线', evidence: `> ${line}`, remedy: expect.stringContaining('服务器') },
+    ],
+  })
+  expect(formatJson(['TASK OK'], 'en')).toBe('{"causes":[]}')
+})
+
+test('the text tells a cause from a next check and from an unknown failure', () => {
+  expect(formatText([line], 'en')).toMatch(/^Cause: the storage is offline\n.*nas.*\n.*Log: .*\n.*What to do: /)
+  expect(formatText(["startup for container '210' failed"], 'en')).toMatch(/^Cause not certain.*Next check/s)
+  expect(formatText(['TASK ERROR: odd'], 'en')).toMatch(/^No known cause.*TASK ERROR: odd$/s)
+})
+
+test.each([formatText, formatJson])('a log cannot control the terminal (%#)', (format) => {
+  for (const text of [line, 'error'])
+    expect(format([`${text} \u001B]0;title\u0007\u009B2J\u202E`], 'en').replaceAll('\n', '')).not.toMatch(
+      /[\p{Cc}\p{Cf}]/u,
+    )
+})

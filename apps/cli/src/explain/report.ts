@@ -1,0 +1,71 @@
+import { stripVTControlCharacters } from 'node:util'
+import { describeCause, findCauses, tellingLines } from '@steward/causes'
+import type { Locale } from '@steward/messages'
+
+const maxLineLength = 600
+const labels = {
+  en: {
+    cause: 'Cause: ',
+    open: 'Cause not certain: ',
+    evidence: 'Log: ',
+    remedy: 'What to do: ',
+    check: 'Next check: ',
+    none: 'No known cause of a failure in this log.',
+    lines: 'The most telling lines:',
+  },
+  'zh-CN': {
+    cause: '原因：',
+    open: '原因尚不确定：',
+    evidence: '日志：',
+    remedy: '处理方法：',
+    check: '下一步检查：',
+    none: '此日志中没有已知的失败原因。',
+    lines: '最有参考价值的行：',
+  },
+}
+
+/** A log must not be able to control the terminal, or to flood it. */
+export function forTerminal(line: string): string {
+  const half = maxLineLength / 2
+  const short = line.length > maxLineLength ? `${line.slice(0, half)} … ${line.slice(-half)}` : line
+  return stripVTControlCharacters(short)
+    .replaceAll(/[\p{Cc}\p{Cf}]/gu, ' ')
+    .trim()
+}
+
+const causesOf = (log: readonly string[]) =>
+  findCauses({ log }).map((found) => ({ ...describeCause(found), evidence: found.evidence }))
+
+export function formatJson(log: readonly string[], locale: Locale): string {
+  const causes = causesOf(log).map(({ id, title, evidence, remedy }) => ({
+    id,
+    title: title[locale],
+    evidence,
+    remedy: remedy[locale],
+  }))
+  // JSON leaves these control and direction characters as they are.
+  return JSON.stringify({ causes }).replaceAll(
+    /[\p{Cc}\p{Bidi_Control}]/gu,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}
+
+const section = (heading: string, lines: readonly string[]): string =>
+  [heading, ...lines.map((line) => `  ${line}`)].join('\n')
+
+export function formatText(log: readonly string[], locale: Locale): string {
+  const label = labels[locale]
+  const causes = causesOf(log)
+  const sections = causes.map(({ isConclusive, title, detail, evidence, remedy, commands }) =>
+    section((isConclusive ? label.cause : label.open) + title[locale], [
+      ...(detail ? [detail[locale]] : []),
+      label.evidence + forTerminal(evidence),
+      (isConclusive ? label.remedy : label.check) + remedy[locale],
+      ...commands.map((command) => `  ${command}`),
+    ]),
+  )
+  if (causes.length === 0) sections.push(label.none)
+  const lines = causes[0]?.isConclusive ? [] : tellingLines({ log }).filter((line) => line !== causes[0]?.evidence)
+  if (lines.length > 0) sections.push(section(label.lines, lines.map(forTerminal)))
+  return sections.join('\n\n')
+}

@@ -1,0 +1,283 @@
+import type { CauseDefinition } from '../define-cause.ts'
+import { changeAndStart, editHardware, rebootNode, showJournal, startWith, startWithout } from '../repairs/index.ts'
+import { hasNo, isBackOrUnused, withKeyOf, withOnlyKey } from '../settings.ts'
+
+const pci = /^hostpci\d+$/
+const usb = /^usb\d+$/
+const mapped = /^(?:hostpci|usb|virtiofs)\d+$/
+
+const startWithoutPci = changeAndStart(['Remove PCI devices and start', '移除 PCI 设备并启动'], (config) =>
+  Object.fromEntries(
+    Object.keys(config)
+      .filter((key) => pci.test(key))
+      .map((key) => [key, null]),
+  ),
+)
+
+/** Devices of the node that are passed to a VM. */
+export const passthrough: readonly CauseDefinition[] = [
+  {
+    id: 'iommu-missing',
+    match: /IOMMU not present|no iommu detected|Cannot open iommu_group|no iommu_group found/i,
+    isGone: hasNo(pci),
+    en: [
+      'PCI passthrough needs an IOMMU',
+      'The node’s IOMMU is missing or disabled.',
+      'Enable VT-d or AMD-Vi in the firmware; Intel with a kernel before 6.8 also needs intel_iommu=on. Or remove the device.',
+    ],
+    zh: [
+      'PCI 直通需要 IOMMU',
+      '节点没有 IOMMU，或 IOMMU 已禁用。',
+      '请在固件中启用 VT-d 或 AMD-Vi；Intel 平台在 6.8 之前的内核上还需要 intel_iommu=on。也可以移除该设备。',
+    ],
+    repairs: [startWithoutPci, editHardware],
+    examples: ['cannot prepare PCI pass-through, IOMMU not present'],
+  },
+  {
+    id: 'pci-device-missing',
+    match: /no pci device (?:found for|info for device) '(?<device>[^']+)'/i,
+    refine: withOnlyKey(pci),
+    isGone: hasNo(pci),
+    en: [
+      'a PCI device is missing',
+      'The node has no device at {{device}}. Addresses change when cards are added or removed.',
+      'Select the device again, or remove it from the VM.',
+    ],
+    zh: ['缺少 PCI 设备', '节点在 {{device}} 上没有设备。增减扩展卡会改变地址。', '请重新选择设备，或从虚拟机中移除。'],
+    commands: ['lspci -nn'],
+    repairs: [startWithout, editHardware],
+    examples: ["no PCI device found for '0000:03:00'"],
+  },
+  {
+    id: 'pci-device-in-use',
+    match:
+      /PCI device '(?<device>[^']+)' already in use by VMID|could not find a free device for '(?<key>hostpci\d+)'|\/dev\/vfio\/\d+'?: Device or resource busy|assigned more than once|vfio .*device is already attached/,
+    refine: withOnlyKey(pci),
+    en: [
+      'a PCI device is already in use',
+      'A device, with its whole IOMMU group, can only be assigned once.',
+      'Shut down the VM that has it, or remove the device from this VM.',
+    ],
+    zh: [
+      'PCI 设备已被占用',
+      '一个设备（连同其整个 IOMMU 组）只能分配一次。',
+      '请关闭占用该设备的虚拟机，或从此虚拟机中移除该设备。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ["PCI device '0000:03:00.0' already in use by VMID '211'"],
+  },
+  {
+    id: 'iommu-group-shared',
+    match: /group (?<group>\d+) is not viable/,
+    refine: withOnlyKey(pci),
+    en: [
+      'the PCI device shares its IOMMU group',
+      'The node uses another device of group {{group}}.',
+      'Pass through the whole group, move the card to another slot, or enable ACS in the firmware.',
+    ],
+    zh: [
+      'PCI 设备与其他设备共用 IOMMU 组',
+      '节点正在使用组 {{group}} 中的另一个设备。',
+      '请直通整个组、将卡移到其他插槽，或在固件中启用 ACS。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ['kvm: -device vfio-pci,host=0000:03:00.0: vfio 0000:03:00.0: group 9 is not viable'],
+  },
+  {
+    id: 'iommu-refused',
+    match: /failed to set (?:iommu for container|group container)/i,
+    refine: withOnlyKey(pci),
+    en: [
+      'the kernel refuses to isolate the PCI device',
+      'The platform lacks interrupt remapping, or its firmware reserves memory for the device (RMRR).',
+      'The kernel’s log tells which. Update the firmware and check its IOMMU settings.',
+    ],
+    zh: [
+      '内核拒绝隔离该 PCI 设备',
+      '平台不支持中断重映射，或固件为该设备保留了内存（RMRR）。',
+      '内核日志会说明具体原因。请更新固件并检查其 IOMMU 设置。',
+    ],
+    repairs: [showJournal, startWithout],
+    examples: ['kvm: vfio 0000:03:00.0: Failed to set iommu for container: Operation not permitted'],
+  },
+  {
+    id: 'pci-bind-failed',
+    match:
+      /Cannot bind (?<device>\S+) to vfio|can't unbind\/bind PCI group|Verify all devices in group \d+ are bound|error getting device from group/i,
+    refine: withOnlyKey(pci),
+    en: [
+      'the node does not release the PCI device',
+      'The device could not be bound to vfio-pci.',
+      'Load the vfio modules, keep the node’s own driver from claiming the device, and reboot.',
+    ],
+    zh: [
+      '节点未释放该 PCI 设备',
+      '无法将设备绑定到 vfio-pci。',
+      '请加载 vfio 模块，阻止节点自身的驱动占用该设备，然后重启。',
+    ],
+    commands: ['lspci -nnk'],
+    repairs: [startWithout],
+    examples: ['Cannot bind 0000:03:00.0 to vfio'],
+  },
+  {
+    id: 'pci-reset-failed',
+    match: /pci_irq_handler: Assertion|Unable to power on device, stuck in D3|can't reset pci device/i,
+    refine: withOnlyKey(pci),
+    en: [
+      'the PCI device does not recover from a reset',
+      'The device stays in a sleep state, which is common with some GPUs after their first use.',
+      'Reboot the node. To prevent it, disable the device’s idle power state or use a reset workaround for the card.',
+    ],
+    zh: [
+      'PCI 设备无法从重置中恢复',
+      '设备停留在休眠状态，某些 GPU 在首次使用后常出现此问题。',
+      '请重启节点。为避免再次发生，请禁用设备的空闲节能状态，或使用针对该卡的重置补丁。',
+    ],
+    repairs: [startWithout, rebootNode],
+    examples: ['kvm: vfio: Unable to power on device, stuck in D3'],
+  },
+  {
+    id: 'mediated-device-unavailable',
+    match: /could not create (?:mediated device|'[^']+' for pci device)|has no available instances of/,
+    refine: withOnlyKey(pci),
+    en: [
+      'no virtual GPU of this type is free',
+      'All instances are in use, or the driver does not offer the type.',
+      'Check that the driver is built for the running kernel, shut down another VM, or choose another type.',
+    ],
+    zh: [
+      '没有该类型的空闲虚拟 GPU',
+      '所有实例均已占用，或驱动不提供该类型。',
+      '请检查驱动是否适用于当前内核、关闭另一台虚拟机，或选择其他类型。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ["pci device '0000:00:02.0' has no available instances of 'i915-GVTg_V5_4'"],
+  },
+  {
+    id: 'rom-file-missing',
+    match: /failed to find romfile "(?<path>[^"]+)"/,
+    en: [
+      'a device’s ROM file is missing',
+      'The node has no {{path}}.',
+      'Copy the file to /usr/share/kvm, or remove the romfile option.',
+    ],
+    zh: ['缺少设备的 ROM 文件', '节点上没有 {{path}}。', '请将文件复制到 /usr/share/kvm，或移除 romfile 选项。'],
+    repairs: [editHardware],
+    examples: ['kvm: -device vfio-pci: failed to find romfile "/usr/share/kvm/a.rom"'],
+  },
+  {
+    id: 'legacy-igd-settings',
+    match: /legacy IGD assignment (?<rule>.+)/,
+    en: [
+      'the VM’s settings do not allow legacy IGD',
+      'Legacy IGD assignment {{rule}}.',
+      'Use i440fx without a virtual display, or remove the legacy-igd option.',
+    ],
+    zh: [
+      '虚拟机的设置不支持传统 IGD 模式',
+      'PVE 报告的限制：{{rule}}。',
+      '请使用 i440fx 且不配置虚拟显示设备，或移除 legacy-igd 选项。',
+    ],
+    repairs: [editHardware],
+    examples: ['legacy IGD assignment is not compatible with q35'],
+  },
+  {
+    id: 'mapping-missing',
+    match:
+      /device mapping not found for '(?<device>[^']+)'|missing mapped devices|Directory ID \S+ does not exist|No directory mapping for node/,
+    refine: withOnlyKey(mapped),
+    isGone: hasNo(mapped),
+    en: [
+      'a resource mapping is missing on the node',
+      'The mapping was removed, or has no entry for this node.',
+      'Add the node to the mapping, or remove the device from the VM.',
+    ],
+    zh: ['节点上缺少资源映射', '该映射已被删除，或没有此节点的条目。', '请将节点加入映射，或从虚拟机中移除该设备。'],
+    repairs: [startWithout, editHardware],
+    examples: ["USB device mapping not found for 'stick'"],
+  },
+  {
+    id: 'mapping-outdated',
+    match: /(?<bus>PCI|USB|directory)(?: device)? [Mm]apping invalid/,
+    refine: (context) => withOnlyKey({ PCI: pci, USB: usb }[String(context.values['bus'])] ?? /^virtiofs/)(context),
+    en: [
+      'a resource mapping no longer matches the node',
+      'The device is gone, or its address or IOMMU group has changed.',
+      'Connect the device and select it again in the mapping, or remove it from the VM.',
+    ],
+    zh: [
+      '资源映射与节点不再匹配',
+      '设备已不存在，或其地址、IOMMU 组已改变。',
+      '请连接设备并在映射中重新选择，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: [
+      "PCI device mapping invalid (hardware probably changed): 'iommugroup' does not match for 'gpu' (9 != 11)",
+    ],
+  },
+  {
+    id: 'usb-device-unusable',
+    match: /failed to (?:find|open) host usb device|using (?<key>usb\d+) is only possible with|no usb id or path given/,
+    refine: withOnlyKey(usb),
+    isGone: hasNo(usb),
+    en: [
+      'a USB device cannot be attached',
+      'The device is missing, or the VM’s machine version has too few ports.',
+      'Select the device again, or remove it from the VM.',
+    ],
+    zh: [
+      '无法连接 USB 设备',
+      '设备不存在，或虚拟机的机器类型版本提供的端口不足。',
+      '请重新选择设备，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ['using usb6 is only possible with machine type >= 7.1 and ostype l26 or windows > 7'],
+  },
+  {
+    id: 'port-missing',
+    match: [
+      /no such (?<kind>serial|parallel) device/,
+      /-chardev (?<kind>serial|parallel),id=(?<key>\w+),.*Could not open/,
+    ],
+    refine: (context) => withOnlyKey(context.values['kind'] === 'serial' ? /^serial\d/ : /^parallel\d/)(context),
+    en: [
+      'a serial or parallel port is missing',
+      'The VM uses a port that the node does not have.',
+      'Plug the adapter in, correct its path, or remove the port from the VM.',
+    ],
+    zh: ['缺少串口或并口', '虚拟机使用了节点上不存在的端口。', '请插入适配器、更正其路径，或从虚拟机中移除该端口。'],
+    repairs: [startWithout, editHardware],
+    examples: ['TASK ERROR: no such serial device'],
+  },
+  {
+    id: 'rng-source-missing',
+    match: /cannot create VirtIO RNG device|with passed-through RNG device/,
+    en: [
+      'the source of random numbers is missing',
+      'The node has no usable hardware generator.',
+      'Use /dev/urandom as the source.',
+    ],
+    zh: ['缺少随机数源', '节点上没有可用的硬件随机数生成器。', '请使用 /dev/urandom 作为来源。'],
+    repairs: [startWith(['Use /dev/urandom and start', '改用 /dev/urandom 并启动'], { rng0: 'source=/dev/urandom' })],
+    examples: ["cannot create VirtIO RNG device: source file '/dev/hwrng' doesn't exist"],
+  },
+  {
+    id: 'host-disk-missing',
+    match:
+      /(?:Could not open|stat for) '(?<path>\/dev\/(?:disk\/|sd|nvme|sr|cdrom)[^']*)'(?::| failed -) No (?:such file|medium)/,
+    refine: withKeyOf('path'),
+    isGone: isBackOrUnused('path'),
+    en: [
+      'a passed-through drive is missing',
+      '{{path}} is disconnected, empty, or has another name now.',
+      'Connect the drive, use its name in /dev/disk/by-id, or remove it from the VM.',
+    ],
+    zh: [
+      '缺少直通的驱动器',
+      '{{path}} 已断开、没有介质，或名称已改变。',
+      '请连接驱动器、使用其在 /dev/disk/by-id 中的名称，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ["stat for '/dev/disk/by-id/ata-X' failed - No such file or directory"],
+  },
+]

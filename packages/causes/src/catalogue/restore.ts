@@ -1,0 +1,71 @@
+import type { CauseDefinition } from '../define-cause.ts'
+import { freeStorageSpace, restoreBackup } from '../repairs/index.ts'
+
+/** Unpacking backups and templates. */
+export const restore: readonly CauseDefinition[] = [
+  {
+    id: 'restore-needs-privileges',
+    match:
+      /Cannot mknod: Operation not permitted|Cannot change ownership to uid|failed to create device node|failed to set ownership: Invalid argument/,
+    blames: 'privileges',
+    en: [
+      'the archive needs a privileged container',
+      'The archive has device files or owners that an unprivileged container cannot have.',
+      'Restore it as privileged, or remove those files from the original and make a new backup.',
+    ],
+    zh: [
+      '该归档需要特权容器',
+      '归档中含有非特权容器无法拥有的设备文件或所有者。',
+      '请以特权容器还原，或从原容器中删除这些文件后重新备份。',
+    ],
+    repairs: [restoreBackup],
+    examples: ['tar: ./var/spool/postfix/dev/random: Cannot mknod: Operation not permitted'],
+  },
+  {
+    id: 'archive-without-config',
+    match: /archive contains no configuration|does not look like a QemuServer vzdump/,
+    rank: 'symptom',
+    blames: 'backup',
+    en: [
+      'the archive has no guest configuration',
+      'The file is a template or another archive, or an incomplete backup.',
+      'Use another backup. To use a template, create a container from it.',
+    ],
+    zh: [
+      '归档中没有客户机配置',
+      '该文件是模板、其他归档，或不完整的备份。',
+      '请使用其他备份。如需使用模板，请用其创建容器。',
+    ],
+    repairs: [restoreBackup],
+    examples: ['unable to restore CT 210 - ERROR: archive contains no configuration file'],
+  },
+  {
+    id: 'archive-name-unknown',
+    match: /couldn't determine (?:archive info|format and compression)|cannot determine backup guest type/,
+    en: [
+      'the backup’s file name is not recognized',
+      'PVE reads the kind of guest and the format from the name.',
+      'Give the file its original name, which begins with vzdump-qemu or vzdump-lxc.',
+    ],
+    zh: [
+      '无法识别备份的文件名',
+      'PVE 依据文件名判断客户机类型和格式。',
+      '请恢复文件的原名，即以 vzdump-qemu 或 vzdump-lxc 开头的名称。',
+    ],
+    manual: 'shell',
+    examples: ["ERROR: couldn't determine archive info from '/a/web.zst'"],
+  },
+  {
+    id: 'restore-write-failed',
+    match: /blk_pwrite/,
+    rank: 'symptom',
+    en: [
+      'the target storage has refused the restored data',
+      'A write to the new disk failed.',
+      'Check the storage’s free space and its disks, or restore to another storage.',
+    ],
+    zh: ['目标存储拒绝写入还原的数据', '写入新磁盘失败。', '请检查存储的空闲空间及其磁盘，或还原到其他存储。'],
+    repairs: [freeStorageSpace, restoreBackup],
+    examples: ['vma: restore failed - blk_pwrite to  failed (-28)'],
+  },
+]

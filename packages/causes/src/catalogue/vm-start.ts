@@ -1,0 +1,305 @@
+import type { Context, Values } from '../context.ts'
+import type { CauseDefinition } from '../define-cause.ts'
+import {
+  discardHibernation,
+  editHardware,
+  editNetwork,
+  rebootNode,
+  retry,
+  startWithBridgeMtu,
+  startWithout,
+  startWithoutSetting,
+  startWithPageCache,
+} from '../repairs/index.ts'
+import { hasNo, withOnlyKey } from '../settings.ts'
+
+/** Blames `args` if the line quotes one of its options, or if PVE itself would not make that mistake. */
+function withOwnArgument({ guest, values }: Context): Values | null {
+  if (!guest)
+    return /invalid option|is not a valid device model|is not a valid char driver|VNC server: .*(?:assign requested|available port)/.test(
+      String(values['reason']),
+    )
+      ? {}
+      : null
+  const args = guest.config['args']?.replaceAll(/["']/g, '')
+  return args?.includes(String(values['option']).replaceAll(/["']/g, '')) ? {} : null
+}
+
+/** Other reasons for which QEMU does not start, and network cards. */
+export const vmStart: readonly CauseDefinition[] = [
+  {
+    id: 'args-invalid',
+    match: [
+      /kvm: (?<option>-[\w-]+(?: \S+)?|[\w=-]+): (?!info: )(?<reason>.+)/,
+      /qemu-system-\w+: (?<option>-[\w-]+(?: \S+)?|[\w=-]+): (?!info: )(?<reason>.+)/,
+    ],
+    refine: withOwnArgument,
+    isGone: hasNo(/^args$/),
+    en: [
+      'QEMU rejects a custom argument',
+      'QEMU reports for {{option}}: {{reason}}.',
+      'Correct or remove the setting args. Only root@pam may change it.',
+    ],
+    zh: [
+      'QEMU 拒绝了自定义参数',
+      'QEMU 对 {{option}} 报告：{{reason}}。',
+      '请更正或移除 args 设置。只有 root@pam 可以更改该设置。',
+    ],
+    commands: ['qm set {{vmid}} --delete args'],
+    repairs: [startWithoutSetting('args')],
+    examples: [
+      'kvm: -no-hpet: invalid option',
+      {
+        log: "qemu-system-x86_64: -device e1000,x=1: Property 'e1000.x' not found",
+        known: { guest: { kind: 'qemu', config: { args: '-device e1000,x=1' } } },
+      },
+    ],
+  },
+  {
+    id: 'vlan-without-port',
+    match: /no physical interface on bridge '(?<bridge>[^']+)'|vlan aware feature need/,
+    en: [
+      'the bridge cannot carry the VLAN',
+      'A VLAN tag needs a VLAN-aware bridge, or one with a physical port.',
+      'Make the bridge VLAN-aware, check its port’s name, or remove the tag from the card.',
+    ],
+    zh: [
+      '网桥无法承载该 VLAN',
+      'VLAN 标签需要支持 VLAN 感知的网桥，或带有物理端口的网桥。',
+      '请为网桥启用 VLAN 感知、检查其端口名称，或移除网卡的标签。',
+    ],
+    repairs: [editNetwork, editHardware],
+    examples: ["no physical interface on bridge 'vmbr2'"],
+  },
+  {
+    id: 'vlan-conflict',
+    match:
+      /interface \S+ already exist in bridge|can't add vlan tag \d+ to interface|unable to add (?:default )?vlan|vm vlans are not allowed on vnet/,
+    en: [
+      'the VLAN cannot be set up',
+      'The VLAN is already used elsewhere on this port, or the port or VNet does not allow it.',
+      'Connect the card to the existing VLAN’s bridge without a tag, or correct the bridge’s VLAN settings.',
+    ],
+    zh: [
+      '无法配置该 VLAN',
+      '此端口上的该 VLAN 已在别处使用，或端口、VNet 不允许使用。',
+      '请将网卡不带标签地连接到现有 VLAN 的网桥，或更正网桥的 VLAN 设置。',
+    ],
+    repairs: [editHardware, editNetwork],
+    examples: ['interface eno1.20 already exist in bridge vmbr20'],
+  },
+  {
+    id: 'bridge-unusable',
+    match:
+      /bridge '[^']+' is (?:not active|neither a linux)|ovs-vsctl: .*database connection failed|can't add ovs port/,
+    en: [
+      'the network bridge is not working',
+      'The interface is down, is no bridge, or Open vSwitch is not running.',
+      'Correct and apply the node’s network settings, or use another bridge.',
+    ],
+    zh: [
+      '网桥无法工作',
+      '该接口未启用、不是网桥，或 Open vSwitch 未运行。',
+      '请更正并应用节点的网络设置，或使用其他网桥。',
+    ],
+    repairs: [editNetwork, editHardware],
+    examples: ["bridge 'eno1' is neither a linux nor an OVS bridge!"],
+  },
+  {
+    id: 'mtu-invalid',
+    match: /(?<key>net\d+): MTU (?:size )?'(?<mtu>\d+)' is (?:bigger|smaller)/,
+    en: [
+      'a network card’s MTU does not fit the bridge',
+      '{{key}} asks for an MTU of {{mtu}}.',
+      'Remove the card’s MTU, or raise the bridge’s.',
+    ],
+    zh: ['网卡的 MTU 与网桥不匹配', '{{key}} 要求的 MTU 为 {{mtu}}。', '请移除网卡的 MTU 设置，或调高网桥的 MTU。'],
+    repairs: [startWithBridgeMtu, editNetwork],
+    examples: ["netdev net0: MTU '9000' is bigger than the bridge MTU '1500'"],
+  },
+  {
+    id: 'vm-process-left-over',
+    match:
+      /timeout waiting on systemd|\d\.scope (?:already exists|was already loaded)|already running with PID \d+ \(left over/,
+    en: [
+      'the VM’s previous process has not ended',
+      'The old process is usually stuck on a storage or a device.',
+      'Repair the hanging storage, stop the VM’s scope, and retry. If the process cannot be ended, reboot the node.',
+    ],
+    zh: [
+      '虚拟机之前的进程尚未结束',
+      '旧进程通常卡在某个存储或设备上。',
+      '请修复卡住的存储，停止虚拟机的 scope 后重试。如果进程无法结束，请重启节点。',
+    ],
+    commands: ['systemctl status {{vmid}}.scope'],
+    repairs: [retry, rebootNode],
+    examples: ['TASK ERROR: timeout waiting on systemd'],
+  },
+  {
+    id: 'tpm-failed',
+    match: /command 'swtpm(?:_setup)? .*failed|failed to start swtpm|tpm-emulator: TPM result/,
+    rank: 'symptom',
+    en: [
+      'the virtual TPM does not start',
+      'The TPM emulator could not use its state volume or its certificates.',
+      'Check the volume’s storage and /var/lib/swtpm-localca. A new TPM state loses its keys, so have BitLocker’s recovery key first.',
+    ],
+    zh: [
+      '虚拟 TPM 无法启动',
+      'TPM 模拟器无法使用其状态卷或证书。',
+      '请检查该卷的存储和 /var/lib/swtpm-localca。新建 TPM 状态会丢失密钥，请先备好 BitLocker 恢复密钥。',
+    ],
+    repairs: [editHardware],
+    examples: ["start failed: command 'swtpm_setup --tpmstate file:///dev/a' failed: exit code 1"],
+  },
+  {
+    id: 'firmware-missing',
+    match: /EFI (?:base|vars) image (?:'[^']+' )?not found|no OVMF images known/i,
+    en: [
+      'the UEFI firmware is not installed',
+      'The node lacks the firmware image for this VM.',
+      'Install the package pve-edk2-firmware, or its variant for the VM’s architecture.',
+    ],
+    zh: [
+      '未安装 UEFI 固件',
+      '节点缺少此虚拟机所需的固件镜像。',
+      '请安装 pve-edk2-firmware 软件包，或对应虚拟机架构的版本。',
+    ],
+    manual: 'shell',
+    examples: ["EFI base image '/usr/share/pve-edk2-firmware/AAVMF_CODE.fd' not found"],
+  },
+  {
+    id: 'display-unsupported',
+    match:
+      /missing libraries for 'virtio-gl'|no drm render node|egl: render node init failed|is not compatible with VNC clipboard|OpenGL is not supported/i,
+    en: [
+      'the node cannot provide the VM’s display',
+      'VirGL needs a GPU and the packages libgl1 and libegl1; the VNC clipboard needs a graphical display.',
+      'Install what is missing, or use the default display.',
+    ],
+    zh: [
+      '节点无法提供虚拟机的显示设备',
+      'VirGL 需要 GPU 以及 libgl1 和 libegl1 软件包；VNC 剪贴板需要图形显示设备。',
+      '请安装缺少的组件，或使用默认显示设备。',
+    ],
+    repairs: [startWithoutSetting('vga'), editHardware],
+    examples: ["no DRM render node detected (/dev/dri/renderD*), no GPU? - needed for 'virtio-gl' display"],
+  },
+  {
+    id: 'audio-needs-spice',
+    match: /Could not init .spice' audio driver|Cannot use spice audio without/,
+    en: [
+      'the audio device needs a SPICE display',
+      'The VM has SPICE audio, but another kind of display.',
+      'Use a SPICE display, or remove the audio device.',
+    ],
+    zh: [
+      '音频设备需要 SPICE 显示',
+      '虚拟机使用 SPICE 音频，但显示设备是其他类型。',
+      '请使用 SPICE 显示，或移除音频设备。',
+    ],
+    repairs: [startWithoutSetting('audio0'), editHardware],
+    examples: ["audio: Could not init `spice' audio driver"],
+  },
+  {
+    id: 'virtiofsd-missing',
+    match: /virtiofsd is not installed/,
+    refine: withOnlyKey(/^virtiofs\d/),
+    en: [
+      'virtiofsd is not installed',
+      'The VM shares a directory of the node, which needs this program.',
+      'Install the package virtiofsd, or remove the share.',
+    ],
+    zh: ['未安装 virtiofsd', '虚拟机共享了节点的目录，需要此程序。', '请安装 virtiofsd 软件包，或移除该共享。'],
+    repairs: [startWithout],
+    examples: ['virtiofsd is not installed. To use virtio-fs, install virtiofsd via apt.'],
+  },
+  {
+    id: 'direct-io-unsupported',
+    match: /(?:id=drive-(?<key>[a-z]+\d+).*)?(?:may|does) not support O_DIRECT/,
+    en: [
+      'the storage does not support the disk’s cache mode',
+      'The mode “No cache” needs direct I/O, which this file system lacks.',
+      'Choose the cache mode “Write through” or “Write back”.',
+    ],
+    zh: [
+      '存储不支持磁盘的缓存模式',
+      '“无缓存”模式需要直接 I/O，而此文件系统不支持。',
+      '请选择“直写”或“回写”缓存模式。',
+    ],
+    repairs: [startWithPageCache, editHardware],
+    examples: ['kvm: -drive file=/a.raw,id=drive-scsi0: file system may not support O_DIRECT'],
+  },
+  {
+    id: 'saved-state-unusable',
+    match:
+      /Error -?\d+ while loading VM state|error while loading state for instance|load of migration failed|volume '[^']+-state-suspend[^']*' does not exist/,
+    during: ['start', 'snapshot'],
+    en: [
+      'the VM’s saved memory cannot be loaded',
+      'The state is missing, or no longer fits the VM’s hardware or QEMU’s version.',
+      'Discard the saved state and boot the VM. Unsaved work in it is lost.',
+    ],
+    zh: [
+      '无法加载虚拟机保存的内存',
+      '该状态已丢失，或与虚拟机硬件、QEMU 版本不再匹配。',
+      '请丢弃保存的状态并引导虚拟机。其中未保存的工作会丢失。',
+    ],
+    repairs: [discardHibernation],
+    examples: ['kvm: Error -22 while loading VM state\nTASK ERROR: start failed: QEMU exited with code 1'],
+  },
+  {
+    id: 'sdn-dhcp-not-running',
+    match: /uk\.org\.thekelleys\.dnsmasq\S* was not provided|missing 'dnsmasq' package/,
+    en: [
+      'the DHCP server of the SDN zone is not running',
+      'The zone assigns addresses through dnsmasq.',
+      'Install dnsmasq on the node, and apply the SDN settings again.',
+    ],
+    zh: [
+      'SDN 区域的 DHCP 服务器未运行',
+      '该区域通过 dnsmasq 分配地址。',
+      '请在节点上安装 dnsmasq，然后重新应用 SDN 设置。',
+    ],
+    manual: 'shell',
+    examples: ['The name uk.org.thekelleys.dnsmasq.lab was not provided by any .service files'],
+  },
+  {
+    id: 'device-bus-missing',
+    match: [
+      /id=(?<key>(?:ide|sata|usb|hostpci)\d+)\S* Bus '[^']+' not found/,
+      /: Bus '[^']+' not found|aarch64 cannot use IDE/,
+    ],
+    rank: 'symptom',
+    en: [
+      'the VM’s machine type lacks a bus for one of its devices',
+      'For example, ARM has no IDE, and i440fx has no PCI Express.',
+      'Attach the device to another bus, such as SCSI, or change the machine type or the custom arguments.',
+    ],
+    zh: [
+      '虚拟机的机器类型缺少某个设备所需的总线',
+      '例如 ARM 没有 IDE，i440fx 没有 PCI Express。',
+      '请将设备连接到其他总线（如 SCSI），或更改机器类型、自定义参数。',
+    ],
+    repairs: [editHardware, startWithout],
+    examples: ["kvm: -device ide-cd,bus=ide.1,id=ide2: Bus 'ide.1' not found"],
+  },
+  {
+    id: 'device-address-taken',
+    match:
+      /PCI: slot \d+ function \d+ not available|Duplicate (?:device )?ID '|The bootindex \d+ has already been used/,
+    rank: 'symptom',
+    en: [
+      'two devices of the VM claim the same place',
+      'A device, usually from custom arguments, has another one’s address or ID.',
+      'Change its address in args, or remove the other device. For an integrated GPU, set the display to none.',
+    ],
+    zh: [
+      '虚拟机的两个设备占用了同一位置',
+      '某个设备（通常来自自定义参数）与另一设备的地址或 ID 相同。',
+      '请在 args 中更改其地址，或移除另一设备。对于集成显卡，请将显示设备设为“无”。',
+    ],
+    repairs: [startWithoutSetting('args'), editHardware],
+    examples: ['kvm: -device vfio-pci,addr=0x02: PCI: slot 2 function 0 not available for vfio-pci, in use by VGA'],
+  },
+]

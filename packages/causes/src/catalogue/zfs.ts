@@ -1,0 +1,162 @@
+import type { CauseDefinition } from '../define-cause.ts'
+import { editStorage, growDisk, moveDisk, retry, showDisks } from '../repairs/index.ts'
+import { isStorageAvailable, withStorage } from '../storages.ts'
+
+/** ZFS pools and datasets. */
+export const zfs: readonly CauseDefinition[] = [
+  {
+    id: 'zfs-pool-missing',
+    match: /cannot (?:import|open) '(?<pool>[^']+)': no such pool/,
+    refine: withStorage,
+    isGone: isStorageAvailable,
+    unless: /previously in use from another|cannot import '[^']+': (?:I\/O error|one or more|insufficient)/,
+    en: [
+      'the node does not have the ZFS pool',
+      '{{pool}} is on another node, or its disks are missing.',
+      'Check the disks. If the pool only exists on some nodes, restrict the storage to them and choose another one here.',
+    ],
+    zh: [
+      '节点上没有该 ZFS 池',
+      '{{pool}} 位于其他节点，或其磁盘缺失。',
+      '请检查磁盘。如果该池仅存在于部分节点，请将存储限定到这些节点，并在此处选择其他存储。',
+    ],
+    commands: ['zpool import'],
+    repairs: [editStorage, showDisks],
+    examples: ["could not activate storage 'tank', zfs error: cannot import 'tank': no such pool available"],
+  },
+  {
+    id: 'zfs-pool-foreign',
+    match: /pool was previously in use from another system|pool can be imported, use 'zpool import -f'/,
+    en: [
+      'the ZFS pool was last used by another system',
+      'The pool was not exported before the move or reinstallation.',
+      'Make sure that no other system uses it, then import it by force.',
+    ],
+    zh: ['ZFS 池上次由其他系统使用', '迁移或重装之前未导出该池。', '请确认没有其他系统在使用，然后强制导入。'],
+    commands: ['zpool import -f POOL'],
+    manual: 'shell',
+    examples: ["cannot import 'tank': pool was previously in use from another system."],
+  },
+  {
+    id: 'zfs-pool-faulted',
+    match:
+      /pool I\/O is currently suspended|cannot import '[^']+': (?:I\/O error|one or more devices|insufficient replicas)/,
+    en: [
+      'the ZFS pool has lost too many disks',
+      'The pool is suspended or cannot be imported.',
+      'Check cables, power and disks, then clear the pool’s errors or import it again.',
+    ],
+    zh: ['ZFS 池丢失的磁盘过多', '该池已挂起或无法导入。', '请检查线缆、电源和磁盘，然后清除池的错误或重新导入。'],
+    commands: ['zpool status -v'],
+    repairs: [showDisks],
+    examples: ["cannot open 'tank': pool I/O is currently suspended"],
+  },
+  {
+    id: 'zfs-key-not-loaded',
+    match: /encryption key not loaded|encryption root's key is not loaded|key must be loaded/,
+    en: [
+      'the ZFS dataset is still locked',
+      'The encryption key was not loaded after the boot.',
+      'Load the key and mount the datasets.',
+    ],
+    zh: ['ZFS 数据集仍处于锁定状态', '引导后尚未加载加密密钥。', '请加载密钥并挂载数据集。'],
+    commands: ['zfs mount -a -l'],
+    manual: 'secret',
+    examples: ["cannot mount 'tank/a': encryption key not loaded"],
+  },
+  {
+    id: 'zfs-encrypted-send',
+    match: /may not be sent with properties without the raw flag/,
+    inWarnings: true,
+    en: [
+      'PVE cannot send an encrypted ZFS dataset',
+      'Replication and offline migration do not support ZFS encryption.',
+      'Migrate the VM while it runs, move the disk to an unencrypted storage, or use backup and restore.',
+    ],
+    zh: [
+      'PVE 无法发送加密的 ZFS 数据集',
+      '复制和离线迁移不支持 ZFS 加密。',
+      '请在虚拟机运行时迁移、将磁盘移到未加密的存储，或使用备份和还原。',
+    ],
+    repairs: [moveDisk],
+    examples: ['cannot send tank/a@b: encrypted dataset tank/a may not be sent with properties without the raw flag'],
+  },
+  {
+    id: 'zfs-not-mounted',
+    match: /cannot mount '[^']+': directory is not empty|cannot open directory \S+subvol-\d+-disk-\d+: No such file/,
+    en: [
+      'the ZFS dataset is not mounted',
+      'Often files were created at its mount point before the pool was imported.',
+      'Move those files away, then mount the datasets.',
+    ],
+    zh: ['ZFS 数据集未挂载', '通常是因为导入池之前，其挂载点下已创建了文件。', '请移走这些文件，然后挂载数据集。'],
+    commands: ['zfs mount -a'],
+    manual: 'shell',
+    examples: ["cannot mount '/tank': directory is not empty"],
+  },
+  {
+    id: 'zvol-link-missing',
+    match: /no zvol device link for '(?<name>[^']+)'/,
+    en: [
+      'the device of a ZFS volume did not appear',
+      '{{name}} is not on this node, is still encrypted, or udev is behind.',
+      'Check that the volume exists and that its key is loaded, then trigger udev and retry.',
+    ],
+    zh: [
+      'ZFS 卷的设备未出现',
+      '{{name}} 不在此节点上、仍未解密，或 udev 尚未处理。',
+      '请检查该卷是否存在、密钥是否已加载，然后触发 udev 并重试。',
+    ],
+    commands: ['zfs list -t volume -o name,keystatus', 'udevadm trigger'],
+    repairs: [retry],
+    examples: ["timeout: no zvol device link for 'vm-210-disk-0' found after 300 sec."],
+  },
+  {
+    id: 'zfs-too-slow',
+    match: /command '(?:\S*\/)?z(?:fs|pool) [^']*' failed: got timeout/,
+    en: [
+      'the ZFS pool responds too slowly',
+      'A command timed out, usually under heavy writes or a scrub.',
+      'Retry under less load. If this recurs, look for a slow or failing disk.',
+    ],
+    zh: [
+      'ZFS 池响应过慢',
+      '命令超时，通常发生在大量写入或 scrub 期间。',
+      '请在负载较低时重试。如果反复出现，请检查是否有缓慢或故障的磁盘。',
+    ],
+    repairs: [retry, showDisks],
+    examples: ["command 'zfs snapshot tank/a@b' failed: got timeout"],
+  },
+  {
+    id: 'zfs-size-unaligned',
+    match: /must be a multiple of volume block size/,
+    en: [
+      'the size does not fit the ZFS block size',
+      'A volume’s size must be a multiple of its block size.',
+      'Round the size up to whole MiB.',
+    ],
+    zh: ['容量与 ZFS 块大小不匹配', '卷的容量必须是其块大小的整数倍。', '请将容量向上取整到 MiB。'],
+    repairs: [growDisk],
+    examples: ["zfs error: cannot create 'tank/a': volume size must be a multiple of volume block size"],
+  },
+  {
+    id: 'zfs-dataset-missing',
+    match: [
+      /cannot open '(?![^']*(?:vm|base|subvol|basevol)-\d)(?<pool>[^'@]+)': dataset does not exist/,
+      /cannot create '(?<pool>[^']+)\/[^'/]+': (?:parent does not exist|no such pool)/,
+    ],
+    refine: withStorage,
+    en: [
+      'the node does not have the storage’s ZFS dataset',
+      '{{pool}} was removed or renamed, or only exists on other nodes.',
+      'Import the pool or create the dataset, or restrict the storage to the nodes that have it.',
+    ],
+    zh: [
+      '节点上没有该存储的 ZFS 数据集',
+      '{{pool}} 已被删除或重命名，或仅存在于其他节点上。',
+      '请导入池或创建该数据集，或将存储限定到拥有该数据集的节点。',
+    ],
+    repairs: [editStorage, showDisks],
+    examples: ["zfs error: cannot open 'rpool/guests': dataset does not exist"],
+  },
+]
