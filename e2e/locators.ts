@@ -17,3 +17,11 @@ export const manualStep = (page: Page): Locator => page.getByRole('region', { na
 
 /** Enabled once the command of a manual step has been typed into the terminal. */
 export const runCommand = (page: Page): Locator => page.getByRole('button', { name: 'Run command' })
+
+export function pressCounter() {
+  const presses = {
+    count: 0,
+    on: (target: Locator) => target.click({ timeout: 60_000 }).then(() => (presses.count += 1)),
+  }
+  return presses
+}

@@ -19,7 +19,7 @@ const left = [
   /^\/cluster\/(acme|ceph\/flags|ceph\/metadata|sdn\/|notifications\/(endpoints\/(gotify|sendmail|smtp)|matcher-field)|firewall\/(groups|ipset|aliases|rules)|metrics\/server|jobs\/realm|qemu)/,
   /^\/nodes\/\{node\}\/(ceph|sdn|firewall\/rules|scan|certificates\/acme|capabilities\/qemu\/migration|execute$)/,
   /^\/nodes\/\{node\}\/(qemu|lxc)\/\{vmid\}\/(firewall\/(rules|aliases|ipset|log|refs)|mtunnel|remote_migrate|spiceproxy|dbus-vmstate|rrd$|sendkey)/,
-  /^\/nodes\/\{node\}\/disks\/(initgpt|wipedisk|directory|lvm$|lvm\/)/,
+  /^\/nodes\/\{node\}\/disks\/(initgpt|wipedisk|directory|lvm\/)/,
 ]
 const exceptions = new Set([
   '/cluster/ceph/flags/{flag}',

@@ -116,5 +116,5 @@ test('a full storage becomes the headline, with its chart and the way to free sp
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Storage nas is \d+\s% full$/)
   await expect(page.getByRole('application', { name: /^Usage of nas/ })).toBeVisible()
   await page.getByRole('link', { name: 'Free up space' }).click()
-  await expect(page).toHaveURL(/storage\/\w+\/nas\/content$/)
+  await expect(page).toHaveURL(/storage\/\w+\/nas$/)
 })

@@ -1,6 +1,6 @@
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { headline, manualStep, runCommand } from '../locators.ts'
+import { headline, manualStep, pressCounter, runCommand } from '../locators.ts'
 import { navigate } from '../navigate.ts'
 import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
 import { expect, phone, test } from '../world.ts'
@@ -10,11 +10,6 @@ const theFix = (page: Page) => page.getByRole('link', { name: /^(Open quorum|Wha
 const screen = (page: Page) => page.locator('.xterm-rows')
 const onNode = (simulator: Simulator, node: string, line: string) =>
   simulator.ask<{ status: number; output: string }>('/terminal', { node, line })
-
-function pressCounter() {
-  const presses = { count: 0, on: (target: Locator) => target.click(soon).then(() => (presses.count += 1)) }
-  return presses
-}
 
 for (const [width, device] of [
   [1440, { viewport: { width: 1440, height: 900 } }],

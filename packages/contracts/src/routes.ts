@@ -120,7 +120,8 @@ export const routes = {
   readUpload: { method: 'GET', path: '/api/clusters/:cluster/uploads/:upload' },
   cancelUpload: { method: 'DELETE', path: '/api/clusters/:cluster/uploads/:upload' },
 
-  // adding storages, and the files in their backups
+  // what fills storages, adding them, and the files in their backups
+  readSpace: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/space' },
   scanStorage: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/storage-scan' },
   createBackupKey: { method: 'POST', path: '/api/clusters/:cluster/backup-keys' },
   listBackupFiles: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/backup-files' },

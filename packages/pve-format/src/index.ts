@@ -72,7 +72,7 @@ export {
   storableSettingsOf,
   type StoredSettings,
 } from './stored-settings.ts'
-export { compareKernels, type KernelState } from './kernel.ts'
+export { compareKernels, findOldKernels, type KernelState } from './kernel.ts'
 export { isNetworkKey, parseNetwork, parseNetworks, type GuestNetworkCard } from './guest/networks.ts'
 export { isPveFalse, isPveTrue, parseProperty, printProperty, withOption, type PropertyString } from './property.ts'
 export type * from './pass-through-replies.ts'

@@ -10,14 +10,34 @@ const image = /^(?:proxmox|pve)-kernel-(\d+(?:\.\d+)+-\d+-pve)(?:-signed)?$/
 export function compareKernels(packages: readonly Installed[], release?: string): KernelState {
   const told = packages.find((one) => one.RunningKernel !== undefined)?.RunningKernel
   const running = release ?? told ?? null
-  const installed = packages.flatMap((one) => {
-    const version = image.exec(one.Package)?.[1]
-    // An available update has a Version but no OldVersion: it is not installed yet.
-    return version !== undefined && one.CurrentState === 'Installed' ? [version] : []
-  })
-  const newest = installed.toSorted(compareVersions).at(-1) ?? null
+  const newest = installedKernels(packages)[0]?.version ?? null
   if (running === null || newest === null) return { running, newest, rebootNeeded: null }
   return { running, newest, rebootNeeded: compareVersions(newest, running) > 0 }
+}
+
+type Kernel = { package: string; version: string }
+
+/** The newest first. */
+const installedKernels = (packages: readonly Installed[]): Kernel[] =>
+  packages
+    .flatMap(({ Package, CurrentState }) => {
+      const version = image.exec(Package)?.[1]
+      // The list also has available updates, which are not installed yet.
+      return version !== undefined && CurrentState === 'Installed' ? [{ package: Package, version }] : []
+    })
+    .toSorted((a, b) => compareVersions(b.version, a.version))
+
+/**
+ * The kernels that can be removed: all but the running one, the two newest, and the last of each series, on which a
+ * metapackage depends. None if the running one is not known.
+ */
+export function findOldKernels(packages: readonly Installed[]): Kernel[] {
+  const { running } = compareKernels(packages)
+  const seriesOf = (kernel: Kernel | undefined) => kernel?.version.split('.', 2).join('.')
+  return installedKernels(packages).filter(
+    (kernel, index, all) =>
+      running !== null && kernel.version !== running && index >= 2 && seriesOf(kernel) === seriesOf(all[index - 1]),
+  )
 }
 
 function compareVersions(a: string, b: string): number {

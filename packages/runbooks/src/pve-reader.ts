@@ -8,6 +8,7 @@ import type { GuestUpdateReader } from './reader/guest-update.ts'
 import type { NodeReader } from './reader/node.ts'
 import type { RestoreTestReader } from './reader/restore-test.ts'
 import type { SafetyReader } from './reader/safety.ts'
+import type { SpaceReader } from './reader/space.ts'
 import type { StorageReader } from './reader/storage.ts'
 import type { TaskReader } from './reader/task.ts'
 
@@ -18,6 +19,7 @@ export type * from './reader/guest-update.ts'
 export type * from './reader/node.ts'
 export type * from './reader/restore-test.ts'
 export type * from './reader/safety.ts'
+export type * from './reader/space.ts'
 export type * from './reader/storage.ts'
 export type * from './reader/task.ts'
 
@@ -32,6 +34,7 @@ export type PveReader = {
   guest: GuestReader
   node: NodeReader
   storage: StorageReader
+  space: SpaceReader
   task: TaskReader
   safety: SafetyReader
   restoreTest: RestoreTestReader

@@ -1,3 +1,6 @@
+import { containerFsck } from './space/container-fsck.ts'
+import { freeSpace } from './space/free-space.ts'
+import { guestGrowFilesystem } from './space/grow-filesystem.ts'
 import { adHocBatch } from './ad-hoc-batch.ts'
 import { backupNote, backupProtect } from './backup-file/attributes.ts'
 import { backupDelete } from './backup-file/delete.ts'
@@ -103,6 +106,7 @@ import { guestHa } from './settings/ha.ts'
 import { guestPool } from './settings/pool.ts'
 import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
+import { thinPoolRepair } from './space/thin-pool-repair.ts'
 import { storageContent } from './storage/allow.ts'
 import { storageAdd } from './storage/config/add.ts'
 import { storageEdit } from './storage/config/edit.ts'
@@ -231,6 +235,10 @@ export const runbooks: readonly Runbook[] = [
   storageContent,
   storageDownload,
   storageFileDelete,
+  freeSpace,
+  guestGrowFilesystem,
+  containerFsck,
+  thinPoolRepair,
   storageAdd,
   storageEdit,
   storageRemove,

@@ -24,3 +24,9 @@ export function printCommand(text: string): string {
   const escaped = text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? octalBytes(character))
   return `printf %b ${shellWord(escaped)}`
 }
+
+/**
+ * Follows a command whose effect PVE's API does not show. The empty unit leaves a line in the journal that only root
+ * can cause, and that the API finds by the unit's name, however busy the journal is.
+ */
+export const receiptCommand = (name: string): string => `systemd-run -qu steward-done-${name} true`

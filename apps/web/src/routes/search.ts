@@ -27,7 +27,7 @@ export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')
 /** `unit` and `q` belong to the log, `at` (Unix seconds) to the log and the charts. */
-export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at')
+export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at', 'show')
 /** `view`: `screen`, `text` or a serial port. */
 export const consoleSearch = picked('view')
 export const historySearch = picked('days', 'q')

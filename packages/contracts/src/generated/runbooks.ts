@@ -19,9 +19,11 @@ export type RunbookInputs = {
   'cluster-update': { guests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
   'cluster-wake': { nodes: ReadonlyArray<string> }
   'container-create': { node: string; from?: "list" | "file" | undefined; source: string; listed?: string | undefined; file?: string | undefined; name: string; newid?: number | undefined; password?: string | { secret: string; id: string } | undefined; keys?: ReadonlyArray<string> | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; network?: "dhcp" | "fixed" | undefined; address?: string | undefined; gateway?: string | undefined; privileged?: boolean | undefined; nesting?: boolean | undefined; start?: boolean | undefined }
+  'container-fsck': { vmid: number; start?: boolean | undefined }
   'corosync-edit': { members: ReadonlyArray<{ name: string; votes: number; links: { [key: string]: string } }> }
   'corosync-repair': { node: string }
   'disk-import': { to?: "new" | "existing" | undefined; vmid?: number | undefined; node?: string | undefined; from?: "file" | "system" | "url" | "guest" | undefined; appliance?: "haos" | "talos" | "freebsd" | "openwrt" | undefined; url?: string | undefined; checksum?: string | undefined; source?: string | undefined; file?: string | undefined; of?: number | undefined; disk?: string | undefined; storage: string; name?: string | undefined; newid?: number | undefined; system?: "linux" | "windows" | "other" | undefined; cores?: number | undefined; memory?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; bridge?: string | undefined; gib?: number | undefined; bus?: "auto" | "scsi" | "virtio" | "sata" | "ide" | undefined; boot?: boolean | undefined; unpackOn?: string | undefined }
+  'free-space': { node: string; storage?: string | undefined; proposals: ReadonlyArray<string> }
   'guest-agent': { vmid: number }
   'guest-backup': { vmid: number; storage: string; mode?: "snapshot" | "suspend" | "stop" | undefined }
   'guest-boot-order': { vmid: number; disk?: string | null | undefined }
@@ -52,6 +54,7 @@ export type RunbookInputs = {
   'guest-features': { vmid: number; nesting?: boolean | undefined; keyctl?: boolean | undefined; fuse?: boolean | undefined; mknod?: boolean | undefined; nfs?: boolean | undefined; cifs?: boolean | undefined; reboot?: boolean | undefined }
   'guest-fix': { vmid: number; rule: string }
   'guest-folder': { vmid: number; key?: string | undefined; folder: string; path: string; readOnly?: boolean | undefined; owners?: "keep" | "user" | "same" | "shifted" | undefined; userInside?: number | undefined; userOnNode?: number | undefined; reboot?: boolean | undefined }
+  'guest-grow-filesystem': { vmid: number; mount?: string | undefined; gib?: number | undefined }
   'guest-ha': { vmid: number; managed: boolean }
   'guest-like-template': { vmid: number }
   'guest-migrate': { vmid: number; target: string; storage?: string | null | undefined }
@@ -128,5 +131,6 @@ export type RunbookInputs = {
   'template-create': { image: string; url?: string | undefined; checksum?: string | undefined; mirror?: "vendor" | "nju" | "ustc" | "tuna" | "other" | undefined; mirrorUrl?: string | undefined; node: string; source: string; file?: string | undefined; storage: string; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; gib: number; bridge: string; vlan?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; cpu?: "auto" | "host" | undefined; kvm?: boolean | undefined; user?: string | undefined; keys?: ReadonlyArray<string> | undefined; github?: string | undefined; password?: string | { secret: string; id: string } | undefined; gitlab?: string | undefined; agent?: boolean | undefined; packages?: string | undefined; commands?: string | undefined; timezone?: string | undefined; packageMirror?: string | undefined; keepHosts?: boolean | undefined; yaml?: string | undefined; yamlAs?: "vendor" | "user" | undefined; snippetStorage?: string | undefined; everyNode?: boolean | undefined; cicustom?: string | undefined; dns?: string | undefined; domain?: string | undefined; upgrade?: boolean | undefined }
   'template-from-guest': { vmid: number; way?: "copy" | "itself" | undefined; name?: string | undefined; newid?: number | undefined; vim?: boolean | undefined; git?: boolean | undefined; docker?: boolean | undefined; packages?: string | undefined; inside?: "agent" | "hand" | undefined }
   'template-test': { vmid: number; newid?: number | undefined; address?: string | undefined }
+  'thin-pool-repair': { node: string; pool: string }
   'vm-create': { system?: "linux" | "windows" | "other" | undefined; node: string; from?: "iso" | "url" | "nothing" | undefined; source?: string | undefined; url?: string | undefined; checksum?: string | undefined; iso?: string | undefined; drivers?: string | undefined; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; firmware?: "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; start?: boolean | undefined }
 }

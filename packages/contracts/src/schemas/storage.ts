@@ -11,8 +11,21 @@ const backupQuery = z.object({
 })
 const filePath = z.string().max(5500).regex(base64)
 
-/** Adding storages, and the files in their backups. */
+/** What fills storages, adding them, and the files in their backups. */
 export const storage = {
+  readSpace: {
+    summary: 'Show what fills a storage or a root disk, and ways to free up space',
+    access: 'session',
+    params: nodeParams,
+    query: z.object({
+      storage: z
+        .string()
+        .regex(/^[A-Za-z][\w.-]{0,99}$/)
+        .optional()
+        .describe('Left out for the root disk.'),
+    }),
+    response: (r) => r.SpaceReport,
+  },
   scanStorage: {
     summary: 'List what an NFS, SMB or Backup Server offers; PVE writes the password to its access log',
     access: 'session',

@@ -35,7 +35,9 @@ export function classifyAbsence(
   const guest = byId(guests).get(first)
   if (!guest) return rule.impact === 'outage' ? 'obsolete' : 'gone'
   if (guest.unknown !== null) return 'unchecked'
-  return rule.whenAbsent?.({ subject, inputs, guest }) ?? (rule.impact === 'outage' ? endOfOutage(guest) : 'gone')
+  return (
+    rule.whenAbsent?.({ subject, params, inputs, guest }) ?? (rule.impact === 'outage' ? endOfOutage(guest) : 'gone')
+  )
 }
 
 /** An outage is over when the guest works, not when it fails in another way or is turned off. */

@@ -1,5 +1,6 @@
-import type { Absence, ProblemSubject } from '../engine/define-rule.ts'
+import type { Absence, ProblemSubject, RuleMatch } from '../engine/define-rule.ts'
 import { isMissingInput, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
+import { absenceAtUsage } from './usage-drop.ts'
 
 type Input = Pick<RuleInputs, 'storages' | 'storageConfig'>
 
@@ -30,18 +31,19 @@ export function storagesOnThinPool(
 }
 
 /** LVM reports an inactive pool as empty, and a pool often becomes inactive because it was full. */
-export function thinPoolAbsence({
-  subject,
-  inputs: { nodeThinPools },
-}: {
-  subject: ProblemSubject
-  inputs: RuleInputs
-}): Absence {
+export function thinPoolAbsence(
+  {
+    subject,
+    params,
+    inputs: { nodeThinPools },
+  }: { subject: ProblemSubject; params?: RuleMatch['params']; inputs: RuleInputs },
+  percentIn: (pool: ThinPool) => number | null,
+): Absence {
   const [node = '', name] = subject.id.split('/')
   const pools = isMissingInput(nodeThinPools) ? undefined : nodeThinPools.read.get(node)?.value
   if (!pools) return 'unchecked'
   const pool = pools.find(({ vg, lv }) => `${vg}-${lv}` === name)
-  return !pool ? 'obsolete' : pool.lv_state === '-' ? 'unchecked' : 'gone'
+  return !pool ? 'obsolete' : pool.lv_state === '-' ? 'unchecked' : absenceAtUsage(percentIn(pool), params)
 }
 
 /** The storages of a node on this ZFS pool: its datasets, and directories below its default mount point. */
@@ -51,3 +53,10 @@ export const storagesOnZfsPool = (node: string, name: string, input: Input): Pro
     // The installer puts the system on rpool, including the storage `local`.
     return type === 'dir' && (path?.split('/')[1] === name || (name === 'rpool' && path === '/var/lib/vz'))
   })
+
+/** Names the storage that holds the most of a pool, on whose page space is freed. */
+export function mainStorageParam(onPool: readonly ProblemSubject[], storages: Input['storages']): { storage?: string } {
+  const rows = isMissingInput(storages) ? [] : storages.value.filter((row) => onPool.some(({ id }) => id === row.id))
+  const [largest] = rows.toSorted((a, b) => (b.used ?? 0) - (a.used ?? 0))
+  return largest ? { storage: largest.storage } : {}
+}

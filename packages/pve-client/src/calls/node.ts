@@ -65,6 +65,7 @@ export const nodeCalls = {
     reply: node.ZfsPoolStatus,
     slow: true,
   }),
+  nodeLvm: defineCall({ method: 'GET', path: '/nodes/{node}/disks/lvm', reply: node.VolumeGroups, slow: true }),
   nodeLvmThin: defineCall({
     method: 'GET',
     path: '/nodes/{node}/disks/lvmthin',

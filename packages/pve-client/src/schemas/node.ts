@@ -136,6 +136,8 @@ export const ThinPool = z.object({
   metadata_used: optionalKey(numeric),
 })
 
+export const VolumeGroups = z.object({ children: tolerantList(z.object({ name: text, size: numeric, free: numeric })) })
+
 export const UrlMetadata = z.object({
   filename: optionalKey(text),
   size: optionalKey(numeric),

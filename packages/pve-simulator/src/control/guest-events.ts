@@ -9,7 +9,7 @@ import { addSnapshot } from './snapshots.ts'
 
 /**
  * Writes these fields into the guest: `state`, `lock` (null removes it), `behaviour`, `agent`, `node`, `disksOn`,
- * `config`.
+ * `diskUsed`, `config`.
  */
 function setGuest(world: World, body: JsonFields): void {
   const guest = guestOf(world, body)
@@ -20,6 +20,7 @@ function setGuest(world: World, body: JsonFields): void {
     guest.state = state
     if (state === 'io-error') guest.failedWrites = 3
   }
+  guest.diskUsed = numberField(body, 'diskUsed') ?? guest.diskUsed
   if (body.lock === null) delete guest.config.lock
   else if (stringField(body, 'lock') !== undefined) guest.config.lock = stringField(body, 'lock') ?? ''
   for (const [key, value] of Object.entries(jsonFieldsOf(body.config))) {
@@ -84,6 +85,7 @@ function killTask(world: World, body: JsonFields): void {
 }
 
 export const guestEvents: Readonly<Record<string, WorldEvent>> = {
+  'guest-grow-partitions': (world, body) => guestOf(world, body).smaller.clear(),
   'guest-set': setGuest,
   'guest-start': (world, body) => {
     const guest = guestOf(world, body)

@@ -2,6 +2,7 @@ import { publishNodeMetrics } from '../stats/publish.ts'
 import { UsageError } from '../usage-error.ts'
 import { makeCeph } from '../world/ceph.ts'
 import { startJobScheduler } from '../world/job-scheduler.ts'
+import { findThinPool, setPoolDamaged, storagesInPool } from '../world/space.ts'
 import { addUsedBytes, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import type { WorldEvent } from './event-target.ts'
@@ -23,7 +24,29 @@ function recoverStorage(world: World, body: JsonFields): void {
   }
 }
 
+/** `data` and `metadata` are percentages, and `groupFree` is in bytes. */
+function setThinPool(world: World, body: JsonFields): void {
+  const node = world.nodes.get(stringField(body, 'node') ?? '')
+  const pool = node && findThinPool(node, stringField(body, 'pool') ?? 'pve/data')
+  if (!node || !pool) throw new UsageError('There is no such thin pool.')
+  const [data, metadata, groupFree] = ['data', 'metadata', 'groupFree'].map((name) => numberField(body, name))
+  if (data !== undefined) pool.used = Math.floor((pool.size * data) / 100)
+  if (metadata !== undefined) pool.metadataUsed = Math.floor((pool.metadataSize * metadata) / 100)
+  if (groupFree !== undefined) node.space.groupFree.set(pool.vg, groupFree)
+  for (const storage of storagesInPool(world, node, pool)) storage.used.set(node.name, pool.used)
+  setPoolDamaged(world, node, pool, body.damaged === true)
+}
+
 export const storageEvents: Readonly<Record<string, WorldEvent>> = {
+  'thin-pool-set': setThinPool,
+  // Writes `bytes` to the root disk, below the mount point of a storage.
+  'mount-point-fill': (world, body) => {
+    const node = world.nodes.get(stringField(body, 'node') ?? '')
+    if (!node) throw new UsageError('There is no such node.')
+    const bytes = numberField(body, 'bytes') ?? 0
+    node.space.directories.set(`mnt/pve/${stringField(body, 'storage')}`, bytes)
+    node.rootUsed += bytes
+  },
   'storage-hang': hangStorage,
   'storage-recover': recoverStorage,
   'storage-offline': (world, body) => {

@@ -41,9 +41,9 @@ function versions(call: ApiCall): Row[] {
         call.node.installed.get('pve-manager') ?? call.node.description.manager ?? (nine ? '9.2.11' : '8.4.21'),
       Arch: 'all',
     }),
-    ...[...new Set([...kernels, ...(call.node.installed.size > 0 ? [newer] : [])])].map((version) =>
-      row(`proxmox-kernel-${version}-pve`, version, 'Proxmox Kernel Image'),
-    ),
+    ...[...new Set([...kernels, ...(call.node.installed.size > 0 ? [newer] : [])])]
+      .filter((version) => !call.node.space.removedPackages.has(`proxmox-kernel-${version}-pve`))
+      .map((version) => row(`proxmox-kernel-${version}-pve`, version, 'Proxmox Kernel Image')),
     row('qemu-server', nine ? '9.2.6' : '8.4.10', 'QEMU Server Tools'),
     row('pve-qemu-kvm', nine ? '10.0.13-1' : '9.2.0-7', 'Full virtualization on x86 hardware'),
     row('pve-container', nine ? '6.1.10' : '5.3.5', 'Proxmox VE Container management tool', { Arch: 'all' }),

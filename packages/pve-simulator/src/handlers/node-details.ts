@@ -138,14 +138,24 @@ const children = (pool: ZfsDescription): Row[] =>
   (pool.children ?? usualDisks).map((one) => ({ read: 0, write: 0, cksum: 0, msg: '', ...one, leaf: 1 }))
 
 const thin = (call: ApiCall): Row[] =>
-  (call.node.description.thinPools ?? []).map((pool) => ({
+  call.node.space.thinPools.map((pool) => ({
     lv: pool.lv,
     vg: pool.vg,
     lv_size: pool.size,
-    used: pool.used,
+    lv_state: pool.isDamaged ? '-' : 'a',
+    used: pool.isDamaged ? 0 : pool.used,
     metadata_size: pool.metadataSize,
-    metadata_used: pool.metadataUsed,
+    metadata_used: pool.isDamaged ? 0 : pool.metadataUsed,
   }))
+
+const volumeGroups = ({ node: { space } }: ApiCall): Row => ({
+  leaf: 0,
+  children: [...space.groupFree].map(([name, free]) => {
+    const pools = space.thinPools.filter(({ vg }) => vg === name)
+    const size = pools.reduce((sum, pool) => sum + pool.size + 2 * pool.metadataSize, free)
+    return { name, size, free, leaf: 0, lvcount: pools.length, children: [{ name: '/dev/sda3', size, free, leaf: 1 }] }
+  }),
+})
 
 const certificateTime = (text: string): number => Math.floor(Date.parse(text) / 1000)
 
@@ -246,6 +256,7 @@ export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/disks/smart': smart,
   'GET /nodes/{node}/disks/zfs': zfs,
   'GET /nodes/{node}/disks/zfs/{name}': zfsPool,
+  'GET /nodes/{node}/disks/lvm': volumeGroups,
   'GET /nodes/{node}/disks/lvmthin': thin,
   'GET /nodes/{node}/certificates/info': certificates,
   'GET /nodes/{node}/time': time,

@@ -8,6 +8,7 @@ import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { takeUploadedFile, verifyImage } from '../protocol/upload-body.ts'
 import { downloadedChecksum, findVendorFile, vendorFaultAt } from '../vendors/files.ts'
+import { releaseBytes } from '../world/space.ts'
 import {
   addUsedBytes,
   isFileBased,
@@ -244,7 +245,7 @@ function removeVolume(call: ApiCall): string | null {
     async (worker) => {
       await worker.sleep(0.5)
       storage.volumes = storage.volumes.filter((one) => one !== volume)
-      addUsedBytes(storage, call.node.name, -(volume?.size ?? 0))
+      releaseBytes(storage, call.node, volume?.size ?? 0)
       worker.log(`Removed volume '${storage.id}:${name}'`)
     },
   )

@@ -3,6 +3,7 @@ import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
 import { allocatedDrives } from '../world/guest.ts'
+import { thinPoolOf } from '../world/space.ts'
 import {
   availableBytesOn,
   isFileBased,
@@ -112,6 +113,12 @@ export function requireStorage(call: ApiCall): Storage {
 async function content(call: ApiCall): Promise<Row[]> {
   const storage = requireStorage(call)
   await call.storageAnswers([storage.id])
+  if (thinPoolOf(storage, call.node)?.isDamaged) {
+    const pool = `${storage.config.vgname}/${storage.config.thinpool}`
+    throw serverError(
+      `activating LV '${pool}' failed:   Check of pool ${pool} failed (status:64). Manual repair required!`,
+    )
+  }
   if (storage.offlineOn.has(call.node.name)) throw serverError(`storage '${storage.id}' is not online`)
   const wanted = call.text('content')
   const vmid = call.number('vmid')

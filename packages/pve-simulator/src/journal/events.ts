@@ -53,6 +53,9 @@ export function bootEntries(node: Node, time: number, kernel: string): JournalEn
 export const logService = (world: World, node: Node, service: string): void =>
   add(node, serviceEntries(node, service, world.seconds()))
 
+export const logUnitStart = (world: World, node: Node, unit: string): void =>
+  add(node, [bySystemd(world.seconds(), unit, `Started ${unit}.service - [systemd-run] /usr/bin/true.`)])
+
 /** Logs a reboot. Call it before updating the node's boot time and kernel. */
 export function logBoot(world: World, node: Node): void {
   add(node, bootEntries(node, world.seconds(), node.nextKernel))

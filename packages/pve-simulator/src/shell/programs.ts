@@ -12,6 +12,17 @@ import { isServiceRunning, type Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
 import { isOnNode, pathOf } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
+import {
+  lvchange,
+  lvconvert,
+  lvextend,
+  lvs,
+  maintainContainer,
+  removePackages,
+  runEmptyUnit,
+  unshare,
+  zfsUsage,
+} from './space-programs.ts'
 
 /** The result of a program in a node's shell. */
 export interface ProgramResult {
@@ -79,6 +90,7 @@ function execInContainer(world: World, node: Node, vmid: number, command: readon
 const pct: Program = (world, node, [what, id, ...rest]) => {
   const vmid = Number(id)
   if (what === 'exec') return execInContainer(world, node, vmid, rest.slice(1))
+  if (what === 'fstrim' || what === 'fsck') return maintainContainer(world, node, [what, String(id)])
   if (what === 'unlock')
     return changeConfig(world, node, {
       vmid,
@@ -120,8 +132,9 @@ const systemctl: Program = (world, node, [what, service = '']) => {
 
 const isUpgrading = ({ upgrade }: Node): boolean => upgrade?.isOver === false
 
-/** Only the read-only commands of `apt-get` are simulated, because the upgrade runs in a systemd unit. */
-const aptGet: Program = (_, node, words) => {
+/** The upgrade is not among these commands, because it runs in a systemd unit. */
+const aptGet: Program = (world, node, words) => {
+  if (words[0] === 'clean' || words[0] === 'purge') return removePackages(world, node, words)
   if (!words.includes('-s')) {
     const errors = aptUpdateErrorLines(node)
     return errors.length === 0 ? ok('Reading package lists...\n') : { status: 100, output: `${errors.join('\n')}\n` }
@@ -137,6 +150,7 @@ const upgradeSec = 60
 
 /** The systemd unit runs the upgrade and ends. */
 const systemdRun: Program = (world, node, words) => {
+  if (words[0] === '-qu') return runEmptyUnit(world, node, words)
   if (isUpgrading(node)) return { status: 1, output: `Unit ${upgradeUnit}.service was already loaded.\n` }
   const log = [`digest ${words.at(-1) ?? ''}`, 'Reading package lists...']
   const upgrade: NonNullable<Node['upgrade']> = { log, status: undefined, isOver: false }
@@ -275,7 +289,13 @@ export const simulatedPrograms: Readonly<Record<string, Program>> = {
   'ha-manager': haManager,
   'corosync-cfgtool': links,
   pvecm,
-  zfs: (world, _, words) => ok(zfsSnapshotListOutput(world, words.at(-1) ?? '')),
+  lvs,
+  lvextend,
+  lvchange,
+  lvconvert,
+  unshare,
+  zfs: (world, node, words) =>
+    words.includes('-Hp') ? zfsUsage(world, node, words) : ok(zfsSnapshotListOutput(world, words.at(-1) ?? '')),
   uname: (_, node, [what]) => ok(`${what === '-r' ? node.kernel : node.name}\n`),
   chronyc: (_, node) =>
     ok(

@@ -40,8 +40,10 @@ export const storagePrograms: Programs = {
       ),
     ),
   lsblk: listing('~/disks/list', 'devpath size model serial'),
+  vgs: (_, { node }) =>
+    table([['VG', 'VFree'], ...[...node.space.groupFree].map(([name, free]) => [name, gigabytes(free)])]),
   lvs: listing('~/disks/lvmthin', 'lv vg lv_size used metadata_size metadata_used'),
-  ...asOverSsh('zfs list -H'),
+  ...asOverSsh('zfs list -H', 'lvextend', 'lvchange', 'lvconvert', 'unshare', 'pct fstrim', 'pct fsck'),
   'zfs list': (_, session) => table([usageHead, ...usageOf(session, ['zfspool'])]),
   'zpool iostat': listing('~/disks/zfs', 'name alloc free'),
   'zpool status': async (words, session) => {
@@ -52,7 +54,7 @@ export const storagePrograms: Programs = {
   arc_summary: () => 'The simulation has no figures of the ZFS cache.\n',
   'zpool clear': withoutEffect,
   'zpool scrub': withoutEffect,
-  lvextend: withoutEffect,
+  'zfs set': withoutEffect,
   fstrim: withoutEffect,
   chown: withoutEffect,
 }

@@ -5,6 +5,7 @@ import { lockFile, simulatedPrograms } from '../shell/programs.ts'
 import { liveInterfaces } from '../world/interfaces.ts'
 import { cpuFlagsOf, isUp, type Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
+import { shrinkDirectory } from '../world/space.ts'
 import type { World } from '../world/world.ts'
 import { asOverSsh, callApi, listing, readRows, tool } from './api.ts'
 import {
@@ -43,7 +44,11 @@ const upgrade: Program = (_, { node }) => {
 const journal: Program = async (words, session) => {
   const service = valueAfter(words, '-u')
   if (service !== undefined) return simulatedPrograms.journalctl?.(session.world, session.node, [service]) ?? ''
-  if (words.some((word) => word.startsWith('--vacuum'))) return withoutEffect(words, session)
+  const keptMib = /--vacuum-size=(\d+)M/.exec(words.join(' '))?.[1]
+  if (keptMib !== undefined) {
+    shrinkDirectory(session.node, 'var/log/journal', Number(keptMib) * 1024 ** 2)
+    return 'Vacuuming done.\n'
+  }
   const entries = await callApi(session, 'GET ~/journal', { lastentries: valueAfter(words, '-n') ?? '50' })
   // The first and last entries are cursors.
   const lines = Array.isArray(entries) ? entries.slice(1, -1).map(cellText) : []
@@ -72,6 +77,8 @@ const poweroff = tool('POST ~/status', [], { command: 'shutdown' })
 
 export const systemPrograms: Programs = {
   ...asOverSsh('systemctl is-active', 'apt-get update', 'apt-get -s', 'chronyc', 'timedatectl', 'uname -r'),
+  ...asOverSsh('apt-get clean', 'apt-get purge', 'systemd-run -qu'),
+  'proxmox-boot-tool kernel list': (_, { node }) => toText(['Automatically selected kernels:', node.nextKernel]),
   'systemctl start': restart,
   'systemctl restart': restart,
   'systemctl reload': tool('POST ~/services/*/reload'),
@@ -132,7 +139,6 @@ export const systemPrograms: Programs = {
   'ssh-keygen': () => 'In the simulation, the fingerprint that Steward shows is the right one.\n',
   '/usr/local/sbin/steward-dispatch': () => ({ status: 1, output: 'In the simulation, this only runs over SSH.\n' }),
   'apt install': withoutEffect,
-  'apt clean': withoutEffect,
   'apt-mark': withoutEffect,
   ifreload: withoutEffect,
   'ssh-copy-id': withoutEffect,

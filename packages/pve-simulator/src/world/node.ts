@@ -3,6 +3,7 @@ import { hash, noise } from '../sim/random.ts'
 import type { TaskRow } from '../tasks/store.ts'
 import { aptSourceFilesOf } from './apt-sources.ts'
 import type { NodeDescription, PackageDescription, PveVersion, VnetDescription } from './description.ts'
+import { makeNodeSpace, type NodeSpace } from './node-space.ts'
 
 /** An interface as `/nodes/{node}/network` lists it, without its up state. */
 export type Interface = Record<string, string | number | (string | null)[]>
@@ -148,6 +149,7 @@ export interface Node {
   memory: number
   root: number
   rootUsed: number
+  readonly space: NodeSpace
   readonly load: number
   /** The text of each list of package sources, by path. */
   readonly sources: Map<string, string>
@@ -261,6 +263,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     cpus: given.cpus ?? 8,
     memory: given.memory ?? 32 * gib,
     root: given.root ?? 96 * gib,
+    space: makeNodeSpace(given),
     rootUsed: given.rootUsed ?? 22 * gib,
     load: meanLoad(given.cpu, seed, place.now) ?? given.load ?? 0.04 + noise(seed, 2) * 0.06,
     sources: aptSourceFilesOf(given.repositories, place.pve),

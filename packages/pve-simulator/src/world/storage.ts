@@ -21,7 +21,7 @@ export interface Storage {
   disabled: boolean
   total: number
   /** The total by node, where it differs from `total`. */
-  readonly totalOn: ReadonlyMap<string, number>
+  readonly totalOn: Map<string, number>
   /** The bytes used, by node. A shared storage has the key ''. */
   readonly used: Map<string, number>
   readonly offlineOn: Set<string>

@@ -62,7 +62,7 @@ const Input = z
   )
 type Input = z.infer<typeof Input>
 
-type Pruned = {
+export type Pruned = {
   vmid: number
   name: string
   /** Oldest first. */
@@ -86,7 +86,7 @@ export const backupPrune = defineRunbook<Input, Readings>({
   title: ({ storage: name }) => say('prune.title', { storage: name }),
   checks: checksOf,
   confirm: ({ storage: name }) => name,
-  steps: (input, readings) => readings.guests.flatMap((guest) => stepsOf(input, guest)),
+  steps: (input, readings) => readings.guests.flatMap((guest) => pruneSteps(input, guest)),
   impact: () => ({ downtime: 'none', data: 'lost', says: say('backup-file.gone') }),
   permissions: [
     { privilege: 'Datastore.AllocateSpace', on: ({ storage: name }) => `/storage/${name}` },
@@ -106,9 +106,23 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const listed = await pve.backup.files(place)
   // PVE would let the backups of a new guest push out those of a former one with its VMID.
   const files = listed.filter(({ vmid, former }) => !former && (input.guests?.includes(vmid) ?? true))
+  const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))
+  return {
+    isUsable: true,
+    ...groupPruned(files, marked, names),
+    total: files.length,
+    timeZone: pve.backup.timeZone(input.node),
+  }
+}
+
+/** Divides each guest's backups, given newest first, by PVE's preview. `left`: how many are too many for one run. */
+export function groupPruned(
+  files: readonly BackupFile[],
+  marked: ReadonlySet<string>,
+  names: ReadonlyMap<number, string>,
+): Pick<Readings, 'guests' | 'left'> {
   const prunable = files.filter((file) => marked.has(file.volid) && !file.protected)
   const chosen = new Set(prunable.slice(-deletedAtMost))
-  const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))
   const pruned = [...Map.groupBy(files, ({ vmid }) => vmid)].map(([vmid, own]): Pruned => {
     const [deleted, kept] = [own.filter((file) => chosen.has(file)), own.filter((file) => !chosen.has(file))]
     return {
@@ -120,11 +134,8 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
     }
   })
   return {
-    isUsable: true,
     guests: pruned.filter(({ deleted }) => deleted.length > 0).toSorted((a, b) => a.vmid - b.vmid),
-    total: files.length,
     left: prunable.length - chosen.size,
-    timeZone: pve.backup.timeZone(input.node),
   }
 }
 
@@ -151,7 +162,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
   ]
 }
 
-const stepsOf = ({ node: at, storage: name }: Input, guest: Pruned): Step[] =>
+export const pruneSteps = ({ node: at, storage: name }: Pick<Input, 'node' | 'storage'>, guest: Pruned): Step[] =>
   guest.deleted.map(({ volid, takenAt }, index) => ({
     id: `delete-${guest.vmid}-${index + 1}`,
     ...deleteBackupStep({ node: at, volid }, { name: guest.name, time: timeParameter(takenAt) }),

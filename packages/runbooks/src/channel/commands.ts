@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { guestReportMaxBytes } from '../guest-update/script/frame.ts'
-import { printCommand, shellLine } from '../shell-words.ts'
+import { printCommand, receiptCommand, shellLine } from '../shell-words.ts'
 import { outputOrValue } from '../text.ts'
 import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './allowed-file-contents.ts'
 import { pveServices } from './services.ts'
@@ -30,6 +30,8 @@ const Dataset = z
   .string()
   .max(255)
   .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
+/** `vg/lv`. */
+export const ThinPoolName = z.string().regex(/^\w[\w.-]{0,126}\/\w[\w.-]{0,126}$/)
 /** Absolute paths, one per line. */
 const PathList = z
   .string()
@@ -64,6 +66,19 @@ const Command = z.discriminatedUnion('name', [
   z.object({ name: z.literal('path-types'), content: PathList }),
   /** Lists one `dataset@snapshot` per line, the oldest first. PVE's API lists only its own snapshots. */
   z.object({ name: z.literal('zfs-snapshots'), dataset: Dataset }),
+  /** Sizes that PVE's API lacks: of thin volumes, of ZFS datasets, or of some directories on the root disk. */
+  z.object({ name: z.literal('space-report'), of: z.enum(['thin', 'zfs', 'root']) }),
+  /** An unprivileged container may not trim its own file systems. Leaves a receipt. */
+  z.object({ name: z.literal('container-trim'), vmid: Vmid }),
+  /** `mib` is the new total size. Refused for anything but a thin pool. */
+  z.object({
+    name: z.literal('thin-pool-grow'),
+    pool: ThinPoolName,
+    part: z.enum(['data', 'metadata']),
+    mib: z.number().int().min(1).max(9_999_999_999),
+  }),
+  /** Deletes APT's downloaded packages. Leaves a receipt. */
+  z.object({ name: z.literal('packages-clean') }),
   z.object({ name: z.literal('service-state'), service: Service }),
   /** The last 50 lines of the service's journal. */
   z.object({ name: z.literal('service-log'), service: Service }),
@@ -221,6 +236,14 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['guest-config', 'move', command.kind, String(command.vmid), command.from, command.to]
     case 'path-types':
       return ['path-types', bytesOf(command.content)]
+    case 'space-report':
+      return ['space', command.of]
+    case 'container-trim':
+      return ['pct', 'fstrim', String(command.vmid)]
+    case 'thin-pool-grow':
+      return ['thin-pool', `grow-${command.part}`, command.pool, String(command.mib)]
+    case 'packages-clean':
+      return ['apt-get', 'clean']
     case 'zfs-snapshots':
       return ['zfs', 'list', '-H', '-t', 'snapshot', '-o', 'name', '-s', 'creation', command.dataset]
     case 'service-state':
@@ -350,7 +373,14 @@ export function commandText(command: ShellCommand): string {
       return rewrite({ file: localCorosync, ...command })
     case 'interfaces-append':
       return append({ file: '/etc/network/interfaces', ...command })
+    case 'container-trim':
+      return `${shellLine(words)} && ${receiptCommand(`trim-${command.vmid}`)}`
+    case 'packages-clean':
+      return `${shellLine(words)} && ${receiptCommand('clean')}`
+    case 'thin-pool-grow':
+      return `lvextend ${command.part === 'data' ? '--size' : '--poolmetadatasize'} ${command.mib}m ${command.pool}`
     // These commands consist of several steps, so a user also runs them through the dispatcher script.
+    case 'space-report':
     case 'interfaces-hold':
     case 'interfaces-keep':
     case 'interfaces-return':
@@ -391,6 +421,8 @@ export const commandInput = (command: ShellCommand): string | null => ('content'
 
 const slow: Partial<Record<ShellCommand['name'], number>> = {
   'container-unmount': 80,
+  'container-trim': 1820,
+  'thin-pool-grow': 170,
   'service-restart': 140,
   'pvecm-delnode': 80,
   'pvecm-updatecerts': 80,
@@ -408,7 +440,7 @@ export const commandTimeoutSec = (command: ShellCommand): number => slow[command
 export const commandOutputBytes = (command: ShellCommand): number =>
   command.name.startsWith('guest-updates-') ? guestReportMaxBytes : 64 * 1024
 
-const whole = new Set<ShellCommand['name']>(['guest-unlock', 'container-unmount', 'pvecm-expected'])
+const whole = new Set<ShellCommand['name']>(['guest-unlock', 'container-unmount', 'pvecm-expected', 'container-trim'])
 /** Whether the command is atomic, so that an error means that nothing was changed. */
 export const isAtomicCommand = (command: ShellCommand): boolean => whole.has(command.name)
 
@@ -425,6 +457,9 @@ const risky = new Set<ShellCommand['name']>([
   'packages-upgrade',
 ])
 const writes = new Set<ShellCommand['name']>([
+  'container-trim',
+  'thin-pool-grow',
+  'packages-clean',
   'ha-maintenance',
   'ghost-keys-remove',
   'guest-unlock',

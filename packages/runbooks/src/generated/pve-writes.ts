@@ -76,6 +76,7 @@ export interface PveWrites {
   'POST /nodes/{node}/apt/update': { "notify": Flag; "quiet": Flag }
   'POST /nodes/{node}/ceph/osd': { "crush-device-class": ActText | number; "db_dev": ActText | number; "db_dev_size": ActText | number; "dev": ActText | number; "encrypted": Flag; "osds-per-device": ActText | number; "wal_dev": ActText | number; "wal_dev_size": ActText | number }
   'POST /nodes/{node}/certificates/custom': { "certificates": ActText | number; "force": Flag; "key": ActText | number; "restart": Flag }
+  'POST /nodes/{node}/disks/lvm': { "add_storage": Flag; "device": ActText | number; "name": ActText | number }
   'POST /nodes/{node}/disks/lvmthin': { "add_storage": Flag; "device": ActText | number; "name": ActText | number }
   'POST /nodes/{node}/disks/zfs': { "add_storage": Flag; "ashift": ActText | number; "compression": "on" | "off" | "gzip" | "lz4" | "lzjb" | "zle" | "zstd"; "devices": ActText | number; "draid-config": ActText | number; "name": ActText | number; "raidlevel": "single" | "mirror" | "raid10" | "raidz" | "raidz2" | "raidz3" | "draid" | "draid2" | "draid3" }
   'POST /nodes/{node}/execute': { "commands": ActText | number }

@@ -29,6 +29,7 @@ import { schedule } from './en/schedule.ts'
 import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
 import { snippet } from './en/snippet.ts'
+import { space } from './en/space.ts'
 import { storage } from './en/storage.ts'
 import { storageConfig } from './en/storage-config.ts'
 import { template } from './en/template.ts'
@@ -62,6 +63,7 @@ export const en = {
     ...exported,
     ...imported,
     ...safety,
+    ...space,
     ...storage,
     ...storageConfig,
     ...replication,

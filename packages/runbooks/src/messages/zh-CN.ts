@@ -29,6 +29,7 @@ import { schedule } from './zh-CN/schedule.ts'
 import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
 import { snippet } from './zh-CN/snippet.ts'
+import { space } from './zh-CN/space.ts'
 import { storage } from './zh-CN/storage.ts'
 import { storageConfig } from './zh-CN/storage-config.ts'
 import { template } from './zh-CN/template.ts'
@@ -61,6 +62,7 @@ export const zhCN = {
     ...exported,
     ...imported,
     ...safety,
+    ...space,
     ...storage,
     ...storageConfig,
     ...replication,

@@ -51,7 +51,16 @@ export type SnapshotNow = {
 export type BackupNow = { storage: string; volid: string; takenAt: number; damaged?: true }
 
 /** A file system inside a guest. `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */
-export type FileSystemNow = { mount: string; type: string; bytes: number; disk: string | null; device: string | null }
+export type FileSystemNow = {
+  mount: string
+  type: string
+  bytes: number
+  disk: string | null
+  device: string | null
+  used?: number
+  /** LVM or encryption lies between the partition and the file system. */
+  isMapped?: true
+}
 
 export type StuckNow = {
   verdict: string

@@ -27,7 +27,7 @@ const send = (command: ShellCommand) => node.send(command)
 
 /** The programs that the dispatcher's own commands call before they refuse to act. */
 const asked =
-  /^(pvesm status --storage |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |pct exec 108 -- \/bin\/sh -s -- |systemctl is-active steward-upgrade$)/
+  /^(pvesm status --storage |lvs --noheadings -o segtype |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |pct exec 108 -- \/bin\/sh -s -- |systemctl is-active steward-upgrade$)/
 
 const all: readonly ShellCommand[] = Object.values(sampleCommands).flat()
 /** The fixed prefixes of the accepted commands, as the script lists them. */
@@ -55,7 +55,10 @@ describe('the list of allowed commands', () => {
       const run = words.replace(' /etc/pve', ` ${node.root}/etc/pve`)
       const isProgram =
         /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs) /.test(run)
-      if (isProgram) expect(node.calls()).toEqual([run])
+      if (command.name === 'container-trim' || command.name === 'packages-clean')
+        expect(node.calls().join(' && ')).toBe(commandText(command))
+      else if (command.name === 'space-report') expect(node.calls()[0]).toMatch(/^(lvs|zfs list|unshare -m) /)
+      else if (isProgram) expect(node.calls()).toEqual([run])
       else for (const call of node.calls()) expect(call).toMatch(asked)
     },
   )

@@ -62,6 +62,11 @@ dataset() {
   case $1 in [!A-Za-z]* | *[!A-Za-z0-9._:/-]*) refuse 'the dataset of a guest is wanted' ;; esac
   case ${1##*/} in vm-?* | subvol-?*) ;; *) refuse 'the dataset of a guest is wanted' ;; esac
 }
+pool() {
+  case $1 in */*/* | *[!A-Za-z0-9._/-]*) refuse 'the name of a thin pool is wanted' ;; esac
+  case $1 in [A-Za-z0-9_]*/[A-Za-z0-9_]*) ;; *) refuse 'the name of a thin pool is wanted' ;; esac
+}
+mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac
   case $1 in steward-*.yaml) ;; *) refuse 'this name is not allowed' ;; esac
@@ -617,6 +622,26 @@ show_temperatures() {
     -exec grep -Hs . '{}' + 2>/dev/null | head -c "$longest"
 }
 
+# A private view of the root disk has no mounts: it shows the files that they cover, and no share can make it hang.
+measure_root() {
+  run 60 unshare -m sh -c 'mount -n --bind -o ro / /mnt && cd /mnt || exit
+    du -sxB1 var/log/journal var/cache/apt/archives usr/lib/modules/* mnt/pve/* mnt/* media/* 2>/dev/null || :'
+}
+
+# run_with_receipt SECONDS NAME COMMAND...: an empty unit notes the success in the journal, where PVE's API shows it.
+run_with_receipt() {
+  limit=$1
+  shift
+  # shellcheck disable=SC2016
+  run "$limit" sh -c '"$@" && systemd-run -qu "steward-done-$0" true' "$@"
+}
+
+# The size is the new total, so a repeated call adds nothing. lvextend never shrinks.
+grow_pool() {
+  [ "$(clean timeout 30 lvs --noheadings -o segtype "$2" 2>/dev/null | tr -d ' ')" = thin-pool ] || fail 'this is no thin pool'
+  run 120 lvextend "$1" "$3m" "$2"
+}
+
 # Updates inside containers. They run the script below as root in a container, so they are off until root creates this
 # file. No command here can write it.
 guest_updates_flag=$root/etc/ssh/steward_guest_updates
@@ -1149,6 +1174,13 @@ case $asked in
   'path-types '*) words 2 && bytes "$2" && show_path_types "$2" ;;
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
+  'space thin') run 30 lvs --noheadings --units b --nosuffix -o lv_full_name,lv_size,data_percent ;;
+  'space zfs') run 30 zfs list -Hp -t filesystem,volume,snapshot -o name,used,usedbysnapshots,usedbyrefreservation ;;
+  'space root') measure_root ;;
+  'pct fstrim '*) words 3 && vmid "$3" && run_with_receipt 1800 "trim-$3" pct fstrim "$3" ;;
+  'apt-get clean') run_with_receipt 60 clean apt-get clean ;;
+  'thin-pool grow-data '*) words 4 && pool "$3" && mebibytes "$4" && grow_pool --size "$3" "$4" ;;
+  'thin-pool grow-metadata '*) words 4 && pool "$3" && mebibytes "$4" && grow_pool --poolmetadatasize "$3" "$4" ;;
   'systemctl is-active '*) words 3 && service "$3" && run 20 systemctl is-active "$3" ;;
   'systemctl restart '*) words 3 && service "$3" && run 120 systemctl restart "$3" ;;
   'journalctl --no-pager -n 50 -u '*) words 6 && service "$6" && run 20 journalctl --no-pager -n 50 -u "$6" ;;

@@ -46,7 +46,9 @@ const keptBytes = new Set<RouteName>(['listGuests', 'listNodes', 'listStorages',
 const bodyLimits: Partial<Record<RouteName, number>> = { saveBoard: 1024 * 1024 }
 
 const rateLimitOf = (name: RouteName) =>
-  keptBytes.has(name) ? false : { max: strict.has(name) ? 12 : signIns.has(name) ? 120 : 900, timeWindow: '1 minute' }
+  keptBytes.has(name)
+    ? false
+    : { max: strict.has(name) ? 12 : signIns.has(name) || name === 'readSpace' ? 120 : 900, timeWindow: '1 minute' }
 
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {

@@ -3,6 +3,7 @@ import { routes } from '@steward/contracts'
 import { contract, type HandlerArgs } from '@steward/contracts/schemas'
 import { downloadBackupFile } from '@steward/pve-client'
 import type { FastifyInstance } from 'fastify'
+import { readSpaceReport, type SpaceReportDeps } from '../../changes/runs/plan/space-report.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { connectionTo } from '../../pve/pass-through/uploads.ts'
 import { attachmentHeader, downloadName, listBackupFiles, storageOfVolume } from '../../pve/storage/backup-files.ts'
@@ -11,13 +12,20 @@ import { onlyIfComplete } from '../../pve/storage/complete-download.ts'
 import { scanServer } from '../../pve/storage/scan.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { TooManyAttempts } from '../app-error.ts'
-import type { RequestAuth } from './auth.ts'
+import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog }
-type Names = 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
+type Names = 'readSpace' | 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
 
-export const storageHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, Names> => ({
+export const storageHandlers = ({
+  requestAuth,
+  clock,
+  outside,
+  channel,
+}: Deps & SpaceReportDeps): Pick<Handlers, Names> => ({
+  readSpace: ({ params: { cluster, node }, query }, { request }) =>
+    readSpaceReport(signedInActor(requestAuth, request, cluster), { node, ...query }, { clock, outside, channel }),
   scanStorage({ params, body }, { request }) {
     const { cluster, auth } = requestAuth.ticket(request, params.cluster)
     return scanServer(cluster.api(auth), params.node, body)

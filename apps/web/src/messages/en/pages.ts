@@ -25,6 +25,7 @@ import { schedules } from './pages/schedules.ts'
 import { session } from './pages/session.ts'
 import { settings } from './pages/settings.ts'
 import { setup } from './pages/setup.ts'
+import { space } from './pages/space.ts'
 import { storage } from './pages/storage.ts'
 import { firstBackup } from './pages/first-backup.ts'
 import { replication } from './pages/replication.ts'
@@ -52,6 +53,7 @@ export const pages = {
   nodes,
   node,
   nodeLog,
+  space,
   storage,
   firstBackup,
   restoreTests,

@@ -7,7 +7,7 @@ import { formatSize } from '../../format/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
 import { NotesSection } from '../../notes/index.ts'
-import { type NodeTab, nodeTabs, paths, tabsOfNode, useTab } from '../../routes/index.ts'
+import { type NodeTab, nodeTabs, paths, tabsOfNode, useTab, useUrlSearch } from '../../routes/index.ts'
 import {
   EmptyState,
   sanitizeInlineName,
@@ -20,6 +20,7 @@ import {
 } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { NodeLog } from '../node-log/index.ts'
+import { SpaceSummary } from '../space/index.ts'
 import { NodeUpdates } from '../updates/index.ts'
 import { CertificatesSection } from './CertificatesSection.tsx'
 import { DisksSection } from './DisksSection.tsx'
@@ -128,10 +129,13 @@ type TabProps = { node: NodeRow; queries: NodeQueries }
 function Summary({ node, queries, tabs }: TabProps & { tabs: readonly PageTab[] }) {
   const findings = useFindingsBySubject().node(node)
   const isLost = node.state === 'offline' || node.ghost
+  const { search } = useUrlSearch()
+  const showsSpace = search.show === 'space' || findings.some(({ rule }) => rule === 'node-root-filling')
   return (
     <>
       <ObjectProblems rows={findings} />
       {isLost && <LostNode node={node} />}
+      {showsSpace && queries.mayAsk && <SpaceSummary place={{ node: node.name }} />}
       <TabRows tabs={tabs} />
       {!isLost && (
         <>

@@ -18,27 +18,20 @@ import {
   Crumbs,
   cx,
   EmptyState,
-  QuantityText,
   Icon,
   sanitizeInlineName,
-  Meter,
-  meterQuantity,
   ObjectHead,
   PageHead,
   PageTabs,
   UntrustedText,
-  Section,
-  TabRows,
-  toneTextClasses,
+  StatusLabel,
   UnknownValue,
 } from '../../ui/index.ts'
-import { ObjectProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
 import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
-import { StorageChart } from './StorageChart.tsx'
 import { StorageSettings } from './StorageSettings.tsx'
 import { StorageState } from './StorageState.tsx'
-import { StorageStatusByNode } from './StorageStatusByNode.tsx'
+import { StorageSummary } from './StorageSummary.tsx'
 import { UploadSection } from './UploadSection.tsx'
 
 export function StoragePage() {
@@ -74,8 +67,6 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
   const cluster = useClusterId()
   const tab = useTab(storageTabs)
   const { search } = useUrlSearch()
-  const fraction = usageRatio(row)
-  const found = useFindingsBySubject().storage(row)
   const values = new Map([
     ['content', contentsOf(row, t)],
     ['options', storageTypeLabel(row.kind, t)],
@@ -88,15 +79,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
     <>
       <Head row={row} />
       <PageTabs tabs={tabs} current={tab} hasRows />
-      {tab === 'summary' && (
-        <>
-          <ObjectProblems rows={found} />
-          <Fill row={row} fraction={fraction} />
-          <TabRows tabs={tabs} />
-          <StorageChart row={row} />
-          <StorageStatusByNode row={row} views={views} />
-        </>
-      )}
+      {tab === 'summary' && <StorageSummary row={row} views={views} tabs={tabs} />}
       {tab === 'content' && (
         <>
           {search.do === 'upload' && <UploadSection row={row} />}
@@ -118,6 +101,8 @@ function Head({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
   const kind = storageTypeLabel(row.kind, t)
+  const fraction = row.unknown === null && !row.fault ? usageRatio(row) : null
+  const { tone } = useFindingsBySubject().meter('storage', fraction)
   return (
     <>
       <Crumbs label={t('storage:title')}>
@@ -131,9 +116,18 @@ function Head({ row }: { row: StorageRow }) {
       </Crumbs>
       <ObjectHead
         name={row.storage}
-        state={<StorageState row={row} />}
+        state={
+          tone && fraction !== null ? (
+            <StatusLabel mark={tone} tone={tone}>
+              {t('space:full', { percent: formatPercent(fraction) })}
+            </StatusLabel>
+          ) : (
+            <StorageState row={row} />
+          )
+        }
         actions={<StorageActions storage={row} />}
         values={[
+          { label: t('storage:chartUsed'), value: <Usage row={row} />, onPhone: true },
           {
             label: t('storage:kind'),
             value: row.shared
@@ -148,48 +142,24 @@ function Head({ row }: { row: StorageRow }) {
   )
 }
 
-type FillProps = { row: StorageRow; fraction: number | null }
-
-function Fill({ row, fraction }: FillProps) {
-  const { tone, mark } = useFindingsBySubject().meter('storage', fraction)
+function Usage({ row }: { row: StorageRow }) {
   const t = useT()
   const { used, free } = row
   const max = usableCapacityOf(row)
-  const reserved = (row.max ?? 0) - (max ?? 0)
+  if (used === null || max === null)
+    return (
+      <UnknownValue why={row.unknown === null ? unknownReasonLabel('not-read-yet', t) : storageStateLabel(row, t)} />
+    )
+  const reserved = (row.max ?? 0) - max
   return (
-    <Section label={t('storage:now')}>
-      <div
-        className={cx(
-          'grid grid-cols-[auto_minmax(min(14rem,60vw),32rem)] items-center justify-start gap-6 max-sm:gap-4',
-          row.unknown !== null && 'text-ink-3',
-        )}
-      >
-        <p className={cx('text-3xl leading-[1.1] tracking-[-0.03em]', tone && toneTextClasses[tone])}>
-          <QuantityText quantity={fraction === null ? null : meterQuantity(fraction, free === null)} />
-        </p>
-        <div className="grid content-start gap-2">
-          <Meter fraction={fraction} isMinimum={free === null} tone={tone} mark={mark} label={t('storage:filled')} />
-          {used !== null && max !== null ? (
-            <p className="text-sm">
-              {t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {
-                used: formatSize(used),
-                max: formatSize(max),
-              })}
-              {free !== null && <> · {t('storage:free', { free: formatSize(free) })}</>}
-              {reserved > (row.max ?? 0) / 100 && <> · {t('storage:reserved', { size: formatSize(reserved) })}</>}
-            </p>
-          ) : (
-            <UnknownValue
-              why={row.unknown === null ? unknownReasonLabel('not-read-yet', t) : storageStateLabel(row, t)}
-            />
-          )}
-          {tone && fraction !== null && (
-            <p className="text-sm text-warn" title={formatPercent(fraction)}>
-              {t('storage:fullWarn')}
-            </p>
-          )}
-        </div>
-      </div>
-    </Section>
+    <span className={cx(row.unknown !== null && 'text-ink-3')}>
+      {t(free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', { used: formatSize(used), max: formatSize(max) })}
+      {reserved > max / 100 && (
+        <span className="text-sm text-ink-3 max-sm:hidden">
+          {' '}
+          · {t('storage:reserved', { size: formatSize(reserved) })}
+        </span>
+      )}
+    </span>
   )
 }

@@ -70,7 +70,7 @@ export const guidesCluster = {
     'Check whether a backup, scrub or large copy is running on {{node}}.\nCheck which disks are busy:\n$ iostat -xz 5 2\n$ zpool iostat -v 5 2\nA disk that is much slower than the others may be failing: check its SMART values.\nSet a bandwidth limit for backups, or move busy disks to faster storage.',
   'free-root.title': 'Free up space on the root filesystem',
   'free-root.steps':
-    'On {{node}}, check what takes up space:\n$ df -h /\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\nCommon causes are backups and ISO images on storage local, old logs and old packages:\n$ journalctl --vacuum-size=500M\n$ apt clean\nAlso check the directories in /mnt/pve: data can be written there while a network storage is not mounted.',
+    'The node’s summary proposes what to delete. To search by hand on {{node}}:\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\nCommon causes are backups and ISO images on storage local, old kernels, the package cache and the journal:\n$ apt-get clean\n$ journalctl --vacuum-size=200M\nIf du finds much less than is used, files were written while a storage was not mounted, and the mount now hides them. The summary has a command for these.',
   'repair-service.title': 'Start the service',
   'repair-service.steps':
     'On {{node}}, check why the service stopped:\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\npve-cluster only starts if the node can resolve its own name, usually through /etc/hosts.\nThen start the service:\n$ systemctl restart {{service}}\nRestart corosync on one node at a time only. With HA, a node without corosync is fenced after about one minute.',
@@ -124,10 +124,13 @@ export const guidesCluster = {
     'On {{node}}, check which disk is affected:\n$ zpool status -v\nCheck the cables first, then run zpool clear and check again.\nIf the disk is defective, replace it with one of at least the same size and run zpool replace. For a boot pool, also copy the boot partitions with proxmox-boot-tool.\nUntil then, avoid reboots and keep current backups.',
   'free-zfs.title': 'Free up space in the ZFS pool',
   'free-zfs.steps':
-    'On {{node}}, check what takes up space, usually old snapshots:\n$ zfs list -o space\n$ zfs list -t snapshot -o name,used,creation -S used\nIn PVE, remove old snapshots and unused disks, or move large disks to another storage.\nZFS cannot be defragmented: writes get faster with more free space.',
+    'On {{node}}, check whether data, snapshots or reservations take the space:\n$ zfs list -o space -r {{pool}}\n$ zfs list -t snapshot -o name,used,creation -S used\nDelete old snapshots and unused disks on the storage’s summary, or move large disks elsewhere. Deleted files free nothing while a snapshot holds them.\nSnapshots that PVE does not list belong to another tool: lower its retention.',
   'free-thin-pool.title': 'Free up space in the thin pool',
   'free-thin-pool.steps':
-    'On {{node}}, check data and metadata usage:\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\nRemove old snapshots and unused disks. To free deleted space, run fstrim in VMs that have discard enabled, and pct fstrim on the node for containers.\nIf the volume group has free space, extend the part that is filling up. For the data:\n$ lvextend -L +10G {{pool}}\nFor the metadata:\n$ lvextend --poolmetadatasize +1G {{pool}}\nDo not let the metadata reach 100 %: its repair requires all guests to be stopped.',
+    'On {{node}}, check the free space of the volume group:\n$ vgs\nIf it has some, give half of it to the pool. Guests can keep running:\n$ lvextend -l +50%FREE {{pool}}\nOtherwise delete old snapshots and unused disks, then trim: fstrim -av inside VMs whose disks have Discard, and pct fstrim on the node for each container.\nIf the pool was 100 % full, resume the paused VMs. Containers were not paused and may be damaged: shut each one down and check it with pct fsck.',
+  'grow-thin-metadata.title': 'Enlarge the thin pool’s metadata',
+  'grow-thin-metadata.steps':
+    'On {{node}}, check the free space of the volume group:\n$ vgs\nEnlarge the metadata while guests keep running. LVM needs twice this size, for its spare copy:\n$ lvextend --poolmetadatasize +256M {{pool}}\nWithout free space, delete old snapshots.\nAt 100 % the pool becomes read-only. If LVM then refuses to enlarge it, stop its guests and repair the pool first.',
   'renew-certificate.title': 'Renew certificate',
   'renew-certificate.steps':
     'For certificates of PVE, on {{node}}:\n$ pvecm updatecerts --force\n$ systemctl restart pveproxy pvedaemon\nFor ACME certificates:\n$ pvenode acme cert renew\nFor a custom certificate (pveproxy-ssl.pem), upload the new one in System, Certificates.\nThen confirm the changed certificate in Steward.',

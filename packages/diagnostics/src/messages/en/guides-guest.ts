@@ -40,7 +40,7 @@ export const guidesGuest = {
     'Check the usage in the container:\n$ pct exec {{guest}} -- ps aux --sort=-rss\nIncrease the memory (in MiB) if needed:\n$ pct set {{guest}} --memory 4096',
   'free-guest-disk.title': 'Free up space or resize the disk',
   'free-guest-disk.steps':
-    'In the guest, find what takes the space:\n$ df -h\n$ du -xh / | sort -h | tail -n 20\nIf nothing can be removed, resize the disk on the page of the guest. On {{node}}:\n$ qm resize {{guest}} scsi0 +10G\nThen extend the partition and the file system in the guest.',
+    'In the guest, find what takes the space:\n$ df -h\n$ du -xh / | sort -h | tail -n 20\nIf nothing can be deleted, select Enlarge disk. A larger disk alone is not enough: the partition and the file system must follow, and the plan has these steps.',
   'remove-half-made.title': 'Remove and recreate the guest',
   'remove-half-made.steps':
     'Check the task log for the cause.\nMake sure that the guest contains no needed data. These commands delete its disks:\n$ {{tool}} unlock {{guest}}\n$ {{tool}} destroy {{guest}}\nThen create the guest again.',
@@ -51,7 +51,7 @@ export const guidesGuest = {
   'unmount-mounted.steps': 'Make sure that the mounted directory is not in use. On {{node}}:\n$ pct unmount {{guest}}',
   'free-storage.title': 'Free up space on the storage',
   'free-storage.steps':
-    'List the content:\n$ pvesm list {{storage}}\nRemove in this order: old backups, old snapshots, unused ISO images, unused disks.\nOn thin storage, enable discard for the disks and run in the guest:\n$ fstrim -av\nNever delete a disk that is used by a guest configuration or snapshot.',
+    'The storage’s summary shows what takes the space, and what each deletion would free and lose. To list the content by hand:\n$ pvesm list {{storage}}\nStart with unused ISO images and old backups. Unused disks, import files and backups of removed guests may be only copies.\nAfterwards, resume the VMs that were paused. Do not reset them, or their pending writes are lost.',
   'enable-storage.title': 'Enable the storage or move the disks',
   'enable-storage.steps':
     'If the storage was disabled by mistake:\n$ pvesm set {{storage}} --disable 0\nOtherwise move the disks to another storage while the guests are running.',

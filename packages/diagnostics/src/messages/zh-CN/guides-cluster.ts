@@ -70,7 +70,7 @@ export const guidesCluster = translationOf<typeof english>()({
     '检查 {{node}} 上是否正在进行备份、scrub 或大量复制。\n检查哪些磁盘繁忙：\n$ iostat -xz 5 2\n$ zpool iostat -v 5 2\n明显比其他磁盘慢的磁盘可能即将损坏：请检查其 SMART 数据。\n为备份设置带宽限制，或将繁忙的磁盘移动到更快的存储。',
   'free-root.title': '释放根文件系统空间',
   'free-root.steps':
-    '在 {{node}} 上检查空间占用：\n$ df -h /\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\n常见原因是 local 存储上的备份和 ISO 镜像、旧日志和旧软件包：\n$ journalctl --vacuum-size=500M\n$ apt clean\n还需检查 /mnt/pve 中的目录：网络存储未挂载时，数据可能写入此处。',
+    '节点的概要页会建议可删除的内容。也可以在 {{node}} 上手动查找：\n$ du -xh --max-depth=3 / | sort -h | tail -n 20\n常见原因是存储 local 上的备份和 ISO 镜像、旧内核、软件包缓存和系统日志：\n$ apt-get clean\n$ journalctl --vacuum-size=200M\n如果 du 的结果远小于已用空间，说明存储未挂载时写入了文件，现在被挂载遮住。概要页提供了相应命令。',
   'repair-service.title': '启动服务',
   'repair-service.steps':
     '在 {{node}} 上检查服务停止的原因：\n$ systemctl status {{service}}\n$ journalctl -u {{service}} -n 50\n节点必须能解析自己的名称（通常通过 /etc/hosts），pve-cluster 才能启动。\n然后启动服务：\n$ systemctl restart {{service}}\n一次只能在一个节点上重启 corosync。启用 HA 时，没有 corosync 的节点约一分钟后会被隔离。',
@@ -124,10 +124,13 @@ export const guidesCluster = translationOf<typeof english>()({
     '在 {{node}} 上检查受影响的磁盘：\n$ zpool status -v\n先检查线缆，然后运行 zpool clear 并再次检查。\n如果磁盘损坏，请换上不小于原容量的磁盘，并运行 zpool replace。引导池还需使用 proxmox-boot-tool 复制引导分区。\n修复之前，避免重启，并保留最新备份。',
   'free-zfs.title': '释放 ZFS 池空间',
   'free-zfs.steps':
-    '在 {{node}} 上检查空间占用，通常是旧快照：\n$ zfs list -o space\n$ zfs list -t snapshot -o name,used,creation -S used\n在 PVE 中删除旧快照和未使用的磁盘，或将大磁盘移动到其他存储。\nZFS 无法整理碎片：可用空间增加后，写入会变快。',
+    '在 {{node}} 上检查空间是被数据、快照还是预留占用：\n$ zfs list -o space -r {{pool}}\n$ zfs list -t snapshot -o name,used,creation -S used\n在存储的概要页删除旧快照和未使用的磁盘，或将大磁盘移到别处。快照仍保留文件时，删除文件不会释放空间。\nPVE 未列出的快照属于其他工具：请减少其保留数量。',
   'free-thin-pool.title': '释放精简池空间',
   'free-thin-pool.steps':
-    '在 {{node}} 上检查数据和元数据使用率：\n$ lvs -a -o lv_name,vg_name,lv_size,data_percent,metadata_percent\n删除旧快照和未使用的磁盘。要释放已删除的空间，请在启用 discard 的虚拟机中运行 fstrim；容器则在节点上运行 pct fstrim。\n如果卷组有可用空间，请扩展即将写满的部分。数据：\n$ lvextend -L +10G {{pool}}\n元数据：\n$ lvextend --poolmetadatasize +1G {{pool}}\n不要让元数据达到 100%：修复时必须停止所有客户机。',
+    '在 {{node}} 上查看卷组的可用空间：\n$ vgs\n如有空余，将其中一半分给精简池，客户机可以继续运行：\n$ lvextend -l +50%FREE {{pool}}\n否则请删除旧快照和未使用的磁盘，然后执行 Trim：磁盘启用了 Discard 的虚拟机在内部运行 fstrim -av，容器则在节点上运行 pct fstrim。\n如果精简池曾达到 100%，请恢复已暂停的虚拟机。容器不会暂停，可能已损坏：请逐个关机并用 pct fsck 检查。',
+  'grow-thin-metadata.title': '扩大精简池的元数据',
+  'grow-thin-metadata.steps':
+    '在 {{node}} 上查看卷组的可用空间：\n$ vgs\n扩大元数据，客户机可以继续运行。由于有备用副本，LVM 需要两倍的空间：\n$ lvextend --poolmetadatasize +256M {{pool}}\n如果没有可用空间，请删除旧快照。\n达到 100% 时精简池会变为只读。如果此时 LVM 拒绝扩大，请先停止其客户机并修复精简池。',
   'renew-certificate.title': '续期证书',
   'renew-certificate.steps':
     'PVE 自身的证书，在 {{node}} 上：\n$ pvecm updatecerts --force\n$ systemctl restart pveproxy pvedaemon\nACME 证书：\n$ pvenode acme cert renew\n自定义证书（pveproxy-ssl.pem）：在 系统 → 凭证 中上传新证书。\n然后在 Steward 中确认已变更的证书。',

@@ -37,7 +37,7 @@ export const guidesGuest = {
     '检查容器内的占用：\n$ pct exec {{guest}} -- ps aux --sort=-rss\n如有需要，增加内存（MiB）：\n$ pct set {{guest}} --memory 4096',
   'free-guest-disk.title': '释放空间或调整磁盘大小',
   'free-guest-disk.steps':
-    '在客户机内查找占用空间的文件：\n$ df -h\n$ du -xh / | sort -h | tail -n 20\n如果无法删除，请在客户机页面调整磁盘大小。在 {{node}} 上：\n$ qm resize {{guest}} scsi0 +10G\n然后在客户机内扩展分区和文件系统。',
+    '在客户机中查找占用空间的内容：\n$ df -h\n$ du -xh / | sort -h | tail -n 20\n如果没有可删除的内容，请选择“扩大磁盘”。仅扩大磁盘还不够，分区和文件系统也要随之扩大，执行计划包含这些步骤。',
   'remove-half-made.title': '删除并重新创建客户机',
   'remove-half-made.steps':
     '在任务日志中检查原因。\n确认客户机中没有需要的数据。以下命令会删除其磁盘：\n$ {{tool}} unlock {{guest}}\n$ {{tool}} destroy {{guest}}\n然后重新创建客户机。',
@@ -47,7 +47,7 @@ export const guidesGuest = {
   'unmount-mounted.steps': '确认挂载的目录未被使用。在 {{node}} 上：\n$ pct unmount {{guest}}',
   'free-storage.title': '释放存储空间',
   'free-storage.steps':
-    '列出内容：\n$ pvesm list {{storage}}\n按以下顺序删除：旧备份、旧快照、未使用的 ISO 镜像、未使用的磁盘。\n在精简存储上，请为磁盘启用 discard，并在客户机内执行：\n$ fstrim -av\n切勿删除客户机配置或快照仍在使用的磁盘。',
+    '存储的概要页会显示空间占用，以及每项删除可释放和会失去的内容。手动列出内容：\n$ pvesm list {{storage}}\n先处理未使用的 ISO 镜像和旧备份。未使用的磁盘、导入文件和已移除客户机的备份可能是唯一副本。\n之后恢复已暂停的虚拟机。不要重置，否则未完成的写入会丢失。',
   'enable-storage.title': '启用存储或移动磁盘',
   'enable-storage.steps':
     '如果是误禁用：\n$ pvesm set {{storage}} --disable 0\n否则请在客户机运行时将磁盘移动到其他存储。',

@@ -2,8 +2,10 @@ import { freeRootSpace } from '@steward/causes/repairs'
 import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
+import { absenceAtUsage } from '../../helpers/usage-drop.ts'
 
 /** A full root file system stops pmxcfs, and with it all changes and sign-ins. */
 export const nodeRootFilling = defineRule({
@@ -20,6 +22,12 @@ export const nodeRootFilling = defineRule({
   fix: 'free-root',
   repairs: [freeRootSpace],
   alsoRepairedBy: spaceFreeingRunbooks,
+  whenAbsent({ params, inputs: { nodeUsage } }) {
+    const node = isMissingInput(nodeUsage)
+      ? null
+      : onlineNodesOf(nodeUsage).find(({ name }) => name === params?.['node'])
+    return node ? absenceAtUsage(percentOf(node.rootUsed, node.rootMax), params) : 'obsolete'
+  },
   check: ({ nodeUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, rootUsed, rootMax }) => {
       const percent = percentOf(rootUsed, rootMax)

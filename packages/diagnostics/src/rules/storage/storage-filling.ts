@@ -9,14 +9,13 @@ import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { guestSubject } from '../../helpers/guests.ts'
 import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { uniqueStorages, storageParams, storageSubject, guestsUsingStorage } from '../../helpers/storages.ts'
+import { absenceAtUsage } from '../../helpers/usage-drop.ts'
 
 /**
  * The usage in percent at which writes already fail. A few kilobytes always remain: PVE reports 57344 free bytes for a
  * full storage.
  */
 const full = 99.5
-/** A drop by this many percentage points is no wavering around the threshold. */
-const clearDrop = 10
 
 /**
  * The guests that QEMU paused after a failed write. PVE does not say which disk failed, so a disk on a full storage is
@@ -53,8 +52,7 @@ export const storageFilling = defineRule({
   whenAbsent({ subject, params, inputs: { storages } }) {
     const rows = isMissingInput(storages) ? [] : uniqueStorages(storages.value)
     const row = rows.find((storage) => storageSubject(storage).id === subject.id)
-    const percent = row ? percentOf(usageRatio(row), 1) : null
-    return percent !== null && percent <= Number(params?.['percent']) - clearDrop ? 'repaired' : 'gone'
+    return absenceAtUsage(row ? percentOf(usageRatio(row), 1) : null, params)
   },
   check: ({ storages, guests, guestConfigs }, { settings }) =>
     uniqueStorages(storages.value).flatMap((row) => {

@@ -4,7 +4,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf, roundPercent } from '../../helpers/numbers.ts'
-import { storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
+import { mainStorageParam, storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
 
 /**
  * PVE does not show it prominently, but a thin pool with full metadata becomes read-only and may need repair, even with
@@ -21,26 +21,32 @@ export const thinPoolMetadataFilling = defineRule({
     filling: { unit: 'percent', home: 85, production: 75, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
   },
-  whenAbsent: thinPoolAbsence,
-  fix: 'free-thin-pool',
+  whenAbsent: (problem) => thinPoolAbsence(problem, (pool) => percentOf(pool.metadata_used, pool.metadata_size)),
+  fix: 'grow-thin-metadata',
   repairs: [freeStorageSpace, showDisks],
-  alsoRepairedBy: spaceFreeingRunbooks,
+  alsoRepairedBy: [...spaceFreeingRunbooks, 'thin-pool-repair'],
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {
         const percent = percentOf(pool.metadata_used, pool.metadata_size)
         if (percent === null || percent < settings.filling) return []
+        const explains = storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig })
         return [
           {
             subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
             ...(percent >= 100 && { impact: 'outage' as const }),
-            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: roundPercent(percent) },
+            params: {
+              node: node.name,
+              pool: `${pool.vg}/${pool.lv}`,
+              percent: roundPercent(percent),
+              ...mainStorageParam(explains, storages),
+            },
             evidence: [
               evidenceFrom(part, 'metadata_used', pool.metadata_used),
               evidenceFrom(part, 'metadata_size', pool.metadata_size),
             ],
-            explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
+            explains,
           },
         ]
       }),

@@ -5,6 +5,7 @@ import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
 import { ApiError, serverError } from '../../protocol/errors.ts'
 import { drivesOf, isAgentEnabled, isRunning, nameOf, type Guest } from '../../world/guest.ts'
+import { trimGuest } from '../../world/space.ts'
 
 type Row = Record<string, unknown>
 
@@ -132,6 +133,7 @@ async function exec(call: ApiCall): Promise<Row> {
   const script = call.text('input-data') ?? ''
   const report = script === '' ? undefined : runUpdateScript(world, guest, command)
   if (!report) runScriptInGuest(world, guest, script)
+  if (/\bgrowpart .*\bresize2fs /.test(script)) guest.smaller.clear()
   guest.lastExecPid += 1
   guest.execs.set(guest.lastExecPid, {
     until: world.now() + world.scheduler.span(1),
@@ -191,7 +193,8 @@ export const agentHandlers: Handlers = {
   [`POST ${at}/fsfreeze-status`]: asks((guest) => (guest.frozen ? 'frozen' : 'thawed')),
   [`POST ${at}/fsfreeze-freeze`]: asks((guest) => frozenCount(guest, true)),
   [`POST ${at}/fsfreeze-thaw`]: asks((guest) => frozenCount(guest, false)),
-  [`POST ${at}/fstrim`]: asks(() => ({ paths: [{ path: '/', trimmed: 1_073_741_824, minimum: 0 }] })),
+  [`POST ${at}/fstrim`]: (call) =>
+    asks((guest) => ({ paths: [{ path: '/', trimmed: trimGuest(call.world, call.node, guest), minimum: 0 }] }))(call),
   [`POST ${at}/exec`]: exec,
   [`GET ${at}/exec-status`]: execStatus,
   [`GET ${at}/file-read`]: async (call) => {

@@ -165,6 +165,7 @@ function resize(call: ApiCall): string {
     requireWritableConfig(call.world, guest)
     await worker.sleep(0.5)
     if (size > drive.size && isRunning(guest) && !guest.smaller.has(disk)) guest.smaller.set(disk, drive.size)
+    if (drive.size > 0) guest.diskUsed *= drive.size / size
     if (size > drive.size && !isRunning(guest)) worker.log('Image resized.')
     guest.config[disk] =
       `${drive.volid},${[...drive.options.split(',').filter((part) => part !== '' && !part.startsWith('size=')), `size=${formatPveSize(size)}`].join(',')}`

@@ -218,6 +218,7 @@ function resize(call: ApiCall): string {
     if (size === drive.size) throw new Error('disk is already at specified size')
     requireWritableConfig(call.world, guest)
     await worker.sleep(1)
+    if (disk === 'rootfs' && drive.size > 0) guest.diskUsed *= drive.size / size
     guest.config[disk] = `${drive.volid},size=${formatPveSize(size)}`
     call.world.touch()
   })

@@ -91,6 +91,7 @@ export const callEffects = {
   'POST /nodes/{node}/qemu/{vmid}/move_disk': withEffects([fills('disk')], usesGuest),
   'POST /nodes/{node}/lxc/{vmid}/move_volume': withEffects([fills('disk')], usesGuest),
   'PUT /nodes/{node}/qemu/{vmid}/cloudinit': withoutEffects('rewrites a generated drive in place', changesGuest),
+  'POST /nodes/{node}/qemu/{vmid}/agent/fstrim': withoutEffects('discards only unused blocks', usesGuest),
   'POST /nodes/{node}/qemu/{vmid}/agent/exec': withoutEffects('acts only inside the guest', usesGuest),
 
   'POST /nodes/{node}/vzdump': withEffects([backsUp], usesListedGuests),

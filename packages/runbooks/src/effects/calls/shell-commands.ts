@@ -19,6 +19,9 @@ const readOnly = withoutEffects('only reads')
 export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'guest-unlock': withoutEffects('removes only the lock', changesGuest),
   'container-unmount': withoutEffects('the container is off', changesGuest),
+  'container-trim': withoutEffects('discards only unused blocks', usesGuest),
+  'thin-pool-grow': withoutEffects('uses only unallocated space', needsNode),
+  'packages-clean': withoutEffects('installs nothing', needsNode),
   'guest-config-move': withoutEffects('moves only the configuration of a guest that is off', changesGuest, needsNode),
   'guest-updates-start': withoutEffects('acts only inside the guest', usesGuest),
   'service-restart': withEffects(
@@ -46,6 +49,7 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
 
   'lock-holders': readOnly,
   'path-types': readOnly,
+  'space-report': readOnly,
   'zfs-snapshots': readOnly,
   'service-state': readOnly,
   'service-log': readOnly,

@@ -16,7 +16,7 @@ import { disk as diskField, guest as guestField, size } from '../../form/fields.
 import { guestAclPath } from '../../permissions.ts'
 import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { shellWord } from '../../shell-words.ts'
+import { growInside } from '../../space/grow-inside.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
@@ -171,7 +171,8 @@ const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: DiskGrowthRe
     // Partition tables and journals take a small share of every disk.
     const isFull = before.size === gib && largest.bytes > gib * gibibyte * 0.9
     if (isFull || largest.bytes > (before.inside ?? 0)) return say('disk.followed', params)
-    const commands = growCommands(largest)
+    const inside = growInside(largest)
+    const commands = inside?.isPlain ? inside.lines.join(' && ') : null
     return commands === null ? say('disk.not-followed', params) : say('disk.run-inside', { ...params, commands })
   },
   undo: 'nothing-to-undo',
@@ -180,19 +181,6 @@ const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: DiskGrowthRe
 /** Small boot partitions are ignored, because they keep their size. */
 const largestOn = (disk: string, all: readonly FileSystemNow[]): FileSystemNow | undefined =>
   all.filter((one) => one.disk === disk).toSorted((one, other) => other.bytes - one.bytes)[0]
-
-/** Commands that enlarge the partition and the file system; null if that takes more than two. */
-export function growCommands({ device, type, mount }: FileSystemNow): string | null {
-  const [, disk, number] = /^(\/dev\/(?:[sv]d[a-z]+|nvme\d+n\d+(?=p)))p?(\d+)$/.exec(device ?? '') ?? []
-  if (disk === undefined || number === undefined) return null
-  const grown = {
-    ext4: `resize2fs ${device}`,
-    ext3: `resize2fs ${device}`,
-    xfs: `xfs_growfs ${shellWord(mount)}`,
-    btrfs: `btrfs filesystem resize max ${shellWord(mount)}`,
-  }[type]
-  return grown === undefined ? null : `growpart ${disk} ${number} && ${grown}`
-}
 
 export const growAct = (
   { node, kind, vmid }: GuestNow,

@@ -23,6 +23,11 @@ dataset() {
   case $1 in [!A-Za-z]* | *[!A-Za-z0-9._:/-]*) refuse 'the dataset of a guest is wanted' ;; esac
   case ${1##*/} in vm-?* | subvol-?*) ;; *) refuse 'the dataset of a guest is wanted' ;; esac
 }
+pool() {
+  case $1 in */*/* | *[!A-Za-z0-9._/-]*) refuse 'the name of a thin pool is wanted' ;; esac
+  case $1 in [A-Za-z0-9_]*/[A-Za-z0-9_]*) ;; *) refuse 'the name of a thin pool is wanted' ;; esac
+}
+mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac
   case $1 in steward-*.yaml) ;; *) refuse 'this name is not allowed' ;; esac

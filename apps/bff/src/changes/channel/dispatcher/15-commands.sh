@@ -25,6 +25,13 @@ case $asked in
   'path-types '*) words 2 && bytes "$2" && show_path_types "$2" ;;
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
+  'space thin') run 30 lvs --noheadings --units b --nosuffix -o lv_full_name,lv_size,data_percent ;;
+  'space zfs') run 30 zfs list -Hp -t filesystem,volume,snapshot -o name,used,usedbysnapshots,usedbyrefreservation ;;
+  'space root') measure_root ;;
+  'pct fstrim '*) words 3 && vmid "$3" && run_with_receipt 1800 "trim-$3" pct fstrim "$3" ;;
+  'apt-get clean') run_with_receipt 60 clean apt-get clean ;;
+  'thin-pool grow-data '*) words 4 && pool "$3" && mebibytes "$4" && grow_pool --size "$3" "$4" ;;
+  'thin-pool grow-metadata '*) words 4 && pool "$3" && mebibytes "$4" && grow_pool --poolmetadatasize "$3" "$4" ;;
   'systemctl is-active '*) words 3 && service "$3" && run 20 systemctl is-active "$3" ;;
   'systemctl restart '*) words 3 && service "$3" && run 120 systemctl restart "$3" ;;
   'journalctl --no-pager -n 50 -u '*) words 6 && service "$6" && run 20 journalctl --no-pager -n 50 -u "$6" ;;

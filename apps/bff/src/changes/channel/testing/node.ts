@@ -54,6 +54,9 @@ const programs = [
   'apt-get',
   'dpkg',
   'zfs',
+  'lvs',
+  'lvextend',
+  'unshare',
 ]
 
 /** A corosync.conf in PVE's format (pve-cluster: src/PVE/Corosync.pm). */
@@ -265,6 +268,17 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
     { name: 'zfs-snapshots', dataset: 'rpool/data/vm-101-disk-0' },
     { name: 'zfs-snapshots', dataset: 'tank/subvol-102-disk-1' },
   ],
+  'space-report': [
+    { name: 'space-report', of: 'thin' },
+    { name: 'space-report', of: 'zfs' },
+    { name: 'space-report', of: 'root' },
+  ],
+  'container-trim': [{ name: 'container-trim', vmid: 108 }],
+  'thin-pool-grow': [
+    { name: 'thin-pool-grow', pool: 'pve/data', part: 'data', mib: 4096 },
+    { name: 'thin-pool-grow', pool: 'vg-1/thin_pool.a', part: 'metadata', mib: 8 },
+  ],
+  'packages-clean': [{ name: 'packages-clean' }],
   temperatures: [{ name: 'temperatures' }],
   'dispatcher-digest': [{ name: 'dispatcher-digest' }],
 }

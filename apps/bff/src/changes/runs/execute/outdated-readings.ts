@@ -73,3 +73,14 @@ export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): R
   const outdated = [...sent.flatMap(outdatedByAct), ...sent.flatMap(outdatedBackupLists)]
   return [...new Map(outdated.map((one) => [`${one.round} ${one.target}`, one])).values()]
 }
+
+/** These runs change things by hand or inside a guest, which their acts do not tell. */
+export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
+  const { node, vmid }: { node?: string; vmid?: number } = Object(input)
+  const rounds: Readonly<Record<string, readonly ReadingName[]>> = {
+    'free-space': ['nodeThinPools', 'nodeZfs'],
+    'thin-pool-repair': ['nodeThinPools'],
+    'guest-grow-filesystem': ['agents'],
+  }
+  return (rounds[runbook] ?? []).map((round) => ({ round, target: node ?? String(vmid), withinMs: 0 }))
+}

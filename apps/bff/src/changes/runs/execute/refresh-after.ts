@@ -5,7 +5,7 @@ import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { ConnectionService } from '../../../pve/connections/service.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import { confirmWebPage } from '../confirm-web-page.ts'
-import { readingsOutdatedBy } from './outdated-readings.ts'
+import { readingsOutdatedBy, readingsRepairedBy } from './outdated-readings.ts'
 
 type Deps = {
   store: Pick<RunStore, 'childrenOf'>
@@ -41,6 +41,7 @@ export async function refreshAfterRun(
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)
-  const outdated = readingsOutdatedBy([run, ...children.map(({ record }) => record)]).slice(0, mostReadings)
+  const runs = [run, ...children.map(({ record }) => record)]
+  const outdated = [...runs.flatMap(readingsRepairedBy), ...readingsOutdatedBy(runs)].slice(0, mostReadings)
   if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
 }

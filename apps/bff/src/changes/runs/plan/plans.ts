@@ -297,7 +297,7 @@ function bookOf(id: string): Runbook {
   return book
 }
 
-const wayOf = ({ cluster, user, auth, clusterView }: Actor): PveConnection => ({
+export const wayOf = ({ cluster, user, auth, clusterView }: Actor): PveConnection => ({
   ...userConnection(cluster, user, () => cluster.api(auth)),
   clusterView: () => clusterView,
 })

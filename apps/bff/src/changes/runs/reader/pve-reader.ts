@@ -16,6 +16,7 @@ import { nodeReader } from './node.ts'
 import { findOwnLocation } from './own-location.ts'
 import type { ReaderContext, ReaderDeps } from './reader-context.ts'
 import { safetyReader } from './safety.ts'
+import { spaceReader } from './space.ts'
 import { storageReader } from './storage.ts'
 import { taskReader } from './tasks.ts'
 
@@ -76,6 +77,7 @@ export function createPveReader({
     guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),
+    space: spaceReader(look),
     restoreTest: restoreTestReader(look, saveScreenshot),
     guestUpdate: guestUpdateReader(look, { shell, sources: guestUpdates }),
     task: taskReader(look, hide),

@@ -1,11 +1,13 @@
 import {
-  parseProperty,
+  parseDisk,
+  type ConfigValues,
+  type StorageVolume,
   parseAppliance,
   parseRetentionRules,
   storableSettingsOf,
   stripStoragePrefix,
 } from '@steward/pve-format'
-import { ReadRefused, type StorageReader } from '@steward/runbooks'
+import { ReadRefused, type FileNow, type StorageReader } from '@steward/runbooks'
 import { backupFlags, type backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
@@ -74,16 +76,7 @@ export const storageReader = (
       return found ? (found.content ?? '').split(',').filter(Boolean) : null
     }),
   files: (place) =>
-    asked(async () =>
-      (await api().call('storageContent', place)).data.map((file) => ({
-        volid: file.volid,
-        bytes: file.size ?? null,
-        takenAt: file.ctime ?? null,
-        vmid: file.vmid ?? null,
-        protected: file.protected === 1,
-        ...backupFlags(file, clusterView()),
-      })),
-    ),
+    asked(async () => (await api().call('storageContent', place)).data.map((file) => toFile(file, clusterView()))),
   keepRules: ({ node, storage }) =>
     asked(async () =>
       parseRetentionRules((await api().call('backupDefaults', { node, storage })).data['prune-backups']),
@@ -105,9 +98,22 @@ export const storageReader = (
     ),
 })
 
-async function guestsWith(view: ReaderView, matches: (volid: string) => boolean): Promise<number[]> {
-  return [...(await readCurrentConfigs(view))].flatMap(([id, { value }]) => {
-    const lines = [...Object.values(value.values), ...value.pending.map(({ pending }) => pending ?? '')]
-    return lines.some((line) => matches(parseProperty(line).first ?? '')) ? [Number(id)] : []
-  })
-}
+export const toFile = (file: StorageVolume, view: ReaderView): FileNow => ({
+  volid: file.volid,
+  bytes: file.size ?? null,
+  takenAt: file.ctime ?? null,
+  vmid: file.vmid ?? null,
+  protected: file.protected === 1,
+  ...backupFlags(file, view),
+})
+
+type PolledConfig = { values: ConfigValues; pending: readonly { pending?: string | null | undefined }[] }
+
+/** The volumes that a configuration names, now or at the next start, among other first values. */
+export const volumesIn = ({ values, pending }: PolledConfig): string[] =>
+  [...Object.values(values), ...pending.map((change) => change.pending ?? '')].map((line) => parseDisk('', line).volume)
+
+const guestsWith = async (view: ReaderView, matches: (volid: string) => boolean): Promise<number[]> =>
+  [...(await readCurrentConfigs(view))].flatMap(([id, { value }]) =>
+    volumesIn(value).some(matches) ? [Number(id)] : [],
+  )

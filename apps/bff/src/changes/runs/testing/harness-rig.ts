@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { createApi, createTransport, signIn, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import {
+  reportSpace,
   commandInput,
   dispatcherArguments,
   runbooks,
@@ -42,6 +43,8 @@ export type HarnessCase = {
   withTask?: { node: string; type: string }
   /** Adds the newest backup of the guest, or of another one, on this storage to the input, with a node that can read it. */
   withBackup?: { node: string; storage: string; of?: number }
+  /** Adds the proposals for freeing space whose IDs match to the input. */
+  withProposals?: RegExp
   /** Adds this node's address and certificate to the input. It joins a cluster that consists of the first node. */
   joins?: string
   /** The check that refuses the steps a second time, if that is correct after the first. */
@@ -186,7 +189,10 @@ export async function openCase(rig: HarnessRig, one: HarnessCase) {
   const book = findTestedRunbook(one.runbook)
   if (!book) throw new Error(`no runbook ${one.runbook}`)
   const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), inputsInUse: async () => [] })
-  const input = await keeper.seal({ cluster: 'cluster', user: 'root@pam' }, book.input.parse(await inputOf(rig, one)))
+  const input = await keeper.seal(
+    { cluster: 'cluster', user: 'root@pam' },
+    book.input.parse(await (one.withProposals ? tickProposals(rig, one) : inputOf(rig, one))),
+  )
   const secrets = await keeper.open(input)
   // The same simulator stands in for another connected cluster.
   const into = () => rig.own
@@ -208,6 +214,15 @@ export async function openCase(rig: HarnessRig, one: HarnessCase) {
     guestUpdates: recordsInMemory(),
   })
   return { book, input, secrets, reach, pve }
+}
+
+async function tickProposals(
+  { own, clock, simulator }: HarnessRig,
+  { input, withProposals }: HarnessCase,
+): Promise<Json> {
+  const pve = createPveReader({ ...own, clock, outside: createWebClient({ proxy: simulator.control }) })
+  const proposals = (await reportSpace(pve, Object(input)))?.proposals.map(({ id }) => id) ?? []
+  return { ...Object(input), proposals: proposals.filter((id) => withProposals?.test(id)) }
 }
 
 async function inputOf(

@@ -92,6 +92,8 @@ export async function playTrial(rig: HarnessRig, one: HarnessCase, trial: Trial)
       const { type, ...values } = one.byHand
       await rig.simulator.event(type, values)
     } else await runManualCommands(rig.simulator, run)
+    // A command's line in the journal shows in the next second.
+    if (run.pausedFor === 'person') await rig.simulator.advance(1)
     // Memory may be lost, so the run is read from the store.
     run = record()
     transition(run, { kind: 'confirm' })

@@ -89,7 +89,15 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
   const row = storages.find((other) => other.storage === storageId && (node === undefined || other.node === node))
   if (place.key === 'storage' && row)
     return (
-      <ButtonLink wrap {...paths.storage(cluster, row.node, storageId, node === undefined ? undefined : 'content')}>
+      <ButtonLink
+        wrap
+        {...paths.storage(
+          cluster,
+          row.node,
+          storageId,
+          node === undefined || runbook === 'free-space' ? undefined : 'content',
+        )}
+      >
         {open(storageId)}
       </ButtonLink>
     )

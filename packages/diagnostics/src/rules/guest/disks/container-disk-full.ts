@@ -3,8 +3,10 @@ import type { GuestRow } from '@steward/contracts'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../../engine/rule-input.ts'
+import { enlargeFileSystem } from '../../../helpers/enlarge-file-system.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { percentOf, roundPercent } from '../../../helpers/numbers.ts'
+import { absenceAtUsage } from '../../../helpers/usage-drop.ts'
 
 /** PVE can read the usage of a container’s root disk, but not of a VM’s. */
 export const containerDiskFull = defineRule({
@@ -19,12 +21,11 @@ export const containerDiskFull = defineRule({
   },
   confirmSec: 300,
   fix: 'free-container-disk',
-  repairs: [growDisk],
-  alsoRepairedBy: ['guest-disk-grow'],
-  whenAbsent: ({ guest, inputs: { guestUsage } }) =>
-    !isMissingInput(guestUsage) && guestUsage.value.some(({ id, diskUsed }) => id === guest?.id && diskUsed !== null)
-      ? 'gone'
-      : 'unchecked',
+  repairs: [enlargeFileSystem, growDisk],
+  whenAbsent({ guest, params, inputs: { guestUsage } }) {
+    const row = isMissingInput(guestUsage) ? null : guestUsage.value.find(({ id }) => id === guest?.id)
+    return row && row.diskUsed !== null ? absenceAtUsage(ext4PercentOf(row), params) : 'unchecked'
+  },
   check: ({ guestUsage, guestConfigs }, { settings }) =>
     guestUsage.value.flatMap((guest) => {
       // The ext4 figure is the higher one, so most containers need no look at their configuration.

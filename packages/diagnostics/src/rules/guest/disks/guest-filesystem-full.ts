@@ -3,8 +3,10 @@ import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { memoizeByObject } from '../../../engine/memoize.ts'
 import { isMissingInput, type GuestAgentStatus, type RuleInput, type InputReading } from '../../../engine/rule-input.ts'
+import { enlargeFileSystem } from '../../../helpers/enlarge-file-system.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { gib, percentOf, roundPercent } from '../../../helpers/numbers.ts'
+import { absenceAtUsage } from '../../../helpers/usage-drop.ts'
 
 /** The lowest threshold that a user can set. Emptier file systems are filtered out once per reading of the agents. */
 const least = 50
@@ -29,11 +31,12 @@ export const guestFilesystemFull = defineRule({
     nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
   },
   fix: 'free-guest-disk',
-  repairs: [growDisk],
-  alsoRepairedBy: ['guest-disk-grow'],
-  whenAbsent({ guest, inputs: { agents } }) {
+  repairs: [enlargeFileSystem, growDisk],
+  whenAbsent({ guest, params, inputs: { agents } }) {
     const agent = guest?.state === 'running' && !isMissingInput(agents) ? agents.read.get(guest.id) : undefined
-    return agent?.value.fileSystems && agent.readAt >= (guest?.startedAt ?? 0) ? 'gone' : 'unchecked'
+    if (!agent?.value.fileSystems || agent.readAt < (guest?.startedAt ?? 0)) return 'unchecked'
+    const system = agent.value.fileSystems.find(({ mount }) => mount === params?.['mount'])
+    return absenceAtUsage(percentOf(system?.used, system?.max), params)
   },
   check: ({ guests, agents }, { settings }) => {
     const filling = fillingOf(agents).filter(({ percent }) => percent >= settings.filling)

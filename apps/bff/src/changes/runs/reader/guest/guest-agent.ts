@@ -89,6 +89,17 @@ const readFileSystems = (api: PveApi, guest: At): Promise<FileSystemNow[] | null
       if (bytes === undefined) return []
       // QEMU reports each disk by the name that PVE gave it, after a prefix.
       const disk = /drive-((?:scsi|virtio|sata|ide)\d+)$/.exec(on?.serial ?? '')?.[1] ?? null
-      return [{ mount: row.mountpoint ?? '', type: row.type ?? '', bytes, disk, device: on?.dev ?? null }]
+      const used = row['used-bytes']
+      return [
+        {
+          mount: row.mountpoint ?? '',
+          type: row.type ?? '',
+          bytes,
+          disk,
+          device: on?.dev ?? null,
+          ...(used !== undefined && { used }),
+          ...(row.name?.startsWith('dm-') && { isMapped: true as const }),
+        },
+      ]
     })
   })

@@ -1,0 +1,36 @@
+import type { SpaceReport } from '@steward/contracts'
+import { ReadFailed, ReadRefused, reportSpace, type ExternalClient, type SpacePlace } from '@steward/runbooks'
+import { AppError } from '../../../http/app-error.ts'
+import type { Clock } from '../../../runtime/clock.ts'
+import type { SshAccessService } from '../../channel/service.ts'
+import type { Actor } from '../actor.ts'
+import { throwUnavailable } from '../execute/errors.ts'
+import { createPveReader } from '../reader/pve-reader.ts'
+import { shellReads } from '../reader/shell-reads.ts'
+import { wayOf } from './plans.ts'
+
+export type SpaceReportDeps = {
+  clock: Clock
+  outside: ExternalClient
+  channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
+}
+
+/** Reads exactly as the plan of `free-space` will, so that both find the same proposals. */
+export async function readSpaceReport(
+  actor: Actor,
+  place: SpacePlace,
+  { clock, outside, channel }: SpaceReportDeps,
+): Promise<SpaceReport> {
+  const { cluster, user, clusterView } = actor
+  // PVE would try to resolve an unknown node's name.
+  if (!clusterView.poller.clusterState().nodes.has(place.node)) throw new AppError('not-found', 'Node not found.')
+  const shell = shellReads({ channel, cluster: cluster.record.id, user, actor })
+  const report = await reportSpace(createPveReader({ ...wayOf(actor), clock, outside, shell }), place).catch(
+    (error: unknown) => {
+      if (!(error instanceof ReadRefused)) return throwUnavailable(error)
+      throw new AppError(error instanceof ReadFailed ? 'pve-failed' : 'pve-refused', error.message)
+    },
+  )
+  if (!report) throw new AppError('not-found', 'This node has no active storage with this ID.')
+  return report
+}

@@ -1,0 +1,96 @@
+import { findOldKernels, usageRatio } from '@steward/pve-format'
+import type { SpaceReader } from '@steward/runbooks'
+import { unixSeconds } from '../../../runtime/clock.ts'
+import { toFile, volumesIn } from './storage.ts'
+import { readCurrentConfigs } from './guest/used-addresses.ts'
+import type { ReaderContext } from './reader-context.ts'
+
+const hour = 3600
+
+export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderContext): SpaceReader => ({
+  usage: ({ node, storage }) =>
+    asked(async () => {
+      if (storage === undefined) {
+        // The node's services run as root, and can use the reserved blocks too.
+        const { used, total } = (await api().call('nodeStatus', { node })).data.rootfs ?? {}
+        return used === undefined || !total ? null : { used, total, free: total - used }
+      }
+      const { active, used, total, avail } = (await api().call('storageStatus', { node, storage })).data
+      return active && used !== undefined && total ? { used, total, free: avail ?? total - used } : null
+    }),
+  async polledShare({ node, storage }) {
+    await clusterView().poller.listsNow?.()
+    const { nodes, storages } = picture()
+    const { rootUsed: used = null, rootMax: max = null } = nodes.get(node) ?? {}
+    if (storage === undefined) return usageRatio({ used, max })
+    const shares = [...storages.values()].flatMap((row) =>
+      row.storage === storage && (row.shared || row.node === node) ? (usageRatio(row) ?? []) : [],
+    )
+    return shares.length === 0 ? null : Math.max(...shares)
+  },
+  usedYesterday: ({ node, storage }) =>
+    asked(async () => {
+      const span = { node, timeframe: 'day', cf: 'AVERAGE' } as const
+      const { data } = await (storage === undefined
+        ? api().call('nodeRrd', span)
+        : api().call('storageRrd', { ...span, storage }))
+      const then = unixSeconds(clock) - 24 * hour
+      const [used] = data.flatMap((row) =>
+        Math.abs(row.time - then) <= hour ? (row[storage === undefined ? 'rootused' : 'used'] ?? []) : [],
+      )
+      return used === undefined ? null : Math.round(used)
+    }),
+  directoriesOfSize: async (node, total) =>
+    [...picture().storages.values()].flatMap((row) =>
+      row.node === node && (row.kind === 'dir' || row.kind === 'btrfs') && row.max === total ? [row.storage] : [],
+    ),
+  volumes: (place) =>
+    asked(async () =>
+      (await api().call('storageContent', place)).data.map((file) => ({
+        ...toFile(file, clusterView()),
+        content: file.content,
+        // PVE reports 0 for subvolumes, which it does not measure.
+        used: file.format === 'subvol' ? null : (file.used ?? null),
+        notes: file.notes ?? '',
+      })),
+    ),
+  async guests() {
+    const view = clusterView()
+    const configs = await readCurrentConfigs(view)
+    return [...picture().guests.values()]
+      .filter((row) => view.view.access.row.guests(row))
+      .map(({ id, vmid, kind, node, name, state, template, unknown }) => ({
+        vmid,
+        kind,
+        node,
+        name: name ?? id,
+        state: unknown === null ? (template ? 'template' : state) : 'unknown',
+        values: configs.get(id)?.value.values ?? null,
+      }))
+  },
+  usedVolumes: async () =>
+    new Set([...(await readCurrentConfigs(clusterView())).values()].flatMap(({ value }) => volumesIn(value))),
+  thinPools: (node) =>
+    asked(async () => {
+      const pools = (await api().call('nodeLvmThin', { node })).data
+      const groups = (await api().call('nodeLvm', { node })).data.children
+      return pools.map((pool) => ({
+        name: `${pool.vg}/${pool.lv}`,
+        isActive: pool.lv_state !== '-',
+        data: { size: pool.lv_size ?? 0, used: pool.used ?? 0 },
+        metadata: { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 },
+        groupFree: groups.find(({ name }) => name === pool.vg)?.free ?? null,
+      }))
+    }),
+  oldKernels: (node) => asked(async () => findOldKernels((await api().call('nodeAptVersions', { node })).data)),
+  containerRoot: ({ node, vmid }) =>
+    asked(async () => {
+      const { status, disk, maxdisk } = (await api().call('lxcStatus', { node, vmid })).data
+      return status === 'running' && disk && maxdisk ? { used: disk, bytes: maxdisk } : null
+    }),
+  lastUnitLine: (node, unit) =>
+    asked(async () => {
+      const { data } = await api().call('nodeSyslog', { node, service: unit, limit: 5000 })
+      return data.findLast(({ t }) => t.includes(`${unit}.service`))?.t ?? null
+    }),
+})

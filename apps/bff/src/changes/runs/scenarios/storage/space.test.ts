@@ -1,0 +1,80 @@
+import { afterEach, expect, test } from 'vitest'
+import { eventually, passTime } from '../../../../testing/steward.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
+import { gib, nas, setUpSsh, thin, waitForProblem } from '../safety/testing.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+
+const node = 'pve'
+const pool = { vg: 'ssd', lv: 'guests', size: 40 * gib, used: 40 * gib, metadataSize: gib, metadataUsed: gib / 8 }
+const description = {
+  nodes: [
+    { name: node, thinPools: [pool], kernel: '7.0.14-1-pve', kernels: ['7.0.2-1-pve', '7.0.9-1-pve', '7.0.14-1-pve'] },
+  ],
+  storages: [{ ...thin, total: pool.size, used: pool.used, config: { vgname: 'ssd', thinpool: 'guests' } }, nas],
+  guests: [
+    {
+      vmid: 100,
+      type: 'qemu',
+      node,
+      state: 'io-error',
+      config: { name: 'web', scsi0: 'local-lvm:vm-100-disk-0,size=32G' },
+    },
+    {
+      vmid: 101,
+      type: 'lxc',
+      node,
+      state: 'running',
+      config: { hostname: 'dns', rootfs: 'local-lvm:vm-101-disk-0,size=16G' },
+    },
+  ],
+}
+
+/** Ticks every proposal, and sends each manual command to the node's terminal. Returns these commands. */
+async function freeAll(query: { storage?: string }): Promise<string[]> {
+  const { proposals } = await world.root.call('readSpace', { params: { cluster, node }, query })
+  const { id } = await world.start(
+    'free-space',
+    { node, ...query, proposals: proposals.map((one) => one.id) },
+    { confirm: node },
+  )
+  const typed: string[] = []
+  const ended = await eventually(async () => {
+    await passTime(world, 3)
+    const run = await world.read(id)
+    const [command] = run.manual?.commands ?? []
+    if (command?.kind === 'node' && !typed.includes(command.line)) {
+      typed.push(command.line)
+      await world.simulator.ask('/terminal', { node, line: command.line })
+    }
+    return run.state !== 'running' && run.state !== 'paused' && run
+  }, 'the end of the run')
+  expect([ended.state, ended.steps.flatMap(({ problem }) => problem?.key ?? [])]).toEqual([
+    'succeeded',
+    ['space.measured'],
+  ])
+  return typed.map((line) => line.split(' ', 2).join(' '))
+}
+
+test.each([
+  ['by hand', ['lvextend --size', 'pct fstrim']],
+  ['over SSH', []],
+])('a full thin pool is repaired %s: its VM runs, and the problem is gone', async (way, typed) => {
+  world = await openWorldOf(description)
+  if (way === 'over SSH') await setUpSsh(world)
+  await waitForProblem(world, 'thin-pool-data-filling')
+  expect(await freeAll({ storage: 'local-lvm' })).toEqual(typed)
+  await eventually(async () => {
+    const { rows } = await world.root.call('listFindings', { params })
+    return !rows.some(({ rule, state }) => /filling|io-error/.test(rule) && state === 'open')
+  }, 'the problems to end')
+})
+
+test('on a root disk, SSH only measures and empties the package cache', async () => {
+  world = await openWorldOf(description)
+  await setUpSsh(world)
+  await world.simulator.event('mount-point-fill', { node, storage: 'nas', bytes: 70 * gib })
+  expect(await freeAll({})).toEqual(['journalctl --vacuum-size=200M', 'unshare -m', 'proxmox-boot-tool kernel'])
+  expect((await world.root.call('readSpace', { params: { cluster, node }, query: {} })).proposals).toEqual([])
+})

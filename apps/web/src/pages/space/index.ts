@@ -1,0 +1,1 @@
+export { SpaceSummary } from './SpaceSummary.tsx'

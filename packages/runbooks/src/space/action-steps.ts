@@ -1,0 +1,73 @@
+import { pruneSteps } from '../backup-file/prune.ts'
+import { updateJobStep } from '../backup-job/job.ts'
+import type { Step } from '../step.ts'
+import { fileStep, removedGuestStep, snapshotStep, unusedDiskStep } from './deletion-steps.ts'
+import {
+  coveredFilesStep,
+  growPoolStep,
+  journalStep,
+  kernelsStep,
+  packageCacheStep,
+  trimStep,
+  unreserveStep,
+} from './node-steps.ts'
+import type { SpaceAction } from './proposal.ts'
+
+/**
+ * What works without any free space comes first. Trimming comes last, because it frees no block that a snapshot still
+ * holds.
+ */
+const order: readonly SpaceAction['kind'][] = [
+  'grow-pool',
+  'delete-file',
+  'delete-backup',
+  'prune',
+  'clean-packages',
+  'vacuum-journal',
+  'delete-covered',
+  'unreserve',
+  'delete-unused',
+  'delete-snapshot',
+  'set-retention',
+  'remove-kernels',
+  'trim',
+]
+
+/** The steps are numbered by kind: `file-1`, `file-2`, `trim-1`. */
+export const stepsOfActions = (node: string, actions: readonly SpaceAction[]): Step[] =>
+  order.flatMap((kind) =>
+    actions
+      .flatMap((action) => (action.kind === kind ? stepsOfAction(node, action) : []))
+      .map((step, index) => ({ ...step, id: `${step.id}-${index + 1}` })),
+  )
+
+function stepsOfAction(node: string, action: SpaceAction): Step | Step[] {
+  switch (action.kind) {
+    case 'grow-pool':
+      return growPoolStep(node, action)
+    case 'delete-file':
+      return fileStep(node, action)
+    case 'delete-backup':
+      return removedGuestStep(node, action)
+    case 'prune':
+      return pruneSteps({ node, storage: action.storage }, action.pruned).map((step) => ({ ...step, id: 'prune' }))
+    case 'set-retention':
+      return updateJobStep(action.job, action.options, { 'prune-backups': action.rules })
+    case 'delete-unused':
+      return unusedDiskStep(action)
+    case 'delete-snapshot':
+      return snapshotStep(action)
+    case 'trim':
+      return trimStep(action)
+    case 'unreserve':
+      return unreserveStep(node, action)
+    case 'clean-packages':
+      return packageCacheStep(node)
+    case 'vacuum-journal':
+      return journalStep(node)
+    case 'remove-kernels':
+      return kernelsStep(node, action)
+    case 'delete-covered':
+      return coveredFilesStep(node, action)
+  }
+}

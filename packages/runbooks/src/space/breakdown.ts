@@ -1,0 +1,89 @@
+import type { SpaceReport } from '@steward/contracts'
+import type { ListedVolume } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { isGuestDisk, type Inventory } from './inventory.ts'
+import { mebibyte, sum } from './limits.ts'
+import { fileNameOf } from './proposal.ts'
+
+type Part = SpaceReport['parts'][number]
+const mostLines = 5
+
+const kindOf = (volume: ListedVolume): Part['kind'] =>
+  isGuestDisk(volume)
+    ? 'disks'
+    : ((['backup', 'import', 'iso', 'vztmpl'] as const).find((kind) => kind === volume.content) ?? 'other')
+
+export const partsOf = ({ volumes, datasets }: Inventory): Part[] =>
+  volumes.flatMap((volume): Part[] => {
+    const { snapshots = 0, reserved = 0 } = datasets.get(fileNameOf(volume.volid)) ?? {}
+    return [
+      { kind: kindOf(volume), bytes: (volume.used ?? 0) - snapshots - reserved },
+      { kind: 'snapshots', bytes: snapshots },
+      { kind: 'reserved', bytes: reserved },
+    ]
+  })
+
+/** What takes the space that no measured volume accounts for. */
+export function restKindOf({ kind, volumes }: Inventory): Part['kind'] {
+  if (kind === 'pbs') return 'backup'
+  const hasUnmeasured = volumes.some(({ used }) => used === null)
+  return hasUnmeasured || kind === 'lvmthin' ? 'unmeasured' : 'other'
+}
+
+/** One part of each kind, which together are exactly `used`. Compressed or shared data is listed larger than it is. */
+export function addUpParts(parts: readonly Part[], used: number, restKind: Part['kind']): Part[] {
+  const scale = Math.min(1, used / (sum(parts.map(({ bytes }) => bytes)) || 1))
+  const named = [...Map.groupBy(parts, ({ kind }) => kind)]
+    .map(([kind, same]) => ({ kind, bytes: Math.floor(sum(same.map(({ bytes }) => bytes)) * scale) }))
+    .filter(({ kind, bytes }) => kind !== restKind && bytes > 0)
+    .toSorted((a, b) => b.bytes - a.bytes)
+  const rest = used - sum(named.map(({ bytes }) => bytes))
+  const [largest, ...others] = named
+  // Rounding and directories are not worth a part.
+  if (largest && rest < mebibyte) return [{ ...largest, bytes: largest.bytes + rest }, ...others]
+  return rest > 0 ? [...named, { kind: restKind, bytes: rest }] : named
+}
+
+/** The files that are new since then, and what remains of the whole change, if that is known. */
+export function growthOf(
+  inventories: readonly Inventory[],
+  since: number,
+  change: number | null,
+): SpaceReport['growth'] {
+  // The time of a disk's file is that of its last write, so it does not show that the disk is new.
+  const fresh = inventories
+    .flatMap(({ volumes }) => volumes)
+    .filter((file) => !isGuestDisk(file) && file.used && (file.takenAt ?? 0) >= since)
+  const backups = fresh.filter(({ content }) => content === 'backup')
+  const lines = [
+    {
+      title: say('space.grown-backups'),
+      detail: say('space.grown-count', { number: backups.length }),
+      bytes: sum(backups.map(({ used }) => used)),
+    },
+    ...fresh
+      .filter(({ content }) => content !== 'backup')
+      .map(({ volid, used }) => ({
+        title: say('space.names', { names: fileNameOf(volid) }),
+        detail: say('space.grown-file'),
+        bytes: used ?? 0,
+      })),
+  ]
+    .filter(({ bytes }) => bytes >= mebibyte)
+    .toSorted((a, b) => b.bytes - a.bytes)
+    .slice(0, mostLines)
+  const rest = change === null ? 0 : change - sum(lines.map(({ bytes }) => bytes))
+  const title = say(lines.length > 0 ? 'space.grown-rest' : 'space.grown-all')
+  return Math.abs(rest) < mebibyte ? lines : [...lines, { title, detail: say('space.grown-rest-why'), bytes: rest }]
+}
+
+/** The disks that occupy the most, among those whose real size is known. */
+export const largestDisksOf = ({ volumes, guests }: Inventory): SpaceReport['largest'] =>
+  volumes
+    .filter((volume) => isGuestDisk(volume) && (volume.used ?? 0) >= 16 * mebibyte)
+    .slice(0, mostLines)
+    .map(({ volid, vmid, used }) => ({
+      title: say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? String(vmid) }),
+      detail: say('space.names', { names: fileNameOf(volid) }),
+      bytes: used ?? 0,
+    }))

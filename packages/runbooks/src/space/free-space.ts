@@ -1,0 +1,181 @@
+import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
+import { formatDisplaySize } from '@steward/pve-format'
+import * as z from 'zod'
+import { jobSubject } from '../backup-job/job.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { node as nodeField, storage as storageField } from '../form/fields.ts'
+import { powerStep } from '../guest/power/step.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
+import type { GuestNow, PveReader, SpaceUsage } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { permissionsOfAction } from './action-permissions.ts'
+import { stepsOfActions } from './action-steps.ts'
+import { fullShare, percent, safeShare, shareOf } from './limits.ts'
+import type { Proposal, SpaceAction } from './proposal.ts'
+import { surveySpace } from './survey.ts'
+import { usedShareOf } from './thin-pool.ts'
+import { statisticsStep, usageStep, type UsageGoal } from './usage-steps.ts'
+
+const Input = z.object({
+  node: nodeField(),
+  /** Left out for the node's root disk. */
+  storage: storageField().optional(),
+  /** IDs from the route `readSpace`. */
+  proposals: z
+    .array(z.string().regex(/^[a-z\d-]{1,40}$/))
+    .min(1)
+    .max(100),
+})
+type Input = z.infer<typeof Input>
+
+type Readings = {
+  usage: SpaceUsage | null
+  quorate: boolean | null
+  chosen: readonly Proposal[]
+  /** VMs that a failed write has paused, and that the user may resume. */
+  paused: readonly GuestNow[]
+  /** Containers whose writes may have failed. They are not paused, so their file systems can be damaged. */
+  exposed: readonly Pick<GuestNow, 'vmid' | 'name'>[]
+  /** A Backup Server frees space only in its garbage collection. */
+  isDeferred: boolean
+}
+
+const actionsOf = ({ chosen }: Readings): SpaceAction[] => chosen.flatMap(({ actions }) => actions)
+const lossless = new Set<SpaceAction['kind']>(['grow-pool', 'trim', 'unreserve', 'clean-packages', 'remove-kernels'])
+const losesData = (readings: Readings): boolean => actionsOf(readings).some(({ kind }) => !lossless.has(kind))
+
+/** Carries out the ticked proposals of a storage or a root disk, and resumes the VMs that it had paused. */
+export const freeSpace = defineRunbook<Input, Readings>({
+  id: 'free-space',
+  input: Input,
+  subject: ({ node, storage }) =>
+    storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
+  read,
+  title({ node, storage }, { usage, chosen }) {
+    const ending = usage && goalOf(usage, chosen).endsSafe ? '-safe' : ''
+    const limit = percent(safeShare)
+    return storage === undefined
+      ? say(`space.title-root${ending}`, { node, limit })
+      : say(`space.title${ending}`, { storage, limit })
+  },
+  checks: checksOf,
+  confirm: ({ node, storage }, readings) => (losesData(readings) ? (storage ?? node) : null),
+  locks: (_, readings) => locksOf(readings),
+  steps({ node, storage }, readings) {
+    const { usage, chosen, paused, isDeferred } = readings
+    const steps = stepsOfActions(node, actionsOf(readings))
+    if (!usage || isDeferred) return steps
+    return [
+      ...steps,
+      usageStep({ node, storage }, goalOf(usage, chosen)),
+      ...paused.map((guest) => {
+        const id = `resume-${guest.vmid}`
+        // The user may have stopped it meanwhile.
+        const isNeeded = async (pve: PveReader) => (await pve.guest.find(guest.vmid))?.qmp === 'io-error'
+        return { ...powerStep('resume', guest), id, branch: id, isNeeded }
+      }),
+      statisticsStep({ node, storage }),
+    ]
+  },
+  impact: (_, readings) =>
+    losesData(readings)
+      ? { downtime: 'none', data: 'lost', says: say('space.costs') }
+      : { downtime: 'none', data: 'none', says: null },
+  next: (_, { exposed }) =>
+    exposed.map(({ vmid, name }) => ({
+      title: say('fsck.title', { name }),
+      runbook: 'container-fsck',
+      input: { vmid },
+    })),
+  // LVM refuses to enlarge metadata that it has marked as damaged.
+  alternatives: ({ node }, readings) =>
+    actionsOf(readings).flatMap((action) =>
+      action.kind === 'grow-pool' && action.part === 'metadata'
+        ? [
+            {
+              title: say('pool-repair.title', { node, pool: action.pool }),
+              runbook: 'thin-pool-repair',
+              input: { node, pool: action.pool },
+            } as const,
+          ]
+        : [],
+    ),
+  permissions: [
+    { privilege: 'Datastore.AllocateSpace', or: 'Sys.Modify' },
+    ({ node }, readings) => actionsOf(readings).flatMap((action) => permissionsOfAction(node, action)),
+  ],
+})
+
+async function read({ node, storage, proposals }: Input, pve: PveReader): Promise<Readings> {
+  const survey = await surveySpace(pve, { node, storage })
+  const { inventories = [], usage = null } = survey ?? {}
+  const residents = inventories.flatMap((inventory) => inventory.residents).filter(({ disks }) => disks.length > 0)
+  const paused: GuestNow[] = []
+  for (const vmid of new Set(residents.flatMap((guest) => (guest.state === 'io-error' ? guest.vmid : [])))) {
+    const guest = pve.may(`/vms/${vmid}`, 'VM.PowerMgmt') ? await pve.guest.find(vmid) : null
+    if (guest?.qmp === 'io-error') paused.push(guest)
+  }
+  // Thick LVM has allocated every block beforehand.
+  const hasFailedWrites = inventories.some(
+    ({ kind, pool }) =>
+      kind !== 'lvm' && Math.max(usage ? shareOf(usage) : 0, pool ? usedShareOf(pool.metadata) : 0) >= fullShare,
+  )
+  return {
+    usage,
+    paused,
+    quorate: await pve.cluster.quorate(node),
+    // In the order of the input, because gains move, and the plan must stay the same.
+    chosen: [...new Set(proposals)].flatMap((id) => survey?.proposals.find((proposal) => proposal.id === id) ?? []),
+    exposed: residents
+      .filter(
+        ({ kind, state, disks }) =>
+          hasFailedWrites &&
+          kind === 'lxc' &&
+          state === 'running' &&
+          disks.some(({ volume }) => !volume.includes('subvol-')),
+      )
+      .map(({ vmid, name }) => ({ vmid, name })),
+    isDeferred: inventories.some(({ kind }) => kind === 'pbs'),
+  }
+}
+
+function goalOf(before: SpaceUsage, chosen: readonly Proposal[]): UsageGoal {
+  const { gain, share } = forecastUsage(before, chosen)
+  return { before, gain, endsSafe: shareOf(before) >= safeShare && share < safeShare - 0.02 }
+}
+
+function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
+  const { usage, chosen, exposed, isDeferred } = readings
+  if (!usage) return [block('active', say('space.inactive'))]
+  if (chosen.length < new Set(proposals).size) return [block('proposals', say('space.outdated'))]
+  // A full root disk can be why the node has lost quorum, and its own files can be deleted without.
+  const needsQuorum = actionsOf(readings).some((action) => 'guest' in action || 'storage' in action)
+  return [
+    isDeferred ? warn('usage', say('space.note-pbs')) : forecastCheck(usage, chosen),
+    ...chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
+    ...(exposed.length > 0 ? [warn('containers', say('space.exposed', { names: joinGuestNames(exposed) }))] : []),
+    ...(needsQuorum ? [quorateCheck(readings)] : []),
+  ]
+}
+
+function forecastCheck(usage: SpaceUsage, chosen: readonly Proposal[]): RunCheck {
+  const { gain, share, isExact } = forecastUsage(usage, chosen)
+  const params = { size: formatDisplaySize(gain), before: percent(shareOf(usage)), percent: percent(share) }
+  if (gain === 0)
+    return isExact
+      ? ok('usage', say('space.forecast-same', params))
+      : warn('usage', say('space.forecast-unknown', params))
+  return (share < safeShare ? ok : warn)('usage', say(isExact ? 'space.forecast' : 'space.forecast-least', params))
+}
+
+function locksOf(readings: Readings): RunLock[] {
+  const actions = actionsOf(readings)
+  const guests = [...readings.paused, ...actions.flatMap((action) => ('guest' in action ? action.guest : []))]
+  const storages = actions.flatMap((action) => ('storage' in action ? action.storage : []))
+  return [
+    ...[...new Set(storages)].map((id): RunLock => ({ kind: 'storage', id })),
+    ...[...new Set(guests.map(({ vmid }) => String(vmid)))].map((id): RunLock => ({ kind: 'guest', id })),
+    ...actions.flatMap((action) => (action.kind === 'set-retention' ? jobSubject({ id: action.job }) : [])),
+  ]
+}

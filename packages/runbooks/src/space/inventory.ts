@@ -1,0 +1,53 @@
+import type { StoredSettings } from '@steward/pve-format'
+import { nullIfUnreadable } from '../engine/ports.ts'
+import type { ListedVolume, PolledGuest, PveReader, StorageNow, ThinPoolNow } from '../pve-reader.ts'
+import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
+import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
+import { fileNameOf } from './proposal.ts'
+import { findThinPool, thinPoolNameOf } from './thin-pool.ts'
+
+/** What is on one storage, as far as the user may see it. */
+export type Inventory = StorageNow & {
+  settings: StoredSettings
+  /** The largest first. */
+  volumes: readonly ListedVolume[]
+  /** All guests of the cluster, and those with a disk here. */
+  guests: readonly PolledGuest[]
+  residents: readonly GuestOnStorage[]
+  pool: ThinPoolNow | null
+  /** By the name below the storage's own dataset; empty without SSH access. */
+  datasets: ReadonlyMap<string, DatasetUsage>
+}
+
+export const isGuestDisk = ({ content }: ListedVolume): boolean => content === 'images' || content === 'rootdir'
+
+/** The calls are sent one by one, because each keeps a worker of the node busy. */
+export async function readInventory(pve: PveReader, row: StorageNow): Promise<Inventory> {
+  const { node, storage, kind } = row
+  const settings = (await pve.storage.configs()).find(({ id }) => id === storage)?.settings ?? {}
+  const listed = await pve.space.volumes({ node, storage })
+  const guests = await pve.space.guests()
+  const poolName = thinPoolNameOf(settings)
+  const pool =
+    poolName && pve.may('/', 'Sys.Audit') ? await findThinPool(pve, node, poolName).catch(nullIfUnreadable) : null
+  const thin = poolName === null ? null : await measureThinVolumes(pve, node)
+  const prefix = `${settings['pool']}/`
+  const datasets = new Map(
+    [...(kind === 'zfspool' ? await measureDatasets(pve, node) : [])].flatMap(([name, usage]) =>
+      name.startsWith(prefix) ? [[name.slice(prefix.length), usage] as const] : [],
+    ),
+  )
+
+  function usedBy(volume: ListedVolume): number | null {
+    const name = fileNameOf(volume.volid)
+    // A Backup Server stores each block once, however many backups contain it.
+    if (kind === 'pbs') return null
+    if (!isGuestDisk(volume) || kind === 'lvm') return volume.used ?? volume.bytes
+    return thin?.get(`${settings['vgname']}/${name}`) ?? datasets.get(name)?.used ?? volume.used
+  }
+
+  const volumes = listed
+    .map((volume) => ({ ...volume, used: usedBy(volume) }))
+    .toSorted((a, b) => (b.used ?? 0) - (a.used ?? 0) || a.volid.localeCompare(b.volid))
+  return { ...row, settings, volumes, guests, residents: guestsOnStorage(guests, row), pool, datasets }
+}

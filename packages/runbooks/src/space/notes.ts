@@ -1,0 +1,41 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import { formatDisplaySize } from '@steward/pve-format'
+import type { SpaceUsage } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { isGuestDisk, type Inventory } from './inventory.ts'
+import { percent, sum } from './limits.ts'
+import { listNames } from './proposal.ts'
+import { hasDiscard, takesTrim } from './proposals/guests.ts'
+import { usedShareOf } from './thin-pool.ts'
+
+/** What the bar and the proposals of a storage cannot show. */
+export function notesOf(inventory: Inventory, usage: SpaceUsage): TranslatableMessage[] {
+  const { kind, pool, volumes, residents, guests } = inventory
+  const disks = volumes.filter(isGuestDisk)
+  const promised = sum(disks.map(({ bytes }) => bytes))
+  const untrimmed = residents.filter(
+    (guest) => guest.kind === 'qemu' && guest.state !== 'template' && !guest.disks.every(hasDiscard),
+  )
+  const unread = guests.filter(({ values }) => values === null)
+  return [
+    pool &&
+      say('space.note-pool', {
+        pool: pool.name,
+        data: percent(usedShareOf(pool.data)),
+        metadata: percent(usedShareOf(pool.metadata)),
+        free: pool.groupFree === null ? '?' : formatDisplaySize(pool.groupFree),
+      }),
+    promised > usage.total && say('space.note-overcommitted', { size: formatDisplaySize(promised) }),
+    (kind === 'lvmthin' || kind === 'zfspool') &&
+      disks.length > 0 &&
+      disks.every(({ used }) => used === null) &&
+      say('space.note-unmeasured'),
+    sum(volumes.map(({ used }) => used)) > usage.used * 1.05 && say('space.note-shared'),
+    kind === 'zfspool' && say('space.note-zfs'),
+    kind === 'pbs' && say('space.note-pbs'),
+    takesTrim(inventory) &&
+      untrimmed.length > 0 &&
+      say('space.note-discard', { names: listNames(untrimmed.map(({ name }) => name)) }),
+    unread.length > 0 && say('space.note-unread', { names: listNames(unread.map(({ name }) => name)) }),
+  ].flatMap((note) => note || [])
+}

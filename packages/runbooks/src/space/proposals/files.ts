@@ -1,0 +1,80 @@
+import type { ListedVolume, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { fileLocationOf } from '../../storage/files.ts'
+import { parseGuestVolume } from '../../storage/guest-volumes.ts'
+import { isGuestDisk, type Inventory } from '../inventory.ts'
+import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
+import { dayOf, fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
+
+const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<Proposal, 'gain' | 'actions'> => ({
+  gain: sumIfKnown(files.map(({ used }) => used)),
+  actions: files.map(({ volid, bytes, takenAt, vmid }) => ({
+    kind: 'delete-file',
+    storage,
+    volid,
+    bytes,
+    takenAt,
+    vmid,
+  })),
+})
+
+/** Import files, ISO images and container templates that no guest uses. */
+export async function proposeFiles(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
+  const inUse = await pve.space.usedVolumes()
+  const unused = inventory.volumes.filter(({ volid }) => !inUse.has(volid) && fileLocationOf('', volid) !== null)
+  // Disk images are often uploaded as ISO images, and cannot be downloaded again.
+  const isImage = ({ content, volid }: ListedVolume) => content === 'import' || volid.endsWith('.img')
+  const images = unused
+    .filter(isImage)
+    .slice(0, mostProposalsOfKind)
+    .map((file) =>
+      propose('image', {
+        ...deleting(inventory, [file]),
+        title: say('space.delete', { file: fileNameOf(file.volid) }),
+        detail: say('space.image-why', { day: dayOf(file.takenAt) }),
+        loss: say('space.image-loss'),
+        lossDetail: say('space.in-no-backup'),
+        onlyCopyWarning: say('space.only-copy', { name: fileNameOf(file.volid) }),
+      }),
+    )
+  const installers = (['iso', 'vztmpl'] as const).flatMap((content) => {
+    const files = unused.filter((file) => file.content === content && !isImage(file)).slice(0, mostFilesInProposal)
+    if (files.length === 0) return []
+    return propose(content, {
+      ...deleting(inventory, files),
+      title: say(`space.${content}`, { count: files.length }),
+      detail: say(`space.${content}-why`),
+      loss: say('space.installer-loss'),
+      lossDetail: say('space.names', { names: listNames(files.map(({ volid }) => fileNameOf(volid))) }),
+    })
+  })
+  return [...images, ...installers]
+}
+
+/** Disks whose VMID no guest has. Those of templates are left alone, because linked clones may rest on them. */
+export async function proposeOrphans(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
+  // Any guest can use a disk with another VMID.
+  if (!pve.may('/vms', 'VM.Audit') || inventory.guests.some(({ values }) => values === null)) return []
+  const inUse = await pve.space.usedVolumes()
+  const vmids = new Set(inventory.guests.map(({ vmid }) => vmid))
+  const candidates = inventory.volumes.filter(isGuestDisk).flatMap((volume) => {
+    const disk = parseGuestVolume(volume.volid)
+    return disk && !disk.file.startsWith('base') && !vmids.has(disk.vmid) && !inUse.has(volume.volid)
+      ? [{ volume, ...disk }]
+      : []
+  })
+  const proposals: Proposal[] = []
+  for (const { volume, file, vmid } of candidates.slice(0, mostProposalsOfKind))
+    if ((await pve.guest.ownerOf(vmid)) === null)
+      proposals.push(
+        propose('orphan', {
+          ...deleting(inventory, [{ ...volume, vmid }]),
+          title: say('space.delete', { file }),
+          detail: say('space.orphan-why', { vmid }),
+          loss: say('space.disk-loss'),
+          lossDetail: say(inventory.shared ? 'space.other-cluster' : 'space.in-no-backup'),
+          onlyCopyWarning: say('space.only-copy', { name: file }),
+        }),
+      )
+  return proposals
+}

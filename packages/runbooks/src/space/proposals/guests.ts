@@ -1,0 +1,118 @@
+import { isAgentEnabled, isPveTrue, ownerOfVolume, type Disk } from '@steward/pve-format'
+import { snapshotsContainingVolume } from '../../hardware/remove-disk.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import type { GuestOnStorage } from '../guests-on.ts'
+import type { Inventory } from '../inventory.ts'
+import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
+import { dayOf, fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
+
+const oldAfterSec = 7 * 86_400
+
+const largestFirst = (guests: readonly GuestOnStorage[]): GuestOnStorage[] =>
+  guests.toSorted(
+    (a, b) => sum(b.disks.map(({ size }) => size)) - sum(a.disks.map(({ size }) => size)) || a.vmid - b.vmid,
+  )
+
+/** The current state of the largest of these guests, without those that PVE would not change now. */
+async function readChangeable(pve: PveReader, residents: readonly GuestOnStorage[]) {
+  const found: (GuestOnStorage & { guest: GuestNow })[] = []
+  for (const resident of largestFirst(residents.filter(({ state }) => state !== 'unknown')).slice(
+    0,
+    mostProposalsOfKind,
+  )) {
+    const guest = await pve.guest.find(resident.vmid)
+    if (guest && guest.lock === null && guest.qemuAnswers) found.push({ ...resident, guest })
+  }
+  return found
+}
+
+export async function proposeUnusedDisks(
+  pve: PveReader,
+  { storage, residents, volumes }: Inventory,
+): Promise<Proposal[]> {
+  const owners = residents.filter(({ unused, values }) => unused.length > 0 && !isPveTrue(values?.['protection']))
+  const proposals: Proposal[] = []
+  for (const { guest, unused } of await readChangeable(pve, owners))
+    for (const { key, volume: volid } of unused) {
+      const volume = volumes.find((one) => one.volid === volid)
+      if (!volume || ownerOfVolume(volid) !== guest.vmid) continue
+      if ((await pve.storage.usersOf(volid)).some((vmid) => vmid !== guest.vmid)) continue
+      if ((await snapshotsContainingVolume(guest, volid, pve)).length > 0) continue
+      proposals.push(
+        propose('unused', {
+          gain: volume.used,
+          title: say('space.unused', { name: guest.name }),
+          detail: say('space.names', { names: fileNameOf(volid) }),
+          loss: say('space.disk-loss'),
+          lossDetail: say('space.in-no-backup'),
+          onlyCopyWarning: say('space.only-copy', { name: fileNameOf(volid) }),
+          actions: [{ kind: 'delete-unused', storage, guest, key, volid }],
+        }),
+      )
+    }
+  return proposals
+}
+
+/** For each guest, its old snapshots and its recent ones. */
+export async function proposeSnapshots(pve: PveReader, { residents, datasets }: Inventory): Promise<Proposal[]> {
+  const owners = residents.filter(({ disks, values }) => disks.length > 0 && values?.['parent'] !== undefined)
+  const proposals: Proposal[] = []
+  for (const { guest, disks } of await readChangeable(pve, owners)) {
+    const complete = (await pve.guest.snapshots(guest))
+      .filter(({ name, state }) => name !== 'current' && state === null)
+      .toSorted((a, b) => (a.takenAt ?? 0) - (b.takenAt ?? 0) || a.name.localeCompare(b.name))
+      .slice(0, mostFilesInProposal)
+    for (const [isOld, snapshots] of Map.groupBy(complete, ({ takenAt }) => (takenAt ?? 0) < pve.now() - oldAfterSec)) {
+      const names = snapshots.map(({ name }) => name)
+      const day = dayOf(snapshots.at(-1)?.takenAt ?? null)
+      proposals.push(
+        propose('snapshots', {
+          gain: sumIfKnown(disks.map((disk) => heldBySnapshots(datasets, fileNameOf(disk.volume), names))),
+          title: say(isOld ? 'space.old-snapshots' : 'space.new-snapshots', { count: names.length, name: guest.name }),
+          detail: say('space.names', { names: listNames(names) }),
+          loss: say('space.snapshot-loss', { count: names.length, day }),
+          lossDetail: say('space.snapshot-stays'),
+          onlyCopyWarning: say('space.only-state', { name: guest.name, names: listNames(names) }),
+          actions: snapshots.map(({ name, takenAt }) => ({ kind: 'delete-snapshot', guest, name, takenAt })),
+        }),
+      )
+    }
+  }
+  return proposals
+}
+
+/** ZFS reports what one snapshot holds alone, and what all hold together, but nothing about a part of them. */
+function heldBySnapshots(datasets: Inventory['datasets'], disk: string, names: readonly string[]): number | null {
+  const all = [...datasets.keys()].filter((name) => name.startsWith(`${disk}@`))
+  if (all.every((name) => names.includes(name.slice(disk.length + 1)))) return datasets.get(disk)?.snapshots ?? null
+  return names.length === 1 ? (datasets.get(`${disk}@${names[0]}`)?.used ?? null) : null
+}
+
+export const hasDiscard = ({ options }: Disk): boolean => options['discard'] === 'on'
+
+/** Whether a storage takes back the blocks that a guest has trimmed. */
+export const takesTrim = ({ kind, settings }: Inventory): boolean =>
+  kind === 'zfspool' ? isPveTrue(settings['sparse']) : ['lvmthin', 'rbd', 'dir', 'btrfs'].includes(kind ?? '')
+
+const canTrim = ({ kind, state, values, disks }: GuestOnStorage): boolean =>
+  state === 'running' &&
+  values?.['lock'] === undefined &&
+  (kind === 'lxc'
+    ? disks.some(({ volume }) => !volume.includes('subvol-'))
+    : isAgentEnabled(values?.['agent']) && disks.some(hasDiscard))
+
+export async function proposeTrim(_: PveReader, inventory: Inventory): Promise<Proposal[]> {
+  const able = takesTrim(inventory) ? largestFirst(inventory.residents.filter(canTrim)) : []
+  return [...Map.groupBy(able, ({ kind }) => kind)].map(([kind, all]) => {
+    const guests = all.slice(0, mostProposalsOfKind)
+    return propose('trim', {
+      gain: null,
+      title: say(`space.trim-${kind}`, { count: guests.length }),
+      detail: say('space.names', { names: listNames(guests.map(({ name }) => name)) }),
+      loss: say('space.no-loss'),
+      lossDetail: say('space.trim-why'),
+      actions: guests.map(({ vmid, node, name }) => ({ kind: 'trim', guest: { vmid, kind, node, name } })),
+    })
+  })
+}

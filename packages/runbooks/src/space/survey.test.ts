@@ -1,0 +1,171 @@
+import { expect, test } from 'vitest'
+import { backup, disk, gib, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { reportSpace } from './survey.ts'
+import { filled, holding, listed, surveyOf, thinPool, volume } from './testing/situations.ts'
+
+/** Each proposal as its kind and its gain in GiB. */
+const proposed = async (storage: string | undefined, ...situations: Situation[]) =>
+  (await surveyOf(storage, ...situations))?.proposals.map(({ id, gain, isOnlyCopy, isPreselected }) =>
+    [
+      id.replace(/-\w+$/, ''),
+      gain === null ? '?' : Math.round(gain / gib),
+      isOnlyCopy && 'only-copy',
+      isPreselected && 'ticked',
+    ]
+      .filter((word) => word !== false)
+      .join(' '),
+  )
+const parts = async (storage: string | undefined, ...situations: Situation[]) =>
+  (await surveyOf(storage, ...situations))?.parts.map(({ kind, bytes }) => `${kind} ${bytes / gib}`)
+
+const laptop = volume('nas:import/laptop.raw', 50, { takenAt: now - 3600 })
+const share = holding(
+  volume('nas:iso/a.iso', 2),
+  volume('nas:iso/b.iso', 3),
+  volume('nas:iso/own.img', 4),
+  laptop,
+  volume('nas:300/vm-300-disk-0.raw', 30, { used: 10 * gib }),
+  listed(backup(12, { vmid: 400 })),
+  listed(backup(11, { vmid: 400, protected: true })),
+)
+
+test('proposals are sorted by gain, and only copies are marked and not ticked', async () => {
+  expect(await proposed('nas', share)).toEqual([
+    'image 50 only-copy',
+    'orphan 10 only-copy',
+    'iso 5',
+    'image 4 only-copy',
+    'removed 1 only-copy',
+  ])
+})
+
+test('what a hidden guest owns or uses is not proposed', async () => {
+  const hidden: Situation = {
+    'guest.ownerOf': { name: null },
+    'space.usedVolumes': new Set([laptop.volid, 'nas:iso/a.iso']),
+  }
+  expect(await proposed('nas', share, hidden)).toEqual(['image 4 only-copy', 'iso 3'])
+})
+
+test('no disk counts as an orphan while a configuration is unread', async () => {
+  const unread = { vmid: 101, kind: 'qemu', node: 'beech', name: 'web', state: 'unknown', values: null } as const
+  expect(await proposed('nas', share, { 'space.guests': [unread] })).not.toContain('orphan 10 only-copy')
+})
+
+test('a user only gets the proposals that they may carry out, and is told so', async () => {
+  const limited: Situation = { may: (_, privilege) => privilege !== 'Datastore.Allocate' }
+  expect(await proposed('nas', share, limited)).toEqual(['removed 1 only-copy'])
+  expect((await surveyOf('nas', share, limited))?.notes).toContainEqual({ key: 'space.note-forbidden' })
+})
+
+test('the parts add up to the usage, also where the listed sizes exceed it', async () => {
+  expect(await parts('nas', share)).toEqual(['import 50', 'disks 10', 'iso 9', 'backup 2', 'other 26'])
+  expect(await parts('nas', share, filled(35.5))).toEqual(['import 25', 'disks 5', 'iso 4.5', 'backup 1'])
+})
+
+test('the growth names new files, and adds up to the change since yesterday', async () => {
+  const pve = readerFor(combine(share, filled(97), { 'space.usedYesterday': 44 * gib }))
+  const report = await reportSpace(pve, { node: 'alder', storage: 'nas' })
+  expect(report?.growth.map(({ title, bytes }) => [title.params?.['names'] ?? title.key, bytes / gib])).toEqual([
+    ['laptop.raw', 50],
+    ['space.grown-rest', 3],
+  ])
+})
+
+const week = [19, 18, 17, 16, 15].map((day) => backup(day))
+const job = { id: 'nightly', enabled: true, storage: 'nas', schedule: '02:30', all: true, vmids: [] }
+const nightly: Situation = {
+  ...holding(...week.map(listed)),
+  'cluster.backupJobs': [job],
+  'backup.job': { options: { all: '1', storage: 'nas', 'prune-backups': 'keep-daily=7,keep-weekly=2' }, lists: [] },
+  'backup.toPrune': week.slice(3).map(({ volid }) => volid),
+}
+
+test('a job keeps fewer of its most numerous backups, and its other rules stay', async () => {
+  expect((await surveyOf('nas', nightly))?.proposals[0]?.actions.at(-1)).toMatchObject({
+    job: 'nightly',
+    rules: 'keep-daily=3,keep-weekly=2',
+  })
+})
+
+test.each<[string, Situation, string[]]>([
+  ['a second job has the same guest', { 'cluster.backupJobs': [job, { ...job, id: 'weekly' }] }, ['prune 2']],
+  [
+    'the job also writes to the disks of other nodes',
+    { nas: { shared: false }, other: { node: 'beech' } },
+    ['prune 2'],
+  ],
+  [
+    'the job would push out a former guest’s backups',
+    holding(...[...week, backup(10, { former: 'same-type' })].map(listed)),
+    ['prune 2'],
+  ],
+  [
+    'only damaged backups would stay',
+    holding(...week.map((file, at) => listed(at < 3 ? { ...file, damaged: true } : file))),
+    [],
+  ],
+  ['the storage deduplicates', { nas: { kind: 'pbs' } }, ['retention ?']],
+])('pruning, if %s', async (_, change, expected) => {
+  expect(await proposed('nas', nightly, change)).toEqual(expected)
+})
+
+const unused: Situation = { config: { unused0: 'fast:vm-101-disk-1' }, ...holding(volume('fast:vm-101-disk-1', 8)) }
+
+test.each<[string, Situation, string[]]>([
+  ['its data is full', thinPool(100, 13), ['grow-data 15 ticked']],
+  ['its metadata is full', thinPool(40, 97), ['grow-metadata 0 ticked']],
+  ['both are full', thinPool(97, 97), ['grow-metadata 0 ticked', 'grow-data 12 ticked']],
+  ['its group is full too', thinPool(100, 97, { groupFree: 0 }), []],
+  ['a container runs on it', { guest: { kind: 'lxc' } }, ['trim ?']],
+  ['a VM has an agent and discard', { config: { agent: '1', scsi0: `${disk},discard=on` } }, ['trim ?']],
+  ['a VM has no discard', { config: { agent: '1' } }, []],
+  ['a disk is unused', unused, ['unused ? only-copy']],
+  [
+    'SSH tells its size',
+    { ...unused, 'node.printed': printed(`  ssd/vm-101-disk-1 ${8 * gib} 25.00\n  ssd/root 99\n`) },
+    ['unused 2 only-copy'],
+  ],
+  ['a snapshot has that disk', { ...unused, 'guest.snapshots': [snapshot('a')] }, []],
+  ['another guest has that disk', { ...unused, 'storage.usersOf': [101, 102] }, []],
+  ['its guest is locked', { ...unused, guest: { lock: 'backup' } }, []],
+])('a thin pool, if %s', async (_, change, expected) => {
+  expect(await proposed('fast', thinPool(50, 10), change)).toEqual(expected)
+})
+
+test('the nominal size of a thin disk never counts as usage', async () => {
+  expect(await parts('fast', thinPool(50, 10), holding(volume(disk, 8)))).toEqual(['unmeasured 50'])
+})
+
+test('ZFS shows what snapshots and reservations hold', async () => {
+  const zfs: Situation = {
+    ...holding(volume(disk, 60)),
+    fast: { kind: 'zfspool' },
+    config: { ...vmConfig, parent: 'a' },
+    'guest.snapshots': [snapshot('a')],
+    'storage.configs': [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null }],
+    'node.printed': printed(
+      `tank/vm-101-disk-0\t${90 * gib}\t${20 * gib}\t${40 * gib}\ntank/vm-101-disk-0@a\t${20 * gib}\t-\t-\n`,
+    ),
+  }
+  expect(await parts('fast', zfs)).toEqual(['reserved 40', 'disks 30', 'snapshots 20', 'other 7'])
+  expect(await proposed('fast', zfs)).toEqual(['unreserve 40', 'snapshots 20 only-copy'])
+})
+
+test('a root disk has its sizes over SSH, and only mount points count as hiding files', async () => {
+  expect(await proposed(undefined)).toEqual(['packages ?', 'journal ? only-copy', 'covered ? only-copy'])
+  const output = `${3 * gib}\tvar/log/journal\n4096\tvar/cache/apt/archives\n${60 * gib}\tmnt/pve/nas\n${gib}\tmnt/pve/local\n`
+  expect(await proposed(undefined, { 'node.printed': printed(output) })).toEqual([
+    'covered 60 only-copy',
+    'journal 3 only-copy',
+  ])
+})
+
+test.each(['/', '/etc', '/mnt/pve', '/mnt/..', '/mnt/a b', "/mnt/a';reboot"])(
+  'nothing is deleted under the mount point %s',
+  async (path) => {
+    const configs = [{ id: 'nas', settings: { type: 'nfs', path }, key: null }]
+    expect(await proposed(undefined, { 'storage.configs': configs })).toEqual(['packages ?', 'journal ? only-copy'])
+  },
+)

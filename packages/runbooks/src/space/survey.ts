@@ -1,0 +1,106 @@
+import type { SpaceReport, TranslatableMessage } from '@steward/contracts'
+import type { Permission } from '../define-runbook.ts'
+import { nullIfUnreadable } from '../engine/ports.ts'
+import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { permissionsOfAction } from './action-permissions.ts'
+import { addUpParts, growthOf, largestDisksOf, partsOf, restKindOf } from './breakdown.ts'
+import { readInventory, type Inventory } from './inventory.ts'
+import { sum } from './limits.ts'
+import { notesOf } from './notes.ts'
+import type { Proposal } from './proposal.ts'
+import { proposePruning, proposeRemovedGuests } from './proposals/backups.ts'
+import { proposeFiles, proposeOrphans } from './proposals/files.ts'
+import { proposeSnapshots, proposeTrim, proposeUnusedDisks } from './proposals/guests.ts'
+import { proposePoolGrowth, proposeUnreserving } from './proposals/pools.ts'
+import { surveySystem } from './proposals/root-disk.ts'
+
+/** Among proposals without a known gain, this is also their order: the harmless first. */
+const proposers = [
+  proposePoolGrowth,
+  proposeTrim,
+  proposeUnreserving,
+  proposeFiles,
+  proposePruning,
+  proposeSnapshots,
+  proposeUnusedDisks,
+  proposeOrphans,
+  proposeRemovedGuests,
+]
+
+export type Survey = {
+  usage: SpaceUsage
+  /** The storage, or all storages on the root disk. */
+  inventories: Inventory[]
+  parts: SpaceReport['parts']
+  proposals: Proposal[]
+  notes: TranslatableMessage[]
+}
+
+/** What fills a storage or a root disk, and how this user can free space there; null if it is not active. */
+export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Survey | null> {
+  const { node, storage } = place
+  const active = (await pve.storage.on(node)).filter((row) => row.active)
+  // A call to a failed share would hang.
+  if (storage !== undefined && !active.some((row) => row.storage === storage)) return null
+  const usage = await pve.space.usage(place)
+  if (!usage) return null
+  const names = storage === undefined ? await pve.space.directoriesOfSize(node, usage.total) : [storage]
+  const system = storage === undefined ? await surveySystem(pve, node) : null
+  const inventories: Inventory[] = []
+  const found: (Proposal[] | null)[] = [system?.proposals ?? []]
+  for (const row of active.filter((one) => names.includes(one.storage))) {
+    const inventory = await readInventory(pve, row)
+    inventories.push(inventory)
+    for (const proposer of proposers) found.push(await proposer(pve, inventory).catch(nullIfUnreadable))
+  }
+  const all = [...new Map(found.flatMap((some) => some ?? []).map((proposal) => [proposal.id, proposal])).values()]
+  const may = ({ path, privilege, or = privilege }: Permission) => pve.may(path, privilege) || pve.may(path, or)
+  const allowed = all.filter(({ actions }) => actions.every((action) => permissionsOfAction(node, action).every(may)))
+  const parts = [...inventories.flatMap(partsOf), ...(system?.parts ?? [])]
+  // Where the listed sizes exceed the usage, deleting frees less than they say.
+  const scale = Math.min(1, usage.used / (sum(parts.map(({ bytes }) => bytes)) || 1))
+  const rank = ({ gain, isPreselected }: Proposal) => (isPreselected && gain === 0 ? Number.MAX_VALUE : (gain ?? -1))
+  return {
+    usage,
+    inventories,
+    parts: addUpParts(parts, usage.used, !system && inventories[0] ? restKindOf(inventories[0]) : 'system'),
+    proposals: allowed
+      .map((one) => (one.gain && !one.addsCapacity ? { ...one, gain: Math.floor(one.gain * scale) } : one))
+      .toSorted((a, b) => rank(b) - rank(a)),
+    notes: [
+      ...(system ? [] : inventories.flatMap((inventory) => notesOf(inventory, usage))),
+      ...(system && inventories.length > 0
+        ? [say('space.note-on-root', { names: inventories.map((one) => one.storage).join(', ') })]
+        : []),
+      ...(system?.isMeasured === false ? [say('space.note-unmeasured')] : []),
+      ...(allowed.length < all.length
+        ? [say('space.note-forbidden')]
+        : found.includes(null)
+          ? [say('space.note-incomplete')]
+          : []),
+    ],
+  }
+}
+
+/** The survey as a page shows it. */
+export async function reportSpace(pve: PveReader, place: SpacePlace): Promise<SpaceReport | null> {
+  const survey = await surveySpace(pve, place)
+  if (!survey) return null
+  const { usage, inventories, parts, proposals, notes } = survey
+  const usedYesterday = await pve.space.usedYesterday(place).catch(nullIfUnreadable)
+  const affected = inventories
+    .flatMap(({ residents }) => residents)
+    .filter(({ disks, state }) => disks.length > 0 && (state === 'running' || state === 'io-error'))
+  return {
+    used: usage.used,
+    free: usage.free,
+    usedYesterday,
+    parts,
+    notes,
+    proposals: proposals.map(({ actions: _actions, onlyCopyWarning: _warning, ...shown }) => shown),
+    growth: growthOf(inventories, pve.now() - 86_400, usedYesterday === null ? null : usage.used - usedYesterday),
+    largest: inventories.flatMap(largestDisksOf),
+    runningGuests: [...new Set(affected.map(({ name }) => name))],
+  }
+}

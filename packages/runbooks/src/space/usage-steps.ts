@@ -1,0 +1,55 @@
+import { formatDisplaySize } from '@steward/pve-format'
+import type { SpacePlace, SpaceUsage } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { fullShare, percent, safeShare, shareOf } from './limits.ts'
+
+/** `gain`: the bytes that the plan has promised. `endsSafe`: it has promised a usage that is no problem. */
+export type UsageGoal = { before: SpaceUsage; gain: number; endsSafe: boolean }
+
+function isReached({ before, gain, endsSafe }: UsageGoal, now: SpaceUsage): boolean {
+  if (endsSafe) return shareOf(now) < safeShare
+  // Guests write meanwhile, so half of the gain is enough, and a small one cannot be measured at all.
+  const gained = Math.max(now.free - before.free, before.used - now.used)
+  return shareOf(now) < fullShare && (gain < before.total / 100 || gained >= gain / 2)
+}
+
+export const usageStep = (place: SpacePlace, goal: UsageGoal): Step => ({
+  id: 'usage',
+  title: say('space.measure'),
+  act: null,
+  // ZFS and btrfs free blocks in the background.
+  waitSec: 55,
+  async verify(pve) {
+    const now = await pve.space.usage(place)
+    if (!now) return say('space.inactive')
+    return isReached(goal, now) ? null : say('space.not-freed', { percent: percent(shareOf(now)) })
+  },
+  async remark(pve) {
+    const now = await pve.space.usage(place)
+    if (!now) return null
+    const params = {
+      before: percent(shareOf(goal.before)),
+      percent: percent(shareOf(now)),
+      free: formatDisplaySize(now.free),
+    }
+    return say(shareOf(now) < safeShare ? 'space.measured' : 'space.still-high', params)
+  },
+  undo: 'nothing-to-undo',
+})
+
+/** The rules judge by PVE's statistics, which lag. Without this wait, the result would stand beside the old problem. */
+export const statisticsStep = (place: SpacePlace): Step => ({
+  id: 'statistics',
+  title: say('space.statistics'),
+  act: null,
+  optional: true,
+  waitSec: 45,
+  async verify(pve) {
+    const polled = (await pve.space.polledShare(place)) ?? 1
+    if (polled < safeShare) return null
+    const now = await pve.space.usage(place)
+    return now && polled <= shareOf(now) + 0.01 ? null : say('space.statistics-late')
+  },
+  undo: 'nothing-to-undo',
+})
