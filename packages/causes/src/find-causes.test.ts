@@ -36,6 +36,7 @@ test.each([
 
 test.each<[string, (line: string) => string]>([
   ['a quoted mail', (line) => `> 210: 2026-01-05 02:00:01 ${line} \r`],
+  ['a bold quotation', (line) => `**${line}**`],
   ['a migration', (line) => `2026-01-05 02:00:01 [elm] ${line}`],
   ['an old task log', (line) => `Jan 05 02:00:01 ${line}`],
   ['a terminal', (line) => `\t\u001B[31m${line}\u001B[0m`],
@@ -46,7 +47,7 @@ test.each<[string, (line: string) => string]>([
 })
 
 test('reads a message that Terraform has wrapped, or that is inside JSON', () => {
-  const log = ['│ Error: waiting for the start', "│ of the VM: storage 'nas' is", '│ not online', '│']
+  const log = ['│ Error: waiting for the start', "│ #1: storage 'nas' is", '│ not online', '│']
   expect(findCauses({ log })).toMatchObject([{ definition: { id: 'storage-offline' }, evidence: log[1] }])
   expect(idsOf(String.raw`{"message":"bridge \u0027vmbr4\u0027 does not exist\n"}`)).toEqual(['bridge-missing'])
 })

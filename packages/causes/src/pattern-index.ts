@@ -37,6 +37,7 @@ export function indexPatterns<Item extends { pattern: RegExp }>(items: readonly 
       const candidates = byGram.get(gram)
       if (candidates) found.push(...candidates.filter(({ text }) => lower.endsWith(text, at + 1)))
     }
+    if (found.length === 0) return []
     return [...new Set(found.toSorted((a, b) => a.order - b.order).map(({ item }) => item))]
   }
 }

@@ -30,7 +30,7 @@ export const isBackOrUnused =
   (context: Context): boolean => {
     const value = String(context.values[name])
     if (context.exists?.[value]) return true
-    const isStarting = /start$/.test(String(context.values['taskType']))
+    const isStarting = String(context.values['taskType']).endsWith('start')
     return isStarting && context.guest !== undefined && keysUsing(context, value).length === 0
   }
 

@@ -83,7 +83,10 @@ export const access: readonly CauseDefinition[] = [
   },
   {
     id: 'parameter-invalid',
-    match: /Parameter verification failed|property is not defined in schema/,
+    match: [
+      /Parameter verification failed|property is not defined in schema/,
+      /explicit media parameter is required|: invalid format - |property is missing and it is not optional|does not have a value in the enumeration|value does not match the regex|missing value for required option/,
+    ],
     rank: 'symptom',
     en: [
       'PVE rejects a parameter',

@@ -174,4 +174,20 @@ export const backupServer: readonly CauseDefinition[] = [
     manual: 'secret',
     examples: ['restore failed: missing key - manifest was created with key 1a:2b'],
   },
+  {
+    id: 'pbs-datastore-unwritable',
+    match: /(?:atime|chunk|fs info|backup group).*EPERM: |(?:atime|chunk|fs info|backup group).*EACCES: /,
+    en: [
+      'the Backup Server may not write to its datastore',
+      'The files must belong to its user “backup” (ID 34).',
+      'Correct the owner of the datastore’s directory, or the user mapping of its share.',
+    ],
+    zh: [
+      '备份服务器无权写入其数据存储',
+      '文件必须属于其用户“backup”（ID 34）。',
+      '请更正数据存储目录的所有者，或其所在共享的用户映射。',
+    ],
+    manual: 'remote',
+    examples: ['update atime failed for chunk/file "/a/.chunks/b" - EPERM: Operation not permitted'],
+  },
 ]

@@ -5,7 +5,10 @@ import { editNetwork, freeRootSpace, repairQuorum, retry, updateNodes } from '..
 export const cluster: readonly CauseDefinition[] = [
   {
     id: 'no-quorum',
-    match: /no quorum|'\/etc\/pve\/[^']+' (?:- |failed: )Permission denied/i,
+    match: [
+      /no quorum|'\/etc\/pve\/[^']+' (?:- |failed: )Permission denied/i,
+      /cfs lock update failed - Permission denied/,
+    ],
     isGone: ({ isQuorate }) => isQuorate === true,
     en: [
       'the cluster has no quorum',
@@ -20,6 +23,7 @@ export const cluster: readonly CauseDefinition[] = [
     commands: ['pvecm status'],
     repairs: [repairQuorum],
     examples: [
+      "lost lock 'ha_agent_elm_lock - cfs lock update failed - Permission denied",
       'cluster not ready - no quorum?',
       "unable to open file '/etc/pve/nodes/elm/lxc/210.conf.tmp.7' - Permission denied",
     ],

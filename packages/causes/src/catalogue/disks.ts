@@ -53,6 +53,7 @@ export const disks: readonly CauseDefinition[] = [
     match: [
       /(?<![\w-])(?<name>(?:vm|base|subvol)-\d+-[\w.-]+)['"]?(?:: dataset)? already exists(?! - importing)/,
       /rbd create '?(?<name>vm-[\w-]+)'? error: .*File exists/,
+      /disk image '(?<name>[^']+)' already exists/,
     ],
     en: [
       'a disk with this name already exists',
@@ -71,8 +72,10 @@ export const disks: readonly CauseDefinition[] = [
   },
   {
     id: 'volume-in-use',
-    match:
+    match: [
       /Logical volume \S+ (?:in use|contains a filesystem in use|is used by another device)|cannot (?:destroy|unmount) '[^'@]+': (?:pool or )?dataset is busy|Failed to get (?:shared )?"\w+" lock/,
+      /\/dev\/\S+ already mounted (?:or mount point busy|on)|umount: \S+ target is busy/,
+    ],
     en: [
       'the disk is still in use',
       'A process, a mount, or the node’s own LVM or multipath holds it open.',
@@ -85,7 +88,10 @@ export const disks: readonly CauseDefinition[] = [
     ],
     commands: ['lsblk', 'fuser -v PATH'],
     repairs: [retry],
-    examples: ["zfs error: cannot destroy 'tank/vm-210-disk-0': dataset is busy"],
+    examples: [
+      'mount: /a: /dev/loop3 already mounted or mount point busy.',
+      "zfs error: cannot destroy 'tank/vm-210-disk-0': dataset is busy",
+    ],
   },
   {
     id: 'image-damaged',
@@ -138,7 +144,10 @@ export const disks: readonly CauseDefinition[] = [
   },
   {
     id: 'template-has-clones',
-    match: /is still in use by linked clone|referenced by linked clone/,
+    match: [
+      /is still in use by linked clone|referenced by linked clone/,
+      /cannot destroy '[^']*\/base(?:vol)?-[^']+': \w+ has dependent clones/,
+    ],
     en: [
       'linked clones depend on this template',
       'Their disks are based on the template’s.',

@@ -79,7 +79,7 @@ export const guestState: readonly CauseDefinition[] = [
   {
     id: 'guest-must-be-stopped',
     match:
-      /is running - destroy failed|unable to \w+ (?:vm|CT) \d+ ?[:-] (?:(?:vm|container) is running|can't overwrite running)|cannot move (?:TPM state while|volumes of a running)|clone of a running container is only possible|to template if \w+ is running/i,
+      /is running - destroy failed|unable to \w+ (?:vm|CT) \d+ ?[:-] (?:vm|container) is running|can't overwrite running|cannot move (?:TPM state while|volumes of a running)|clone of a running container is only possible|to template if \w+ is running/i,
     en: ['the guest is still running', 'This operation needs a stopped guest.', 'Shut the guest down, then retry.'],
     zh: ['客户机仍在运行', '此操作要求客户机已停止。', '请关闭客户机，然后重试。'],
     repairs: [shutDownGuest],

@@ -27,6 +27,8 @@ import { restore } from './restore.ts'
 import { snapshots } from './snapshots.ts'
 import { space } from './space.ts'
 import { storage } from './storage.ts'
+import { systemChecks } from './system-checks.ts'
+import { transferChecks } from './transfer-checks.ts'
 import { vmResources } from './vm-resources.ts'
 import { vmStart } from './vm-start.ts'
 import { zfs } from './zfs.ts'
@@ -62,7 +64,9 @@ export const areas: Readonly<Record<string, readonly CauseDefinition[]>> = {
   journalKernel,
   journalHardware,
   journalCluster,
+  transferChecks,
   nextChecks,
+  systemChecks,
   general,
 }
 

@@ -153,4 +153,21 @@ export const journalCluster: readonly CauseDefinition[] = [
     manual: 'shell',
     examples: ['fuse: mountpoint is not empty'],
   },
+  {
+    id: 'corosync-config-invalid',
+    programs: ['corosync'],
+    match: [/^ *(?:\[MAIN *\] )?parser? error/, /^ *\[CMAP *\] Received config version \(\d+\) is different/],
+    en: [
+      'corosync rejects its configuration',
+      'The file corosync.conf is not valid, or is older than the cluster’s.',
+      'Correct /etc/corosync/corosync.conf or copy it from a working node, then restart corosync.',
+    ],
+    zh: [
+      'corosync 拒绝了其配置',
+      '文件 corosync.conf 无效，或比集群中的版本旧。',
+      '请更正 /etc/corosync/corosync.conf 或从正常节点复制，然后重启 corosync。',
+    ],
+    manual: 'shell',
+    examples: ['[MAIN  ] parse error in config: No interfaces defined'],
+  },
 ]

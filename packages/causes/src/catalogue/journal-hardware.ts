@@ -29,6 +29,7 @@ export const journalHardware: readonly CauseDefinition[] = [
       /^NETDEV WATCHDOG: (?<interface>\S+) \((?<driver>\w+)\): transmit queue \d+ timed out/,
       /^(?<driver>\w+) \S+ (?<interface>[\w.-]+): NETDEV WATCHDOG: /,
       /^(?<driver>ig[bc]) \S+ (?<interface>[\w.-]+): PCIe link lost/,
+      /^(?<driver>ig[bc]|ixgbe) \S+ (?<interface>[\w.-]+): Detected Tx Unit Hang/,
     ],
     en: [
       'the network card has stopped sending',

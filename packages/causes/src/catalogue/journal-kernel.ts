@@ -228,6 +228,7 @@ export const journalKernel: readonly CauseDefinition[] = [
       /^EXT4-fs \((?<device>[\w-]+)\): Remounting filesystem read-only/,
       /^XFS \((?<device>[\w-]+)\): (?:Corruption|Metadata (?:corruption|CRC error))/,
       /^BTRFS (?:error|critical) \(device (?<device>[\w-]+)/,
+      /^Aborting journal on device (?<device>[\w-]+)-\d+\./,
     ],
     rank: 'symptom',
     en: [
@@ -276,5 +277,96 @@ export const journalKernel: readonly CauseDefinition[] = [
     ],
     repairs: [editNetwork],
     examples: ['vmbr0: received packet on bond0 with own address as source address (addr:02:00:00:00:00:01, vlan:0)'],
+  },
+  {
+    id: 'vm-crashed',
+    programs: ['QEMU'],
+    match: [
+      /^KVM: entry failed, hardware error/,
+      /^KVM internal error/,
+      /^kvm: (?!.*(?:pci_irq_handler|kvm_buf_set_msrs)).*: Assertion .* failed/,
+    ],
+    en: [
+      'a VM’s process has crashed',
+      'QEMU or KVM has met an internal error.',
+      'Update kernel, QEMU, microcode and firmware, then start the VM. If this recurs, use another CPU type.',
+    ],
+    zh: [
+      '虚拟机进程已崩溃',
+      'QEMU 或 KVM 遇到内部错误。',
+      '请更新内核、QEMU、微码和固件，然后启动虚拟机。如果反复出现，请换用其他 CPU 类型。',
+    ],
+    repairs: [updateNodes],
+    examples: ['KVM: entry failed, hardware error 0x80000021'],
+  },
+  {
+    id: 'process-crashed',
+    programs: ['kernel'],
+    match: /^(?<process>kvm|pve[\w -]{1,12}|pmxcfs|corosync)\[\d+\]: segfault at/,
+    rank: 'inconclusive',
+    en: [
+      'a program of PVE has crashed',
+      '{{process}} made an invalid memory access.',
+      'Update the node. If different programs crash, test the memory and update the microcode.',
+    ],
+    zh: [
+      'PVE 的某个程序已崩溃',
+      '{{process}} 进行了非法内存访问。',
+      '请更新节点。如果不同的程序都会崩溃，请测试内存并更新微码。',
+    ],
+    repairs: [updateNodes],
+    examples: ['pvestatd[77]: segfault at 8 ip 1 sp 2 error 4 in perl'],
+  },
+  {
+    id: 'passthrough-memory-claimed',
+    programs: ['kernel'],
+    match: /^vfio-pci (?<device>[\da-f:.]+): BAR \d+: can't reserve/,
+    en: [
+      'the node still uses the passed-through GPU',
+      'The boot console holds the memory of {{device}}.',
+      'Add initcall_blacklist=sysfb_init to the kernel’s command line, and reboot.',
+    ],
+    zh: [
+      '节点仍在使用直通的 GPU',
+      '引导控制台占用了 {{device}} 的内存。',
+      '请在内核启动参数中加入 initcall_blacklist=sysfb_init，然后重启。',
+    ],
+    manual: 'shell',
+    examples: ["vfio-pci 0000:03:00.0: BAR 1: can't reserve [mem 0xd0000000-0xdfffffff]"],
+  },
+  {
+    id: 'passthrough-firmware-reserved',
+    programs: ['kernel'],
+    match:
+      /^vfio-pci (?<device>[\da-f:.]+): (?:Firmware has requested this device have a 1:1|(?:DMAR: )?Device is ineligible for IOMMU)/,
+    overrides: ['iommu-refused'],
+    en: [
+      'the firmware prevents passing the device through',
+      'The firmware reserves memory for {{device}}.',
+      'Update the firmware, and disable its DMA protection or its monitoring of that slot.',
+    ],
+    zh: ['固件阻止了该设备的直通', '固件为 {{device}} 保留了内存。', '请更新固件，并禁用其 DMA 保护或对该插槽的监控。'],
+    manual: 'hardware',
+    examples: [
+      'vfio-pci 0000:03:00.0: DMAR: Device is ineligible for IOMMU domain attach due to platform RMRR requirement.',
+    ],
+  },
+  {
+    id: 'volume-write-lost',
+    programs: ['kernel'],
+    match: /^Buffer I\/O error on dev(?:ice)? (?<device>(?:dm-|sd|nvme|loop|zd)\w+)/,
+    rank: 'inconclusive',
+    en: [
+      'a volume reports I/O errors',
+      'The storage behind {{device}} is full, gone or failing.',
+      'Check the thin pool’s usage, and look for errors of a disk before this line.',
+    ],
+    zh: [
+      '某个卷报告了 I/O 错误',
+      '{{device}} 背后的存储已满、丢失或出现故障。',
+      '请检查精简池的使用率，并查找此行之前的磁盘错误。',
+    ],
+    repairs: [showDisks],
+    examples: ['Buffer I/O error on dev dm-7, logical block 1, lost async page write'],
   },
 ]

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editStorage, showDisks } from '../repairs/index.ts'
+import { editStorage, freeStorageSpace, showDisks } from '../repairs/index.ts'
 import { isStorageAvailable, withStorage } from '../storages.ts'
 
 /** LVM and LVM-thin. */
@@ -124,5 +124,17 @@ export const lvm: readonly CauseDefinition[] = [
     zh: ['磁盘太小，无法创建精简池', 'PVE 会为池的元数据预留 2 GiB。', '请删除新建的卷组，并使用更大的磁盘。'],
     repairs: [showDisks],
     examples: ["Size may not be negative.\ncommand '/sbin/lvcreate --type thin-pool -L-1K' failed: exit code 3"],
+  },
+  {
+    id: 'lvm-too-many-volumes',
+    match: /exceeds maximum metadata size|too large for circular buffer/,
+    en: [
+      'the volume group has too many volumes',
+      'The list of volumes no longer fits into LVM’s metadata area.',
+      'Remove unused disks and snapshots.',
+    ],
+    zh: ['卷组中的卷过多', '卷列表已无法放入 LVM 的元数据区。', '请删除未使用的磁盘和快照。'],
+    repairs: [freeStorageSpace],
+    examples: ['VG slow 9 metadata on /dev/sdb (521537 bytes) exceeds maximum metadata size (521472 bytes)'],
   },
 ]

@@ -107,8 +107,10 @@ export const networkStorage: readonly CauseDefinition[] = [
   },
   {
     id: 'ceph-unreachable',
-    match:
+    match: [
       /rados_connect failed|rbd: couldn't connect to the cluster|no mds server is up|monclient\(hunting\): authenticate timed out/,
+      /rbd\b.*error connecting: /,
+    ],
     en: [
       'the node cannot connect to Ceph',
       'The monitors or metadata servers do not respond, or refuse the key.',
@@ -121,7 +123,10 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     commands: ['ceph -s'],
     manual: 'shell',
-    examples: ["rbd error: rbd: couldn't connect to the cluster!"],
+    examples: [
+      'kvm: -drive file=rbd:a/b: error connecting: Connection timed out',
+      "rbd error: rbd: couldn't connect to the cluster!",
+    ],
   },
   {
     id: 'rbd-image-in-use',
@@ -142,7 +147,7 @@ export const networkStorage: readonly CauseDefinition[] = [
   },
   {
     id: 'rbd-listing-failed',
-    match: /rbd: listing images failed: \(2\)/,
+    match: /listing images failed: \(2\)/,
     en: [
       'the Ceph pool lists an image that cannot be opened',
       'An interrupted removal has left its entry.',

@@ -102,7 +102,7 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'container-preparation-failed',
-    match: /Failed to run lxc\.hook\.pre-start/,
+    match: [/Failed to run lxc\.hook\.pre-start/, /error in setup task PVE::LXC::Setup::pre_start_hook/],
     rank: 'inconclusive',
     en: [
       'PVE could not prepare the container',
@@ -120,8 +120,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'container-start-failed',
-    match:
+    match: [
       /startup for container '\d+' failed|systemctl start pve-container@\d+' failed|Failed to spawn container|unable to get PID for CT|The container failed to start/,
+      /An error occurred in another process|Failed to receive the container state|Failed to initialize container/,
+    ],
     rank: 'inconclusive',
     en: [
       'LXC has ended during the start',
@@ -189,7 +191,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'guest-not-running',
-    match: /(?:VM|CT) '?\d+'? not running/,
+    match: [
+      /(?:VM|CT) '?\d+'? not running/,
+      /qmp command '[^']+' failed - client closed connection|can only (?:push|pull) files \w+ a running/,
+    ],
     rank: 'inconclusive',
     en: [
       'the guest was not running',
@@ -223,7 +228,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'disk-copy-failed',
-    match: /mirroring error|block job \(mirror\) error|copy failed: command/,
+    match: [
+      /mirroring error|block job \(mirror\) error|copy failed: command/,
+      /command '\S*qemu-img (?:dd|convert) .*failed: exit code/,
+    ],
     rank: 'inconclusive',
     en: [
       'copying a disk has failed',
@@ -257,6 +265,9 @@ export const nextChecks: readonly CauseDefinition[] = [
       /\bstat (?:for )?'(?<path>\/[^']+)'/,
       /directory '(?<path>\/[^']+)' does not exist/,
       /Could not open '(?<path>\/[^']+)': No such file/,
+      /(?<![^ ])(?<path>\S+): non-existent or non-regular file/,
+      /Could not open '(?<path>[^'/][^']*)': No such file/,
+      /unable to open file '(?<path>[^']+)' - No such file/,
     ],
     rank: 'inconclusive',
     refine: withKeyOf('path'),
@@ -345,7 +356,7 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'task-cut-off',
-    match: /^unexpected status$|^unable to (?:get last line|read tail)/,
+    match: /(?:^|: )unexpected status$|^unable to (?:get last line|read tail)/,
     rank: 'inconclusive',
     en: [
       'the task has ended without a result',

@@ -5,9 +5,10 @@ import { showRepositories, updateNodes, useFreeRepositories } from '../repairs/i
 export const packages: readonly CauseDefinition[] = [
   {
     id: 'apt-subscription-missing',
-    match: /401 Unauthorized/,
+    match: [/401 Unauthorized/, /repository 'https:\/\/enterprise\.proxmox\.com[^']*' is (?:not|no longer) signed/],
     during: ['apt'],
     overrides: ['apt-key-missing', 'apt-repository-missing', 'login-refused'],
+    inWarnings: true,
     en: [
       'the enterprise repository needs a subscription',
       'The repository has refused the node.',
@@ -172,5 +173,18 @@ export const packages: readonly CauseDefinition[] = [
     commands: ['dkms status'],
     manual: 'shell',
     examples: ['Error! Bad return status for module build on kernel: 6.14.8-2-pve (x86_64)'],
+  },
+  {
+    id: 'program-missing',
+    match:
+      /binary not installed: |unable to find command '|executable not found '|Install '\w+' to pull OCI|you need ifupdown2|please install open-iscsi/,
+    en: [
+      'a program is not installed on the node',
+      'This feature needs an optional package.',
+      'Install the package that the line names.',
+    ],
+    zh: ['节点上未安装所需程序', '此功能需要一个可选软件包。', '请安装该行所指的软件包。'],
+    manual: 'shell',
+    examples: ['binary not installed: /usr/bin/ceph-mon'],
   },
 ]

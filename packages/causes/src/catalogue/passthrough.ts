@@ -280,4 +280,39 @@ export const passthrough: readonly CauseDefinition[] = [
     repairs: [startWithout, editHardware],
     examples: ["stat for '/dev/disk/by-id/ata-X' failed - No such file or directory"],
   },
+  {
+    id: 'pci-interrupt-shared',
+    match: /(?:id=(?<key>hostpci\d+).*)?VFIO_DEVICE_SET_IRQS failure: Device or resource busy/,
+    refine: withOnlyKey(pci),
+    en: [
+      'the PCI device shares its interrupt',
+      'Another device of the node uses the same legacy IRQ.',
+      'Find that device in the kernel’s log and disable it, or move the card to another slot.',
+    ],
+    zh: [
+      'PCI 设备与其他设备共用中断',
+      '节点上的另一设备使用了相同的传统 IRQ。',
+      '请在内核日志中找出该设备并将其禁用，或将卡移到其他插槽。',
+    ],
+    repairs: [showJournal, startWithout],
+    examples: ['vfio 0000:03:00.0: VFIO_DEVICE_SET_IRQS failure: Device or resource busy'],
+  },
+  {
+    id: 'pci-passthrough-failed',
+    match: /: vfio (?<device>[\da-f:.]+): |vfio_(?:container_)?dma_map\(|VFIO_MAP_DMA/,
+    rank: 'inconclusive',
+    refine: withOnlyKey(pci),
+    en: [
+      'QEMU could not attach a PCI device',
+      'The kernel’s log has the reason.',
+      'Look there for vfio, DMAR or AMD-Vi, and check that the device is bound to vfio-pci.',
+    ],
+    zh: [
+      'QEMU 无法连接 PCI 设备',
+      '原因记录在内核日志中。',
+      '请在其中查找 vfio、DMAR 或 AMD-Vi，并检查设备是否已绑定到 vfio-pci。',
+    ],
+    repairs: [showJournal, startWithout],
+    examples: ['kvm: -device vfio-pci: vfio 0000:03:00.0: failed to open /dev/vfio/1: No such file or directory'],
+  },
 ]

@@ -68,4 +68,32 @@ export const restore: readonly CauseDefinition[] = [
     repairs: [freeStorageSpace, restoreBackup],
     examples: ['vma: restore failed - blk_pwrite to  failed (-28)'],
   },
+  {
+    id: 'attributes-unsupported',
+    match: /failed to (?:apply|read) (?:acls|extended attributes|xattrs).*Operation not supported/,
+    en: [
+      'the file system does not support the files’ ACLs or attributes',
+      'The container has files with ACLs or extended attributes.',
+      'Enable ACLs on the volume (acltype=posixacl on ZFS), or use another storage.',
+    ],
+    zh: [
+      '文件系统不支持文件的 ACL 或属性',
+      '容器中有带 ACL 或扩展属性的文件。',
+      '请在卷上启用 ACL（ZFS 上为 acltype=posixacl），或使用其他存储。',
+    ],
+    manual: 'shell',
+    examples: ['error at entry "a": failed to apply acls: EOPNOTSUPP: Operation not supported'],
+  },
+  {
+    id: 'restore-kind-wrong',
+    match: /cannot restore non-(?:LXC|VM) guest/,
+    en: [
+      'the backup is of the other kind of guest',
+      'A VM’s backup cannot become a container, nor the reverse.',
+      'Restore it as the kind that it was.',
+    ],
+    zh: ['该备份属于另一种客户机类型', '虚拟机的备份不能还原为容器，反之亦然。', '请按其原本的类型还原。'],
+    manual: 'request',
+    examples: ["cannot restore non-LXC guest of type 'qemu'"],
+  },
 ]

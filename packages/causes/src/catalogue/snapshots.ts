@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { backUpNow, moveDisk, showSnapshots, shutDownGuest, unlockGuest, when } from '../repairs/index.ts'
+import { backUpNow, moveDisk, rebootGuest, showSnapshots, shutDownGuest, unlockGuest, when } from '../repairs/index.ts'
 
 /** Creating, removing and rolling back snapshots. */
 export const snapshots: readonly CauseDefinition[] = [
@@ -125,5 +125,21 @@ export const snapshots: readonly CauseDefinition[] = [
     ],
     repairs: [showSnapshots, shutDownGuest],
     examples: ["qmp command 'savevm-start' failed - 0000:01:00.0: VFIO migration is not supported in kernel"],
+  },
+  {
+    id: 'snapshot-still-running',
+    match: /VM snapshot already started/,
+    en: [
+      'QEMU is still busy with an earlier snapshot',
+      'An interrupted snapshot was never finished.',
+      'Send savevm-end in the VM’s monitor, or reboot the VM through PVE.',
+    ],
+    zh: [
+      'QEMU 仍在处理之前的快照',
+      '一次中断的快照始终未结束。',
+      '请在虚拟机监视器中发送 savevm-end，或通过 PVE 重启虚拟机。',
+    ],
+    repairs: [rebootGuest],
+    examples: ["qmp command 'savevm-start' failed - VM snapshot already started"],
   },
 ]

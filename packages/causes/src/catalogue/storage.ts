@@ -101,7 +101,10 @@ export const storage: readonly CauseDefinition[] = [
   },
   {
     id: 'storage-directory-unreachable',
-    match: /directory '(?<path>[^']+)' does not exist or is unreachable/,
+    match: [
+      /directory '(?<path>[^']+)' does not exist or is unreachable/,
+      /mkdir (?<path>\/mnt\/[^: ]+): (?:File exists|Host is down|No such device)/,
+    ],
     refine: withStorage,
     isGone: isStorageAvailable,
     en: [
@@ -115,7 +118,10 @@ export const storage: readonly CauseDefinition[] = [
       '请检查其对应的服务器或磁盘。卸载失效的共享后，PVE 会重新挂载。',
     ],
     repairs: [editStorage],
-    examples: ["unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"],
+    examples: [
+      'mkdir /mnt/pve/nas: File exists at DirPlugin.pm line 96.',
+      "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable",
+    ],
   },
   {
     id: 'storage-content-not-allowed',
@@ -136,5 +142,17 @@ export const storage: readonly CauseDefinition[] = [
     ],
     repairs: [editStorage],
     examples: ["storage 'local' does not support content-type 'images'"],
+  },
+  {
+    id: 'storage-name-taken',
+    match: /storage ID '(?<storage>[^']+)' already (?:defined|exists)/,
+    en: [
+      'a storage with this name exists',
+      'Storage names such as {{storage}} apply to the whole cluster.',
+      'Choose another name, or add this node to the existing storage.',
+    ],
+    zh: ['已存在同名存储', '{{storage}} 等存储名称在整个集群中唯一。', '请选择其他名称，或将此节点加入现有存储。'],
+    repairs: [editStorage],
+    examples: ["create storage failed: storage ID 'tank' already defined"],
   },
 ]

@@ -10,6 +10,7 @@ import {
   startWithLessMemory,
   startWithNodeCpu,
   startWithoutSetting,
+  undoChangesAndStart,
   updateNodes,
 } from '../repairs/index.ts'
 import { hasNo } from '../settings.ts'
@@ -240,5 +241,39 @@ export const vmResources: readonly CauseDefinition[] = [
     ],
     repairs: [startWith(['Use q35 and start', '改用 q35 并启动'], { machine: 'q35' }), editHardware],
     examples: ['q35 machine model is not enabled at PCI.pm line 500.'],
+  },
+  {
+    id: 'vcpu-refused',
+    match: /kvm_(?:arch_)?init_vcpu failed/,
+    rank: 'symptom',
+    en: [
+      'KVM refuses the virtual CPU',
+      'The CPU type does not suit the node. On ARM, mixing fast and slow cores also causes this.',
+      'Use the CPU type host. On ARM, pin the VM to cores of one kind.',
+    ],
+    zh: [
+      'KVM 拒绝了虚拟 CPU',
+      'CPU 类型不适用于该节点。在 ARM 上，混用大小核也会导致此问题。',
+      '请使用 host CPU 类型。在 ARM 上，请将虚拟机绑定到同一类核心。',
+    ],
+    repairs: [startWithNodeCpu, editHardware],
+    examples: ['kvm: kvm_init_vcpu: kvm_arch_init_vcpu failed (0): Invalid argument'],
+  },
+  {
+    id: 'firmware-unsuitable',
+    match:
+      /BIOS is not supported on 32-bit CPU|you need to change the BIOS to OVMF|Your CPU does not support (?:AMD SEV|Intel TDX)/,
+    en: [
+      'the VM’s firmware and CPU settings do not fit together',
+      'UEFI needs a 64-bit CPU type. Memory encryption needs UEFI and a CPU that supports it.',
+      'Change the CPU type or the BIOS, or disable memory encryption.',
+    ],
+    zh: [
+      '虚拟机的固件与 CPU 设置不匹配',
+      'UEFI 需要 64 位 CPU 类型；内存加密需要 UEFI 以及支持该功能的 CPU。',
+      '请更改 CPU 类型或 BIOS，或禁用内存加密。',
+    ],
+    repairs: [undoChangesAndStart, editHardware],
+    examples: ['OVMF (UEFI) BIOS is not supported on 32-bit CPU types'],
   },
 ]

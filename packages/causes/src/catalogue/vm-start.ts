@@ -10,6 +10,7 @@ import {
   startWithout,
   startWithoutSetting,
   startWithPageCache,
+  updateNodes,
 } from '../repairs/index.ts'
 import { hasNo, withOnlyKey } from '../settings.ts'
 
@@ -269,6 +270,7 @@ export const vmStart: readonly CauseDefinition[] = [
     match: [
       /id=(?<key>(?:ide|sata|usb|hostpci)\d+)\S* Bus '[^']+' not found/,
       /: Bus '[^']+' not found|aarch64 cannot use IDE/,
+      /Can't create IDE unit \d/,
     ],
     rank: 'symptom',
     en: [
@@ -282,7 +284,10 @@ export const vmStart: readonly CauseDefinition[] = [
       '请将设备连接到其他总线（如 SCSI），或更改机器类型、自定义参数。',
     ],
     repairs: [editHardware, startWithout],
-    examples: ["kvm: -device ide-cd,bus=ide.1,id=ide2: Bus 'ide.1' not found"],
+    examples: [
+      "kvm: -device ide-cd,id=ide1: Can't create IDE unit 1, bus supports only 1 units",
+      "kvm: -device ide-cd,bus=ide.1,id=ide2: Bus 'ide.1' not found",
+    ],
   },
   {
     id: 'device-address-taken',
@@ -301,5 +306,36 @@ export const vmStart: readonly CauseDefinition[] = [
     ],
     repairs: [startWithoutSetting('args'), editHardware],
     examples: ['kvm: -device vfio-pci,addr=0x02: PCI: slot 2 function 0 not available for vfio-pci, in use by VGA'],
+  },
+  {
+    id: 'bridge-port-missing',
+    match: /bridge port (?<port>\S+) does not exist/,
+    en: [
+      'a bridge’s port does not exist',
+      'The node has no card {{port}}. Names can change with the kernel, or when a card is added.',
+      'Enter the card’s current name in the bridge.',
+    ],
+    zh: [
+      '网桥的端口不存在',
+      '节点上没有网卡 {{port}}。更换内核或添加扩展卡可能改变名称。',
+      '请在网桥中填写网卡的当前名称。',
+    ],
+    commands: ['ip -br link'],
+    repairs: [editNetwork],
+    examples: ['error: vmbr0: bridge port enp3s0 does not exist'],
+  },
+  {
+    id: 'kernel-module-missing',
+    match:
+      /zfs error: .*(?:ZFS modules|modprobe zfs)|modprobe: FATAL: Module (?!zfs)\S+ not found|Error: Unknown device type|Required device-mapper target\(s\) not detected/,
+    rank: 'symptom',
+    en: [
+      'the running kernel lacks a module',
+      'The kernel is not PVE’s, or was removed after an update.',
+      'Install PVE’s current kernel and boot it.',
+    ],
+    zh: ['当前内核缺少某个模块', '该内核不是 PVE 的内核，或已在更新后被删除。', '请安装 PVE 的最新内核并用其引导。'],
+    repairs: [updateNodes],
+    examples: ['zfs error: The ZFS modules are not loaded.'],
   },
 ]

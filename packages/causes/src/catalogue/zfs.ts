@@ -159,4 +159,20 @@ export const zfs: readonly CauseDefinition[] = [
     repairs: [editStorage, showDisks],
     examples: ["zfs error: cannot open 'rpool/guests': dataset does not exist"],
   },
+  {
+    id: 'zfs-disks-differ',
+    match: /contains devices of different sizes/,
+    en: [
+      'the disks for the ZFS pool differ in size',
+      'A mirror or RAIDZ only uses as much of each as the smallest has.',
+      'Use equal disks, or create the pool in a shell with zpool create -f.',
+    ],
+    zh: [
+      '用于 ZFS 池的磁盘容量不一致',
+      '镜像或 RAIDZ 在每块磁盘上只能使用最小磁盘的容量。',
+      '请使用容量相同的磁盘，或在 Shell 中用 zpool create -f 创建。',
+    ],
+    repairs: [showDisks],
+    examples: ['mirror contains devices of different sizes'],
+  },
 ]

@@ -8,9 +8,9 @@ function withoutSuccessfulTasks(lines: readonly LogLine[]): LogLine[] {
   let isSuccessful = false
   return lines
     .toReversed()
-    .filter(({ raw, text, program }) => {
+    .filter(({ text, program, isTaskError }) => {
       if (text.startsWith('TASK ') && success.test(text)) isSuccessful = true
-      else if (raw.includes('TASK ERROR')) isSuccessful = false
+      else if (isTaskError) isSuccessful = false
       return !isSuccessful || program !== null
     })
     .toReversed()

@@ -7,7 +7,11 @@ const operations = [
     /restore$/,
     /unable to restore|restore vma archive|restore failed|vma extract|pbs-restore|^recovering backed-up/,
   ],
-  ['backup', /^(?:vzdump|backup)$/, /Backup of VM \d|^job errors|Backup job f|vma_queue_write|creating vzdump archive/],
+  [
+    'backup',
+    /^(?:vzdump|backup)$/,
+    /Backup of VM \d|^job errors|Backup job f|qmp command 'backup'|backup write data|vma_queue_write|creating vzdump archive/,
+  ],
   [
     'migration',
     /migrate(?:all)?$/,
@@ -19,7 +23,7 @@ const operations = [
   ['stop', /shutdown$|stop(?:all)?$/, /powerdown failed|lxc-stop/],
   ['snapshot', /snapshot$|rollback$/, /^snapshotting |savevm-|snapshot create failed/],
   ['create', /create$/, /unable to create (?:CT|VM)/],
-  ['apt', /^apt/, /apt-get|^(?:Err|Hit|Ign|Get):\d|^E: |^dpkg: /],
+  ['apt', /^apt/, /apt-get|^(?:Err|Hit|Ign|Get):\d|^[EW]: |enterprise\.proxmox\.com|^dpkg: /],
   ['certificate', /^acme/, /ACME|validating challenge/],
   ['join', /^clusterjoin$/, /join a cluster|Cluster join|Establishing API connection/],
   ['download', /^download$/, /^downloading http|download failed/],

@@ -8,6 +8,7 @@ export type LogLine = {
   /** From the prefix of a journal's line. */
   program: string | null
   isWarning: boolean
+  isTaskError: boolean
 }
 
 const maxLength = 1000
@@ -28,19 +29,22 @@ const decoration = /^(?:[>│|]|`+|\[code[^\]]{0,20}\]|<\d>|\d{3,9}(?:-\d+)?: |(
 /** What grep, and dmesg with -x or -H, put in front. */
 const toolPrefix = /^(?:\/var\/log\/[\w./-]+(?::(?:\d+:)?(?! )| (?=\d))|kern ?:\w+ ?: |\[\w{3} ?\d\d? \d\d:\d\d\] )/
 const remoteNode = /^\[[a-z][\w.-]*\] (?!crit:|notice:)/
-const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w./@()-]+)\[\d+\]):\s*/
+const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w./@()-]+)\[\d+\]):(?! segfault)\s*/
 const colour = /(?:\p{Cc}|\\u001b|\\x1b|\\033|#033|\^\[|␛)\[[\d;?]{0,20}[a-zA-Z]/gu
 const warning = /^(?:[\w-]+: (?:-\w+ \S+ )?)?warn(?:ing)?\b|^W: |^lxc-start \d+ [\d.]+ WARN /i
 
 /** Lines that repeat names, notes and options that a user has chosen. */
 const echo =
-  /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):|#|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
+  /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):|#(?!\d+: |#* (?:TASK )?ERROR: )|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
 
 /** Complaints after which the task carries on: LXC's debug output apart from that of scripts, and notifications. */
 const routine =
   /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*produced output)|could not notify via|^error writing '1' to '\S+\/reset'/
 
 const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&gt;': '>', '&lt;': '<', '&amp;': '&' }
+
+/** Most lines have none of this, and need no copy. */
+const markup = /[^ -~]|[\\&`*[]|  /
 
 const toPlainText = (text: string): string =>
   text
@@ -50,12 +54,13 @@ const toPlainText = (text: string): string =>
     .replaceAll(/[‘’]|&#0?39;|&#x27;|&apos;/g, "'")
     .replaceAll(/[“”]/g, '"')
     .replaceAll(/&(?:quot|gt|lt|amp);/g, (entity) => entities[entity] ?? entity)
-    .replaceAll(/\p{Cf}|`{1,3}$|\[\/code\]/giu, '')
+    .replaceAll(/\p{Cf}|`{1,3}$|^\*\*|\*\*$|\[\/code\]/giu, '')
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
 
 function readMessage(raw: string, message: string): LogLine {
-  let text = toPlainText(shorten(message))
+  const short = shorten(message)
+  let text = markup.test(short) ? toPlainText(short) : short.trim()
   let program: string | null = null
   for (let count = 0; count < maxPrefixes; count++) {
     let prefix = stamp.exec(text) ?? decoration.exec(text) ?? toolPrefix.exec(text)
@@ -66,18 +71,25 @@ function readMessage(raw: string, message: string): LogLine {
     if (!prefix) break
     text = text.slice(prefix[0].length)
   }
-  return { raw, text, ownLength: text.length, program, isWarning: warning.test(text) }
+  return {
+    raw,
+    text,
+    ownLength: text.length,
+    program,
+    isWarning: warning.test(text),
+    isTaskError: short.includes('TASK ERROR'),
+  }
 }
 
 /** A reply of the API, or a tool's output in JSON, holds a whole log in one line. */
 function messagesOf(raw: string): string[] {
-  const fields = [...raw.matchAll(/"(?:t|MESSAGE)" ?: ?"((?:[^"\\]|\\.){0,8000})"/g)].map(([, text = '']) => text)
+  const fields = [...raw.matchAll(/"(?:t|MESSAGE)" ?: ?"((?:[^"\\]|\\.){0,8000})/g)].map(([, text = '']) => text)
   return fields.length > 0 ? fields : raw.split(/\\{1,2}[rn]|#012/)
 }
 
 function readLine(raw: string): LogLine[] {
   const whole = readMessage(raw, raw)
-  if (echo.test(whole.text) || !/(?<!\s\\)\\n|#012|"(?:t|MESSAGE)"/.test(raw)) return [whole]
+  if (!/(?<!\s\\)\\n|#012|"(?:t|MESSAGE)"/.test(raw) || echo.test(whole.text)) return [whole]
   return messagesOf(raw).map((message) => {
     const line = readMessage(raw, message)
     return { ...line, program: whole.program ?? line.program }
