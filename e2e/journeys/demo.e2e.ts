@@ -38,6 +38,10 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
     .click()
   await expect(page.getByRole('dialog')).toBeHidden()
   await toOverview()
+  await expect(headline).toHaveText('cedar rebooted unexpectedly: power loss or freeze', soon)
+  await page.getByRole('link', { name: 'Details' }).first().click()
+  await page.getByRole('button', { name: 'Mark as seen' }).click()
+  await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 
   await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('for updates', soon)

@@ -65,6 +65,7 @@ export const routes = {
   approveWebPage: { method: 'POST', path: '/api/clusters/:cluster/guests/:vmid/web-page/approve' },
   snoozeFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/snooze' },
   markFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/on-purpose' },
+  markFindingSeen: { method: 'POST', path: '/api/clusters/:cluster/findings/seen' },
   reopenFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/reopen' },
 
   // runs: all changes

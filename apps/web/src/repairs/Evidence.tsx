@@ -1,3 +1,4 @@
+import { capitalize } from '@steward/messages'
 import type { EvidenceLine, Explanation } from '@steward/contracts'
 import { parseUpid } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
@@ -59,7 +60,7 @@ function Timeline({ lines }: { lines: readonly EvidenceLine[] }) {
           className="grid grid-cols-[4.5rem_minmax(0,1fr)] items-baseline gap-x-4 border-t border-line py-2 md:grid-cols-[4.5rem_minmax(0,1fr)_minmax(0,2fr)]"
         >
           <time className="text-ink-3">{at !== undefined && formatClock(at, true)}</time>
-          <span>{meaning?.[locale]}</span>
+          <span>{capitalize(meaning?.[locale] ?? '')}</span>
           <span className="font-mono text-xs wrap-anywhere text-ink-2 max-md:col-start-2">
             <UntrustedText text={text} max={600} />
           </span>

@@ -52,6 +52,11 @@ export const FindingRow = z
       ),
     snooze: z.object({ until: z.number(), reason: z.string(), by: z.string() }).nullable(),
     onPurpose: z.object({ at: z.number(), reason: z.string(), by: z.string() }).nullable(),
+    eventAt: z
+      .number()
+      .exactOptional()
+      .describe('The problem is a past event at this time, and can be marked as seen.'),
+    seen: z.object({ at: z.number(), by: z.string() }).exactOptional().describe('Only a later event opens it again.'),
     flaps: z.int().describe('How often the problem has recently come and gone.'),
     tellFrom: z
       .number()

@@ -61,6 +61,13 @@ export const diagnosis = {
     body: z.object({ url: z.string().max(2000) }),
     response: emptyResponse,
   },
+  markFindingSeen: {
+    summary: 'Close a problem about a past event, until the event recurs',
+    access: 'admin',
+    params: cluster,
+    body: z.object({ id: z.string().max(300) }),
+    response: emptyResponse,
+  },
   reopenFinding: {
     summary: 'Stop snoozing or ignoring a problem',
     access: 'admin',

@@ -29,6 +29,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   newestBackups: 'lasting',
   nodeCertificates: 'lasting',
   nodeDisks: 'lasting',
+  nodeJournals: 'lasting',
   nodeNetwork: 'lasting',
   nodePackages: 'lasting',
   nodeRepositories: 'lasting',

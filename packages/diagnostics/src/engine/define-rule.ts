@@ -109,6 +109,11 @@ export type Rule<
    * the same data.
    */
   secondReading?: true
+  /**
+   * The problem is an event at the time `began`, which a user can mark as seen; a later event opens it again.
+   * `until-seen`: it also stays open after the rule has stopped reporting it.
+   */
+  pastEvent?: 'expires' | 'until-seen'
   /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */
   onlyInTests?: string
   /** The guide that tells how to fix the problem by hand (`guides:<name>`). */

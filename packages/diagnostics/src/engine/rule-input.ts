@@ -124,6 +124,24 @@ export type ZfsPoolStatus = ZfsPool & {
   /** The pool's devices. `errors` is the sum of a device's read, write and checksum errors. */
   devices?: readonly { name: string; state: string; errors: number }[] | undefined
 }
+/** A line of a journal, without host and process ID. `text` is untrusted. */
+export type JournalMessage = { at: number; program: string; text: string }
+/** The newest message about one fault of one device or guest. `times`: when it was logged, a minute apart or more. */
+export type JournalEvent = JournalMessage & {
+  cause: string
+  values: Readonly<Record<string, string | number>>
+  times: readonly number[]
+}
+export type NodeJournal = {
+  /** Those of the last day. */
+  events: readonly JournalEvent[]
+  /** The telling messages at the end of the previous boot; none if the journal lacks them. Null for an old boot. */
+  lastBoot: { bootedAt: number; before: readonly JournalMessage[] } | null
+  /** When lines were last skipped, because there were too many. */
+  skippedAt: number | null
+  /** Where the next reading continues. */
+  cursor: string | null
+}
 export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
 export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
 /** When Steward first observed each current state (Unix seconds). Saved across restarts. */
@@ -234,6 +252,7 @@ export type RuleInput = {
   nodePackages: KeyedReadings<readonly Package[]>
   nodeRepositories: KeyedReadings<Repositories>
   nodeSubscription: KeyedReadings<Subscription>
+  nodeJournals: KeyedReadings<NodeJournal>
   nodeTime: KeyedReadings<NodeTime>
   nodeReplication: KeyedReadings<readonly ReplicationJob[]>
   /** The logs of failed tasks by UPID, and by VMID what was looked up after a failed start. */

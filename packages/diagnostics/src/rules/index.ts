@@ -44,12 +44,14 @@ import { containerMemoryFull } from './guest/container-memory-full.ts'
 import { containerMountedLong } from './lock/container-mounted-long.ts'
 import { containerPrivileged } from './guest/container-privileged.ts'
 import { corosyncAddressForeign } from './quorum/corosync-address-foreign.ts'
+import { corosyncLinkFlapping } from './quorum/corosync-link-flapping.ts'
 import { corosyncRestarting } from './quorum/corosync-restarting.ts'
 import { cpuHostInMixedCluster } from './guest/cpu-host-in-mixed-cluster.ts'
 import { cpuKvm64 } from './guest/cpu-kvm64.ts'
 import { defaultGatewayTwice } from './network/default-gateway-twice.ts'
 import { diskCacheUnsafe } from './guest/disks/disk-cache-unsafe.ts'
 import { diskDiscardMissing } from './guest/disks/disk-discard-missing.ts'
+import { diskErrorsLogged } from './storage/disk-errors-logged.ts'
 import { diskExcludedFromBackup } from './guest/disks/disk-excluded-from-backup.ts'
 import { diskHealthFailed } from './storage/disk-health-failed.ts'
 import { diskIothreadIneffective } from './guest/disks/disk-iothread-ineffective.ts'
@@ -75,6 +77,7 @@ import { guestIoError } from './power/guest-io-error.ts'
 import { guestLostInRestore } from './backup/guest-lost-in-restore.ts'
 import { guestLostWithNode } from './power/guest-lost-with-node.ts'
 import { guestNotRestored } from './backup/guest-not-restored.ts'
+import { guestOutOfMemory } from './power/guest-out-of-memory.ts'
 import { guestPageDown } from './power/guest-page-down.ts'
 import { guestPageUnchecked } from './guest/guest-page-unchecked.ts'
 import { guestPanicked } from './power/guest-panicked.ts'
@@ -98,8 +101,10 @@ import { haResetNode } from './ha/ha-reset-node.ts'
 import { haServiceError } from './ha/ha-service-error.ts'
 import { haServiceStuck } from './ha/ha-service-stuck.ts'
 import { haWithTwoNodes } from './ha/ha-with-two-nodes.ts'
+import { hardwareErrorsLogged } from './node/hardware-errors-logged.ts'
 import { interfaceInactive } from './network/interface-inactive.ts'
 import { isoLeftInDrive } from './guest/disks/iso-left-in-drive.ts'
+import { journalFlooded } from './node/journal-flooded.ts'
 import { linkedClonePinned } from './guest/disks/linked-clone-pinned.ts'
 import { lockHeldLong } from './lock/lock-held-long.ts'
 import { lockLeftOver } from './lock/lock-left-over.ts'
@@ -107,7 +112,9 @@ import { lockOwnerUnseen } from './lock/lock-owner-unseen.ts'
 import { macDuplicate } from './guest/mac-duplicate.ts'
 import { memoryOverNode } from './guest/memory-over-node.ts'
 import { nameWithDot } from './guest/name-with-dot.ts'
+import { networkCardHangs } from './network/network-card-hangs.ts'
 import { networkChangesPending } from './network/network-changes-pending.ts'
+import { nfsServerSilent } from './storage/nfs-server-silent.ts'
 import { nodeAddressByDhcp } from './network/node-address-by-dhcp.ts'
 import { nodeAddressForeign } from './network/node-address-foreign.ts'
 import { nodeApiDown } from './node/node-api-down.ts'
@@ -127,6 +134,7 @@ import { nodeMemoryHigh } from './node/node-memory-high.ts'
 import { nodeMemoryOvercommitted } from './node/node-memory-overcommitted.ts'
 import { nodeOffline } from './node/node-offline.ts'
 import { nodeRebootedLately } from './node/node-rebooted-lately.ts'
+import { nodeReset } from './node/node-reset.ts'
 import { nodeRootFilling } from './node/node-root-filling.ts'
 import { nodeServiceDown } from './node/node-service-down.ts'
 import { nodeStatisticsStalled } from './node/node-statistics-stalled.ts'
@@ -247,12 +255,14 @@ export const rules: readonly AnyRule[] = [
   containerMountedLong,
   containerPrivileged,
   corosyncAddressForeign,
+  corosyncLinkFlapping,
   corosyncRestarting,
   cpuHostInMixedCluster,
   cpuKvm64,
   defaultGatewayTwice,
   diskCacheUnsafe,
   diskDiscardMissing,
+  diskErrorsLogged,
   diskExcludedFromBackup,
   diskHealthFailed,
   diskIothreadIneffective,
@@ -278,6 +288,7 @@ export const rules: readonly AnyRule[] = [
   guestLostInRestore,
   guestLostWithNode,
   guestNotRestored,
+  guestOutOfMemory,
   guestPageDown,
   guestPageUnchecked,
   guestPanicked,
@@ -301,8 +312,10 @@ export const rules: readonly AnyRule[] = [
   haServiceError,
   haServiceStuck,
   haWithTwoNodes,
+  hardwareErrorsLogged,
   interfaceInactive,
   isoLeftInDrive,
+  journalFlooded,
   linkedClonePinned,
   lockHeldLong,
   lockLeftOver,
@@ -310,7 +323,9 @@ export const rules: readonly AnyRule[] = [
   macDuplicate,
   memoryOverNode,
   nameWithDot,
+  networkCardHangs,
   networkChangesPending,
+  nfsServerSilent,
   nodeAddressByDhcp,
   nodeAddressForeign,
   nodeApiDown,
@@ -330,6 +345,7 @@ export const rules: readonly AnyRule[] = [
   nodeMemoryOvercommitted,
   nodeOffline,
   nodeRebootedLately,
+  nodeReset,
   nodeRootFilling,
   nodeServiceDown,
   nodeStatisticsStalled,

@@ -121,6 +121,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'nodeRepositories',
     'nodeSubscription',
     'nodeTime',
+    'nodeJournals',
     'nodeReplication',
     'observed',
     'failingTargets',

@@ -1,3 +1,4 @@
+import { logLines } from '../journal/events.ts'
 import { takeFlock } from '../guests/files.ts'
 import { runMigrationTask } from '../guests/migrate.ts'
 import { shutDownContainer, shutDownVm } from '../guests/power.ts'
@@ -228,6 +229,9 @@ function watchdogs(world: World): void {
     lostSince.set(node, since)
     if (world.age(since) < fenceAfter) continue
     lostSince.delete(node)
+    logLines(node, world.seconds(), [
+      'watchdog-mux[640]: client (PID 1277) watchdog expired - disable watchdog updates',
+    ])
     powerOff(world, node)
     const { powerCuts } = node
     world.scheduler.after(5, () => node.powerCuts === powerCuts && powerOn(world, node))

@@ -1,3 +1,4 @@
+import { logLines } from '../journal/events.ts'
 import { removeFromDns } from '../cluster/addresses.ts'
 import { setNodeHung, powerOff, powerOn } from '../cluster/boot.ts'
 import { reinstallNode } from '../cluster/reinstall.ts'
@@ -11,7 +12,7 @@ import type { World } from '../world/world.ts'
 import { clusterEvents } from './cluster-events.ts'
 import { nodeOf, type WorldEvent } from './event-target.ts'
 import { guestEvents } from './guest-events.ts'
-import { jsonFieldsOf, numberField, stringField, type JsonFields } from './input.ts'
+import { arrayField, jsonFieldsOf, numberField, stringField, type JsonFields } from './input.ts'
 import { storageEvents } from './storage-events.ts'
 
 const service =
@@ -69,6 +70,12 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     powerOn(world, node)
   },
   'directory-remove': (world, body) => markHostPathMissing(nodeOf(world, body), stringField(body, 'path') ?? ''),
+  'journal-write': (world, body) =>
+    logLines(
+      nodeOf(world, body),
+      world.seconds() - (numberField(body, 'age') ?? 1),
+      arrayField(body, 'lines').map(String),
+    ),
   'dns-remove-nodes': removeFromDns,
   'node-hang': (world, body) => setNodeHung(world, nodeOf(world, body), true),
   'node-unhang': (world, body) => setNodeHung(world, nodeOf(world, body), false),

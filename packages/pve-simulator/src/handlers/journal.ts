@@ -54,6 +54,7 @@ function journal(call: ApiCall): string[] {
     const line = printed(entry, node, offset)
     return index > 0 && entry.text.startsWith('Linux version') ? ['-- Reboot --', line] : [line]
   })
+  if (lines.length > 0 && entries[end]?.text.startsWith('Linux version')) lines.push('-- Reboot --')
   return [cursor(after === undefined ? start : Math.max(0, start - 1)), ...lines, cursor(end)]
 }
 

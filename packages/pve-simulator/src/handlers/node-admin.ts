@@ -2,7 +2,7 @@ import { resolveOwnName } from '../cluster/addresses.ts'
 import { powerOff, powerOn, stopGuestsForShutdown } from '../cluster/boot.ts'
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { scheduleMembershipUpdate } from '../cluster/membership.ts'
-import { logService } from '../journal/events.ts'
+import { logService, logLines } from '../journal/events.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { publishNodeMetrics } from '../stats/publish.ts'
@@ -103,11 +103,13 @@ function power(call: ApiCall): null {
   // systemd stops pvescheduler before the guests (pve-manager: services/pvescheduler.service).
   const hadScheduler = (node.services.get('pvescheduler') ?? 'running') === 'running'
   if (hadScheduler) node.services.set('pvescheduler', 'dead')
+  logLines(node, world.seconds(), [`systemd-logind[655]: System is ${restarts ? 'rebooting' : 'powering down'}.`])
   stopGuestsForShutdown(world, node)
   const { powerCuts } = node
   world.scheduler.after(5, () => {
     if (hadScheduler) node.services.set('pvescheduler', 'running')
     if (node.powerCuts !== powerCuts) return
+    logLines(node, world.seconds(), ['systemd[1]: Shutting down.', 'systemd-journald[402]: Journal stopped'])
     powerOff(world, node)
     if (restarts) world.scheduler.after(20, () => node.powerCuts === powerCuts && powerOn(world, node))
   })

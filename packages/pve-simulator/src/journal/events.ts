@@ -56,6 +56,15 @@ export const logService = (world: World, node: Node, service: string): void =>
 export const logUnitStart = (world: World, node: Node, unit: string): void =>
   add(node, [bySystemd(world.seconds(), unit, `Started ${unit}.service - [systemd-run] /usr/bin/true.`)])
 
+/** Each line is `SOURCE: TEXT`, as in `kernel: nfs: server nas OK`. */
+export function logLines(node: Node, time: number, lines: readonly string[]): void {
+  const entries = lines.map((line) => {
+    const [source = '', ...text] = line.split(': ')
+    return { time, unit: source.replace(/\[\d+\]$/, ''), source, text: text.join(': ') }
+  })
+  add(node, entries)
+}
+
 /** Logs a reboot. Call it before updating the node's boot time and kernel. */
 export function logBoot(world: World, node: Node): void {
   add(node, bootEntries(node, world.seconds(), node.nextKernel))
@@ -91,4 +100,5 @@ export function logMembershipChange(world: World, node: Node, before: ReadonlySe
     node,
     texts.map((text) => ({ time: world.seconds(), unit: 'corosync', source: 'corosync[812]', text })),
   )
+  if (!node.quorate) logLines(node, world.seconds(), ['pmxcfs[801]: [status] notice: node lost quorum'])
 }

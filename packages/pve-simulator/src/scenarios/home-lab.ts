@@ -247,7 +247,9 @@ export const homeLab: Scenario = () => ({
   access: {
     realms: [{ realm: 'sso', comment: 'Home SSO', clientId: 'pve', usernameClaim: 'preferred_username' }],
     users: [{ userid: 'lena@sso', comment: 'Lena' }],
+    roles: { StewardJournal: ['Sys.Syslog'] },
     acl: [
+      { path: '/', ugid: 'steward@pve', roleid: 'StewardJournal' },
       { path: '/', ugid: 'lena@sso', roleid: 'PVEAuditor' },
       { path: '/vms', ugid: 'lena@sso', roleid: 'PVEVMAdmin' },
       { path: '/vms', ugid: 'lena@sso', roleid: 'PVEAuditor' },

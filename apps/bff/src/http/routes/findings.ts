@@ -1,3 +1,4 @@
+import { markedAsSeen } from '../../pve/diagnosis/past-events.ts'
 import { explainTask } from '../../pve/failures/explain-task.ts'
 import type { FindingRow, RulesReply } from '@steward/contracts'
 import { queryLockHolders } from '../../changes/channel/lock-holders.ts'
@@ -20,6 +21,7 @@ type Names =
   | 'changeRules'
   | 'snoozeFinding'
   | 'markFinding'
+  | 'markFindingSeen'
   | 'reopenFinding'
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<SshAccessService, 'ask'> }
 
@@ -31,10 +33,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     request: FastifyRequest,
     cluster: string,
     id: string,
-    change: (
-      held: FindingRow,
-      by: string,
-    ) => Pick<FindingRow, 'snooze' | 'onPurpose'> & { action: string; detail: string },
+    change: (held: FindingRow, by: string) => Partial<FindingRow> & { action: string; detail: string },
   ) {
     const actor = requestAuth.requireSettings(request, cluster)
     const { clusterView } = requestAuth.clusterView(request, cluster)
@@ -132,6 +131,12 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
         onPurpose: { at: unixSeconds(clock), reason: body.reason, by },
         action: 'finding-on-purpose',
         detail: body.reason,
+      })),
+    markFindingSeen: ({ params, body }, { request }) =>
+      note(request, params.cluster, body.id, (held, by) => ({
+        ...markedAsSeen(held, { at: unixSeconds(clock), by }),
+        action: 'finding-seen',
+        detail: '',
       })),
     reopenFinding: ({ params, body }, { request }) =>
       note(request, params.cluster, body.id, () => ({

@@ -4,7 +4,15 @@ import { shellWord } from '@steward/runbooks'
 import { errorMessageOf } from '../../http/app-error.ts'
 
 /** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
-const privileges = ['VM.Audit', 'Sys.Audit', 'Datastore.Audit', 'Pool.Audit', 'SDN.Audit', 'Mapping.Audit']
+const privileges = [
+  'VM.Audit',
+  'Sys.Audit',
+  'Sys.Syslog',
+  'Datastore.Audit',
+  'Pool.Audit',
+  'SDN.Audit',
+  'Mapping.Audit',
+]
 const since9 = 'VM.GuestAgent.Audit'
 const role = 'StewardReader'
 const user = 'steward@pve'

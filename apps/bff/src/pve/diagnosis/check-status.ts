@@ -34,6 +34,8 @@ export function summarizeMissingInputs(outcomes: Iterable<RuleOutcome>): Diagnos
   for (const outcome of outcomes) {
     if (!warnings.has(outcome.rule) || outcome.state !== 'not-checked' || !counted.has(outcome.missing.reason)) continue
     const { part: inputName } = outcome
+    // The permission for journals is optional.
+    if (inputName === 'nodeJournals' && outcome.missing.reason === 'no-right') continue
     const held = found.get(inputName)
     if (held) held.rules += 1
     else found.set(inputName, { part: inputName, ...outcome.missing, rules: 1 })

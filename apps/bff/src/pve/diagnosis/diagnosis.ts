@@ -1,3 +1,4 @@
+import { withoutSeenEvents } from './past-events.ts'
 import type { Knowledge } from '@steward/causes'
 import { withRepairs } from './finding-repairs.ts'
 import type { FindingRow, DiagnosisStatus, PlannedGuest, RuleSettings, RulesReply } from '@steward/contracts'
@@ -81,7 +82,7 @@ export type Diagnosis = {
     thresholds?: Record<string, number | null> | undefined
     ignores?: string[] | undefined
   }): Promise<void>
-  change(id: string, change: Pick<FindingRow, 'snooze' | 'onPurpose'>): Promise<void>
+  change(id: string, change: Partial<FindingRow>): Promise<void>
   /** Sends the messages about a new cluster's existing problems now. */
   tellNow(): Promise<void>
   save(): Promise<void>
@@ -228,10 +229,11 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       unchecked: summarizeMissingInputs(outcomes.values()),
     }
     const scan = initialScan
-    const found = [...outcomes.values()].flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+    const results = [...outcomes.values()].map((outcome) => withoutSeenEvents(outcome, life.rows))
+    const found = results.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
     life = advanceFindings(life, {
       now,
-      outcomes: [...outcomes.values()],
+      outcomes: results,
       under: underOf(found),
       absenceOf,
       ruleOf: (id) => byId.get(id),
@@ -322,6 +324,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       if (!held) throw new AppError('not-found', 'This problem no longer exists.', { reason: { key: 'problem-gone' } })
       const row = { ...held, ...change }
       life = { ...life, rows: new Map(life.rows).set(id, row) }
+      // Its effects become problems of their own.
+      if (change.seen) nextTurnAt = 0
       await store?.save(cluster, [row], [])
     },
     async tellNow() {

@@ -148,6 +148,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     snooze: held?.snooze && held.snooze.until > now ? held.snooze : null,
     onPurpose: held?.onPurpose ?? null,
     flaps: fresh ? 0 : held.flaps + (since !== firstSeenAt && confirmed === null && confirmedAt !== null ? 1 : 0),
+    ...(rule?.pastEvent && { eventAt: finding.began ?? since }),
     ...(tellFrom === undefined ? {} : { tellFrom }),
   }
   return held && sameJson(held, row) ? held : row
@@ -159,13 +160,14 @@ function notSeen(
   { now, outcomes, ruleOf, absenceOf }: FindingsUpdate,
 ): { row: FindingRow; absentSince: number | null } | null {
   if (row.state === 'resolved') {
-    const isMarked = row.onPurpose !== null || (row.snooze !== null && row.snooze.until > now)
+    const isMarked = row.seen !== undefined || row.onPurpose !== null || (row.snooze !== null && row.snooze.until > now)
     const kept = isMarked ? ignoredKeptSec : resolvedRetentionSec
     return now - (row.resolvedAt ?? 0) > kept ? null : { row, absentSince: null }
   }
   const outcome = outcomes.find((item) => item.rule === row.rule)
   // Without the rule there are no findings.
   if (!outcome || outcome.state === 'off') return null
+  if (ruleOf(row.rule)?.pastEvent === 'until-seen') return { row, absentSince: null }
   const reason = absenceOf?.(row) ?? 'gone'
   const isRepaired = reason === 'repaired'
   const absence = row.state === 'open' && !isRepaired ? reason : 'gone'

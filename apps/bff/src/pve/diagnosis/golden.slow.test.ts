@@ -102,6 +102,28 @@ const special: readonly Visit[] = [
       { name: 'healthy, with a removed node that runs again' },
     ],
   },
+  {
+    scenario: 'home-lab',
+    readings: [
+      { first: ({ simulator }) => simulator.event('node-power-off', { node: 'cedar' }), after: 20 },
+      { first: ({ simulator }) => simulator.event('node-power-on', { node: 'cedar' }), after: 200 },
+      {
+        name: 'home-lab, with faults in its journals',
+        after: 400,
+        async first({ simulator }) {
+          const lines = [
+            'kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:',
+            'kernel: I/O error, dev sda, sector 8 op 0x0:(READ)',
+            'kernel: mce: [Hardware Error]: Machine check events logged',
+            'kernel: nfs: server nas not responding, still trying',
+            'corosync[812]:   [KNET  ] link: host: 1 link: 0 is down',
+            "systemd[1]: 110.scope: Failed with result 'oom-kill'.",
+          ]
+          for (const age of [181, 121, 61, 1]) await simulator.event('journal-write', { node: 'birch', lines, age })
+        },
+      },
+    ],
+  },
   { scenario: 'single-node', args: ['--pve', '8.4'], readings: [{ name: 'single-node, on 8.4' }] },
   {
     scenario: 'joinable',

@@ -31,6 +31,7 @@ const words: Readonly<Record<string, string>> = {
   'running task': '正在运行的任务',
   'without quorum since': '失去仲裁的时间',
   'stopall since': 'stopall 开始时间',
+  'logged at': '记录时间',
   'runs since': '运行开始时间',
   'started at': '启动时间',
   'state of the node': '节点状态',

@@ -1,3 +1,4 @@
+import { MarkSeenButton } from './MarkSeenButton.tsx'
 import { type FindingRow, type Repair, uncheckedRequest } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
@@ -97,6 +98,7 @@ function CauseHead({ row }: Pick<Props, 'row'>) {
           !isResolved && (
             <div className="flex items-center gap-2 max-sm:*:not-last:flex-1">
               <ProblemFixButton problem={problem} variant="primary" otherwise={null} />
+              <MarkSeenButton rows={[row]} />
               <ProblemMenu problem={problem} />
             </div>
           )
@@ -119,7 +121,7 @@ function CauseColumns({ row, explanation: { cause, ruledOut }, all }: Props) {
   const request = first?.kind === 'plan' ? uncheckedRequest(first) : null
   const changes = request?.runbook === 'guest-repair-start' ? request.input.changes : undefined
   const effects = all
-    .filter(({ under, resolvedAt }) => under === row.id && resolvedAt === null)
+    .filter(({ under, resolvedAt, severity }) => under === row.id && resolvedAt === null && severity !== 'notice')
     .map(named)
     .map((effect): ResultLine => ({
       mark: badgeKindBySeverity[effect.severity],

@@ -70,7 +70,8 @@ export function FindingNotes({ row }: { row: FindingRow }) {
   const { snooze, onPurpose } = row
   return (
     <>
-      {row.unseenSince !== null && (
+      {row.seen && <Notice>{t('findings:markedSeen', { by: row.seen.by })}</Notice>}
+      {row.unseenSince !== null && !row.seen && (
         <Notice>{t(row.resolvedAt === null ? 'findings:unseen' : 'findings:closedUnseen')}</Notice>
       )}
       {row.flaps > 0 && <Recurred row={row} />}

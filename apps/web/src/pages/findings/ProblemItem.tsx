@@ -1,3 +1,4 @@
+import { MarkSeenButton } from './MarkSeenButton.tsx'
 import { Link } from '@tanstack/react-router'
 import { paths } from '../../routes/index.ts'
 import type { FindingRow } from '@steward/contracts'
@@ -79,6 +80,7 @@ export function ProblemItem({ problem, all, marked }: Props) {
         }
         menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}
       >
+        {open && !isSingle && state !== 'resolved' && <MarkSeenButton rows={rows} />}
         {goneNode !== null && <NetworkApplied node={goneNode} />}
         {open && isSingle && (
           <WithHelpStrings rows={4}>

@@ -48,6 +48,7 @@ const known = [
   'finding-snoozed',
   'finding-on-purpose',
   'finding-reopened',
+  'finding-seen',
   'channel-set-up',
   'channel-host-key',
   'channel-proof',

@@ -176,4 +176,7 @@ export const guidesCluster = {
   'separate-corosync-links.title': 'Use another network card for the second link',
   'separate-corosync-links.steps':
     'Set up an address for the second link on another network card, ideally on another switch.\nCheck the links on a node:\n$ corosync-cfgtool -s\nChange ring1_addr in a copy of /etc/pve/corosync.conf, and increase config_version by one:\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\nIf the nodes have only one network card, ignore this problem.',
+  'read-journal.title': 'Read the node’s journal',
+  'read-journal.steps':
+    'Open the tab Log of {{node}}, and read the lines around the message.\nThe node’s shell lists all warnings:\n$ journalctl -b -p warning',
 } as const

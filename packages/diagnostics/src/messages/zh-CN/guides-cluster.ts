@@ -175,4 +175,7 @@ export const guidesCluster = translationOf<typeof english>()({
   'separate-corosync-links.title': '为第二条链路使用其他网卡',
   'separate-corosync-links.steps':
     '在另一块网卡上为第二条链路设置地址，最好连接到其他交换机。\n在节点上检查链路：\n$ corosync-cfgtool -s\n在 /etc/pve/corosync.conf 的副本中修改 ring1_addr，并将 config_version 加 1：\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\n如果节点只有一块网卡，可忽略此问题。',
+  'read-journal.title': '查看节点的系统日志',
+  'read-journal.steps':
+    '打开 {{node}} 的“日志”标签页，查看该消息前后的内容。\n在节点的 Shell 中可列出所有警告：\n$ journalctl -b -p warning',
 })

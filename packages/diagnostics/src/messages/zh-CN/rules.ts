@@ -4,6 +4,7 @@ import { cloudInit } from './cloud-init.ts'
 import { disk } from './disk.ts'
 import { guest } from './guest.ts'
 import { ha } from './ha.ts'
+import { journal } from './journal.ts'
 import { lock } from './lock.ts'
 import { maintenance } from './maintenance.ts'
 import { node } from './node.ts'
@@ -26,6 +27,7 @@ export const rules = {
   ...access,
   ...task,
   ...power,
+  ...journal,
   ...lock,
   ...storage,
   ...backup,

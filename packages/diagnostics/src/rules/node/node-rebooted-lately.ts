@@ -1,3 +1,4 @@
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { showJournal } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -12,6 +13,7 @@ export const nodeRebootedLately = defineRule({
   area: 'node',
   severity: 'notice',
   needs: ['nodes', 'tasks'],
+  wants: ['nodeJournals'],
   settings: {
     lately: { unit: 'minutes', home: 60, production: 60, min: 10, max: 1440 },
     before: { unit: 'minutes', home: 30, production: 30, min: 5, max: 120 },
@@ -20,10 +22,12 @@ export const nodeRebootedLately = defineRule({
   fix: 'find-reboot-cause',
   repairs: [showJournal],
   whenAbsent: () => 'obsolete',
-  check: ({ nodes, tasks }, { now, settings }) =>
+  check: ({ nodes, tasks, nodeJournals }, { now, settings }) =>
     onlineNodesOf(nodes).flatMap((node) => {
       const { name, startedAt } = node
       if (startedAt === null || startedAt > now || now - startedAt >= settings.lately * 60) return []
+      // Then `node-reset` knows better.
+      if (!isMissingInput(nodeJournals) && nodeJournals.read.get(name)?.value.lastBoot?.before.length) return []
       const earlier = tasks.value.filter((task) => task.node === name && task.startedAt < startedAt)
       const inOrder =
         wasShutDownInOrder(node, earlier) &&

@@ -82,6 +82,7 @@ export const storageUnavailable = defineRule({
             ...(rows.some(hangs) ? storages.value.filter((row) => storageId(row) === id) : rows).map(({ node }) =>
               nodeSubject(node, 'statistics'),
             ),
+            ...rows.flatMap((row) => (row.kind === 'nfs' ? [nodeSubject(row.node, 'nfs')] : [])),
             ...users.filter(showsSymptom).map((guest) => guestSubject(guest)),
           ],
         },

@@ -1,3 +1,4 @@
+import { journalTargets, readNodeJournal } from '../../journal/reading.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { disksOf, stoppedServiceSeverity, type GuestConfig } from '@steward/diagnostics'
 import { pveCalls, PveError, type CallName } from '@steward/pve-client'
@@ -71,6 +72,7 @@ const readings: Readings = {
     source: () => pvestatdCalls,
     read: readPvestatd,
   },
+  nodeJournals: { targets: journalTargets, source: ofNode('journal'), read: readNodeJournal },
   nodeThinPools: { targets: thinPoolTargets },
   nodeZfs: { targets: zfsPoolTargets, source: ofNode('disks/zfs'), read: readZfs },
   nodeNetwork: {

@@ -192,4 +192,7 @@ export const findings = {
   related: 'Related',
   causeGone: 'The cause has gone, so a retry should work',
   'part-failedTasks': 'Logs of failed tasks',
+  'part-nodeJournals': 'Journals of the nodes',
+  markSeen: 'Mark as seen',
+  markedSeen: 'Marked as seen by {{by}}',
 } as const

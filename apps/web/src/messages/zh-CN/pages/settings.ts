@@ -185,4 +185,5 @@ export const settings = translationOf<typeof english>()({
   auditOlder: '更早的记录',
   auditEmpty: '暂无记录',
   auditChain: '每条记录包含上一条的哈希值，可检测被更改或删除的记录',
+  'action-finding-seen': '问题已标记为已读',
 })

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { findingsOf, guest, now, testReading } from '../../testing/inputs.ts'
+import { journalInputs } from '../../testing/journal.ts'
+import { nodeReset } from './node-reset.ts'
+
+const after = (program: string, text: string) =>
+  findingsOf(nodeReset, {
+    ...journalInputs([], { lastBoot: { bootedAt: now - 30_000, before: [{ at: now - 30_100, program, text }] } }),
+    guests: testReading([
+      guest(101, { node: 'alder', state: 'stopped', lostWithNode: true }),
+      guest(102, { node: 'alder', state: 'stopped' }),
+    ]),
+  })
+
+test('hours after a power cut, it is reported with the guest that stayed off', () => {
+  expect(after('CRON', 'x')).toMatchObject([
+    {
+      began: now - 30_100,
+      params: { because: 'power loss or freeze' },
+      explains: [{ id: 'alder/reset' }, { id: '101' }],
+    },
+  ])
+})
+
+test('a requested reboot is no problem', () => {
+  expect(after('systemd', 'Shutting down.')).toEqual([])
+})

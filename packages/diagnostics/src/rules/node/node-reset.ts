@@ -1,0 +1,58 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { explainBootEnding } from '@steward/causes'
+import { buildRepairs, repairQuorum } from '@steward/causes/repairs'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
+import { guestSubject } from '../../helpers/guests.ts'
+import { journalRule } from '../../helpers/journal.ts'
+import { nodeSubject } from '../../helpers/nodes.ts'
+
+/** `ha-reset-node` knows the boot time from another reading. */
+const sameBootSec = 60
+
+/** Says why a node went down without a shutdown. That often happens at night, so the problem waits to be seen. */
+export const nodeReset = defineRule({
+  ...journalRule,
+  id: 'node-reset',
+  area: 'node',
+  effects: { optOut: { from: 'all', reason: 'the reset is over, and its guests need to be started' } },
+  needs: ['nodeJournals', 'guests'],
+  wants: ['observed'],
+  pastEvent: 'until-seen',
+  fix: 'find-reboot-cause',
+  repairs: { manual: 'unless the journal names a fault, only the user can check power and hardware' },
+  check: ({ nodeJournals, guests, observed }) =>
+    [...nodeJournals.read].flatMap(([node, journal]) => {
+      const { bootedAt = 0, before = [] } = journal.value.lastBoot ?? {}
+      const isolation = isMissingInput(observed) ? undefined : observed.value.isolations?.get(node)
+      const wasFenced = isolation?.wasRunning === true && Math.abs((isolation.bootedAt ?? 0) - bootedAt) < sameBootSec
+      const ending = explainBootEnding(before, { wasFenced })
+      if (!ending) return []
+      const { kind, cause, fault, lines } = ending
+      const at = before.at(-1)?.at ?? bootedAt
+      const builders = [...(fault?.definition.repairs ?? []), ...(kind === 'fenced' ? [repairQuorum] : [])]
+      const stillOff = guests.value.filter(
+        (guest) => guest.node === node && guest.lostWithNode && guest.state === 'stopped',
+      )
+      return [
+        {
+          subject: nodeSubject(node, 'boot'),
+          began: at,
+          params: { node, ...(kind === 'fenced' && fault && { context: 'fenced' }) },
+          evidence: [evidenceFrom(journal, 'runs since', bootedAt)],
+          explanation: {
+            cause,
+            lines,
+            source: { kind: 'journal' as const, node, at },
+            ruledOut: [],
+            repairs: buildRepairs(builders, { values: {}, ...fault?.context, node }),
+          },
+          explains: [
+            nodeSubject(node, 'reset'),
+            ...(fault?.definition.id.startsWith('nic-') ? [nodeSubject(node, 'nic')] : []),
+            ...stillOff.map((guest) => guestSubject(guest)),
+          ],
+        },
+      ]
+    }),
+})

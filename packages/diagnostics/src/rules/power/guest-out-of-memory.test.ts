@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { findingsOf, guest, now, testReading } from '../../testing/inputs.ts'
+import { journalEvent, journalInputs } from '../../testing/journal.ts'
+import { guestOutOfMemory } from './guest-out-of-memory.ts'
+
+const inputs = (more: object) => ({
+  ...journalInputs([journalEvent("101.scope: Failed with result 'oom-kill'.", { program: 'systemd' })]),
+  guests: testReading([guest(101, { node: 'alder', ...more })]),
+})
+
+test('a killed VM is reported, and explains why it is off', () => {
+  expect(findingsOf(guestOutOfMemory, inputs({ state: 'stopped', downSince: now - 50 }))).toMatchObject([
+    { subject: { id: '101/memory' }, explains: [{ id: '101' }] },
+  ])
+  expect(findingsOf(guestOutOfMemory, inputs({}))).toMatchObject([{ explains: [] }])
+})
+
+test('a node cannot report a guest of another node', () => {
+  expect(findingsOf(guestOutOfMemory, inputs({ node: 'birch' }))).toEqual([])
+})

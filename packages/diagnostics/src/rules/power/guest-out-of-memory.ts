@@ -1,0 +1,34 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { editHardware, startGuest, when } from '@steward/causes/repairs'
+import { journalMatch, journalRule } from '../../helpers/journal.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** The kernel has killed a VM, or a process of a container. PVE records neither. */
+export const guestOutOfMemory = defineRule({
+  ...journalRule,
+  id: 'guest-out-of-memory',
+  area: 'power',
+  effects: { optOut: { from: 'all', reason: 'plans check the free memory themselves' } },
+  needs: ['nodeJournals', 'guests'],
+  repairs: [editHardware, when(({ values }) => values['state'] === 'stopped', startGuest)],
+  check: ({ nodeJournals, guests }) =>
+    [...nodeJournals.read].flatMap(([node, journal]) => {
+      const kills = ['oom-container', 'oom-node', 'oom-vm'].flatMap((cause) =>
+        journal.value.events.filter((event) => event.cause === cause),
+      )
+      return [...Map.groupBy(kills, ({ values }) => String(values['vmid']))].flatMap(([id, events]) => {
+        const guest = guests.value.find((row) => row.id === id && row.node === node)
+        if (!guest) return []
+        return journalMatch(events, { node, journal, vmid: guest.vmid }).map((match) => ({
+          ...match,
+          subject: guestSubject(guest, 'memory'),
+          params: { ...guestParams(guest), state: guest.state, ...(guest.kind === 'lxc' && { context: 'container' }) },
+          // A guest that went down later did so for another reason.
+          explains:
+            guest.state === 'stopped' && Math.abs((guest.downSince ?? 0) - (match.began ?? 0)) < 300
+              ? [guestSubject(guest)]
+              : [],
+        }))
+      })
+    }),
+})

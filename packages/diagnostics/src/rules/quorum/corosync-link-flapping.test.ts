@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest'
+import { findingsOf } from '../../testing/inputs.ts'
+import { journalEvent, journalInputs } from '../../testing/journal.ts'
+import { corosyncLinkFlapping } from './corosync-link-flapping.ts'
+
+test.each([
+  [[0, 600, 1200, 1800], 1],
+  [[0, 600, 1200], 0],
+  [[0, 2000, 4000, 6000], 0],
+])('a link that went down at %j gives %i problems', (times, count) => {
+  const event = journalEvent('[KNET  ] link: host: 2 link: 0 is down', { program: 'corosync', times })
+  expect(findingsOf(corosyncLinkFlapping, journalInputs([event]))).toHaveLength(count)
+})

@@ -1,0 +1,18 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { repairQuorum } from '@steward/causes/repairs'
+import { journalMatches, journalRule } from '../../helpers/journal.ts'
+
+const downsAtLeast = 4
+
+/** A link also goes down when the other node reboots, so it takes several times within an hour. */
+export const corosyncLinkFlapping = defineRule({
+  ...journalRule,
+  id: 'corosync-link-flapping',
+  area: 'quorum',
+  needs: ['nodeJournals'],
+  repairs: [repairQuorum],
+  check: ({ nodeJournals }) =>
+    journalMatches(nodeJournals, ['corosync-link-down'], ({ times }) =>
+      times.slice(downsAtLeast - 1).some((at, first) => at - (times[first] ?? 0) <= 3600),
+    ),
+})

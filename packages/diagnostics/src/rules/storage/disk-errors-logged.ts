@@ -1,0 +1,14 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { showDisks } from '@steward/causes/repairs'
+import { journalMatches, journalRule } from '../../helpers/journal.ts'
+
+/** The kernel sees failing disks and cables long before SMART does. */
+export const diskErrorsLogged = defineRule({
+  ...journalRule,
+  id: 'disk-errors-logged',
+  area: 'storage',
+  needs: ['nodeJournals'],
+  repairs: [showDisks],
+  check: ({ nodeJournals }) =>
+    journalMatches(nodeJournals, ['nvme-not-responding', 'usb-disk-reset', 'disk-io-error', 'sata-link-error']),
+})
