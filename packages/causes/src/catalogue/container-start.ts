@@ -1,7 +1,14 @@
 import { isHostPath } from '@steward/pve-format'
 import type { Context, Values } from '../context.ts'
 import type { CauseDefinition } from '../define-cause.ts'
-import { editHardware, growDisk, restoreBackup, startWithDebugLog, startWithout } from '../repairs/index.ts'
+import {
+  checkContainerDisks,
+  editHardware,
+  growDisk,
+  restoreBackup,
+  startWithDebugLog,
+  startWithout,
+} from '../repairs/index.ts'
 import { disksOf, isBackOrUnused, withKeyOf } from '../settings.ts'
 
 /** Without a debug log, LXC only says that a hook has failed. */
@@ -70,7 +77,7 @@ export const containerStart: readonly CauseDefinition[] = [
       '请先确保存储有剩余空间，再检查文件系统。如果仍然失败，请从备份还原。',
     ],
     commands: ['pct fsck {{vmid}}'],
-    repairs: [restoreBackup],
+    repairs: [checkContainerDisks, restoreBackup],
     examples: ["mount: /var/lib/lxc/.pve-staged-mounts/rootfs: can't read superblock on /dev/loop0."],
   },
   {

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editStorage, freeStorageSpace, showDisks } from '../repairs/index.ts'
+import { editStorage, freeStorageSpace, repairNamedThinPool, showDisks } from '../repairs/index.ts'
 import { isStorageAvailable, withStorage } from '../storages.ts'
 
 /** LVM and LVM-thin. */
@@ -20,7 +20,7 @@ export const lvm: readonly CauseDefinition[] = [
       '请检查磁盘，如无备份请先复制整盘。然后修复该池，这需要卷组中有空闲空间。',
     ],
     commands: ['lvconvert --repair {{pool}}'],
-    repairs: [showDisks],
+    repairs: [repairNamedThinPool, showDisks],
     examples: ["activating LV 'fast/fast' failed: Check of pool fast/fast failed (status:64). Manual repair required!"],
   },
   {

@@ -1,5 +1,6 @@
 import type { CauseDefinition } from '../define-cause.ts'
 import {
+  checkContainerDisks,
   editHardware,
   editNetwork,
   forceStopAndStart,
@@ -256,7 +257,7 @@ export const nextChecks: readonly CauseDefinition[] = [
       '原因记录在内核日志中。',
       '请查看节点日志。对于共享，请检查凭据和版本；对于容器磁盘，请检查其文件系统。',
     ],
-    repairs: [showJournal],
+    repairs: [checkContainerDisks, showJournal],
     examples: ['mount error: Refer to the mount.cifs(8) manual page'],
   },
   {

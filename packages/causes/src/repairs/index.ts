@@ -1,6 +1,7 @@
 export * from './backups.ts'
 export * from './builders.ts'
 export * from './cluster.ts'
+export * from './damaged-volumes.ts'
 export * from './guests.ts'
 export * from './start.ts'
 export * from './storage.ts'
