@@ -31,7 +31,7 @@ export type Knowledge = {
   /** Whether the volumes and the paths of the node that the guest uses exist, by volume ID or path. */
   exists?: Readonly<Record<string, boolean>> | undefined
   /** The parts that were read before the failure. They cannot show that its cause has gone. */
-  outdated?: readonly ('guest' | 'storages' | 'bridges' | 'exists')[] | undefined
+  outdated?: readonly ('guest' | 'storages' | 'bridges')[] | undefined
   /** The guest's settings that were changed since its last good start, with the earlier value (null: not set). */
   changedSettings?: Readonly<Record<string, string | null>> | undefined
 }

@@ -38,7 +38,10 @@ export function explain(failure: Failure, known: Knowledge = {}, source: LogSour
   const own = found?.definition.repairs ?? []
   if (found && cause?.isConclusive) {
     const repairs = buildRepairs(cause.isGone ? [retry] : own, context)
-    return { cause, lines: [{ text: found.evidence }], source, ruledOut: [], repairs }
+    // An exit code alone does not say what the program has reported.
+    const output = /exit code \d+\s*$/.test(found.evidence) ? tellingLines(failure, known.vmid) : []
+    const lines = [...new Set([...output, found.evidence])].map((text) => ({ text }))
+    return { cause, lines, source, ruledOut: [], repairs }
   }
   const hasDebugLog = failure.log.some((line) => /\b(?:DEBUG|INFO) {2,}\w+ - /.test(line))
   const checks = [startWithDebugLog, ...own, undoChangesAndStart].filter(

@@ -126,7 +126,7 @@ export function buildClusterState(
   const tasks =
     readings.tasks === null
       ? before.tasks
-      : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows })
+      : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows, before: before.tasks })
   applyNodeConditions(nodes.rows, {
     now: readings.now,
     before: before.nodes,

@@ -11,14 +11,25 @@ export function buildTaskRows(tasks: readonly PveTask[], nodes: ReadonlyMap<stri
 type Failures = {
   failures: ReadonlyMap<string, readonly PveTask[]> | undefined
   nodes: ReadonlyMap<string, NodeRow>
+  before?: ReadonlyMap<string, TaskRow>
 }
 
 /** Adds the failed tasks that have dropped out of PVE's list of 25, except for removed nodes. */
-export function withOlderFailedTasks(listed: ReadonlyMap<string, TaskRow>, { failures, nodes }: Failures) {
+export function withOlderFailedTasks(listed: ReadonlyMap<string, TaskRow>, { failures, nodes, before }: Failures) {
   const rows = new Map(listed)
   for (const [name, tasks] of failures ?? []) {
     const node = nodes.get(name)
     for (const raw of node ? tasks : []) if (!rows.has(raw.upid)) rows.set(raw.upid, toTask(raw, node))
+  }
+  if (rows.size === listed.size) return rows
+  // Until the failures are read again, the success that followed one must not drop out before it.
+  const keyOf = ({ node, type, subject }: TaskRow) => `${node} ${type} ${subject}`
+  const newest = new Map(
+    [...rows.values()].toSorted((a, b) => a.startedAt - b.startedAt).map((row) => [keyOf(row), row]),
+  )
+  for (const row of before?.values() ?? []) {
+    const last = row.state === 'ok' || row.state === 'warnings' ? newest.get(keyOf(row)) : undefined
+    if (last?.state === 'failed' && last.startedAt < row.startedAt) rows.set(row.id, row)
   }
   return rows
 }

@@ -1,3 +1,4 @@
+import { isStartTask } from '../helpers/task-kinds.ts'
 import type { FindingRow, GuestWithoutMetrics, StorageRow } from '@steward/contracts'
 import { guestVerdict, storageVerdict, nodeVerdict } from '@steward/verdicts'
 import { isPersistentProblem } from './confirmation.ts'
@@ -64,8 +65,18 @@ function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes,
   return state === 'lost' || state === 'split' || hasLostSide ? 'obsolete' : null
 }
 
-/** For a problem about a stopped guest, which a start ends for certain. */
-export function whenStarted({ guest }: { guest?: GuestWithoutMetrics }): Absence {
+/** For a problem about a stopped guest. PVE also reports a container as running for a moment while its start fails. */
+export function whenStarted({
+  guest,
+  inputs: { tasks },
+}: {
+  guest?: GuestWithoutMetrics
+  inputs: RuleInputs
+}): Absence {
   const end = guest ? endOfOutage(guest) : 'gone'
-  return guest && end === 'gone' ? 'repaired' : end
+  if (!guest || end !== 'gone' || isMissingInput(tasks)) return end
+  const [last] = tasks.value
+    .filter(({ subject, type }) => subject === guest.id && isStartTask(type))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+  return last?.state === 'ok' || last?.state === 'warnings' ? 'repaired' : 'gone'
 }

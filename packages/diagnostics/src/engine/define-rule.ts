@@ -40,6 +40,8 @@ export type RuleMatch = {
   began?: number
   /** Subjects whose problems are consequences of this one: they are grouped below it and remain visible there. */
   explains?: readonly ProblemSubject[]
+  /** The same for single problems, by ID, where other problems of their subject are unrelated. */
+  includes?: readonly string[]
 }
 
 /** A threshold with its unit and default values. */

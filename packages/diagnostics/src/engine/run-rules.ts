@@ -39,6 +39,7 @@ export type DetectedProblem = {
   params: MessageParams
   evidence: readonly Evidence[]
   explains: readonly ProblemSubject[]
+  includes?: readonly string[]
   explanation?: Explanation
   /** See `RuleMatch.unsure`. */
   unsure?: boolean
@@ -170,6 +171,7 @@ const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): 
   ...(found.explanation && { explanation: found.explanation }),
   evidence: found.evidence,
   explains: found.explains ?? [],
+  ...(found.includes && { includes: found.includes }),
   ...(found.unsure ? { unsure: true } : {}),
   ...(found.began === undefined ? {} : { began: found.began }),
 })
@@ -193,6 +195,11 @@ export function groupByCause(
       if (explained.has(subjectKey(finding.subject)) && weight[finding.severity] <= weight[cause.severity])
         under.set(finding, cause)
     }
+  }
+  const including = new Map(findings.flatMap((cause) => cause.includes?.map((id) => [id, cause] as const) ?? []))
+  for (const finding of including.size === 0 ? [] : findings) {
+    const cause = including.get(finding.id)
+    if (cause && !under.has(finding)) under.set(finding, cause)
   }
   const byRoot = Map.groupBy(findings, (finding) => rootOf(finding, under))
   return findings

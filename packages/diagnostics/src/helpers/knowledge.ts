@@ -8,6 +8,7 @@ import {
   type MissingInput,
   type RuleInput,
   type RuleInputs,
+  type StartFacts,
   type StorageConfig,
 } from '../engine/rule-input.ts'
 
@@ -38,19 +39,19 @@ const ifRead = <Input extends object>(input: Input | MissingInput): Input | unde
 export function knowledgeOf(inputs: KnowledgeInputs, { failedAt = Infinity, ...place }: FailurePlace): Knowledge {
   const { node, vmid } = place
   const config = ifRead(inputs.guestConfigs)?.read.get(String(vmid))
-  const { readAt, ...facts } = ifRead(inputs.failedTasks)?.value.starts.get(String(vmid)) ?? {}
+  const { readAt, ...facts }: StartFacts = ifRead(inputs.failedTasks)?.value.starts.get(String(vmid)) ?? {}
   const times = [
     ['guest', config?.readAt],
     ['storages', ifRead(inputs.storageConfig)?.readAt],
     ['bridges', ifRead(inputs.nodeNetwork)?.read.get(node)?.readAt],
-    ['exists', readAt],
   ] as const
   const status = ifRead(inputs.nodeStatus)?.read.get(node)?.value
   const { total, used } = status?.memory ?? {}
   const quorum = ifRead(inputs.quorum)?.value.state
   return {
     ...place,
-    ...facts,
+    // They may be left from an earlier failure, when other paths were missing.
+    ...((readAt ?? Infinity) >= failedAt ? facts : { gpuDevices: facts.gpuDevices }),
     outdated: times.flatMap(([part, at = 0]) => (at < failedAt ? [part] : [])),
     guest: config && { kind: 'rootfs' in config.value.values ? 'lxc' : 'qemu', config: atNextStart(config.value) },
     storages: storagesOn(node, inputs),

@@ -1,3 +1,4 @@
+import { configRound } from '../readers/rounds/config-round.ts'
 import { readGpuDevices } from './gpu-devices.ts'
 import type { ClusterState } from '@steward/cluster-state'
 import type { TaskRow } from '@steward/contracts'
@@ -44,11 +45,10 @@ function isReadable({ nodes }: ClusterState, { node }: TaskRow): boolean {
 
 type Value = RoundContext['gathered']['failedTasks']['value']
 
-/** Adds readings, and drops those of tasks that no longer matter. */
-function record({ gathered, clusterState, nowSec, showNow }: RoundContext, added: Partial<Value>): void {
-  const keys = new Set([...lastFailures(clusterState).values()].flatMap(({ id, subject }) => [id, subject]))
+/** Adds readings, and drops the oldest. A slow round's list of tasks may be too old to tell which still matter. */
+function record({ gathered, nowSec, showNow }: RoundContext, added: Partial<Value>): void {
   const merge = <Entry>(held: ReadonlyMap<string, Entry>, more?: ReadonlyMap<string, Entry>) =>
-    new Map([...held, ...(more ?? [])].filter(([key]) => keys.has(key)))
+    new Map([...held, ...(more ?? [])].slice(-2 * logsAtMost))
   const { logs, starts } = gathered.failedTasks.value
   const value = { logs: merge(logs, added.logs), starts: merge(starts, added.starts) }
   gathered.failedTasks = { ...gathered.failedTasks, value, readAt: nowSec() }
@@ -70,12 +70,21 @@ export const taskLogRound: PollingRound = {
     const task = lastFailures(context.clusterState).get(id)
     if (!task) return
     const log = await readTaskLogEnds(context.api, task.id, { signal: context.signal })
+    if (isStartTask(task.type)) await refreshConfig(task.subject, context)
     const gpuDevices = await readGpuDevices(task, context)
     record(context, {
       ...(gpuDevices && { starts: new Map([[task.subject, { gpuDevices }]]) }),
       logs: new Map([[task.id, excerptOf({ type: task.type, log })]]),
     })
   },
+}
+
+/** The repair needs the configuration that has failed, and its own round may have a queue. */
+async function refreshConfig(vmid: string, context: RoundContext): Promise<void> {
+  const target = configRound.targets(context).find(({ id }) => id === vmid)
+  // That round reports a failure, and the log is useful without the configuration.
+  if (target && context.gathered.configReadAs.get(vmid) !== target.due)
+    await configRound.read(target, context).catch(() => null)
 }
 
 const failedStarts = (clusterState: ClusterState): TaskRow[] =>

@@ -17,7 +17,8 @@ test('hours after a power cut, it is reported with the guest that stayed off', (
     {
       began: now - 30_100,
       params: { because: 'power loss or freeze' },
-      explains: [{ id: 'alder/reset' }, { id: '101' }],
+      explains: [{ id: 'alder/reset' }],
+      includes: ['guest-lost-with-node:guest/101'],
     },
   ])
 })

@@ -3,7 +3,6 @@ import { explainBootEnding } from '@steward/causes'
 import { buildRepairs, repairQuorum } from '@steward/causes/repairs'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
-import { guestSubject } from '../../helpers/guests.ts'
 import { journalRule } from '../../helpers/journal.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
@@ -47,10 +46,10 @@ export const nodeReset = defineRule({
             ruledOut: [],
             repairs: buildRepairs(builders, { values: {}, ...fault?.context, node }),
           },
+          includes: stillOff.map(({ id }) => `guest-lost-with-node:guest/${id}`),
           explains: [
             nodeSubject(node, 'reset'),
             ...(fault?.definition.id.startsWith('nic-') ? [nodeSubject(node, 'nic')] : []),
-            ...stillOff.map((guest) => guestSubject(guest)),
           ],
         },
       ]

@@ -10,9 +10,9 @@ const inputs = (more: object) => ({
 
 test('a killed VM is reported, and explains why it is off', () => {
   expect(findingsOf(guestOutOfMemory, inputs({ state: 'stopped', downSince: now - 50 }))).toMatchObject([
-    { subject: { id: '101/memory' }, explains: [{ id: '101' }] },
+    { subject: { id: '101/memory' }, includes: ['guest-down-unexpectedly:guest/101'] },
   ])
-  expect(findingsOf(guestOutOfMemory, inputs({}))).toMatchObject([{ explains: [] }])
+  expect(findingsOf(guestOutOfMemory, inputs({}))).toMatchObject([{ includes: [] }])
 })
 
 test('a node cannot report a guest of another node', () => {

@@ -24,9 +24,9 @@ export const guestOutOfMemory = defineRule({
           subject: guestSubject(guest, 'memory'),
           params: { ...guestParams(guest), state: guest.state, ...(guest.kind === 'lxc' && { context: 'container' }) },
           // A guest that went down later did so for another reason.
-          explains:
+          includes:
             guest.state === 'stopped' && Math.abs((guest.downSince ?? 0) - (match.began ?? 0)) < 300
-              ? [guestSubject(guest)]
+              ? [`guest-down-unexpectedly:guest/${id}`]
               : [],
         }))
       })

@@ -10,6 +10,15 @@ import { isPowerTask, isStartTask, wasTaskInterrupted } from '../../helpers/task
 /** Whether a start only failed because the guest was already running or is on another node. */
 const isNoFailure = (exit: string | null) => /already running|configuration file .* does not exist/i.test(exit ?? '')
 
+/** Rules that say that the guest is off, or predict that its start fails. */
+const sameOutage = [
+  'guest-down-unexpectedly',
+  'guest-lost-with-node',
+  'bridge-missing-on-node',
+  'vcpus-over-node',
+  'memory-over-node',
+]
+
 /** Reports a guest that is still off after its last start failed. It will not start by itself. */
 export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
@@ -46,6 +55,10 @@ export const guestStartFailed = defineRule({
         {
           subject: guestSubject(guest),
           began: last.endedAt ?? last.startedAt,
+          includes: [
+            ...sameOutage.map((rule) => `${rule}:guest/${guest.id}`),
+            `task-failed-repeatedly:guest/${guest.id}/${last.type}`,
+          ],
           explanation: explainTask(inputs, last),
           params: {
             ...guestParams(guest),

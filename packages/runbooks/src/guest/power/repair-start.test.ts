@@ -37,6 +37,7 @@ testChecks(id, fewerCores, [
 ])
 
 testWarnings(id, fewerCores, [
+  ['its hook script is removed', changing('hookscript', 'local:snippets/a.sh', null), 'repair-start.without'],
   [
     'a disk is left out',
     {

@@ -86,6 +86,9 @@ export const guestRepairStart = defineRunbook<Wanted, Readings>({
   ],
 })
 
+/** Settings that a guest has for a purpose that Steward does not know. */
+const needed = /^(?:hookscript|args|cicustom|(?:dev|hostpci|usb|serial|parallel|virtiofs)\d+)$/
+
 function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Readings, guest: GuestNow): RunCheck[] {
   const isEdited = changes.some(
     ({ key, from, to }) => ![from, to].some((line) => isSameConfigValue(key, before[key] ?? null, line)),
@@ -99,6 +102,9 @@ function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Re
     ...(debug && guest.kind !== 'lxc' ? [block('kind', say('setting.only-containers'))] : []),
     // pve-container: src/PVE/API2/LXC/Status.pm hands the start to HA without its parameters.
     ...(debug && guest.ha.managed ? [block('debug', say('repair-start.debug-ha', { vmid: guest.vmid }))] : []),
+    ...changes.flatMap(({ key, to }) =>
+      to === null && needed.test(key) ? [warn(`without-${key}`, say('repair-start.without', { key }))] : [],
+    ),
     ...detached.map(({ key }) => warn(`without-${key}`, say('repair-start.without-disk', { key }))),
   ]
 }

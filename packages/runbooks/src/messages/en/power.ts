@@ -167,4 +167,6 @@ export const power = {
     'The new directory is empty and belongs to the node’s root user. If a disk or share should be mounted there, mount that instead: otherwise the container fills the node’s root disk.',
   'repair-start.make-executable': 'Make {{path}} executable, and start the guest',
   'repair-start.make-executable-risk': 'The script will run as root on the node',
+  'repair-start.without':
+    '{{key}} is removed from the settings, and whatever relies on it will not work. The old value stays in the guest’s versions.',
 } as const

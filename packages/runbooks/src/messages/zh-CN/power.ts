@@ -157,4 +157,5 @@ export const power = translationOf<typeof english>()({
     '新目录为空，且属于节点的 root 用户。如果此处本应挂载磁盘或共享，请改为挂载，否则容器会写满节点的根磁盘。',
   'repair-start.make-executable': '为 {{path}} 添加执行权限，然后启动客户机',
   'repair-start.make-executable-risk': '该脚本将以 root 身份在节点上运行',
+  'repair-start.without': '将从设置中移除 {{key}}，依赖它的功能将无法使用。旧值会保留在客户机的版本记录中。',
 })
