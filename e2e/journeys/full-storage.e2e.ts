@@ -14,7 +14,7 @@ for (const [width, device] of [
 
     test('has room within six presses, and its paused VM runs', async ({ page, signIn, simulator }) => {
       const presses = pressCounter()
-      const state = () => simulator.ask<State>('/state')
+      const state = () => simulator.ask<State>('/world')
       const files = async () =>
         (await state()).storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`))
       await signIn(page)

@@ -27,7 +27,7 @@ const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(node-update|cluster-update|nodes-and-guests-update|guests?-update|packages-)/, 'updates'],
   [/^(backup-|replication-|restore-test)/, 'backups'],
   [/^(node-|network-)/, 'nodes'],
-  [/^storage-/, 'storage'],
+  [/^(storage-|thin-pool-|free-space$)/, 'storage'],
   [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],
   [/^pve-notifications$/, 'notifications'],
 ]

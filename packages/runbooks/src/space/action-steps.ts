@@ -1,5 +1,6 @@
 import { pruneSteps } from '../backup-file/prune.ts'
 import { updateJobStep } from '../backup-job/job.ts'
+import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { fileStep, removedGuestStep, snapshotStep, unusedDiskStep } from './deletion-steps.ts'
 import {
@@ -52,7 +53,11 @@ function stepsOfAction(node: string, action: SpaceAction): Step | Step[] {
     case 'prune':
       return pruneSteps({ node, storage: action.storage }, action.pruned).map((step) => ({ ...step, id: 'prune' }))
     case 'set-retention':
-      return updateJobStep(action.job, action.options, { 'prune-backups': action.rules })
+      // An Undo button would suggest that the backups come back.
+      return {
+        ...updateJobStep(action.job, action.options, { 'prune-backups': action.rules }),
+        undo: { notPossible: say('space.job-stays') },
+      }
     case 'delete-unused':
       return unusedDiskStep(action)
     case 'delete-snapshot':

@@ -24,10 +24,10 @@ export const partsOf = ({ volumes, datasets }: Inventory): Part[] =>
   })
 
 /** What takes the space that no measured volume accounts for. */
-export function restKindOf({ kind, volumes }: Inventory): Part['kind'] {
+export function restKindOf({ kind, volumes, datasets }: Inventory): Part['kind'] {
   if (kind === 'pbs') return 'backup'
   const hasUnmeasured = volumes.some(({ used }) => used === null)
-  return hasUnmeasured || kind === 'lvmthin' ? 'unmeasured' : 'other'
+  return hasUnmeasured || kind === 'lvmthin' || (kind === 'zfspool' && datasets.size === 0) ? 'unmeasured' : 'other'
 }
 
 /** One part of each kind, which together are exactly `used`. Compressed or shared data is listed larger than it is. */

@@ -1,5 +1,4 @@
 import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
 import { jobSubject } from '../backup-job/job.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
@@ -11,7 +10,7 @@ import type { GuestNow, PveReader, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { stepsOfActions } from './action-steps.ts'
-import { fullShare, percent, safeShare, shareOf } from './limits.ts'
+import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
 import type { Proposal, SpaceAction } from './proposal.ts'
 import { surveySpace } from './survey.ts'
 import { usedShareOf } from './thin-pool.ts'
@@ -73,9 +72,15 @@ export const freeSpace = defineRunbook<Input, Readings>({
         const id = `resume-${guest.vmid}`
         // The user may have stopped it meanwhile.
         const isNeeded = async (pve: PveReader) => (await pve.guest.find(guest.vmid))?.qmp === 'io-error'
-        return { ...powerStep('resume', guest), id, branch: id, isNeeded }
+        return {
+          ...powerStep('resume', guest),
+          id,
+          branch: id,
+          isNeeded,
+          remark: async () => say('space.resumed', { name: guest.name }),
+        }
       }),
-      statisticsStep({ node, storage }),
+      statisticsStep({ node, storage }, usage),
     ]
   },
   impact: (_, readings) =>
@@ -146,7 +151,7 @@ function goalOf(before: SpaceUsage, chosen: readonly Proposal[]): UsageGoal {
 }
 
 function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
-  const { usage, chosen, exposed, isDeferred } = readings
+  const { usage, chosen, paused, exposed, isDeferred } = readings
   if (!usage) return [block('active', say('space.inactive'))]
   if (chosen.length < new Set(proposals).size) return [block('proposals', say('space.outdated'))]
   // A full root disk can be why the node has lost quorum, and its own files can be deleted without.
@@ -154,6 +159,8 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
   return [
     isDeferred ? warn('usage', say('space.note-pbs')) : forecastCheck(usage, chosen),
     ...chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
+    ...chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
+    ...(paused.length > 0 ? [ok('paused', say('space.resumes', { names: joinGuestNames(paused) }))] : []),
     ...(exposed.length > 0 ? [warn('containers', say('space.exposed', { names: joinGuestNames(exposed) }))] : []),
     ...(needsQuorum ? [quorateCheck(readings)] : []),
   ]
@@ -161,7 +168,7 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
 
 function forecastCheck(usage: SpaceUsage, chosen: readonly Proposal[]): RunCheck {
   const { gain, share, isExact } = forecastUsage(usage, chosen)
-  const params = { size: formatDisplaySize(gain), before: percent(shareOf(usage)), percent: percent(share) }
+  const params = { size: formatSpace(gain), before: percent(shareOf(usage)), percent: percent(share) }
   if (gain === 0)
     return isExact
       ? ok('usage', say('space.forecast-same', params))

@@ -2,6 +2,7 @@ import type { StoredSettings } from '@steward/pve-format'
 import { nullIfUnreadable } from '../engine/ports.ts'
 import type { ListedVolume, PolledGuest, PveReader, StorageNow, ThinPoolNow } from '../pve-reader.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
+import { mostProposalsOfKind } from './limits.ts'
 import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
 import { fileNameOf } from './proposal.ts'
 import { findThinPool, thinPoolNameOf } from './thin-pool.ts'
@@ -38,16 +39,28 @@ export async function readInventory(pve: PveReader, row: StorageNow): Promise<In
     ),
   )
 
+  const asked = kind === 'zfspool' && datasets.size === 0 ? await askLargestDisks(pve, row, listed) : null
+
   function usedBy(volume: ListedVolume): number | null {
     const name = fileNameOf(volume.volid)
     // A Backup Server stores each block once, however many backups contain it.
     if (kind === 'pbs') return null
     if (!isGuestDisk(volume) || kind === 'lvm') return volume.used ?? volume.bytes
-    return thin?.get(`${settings['vgname']}/${name}`) ?? datasets.get(name)?.used ?? volume.used
+    return (
+      thin?.get(`${settings['vgname']}/${name}`) ?? datasets.get(name)?.used ?? asked?.get(volume.volid) ?? volume.used
+    )
   }
 
   const volumes = listed
     .map((volume) => ({ ...volume, used: usedBy(volume) }))
     .toSorted((a, b) => (b.used ?? 0) - (a.used ?? 0) || a.volid.localeCompare(b.volid))
   return { ...row, settings, volumes, guests, residents: guestsOnStorage(guests, row), pool, datasets }
+}
+
+/** PVE tells a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */
+async function askLargestDisks(pve: PveReader, { node, storage }: StorageNow, disks: readonly ListedVolume[]) {
+  const sizes = new Map<string, number | undefined>()
+  for (const { volid } of disks.toSorted((a, b) => (b.bytes ?? 0) - (a.bytes ?? 0)).slice(0, mostProposalsOfKind))
+    sizes.set(volid, (await pve.storage.volume({ node, storage, volid }))?.used)
+  return sizes
 }

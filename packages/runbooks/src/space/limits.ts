@@ -1,3 +1,4 @@
+import { formatDisplaySize } from '@steward/pve-format'
 import type { SpaceUsage } from '../pve-reader.ts'
 
 export const mebibyte = 1024 ** 2
@@ -23,3 +24,7 @@ export const sum = (values: readonly (number | null)[]): number =>
 /** null if any value is unknown. */
 export const sumIfKnown = (values: readonly (number | null)[]): number | null =>
   values.includes(null) ? null : sum(values)
+
+/** Unlike disks, whose sizes users enter in GiB, storages are measured in TiB. */
+export const formatSpace = (bytes: number): string =>
+  bytes < 1024 ** 4 ? formatDisplaySize(bytes) : `${Number((bytes / 1024 ** 4).toFixed(2))} TiB`

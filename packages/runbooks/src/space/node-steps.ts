@@ -1,5 +1,4 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
 import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt } from '../channel/receipt.ts'
@@ -7,7 +6,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { receiptCommand, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
-import { mebibyte } from './limits.ts'
+import { formatSpace, mebibyte } from './limits.ts'
 import type { SpaceAction } from './proposal.ts'
 import { keptJournalMib } from './proposals/root-disk.ts'
 import { findThinPool } from './thin-pool.ts'
@@ -19,9 +18,9 @@ export function growPoolStep(node: string, { pool, part, from, mib }: Action<'gr
   const hasGrown = async (pve: PveReader) => ((await findThinPool(pve, node, pool))?.[part].size ?? 0) >= to
   return {
     id: 'grow',
-    title: say(`space.grow-${part}`, { pool, size: formatDisplaySize(to - from) }),
+    title: say(`space.grow-${part}`, { pool, size: formatSpace(to - from) }),
     act: { kind: 'shell', node, command: { name: 'thin-pool-grow', pool, part, mib }, risk: say('space.grow-final') },
-    change: [{ what: pool, from: formatDisplaySize(from), to: formatDisplaySize(to) }],
+    change: [{ what: pool, from: formatSpace(from), to: formatSpace(to) }],
     isAlreadyDone: hasGrown,
     verify: async (pve) => ((await hasGrown(pve)) ? null : say('space.not-grown', { pool })),
     undo: { notPossible: say('space.grow-final') },

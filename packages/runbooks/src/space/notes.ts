@@ -1,9 +1,8 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
 import type { SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { isGuestDisk, type Inventory } from './inventory.ts'
-import { percent, sum } from './limits.ts'
+import { formatSpace, percent, sum } from './limits.ts'
 import { listNames } from './proposal.ts'
 import { hasDiscard, takesTrim } from './proposals/guests.ts'
 import { usedShareOf } from './thin-pool.ts'
@@ -23,12 +22,13 @@ export function notesOf(inventory: Inventory, usage: SpaceUsage): TranslatableMe
         pool: pool.name,
         data: percent(usedShareOf(pool.data)),
         metadata: percent(usedShareOf(pool.metadata)),
-        free: pool.groupFree === null ? '?' : formatDisplaySize(pool.groupFree),
+        free: pool.groupFree === null ? '?' : formatSpace(pool.groupFree),
       }),
-    promised > usage.total && say('space.note-overcommitted', { size: formatDisplaySize(promised) }),
-    (kind === 'lvmthin' || kind === 'zfspool') &&
-      disks.length > 0 &&
-      disks.every(({ used }) => used === null) &&
+    promised > usage.total && say('space.note-overcommitted', { size: formatSpace(promised) }),
+    disks.length > 0 &&
+      (kind === 'zfspool'
+        ? inventory.datasets.size === 0
+        : kind === 'lvmthin' && disks.every(({ used }) => used === null)) &&
       say('space.note-unmeasured'),
     sum(volumes.map(({ used }) => used)) > usage.used * 1.05 && say('space.note-shared'),
     kind === 'zfspool' && say('space.note-zfs'),

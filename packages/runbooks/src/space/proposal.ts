@@ -60,6 +60,3 @@ export const fileNameOf = (volid: string): string => volid.replace(/^.*[:/]/s, '
 
 export const listNames = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 6).join(', ')} …` : names.join(', ')
-
-export const dayOf = (unixSeconds: number | null): string =>
-  unixSeconds ? new Date(unixSeconds * 1000).toISOString().slice(0, 10) : '?'

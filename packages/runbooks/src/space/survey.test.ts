@@ -150,6 +150,11 @@ test('ZFS shows what snapshots and reservations hold', async () => {
     ),
   }
   expect(await parts('fast', zfs)).toEqual(['reserved 40', 'disks 30', 'snapshots 20', 'other 7'])
+  const withoutSsh: Situation = {
+    'node.printed': null,
+    'storage.volume': { bytes: 60 * gib, used: 30 * gib, format: 'raw', path: '' },
+  }
+  expect(await parts('fast', zfs, withoutSsh)).toEqual(['disks 30', 'unmeasured 67'])
   expect(await proposed('fast', zfs)).toEqual(['unreserve 40', 'snapshots 20 only-copy'])
 })
 

@@ -73,6 +73,9 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
       ...(system && inventories.length > 0
         ? [say('space.note-on-root', { names: inventories.map((one) => one.storage).join(', ') })]
         : []),
+      ...(inventories.every((one) => pve.may(`/storage/${one.storage}`, 'Datastore.Allocate'))
+        ? []
+        : [say('space.note-hidden')]),
       ...(system?.isMeasured === false ? [say('space.note-unmeasured')] : []),
       ...(allowed.length < all.length
         ? [say('space.note-forbidden')]

@@ -1,8 +1,7 @@
-import { formatDisplaySize } from '@steward/pve-format'
 import type { SpacePlace, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { fullShare, percent, safeShare, shareOf } from './limits.ts'
+import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
 
 /** `gain`: the bytes that the plan has promised. `endsSafe`: it has promised a usage that is no problem. */
 export type UsageGoal = { before: SpaceUsage; gain: number; endsSafe: boolean }
@@ -25,21 +24,11 @@ export const usageStep = (place: SpacePlace, goal: UsageGoal): Step => ({
     if (!now) return say('space.inactive')
     return isReached(goal, now) ? null : say('space.not-freed', { percent: percent(shareOf(now)) })
   },
-  async remark(pve) {
-    const now = await pve.space.usage(place)
-    if (!now) return null
-    const params = {
-      before: percent(shareOf(goal.before)),
-      percent: percent(shareOf(now)),
-      free: formatDisplaySize(now.free),
-    }
-    return say(shareOf(now) < safeShare ? 'space.measured' : 'space.still-high', params)
-  },
   undo: 'nothing-to-undo',
 })
 
 /** The rules judge by PVE's statistics, which lag. Without this wait, the result would stand beside the old problem. */
-export const statisticsStep = (place: SpacePlace): Step => ({
+export const statisticsStep = (place: SpacePlace, before: SpaceUsage): Step => ({
   id: 'statistics',
   title: say('space.statistics'),
   act: null,
@@ -50,6 +39,16 @@ export const statisticsStep = (place: SpacePlace): Step => ({
     if (polled < safeShare) return null
     const now = await pve.space.usage(place)
     return now && polled <= shareOf(now) + 0.01 ? null : say('space.statistics-late')
+  },
+  async remark(pve) {
+    const now = await pve.space.usage(place)
+    if (!now) return null
+    const params = {
+      before: percent(shareOf(before)),
+      percent: percent(shareOf(now)),
+      free: formatSpace(now.free),
+    }
+    return say(shareOf(now) < safeShare ? 'space.measured' : 'space.still-high', params)
   },
   undo: 'nothing-to-undo',
 })

@@ -2,11 +2,11 @@ import type { SpaceReport } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, formatNameList, useClusterId } from '../../cluster/index.ts'
 import { formatPercent } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
-import { Loading, sanitizeInlineName, Section, WithRunStrings } from '../../ui/index.ts'
+import { Loading, Section, WithRunStrings } from '../../ui/index.ts'
 import { Proposals, type SpacePlace } from './Proposals.tsx'
 import { SizeList } from './SizeList.tsx'
 import { SpaceBar } from './SpaceBar.tsx'
@@ -37,7 +37,7 @@ export function SpaceSummary({ place, hint, children }: Props) {
   const label = t(place.storage === undefined ? 'space:rootTitle' : 'space:title')
   const waiting = (
     <>
-      <Section label={label} bare>
+      <Section label={label}>
         {error ? (
           <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
         ) : (
@@ -51,7 +51,7 @@ export function SpaceSummary({ place, hint, children }: Props) {
   const percent = yesterdayOf(report)
   return (
     <WithRunStrings fallback={waiting}>
-      <Section label={label} small={percent && t('space:yesterday', { percent })} bare>
+      <Section label={label} small={percent && t('space:yesterday', { percent })}>
         <SpaceBar report={report} />
         <Notes report={report} hint={hint} />
       </Section>
@@ -75,18 +75,11 @@ export function SpaceSummary({ place, hint, children }: Props) {
 const yesterdayOf = ({ used, free, usedYesterday }: SpaceReport): string | null =>
   usedYesterday === null ? null : formatPercent(Math.min(1, usedYesterday / (used + free)))
 
-const namedGuests = 5
-
 function Notes({ report: { notes, runningGuests }, hint }: { report: SpaceReport; hint: ReactNode }) {
   const t = useT()
-  const names = runningGuests
-    .slice(0, namedGuests)
-    .map((name) => sanitizeInlineName(name))
-    .join(t('comma'))
-  const more = runningGuests.length - namedGuests
   return (
     <ul className="grid gap-0.5 pt-3 text-sm wrap-anywhere text-ink-2 empty:hidden">
-      {names !== '' && <li>{more > 0 ? t('space:affectsMore', { names, more }) : t('space:affects', { names })}</li>}
+      {runningGuests.length > 0 && <li>{t('space:affects', { names: formatNameList(t, runningGuests) })}</li>}
       {notes.map((note) => (
         <li key={note.key}>{translateRunMessage(t, note)}</li>
       ))}

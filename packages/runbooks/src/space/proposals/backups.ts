@@ -3,10 +3,10 @@ import { groupPruned } from '../../backup-file/prune.ts'
 import { hasRootOnlyOption, selectedGuests } from '../../backup-job/job.ts'
 import { printRetention } from '../../backup-job/preview.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../../pve-reader.ts'
-import { say } from '../../say.ts'
+import { say, timeParameter } from '../../say.ts'
 import type { Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
-import { dayOf, listNames, propose, type Proposal } from '../proposal.ts'
+import { listNames, propose, type Proposal } from '../proposal.ts'
 
 const keptRecent = 3
 /** PVE lists the whole storage for the preview of each job. */
@@ -56,8 +56,8 @@ async function previewPruning(pve: PveReader, inventory: Inventory, guests: read
       gain: sumIfKnown(deleted.map(({ bytes }) => bytes)),
       loss: say('space.prune-loss', {
         count: deleted.length,
-        from: dayOf(Math.min(...times)),
-        to: dayOf(Math.max(...times)),
+        from: timeParameter(Math.min(...times)),
+        to: timeParameter(Math.max(...times)),
       }),
       lossDetail: say('space.names', { names: listNames(pruned.map(({ name }) => name)) }),
       actions: pruned.map((guest) => ({ kind: 'prune' as const, storage, pruned: guest })),
@@ -142,7 +142,7 @@ export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory)
       propose('removed', {
         gain,
         title: say('space.removed', { count: files.length, name }),
-        detail: say('space.removed-why', { day: dayOf(newest.takenAt) }),
+        detail: say('space.removed-why', { day: timeParameter(newest.takenAt) }),
         loss: say('space.removed-loss', { name }),
         lossDetail: say(shared ? 'space.other-cluster' : 'space.protected-stay'),
         onlyCopyWarning: say('space.only-backups', { name }),

@@ -1,10 +1,10 @@
 import type { ListedVolume, PveReader } from '../../pve-reader.ts'
-import { say } from '../../say.ts'
+import { say, timeParameter } from '../../say.ts'
 import { fileLocationOf } from '../../storage/files.ts'
 import { parseGuestVolume } from '../../storage/guest-volumes.ts'
 import { isGuestDisk, type Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
-import { dayOf, fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
+import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<Proposal, 'gain' | 'actions'> => ({
   gain: sumIfKnown(files.map(({ used }) => used)),
@@ -31,7 +31,7 @@ export async function proposeFiles(pve: PveReader, inventory: Inventory): Promis
       propose('image', {
         ...deleting(inventory, [file]),
         title: say('space.delete', { file: fileNameOf(file.volid) }),
-        detail: say('space.image-why', { day: dayOf(file.takenAt) }),
+        detail: say('space.image-why', { day: timeParameter(file.takenAt) }),
         loss: say('space.image-loss'),
         lossDetail: say('space.in-no-backup'),
         onlyCopyWarning: say('space.only-copy', { name: fileNameOf(file.volid) }),

@@ -1,11 +1,11 @@
 import { isAgentEnabled, isPveTrue, ownerOfVolume, type Disk } from '@steward/pve-format'
 import { snapshotsContainingVolume } from '../../hardware/remove-disk.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
-import { say } from '../../say.ts'
+import { say, timeParameter } from '../../say.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
-import { dayOf, fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
+import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const oldAfterSec = 7 * 86_400
 
@@ -65,7 +65,7 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
       .slice(0, mostFilesInProposal)
     for (const [isOld, snapshots] of Map.groupBy(complete, ({ takenAt }) => (takenAt ?? 0) < pve.now() - oldAfterSec)) {
       const names = snapshots.map(({ name }) => name)
-      const day = dayOf(snapshots.at(-1)?.takenAt ?? null)
+      const day = timeParameter(snapshots.at(-1)?.takenAt ?? null)
       proposals.push(
         propose('snapshots', {
           gain: sumIfKnown(disks.map((disk) => heldBySnapshots(datasets, fileNameOf(disk.volume), names))),

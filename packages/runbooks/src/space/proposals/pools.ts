@@ -1,9 +1,17 @@
-import { formatDisplaySize } from '@steward/pve-format'
 import { isDataset, ThinPoolName } from '../../channel/commands.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Inventory } from '../inventory.ts'
-import { gibibyte, mebibyte, mostProposalsOfKind, percent, safeShare, sum, targetShare } from '../limits.ts'
+import {
+  formatSpace,
+  gibibyte,
+  mebibyte,
+  mostProposalsOfKind,
+  percent,
+  safeShare,
+  sum,
+  targetShare,
+} from '../limits.ts'
 import { listNames, propose, type Proposal } from '../proposal.ts'
 import { usedShareOf } from '../thin-pool.ts'
 
@@ -41,8 +49,8 @@ export async function proposePoolGrowth(_: PveReader, { pool }: Inventory): Prom
       gain: part === 'data' ? added : 0,
       addsCapacity: true,
       isPreselected: share >= safeShare,
-      title: say(`space.grow-${part}`, { pool: name, size: formatDisplaySize(added) }),
-      detail: say('space.grow-why', { percent: percent(share), free: formatDisplaySize(groupFree) }),
+      title: say(`space.grow-${part}`, { pool: name, size: formatSpace(added) }),
+      detail: say('space.grow-why', { percent: percent(share), free: formatSpace(groupFree) }),
       loss: say('space.no-loss'),
       lossDetail: say('space.grow-final'),
       actions: [{ kind: 'grow-pool', pool: name, part, from, mib: Math.ceil((from + added) / mebibyte) }],

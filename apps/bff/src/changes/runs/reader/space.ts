@@ -46,13 +46,18 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
     ),
   volumes: (place) =>
     asked(async () =>
-      (await api().call('storageContent', place)).data.map((file) => ({
-        ...toFile(file, clusterView()),
-        content: file.content,
-        // PVE reports 0 for subvolumes, which it does not measure.
-        used: file.format === 'subvol' ? null : (file.used ?? null),
-        notes: file.notes ?? '',
-      })),
+      (await api().call('storageContent', place)).data
+        .filter(({ vmid }) => {
+          const owner = picture().guests.get(String(vmid))
+          return !owner || clusterView().view.access.row.guests(owner)
+        })
+        .map((file) => ({
+          ...toFile(file, clusterView()),
+          content: file.content,
+          // PVE reports 0 for subvolumes, which it does not measure.
+          used: file.format === 'subvol' ? null : (file.used ?? null),
+          notes: file.notes ?? '',
+        })),
     ),
   async guests() {
     const view = clusterView()

@@ -17,7 +17,7 @@ const grow = async (gib: number) => {
 test('after a disk has grown, the file system follows at the next boot, and until then the plan explains how to do it', async () => {
   expect(await grow(64)).toMatchObject({
     key: 'disk.run-inside',
-    params: { mount: '/', commands: 'growpart /dev/sda 1 && resize2fs /dev/sda1' },
+    params: { mount: '/', commands: 'TMPDIR=/run growpart /dev/sda 1 && resize2fs /dev/sda1' },
   })
   expect(await grow(65)).toMatchObject({ key: 'disk.run-inside' })
   await world.run('guest-power', { vmid: 101, action: 'stop' })

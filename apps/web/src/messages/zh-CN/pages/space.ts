@@ -7,7 +7,6 @@ export const space = translationOf<typeof english>()({
   yesterday: '昨天使用率为 {{percent}}',
   full: '已用 {{percent}}',
   affects: '写满后，{{names}} 将无法写入。',
-  affectsMore: '写满后，{{names}} 及另外 {{more}} 个客户机将无法写入。',
   toRoot: '查看节点根磁盘上的其他占用',
   growth: '昨天以来的增长',
   noGrowth: '无',

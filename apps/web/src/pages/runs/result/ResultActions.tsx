@@ -101,7 +101,7 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
         {open(storageId)}
       </ButtonLink>
     )
-  if (place.key === 'nodes' && nodes.some(({ name }) => name === subject.id))
+  if ((place.key === 'nodes' || runbook === 'free-space') && nodes.some(({ name }) => name === subject.id))
     return (
       <ButtonLink wrap {...paths.node(cluster, subject.id, runbook.startsWith('network-') ? 'network' : undefined)}>
         {open(subject.id)}

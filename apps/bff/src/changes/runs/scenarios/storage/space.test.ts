@@ -50,10 +50,10 @@ async function freeAll(query: { storage?: string }): Promise<string[]> {
     }
     return run.state !== 'running' && run.state !== 'paused' && run
   }, 'the end of the run')
-  expect([ended.state, ended.steps.flatMap(({ problem }) => problem?.key ?? [])]).toEqual([
-    'succeeded',
-    ['space.measured'],
-  ])
+  expect([
+    ended.state,
+    ended.steps.flatMap(({ problem }) => (problem && problem.key !== 'space.resumed' ? problem.key : [])),
+  ]).toEqual(['succeeded', ['space.measured']])
   return typed.map((line) => line.split(' ', 2).join(' '))
 }
 
@@ -77,4 +77,29 @@ test('on a root disk, SSH only measures and empties the package cache', async ()
   await world.simulator.event('mount-point-fill', { node, storage: 'nas', bytes: 70 * gib })
   expect(await freeAll({})).toEqual(['journalctl --vacuum-size=200M', 'unshare -m', 'proxmox-boot-tool kernel'])
   expect((await world.root.call('readSpace', { params: { cluster, node }, query: {} })).proposals).toEqual([])
+})
+
+test('a user sees only their own guests, and cannot use the proposals of an administrator', async () => {
+  const acl = [
+    { path: '/vms/101', ugid: 'tom@pve', roleid: 'PVEVMUser' },
+    { path: '/storage/local-lvm', ugid: 'tom@pve', roleid: 'PVEDatastoreUser' },
+  ]
+  world = await openWorldOf({
+    ...description,
+    access: { users: [{ userid: 'tom@pve', password: 'correct horse' }], acl },
+  })
+  await setUpSsh(world)
+  const tom = world.steward.browser()
+  await tom.signIn(cluster, 'tom@pve', 'correct horse')
+  const request = { params: { cluster, node }, query: { storage: 'local-lvm' } }
+  const report = await tom.call('readSpace', request)
+  expect(report).toMatchObject({ proposals: [], largest: [], runningGuests: ['dns'] })
+  expect(JSON.stringify(report)).not.toMatch(/web|vm-100|ssd|overcommitted/)
+  await expect(tom.call('readSpace', { ...request, query: { storage: 'nas' } })).rejects.toThrow('not-found')
+  await expect(tom.call('readSpace', { ...request, query: {} })).rejects.toThrow('pve-refused')
+  const proposals = (await world.root.call('readSpace', request)).proposals.map(({ id }) => id)
+  expect(await world.plan('free-space', { node, ...request.query, proposals }, tom)).toMatchObject({
+    blocked: true,
+    steps: [],
+  })
 })
