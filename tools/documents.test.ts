@@ -35,7 +35,15 @@ test('every link in the documents leads to a file and heading that exist', () =>
 })
 
 test('every button and page that the guide names in italics exists in the app', () => {
-  const texts = globSync(['apps/web/src/messages/en/**/*.ts', 'packages/*/src/messages/en/*.ts'], { cwd: root })
+  const texts = globSync(
+    [
+      'apps/web/src/messages/en/**/*.ts',
+      'packages/*/src/messages/en/*.ts',
+      'packages/causes/src/*/*.ts',
+      'packages/diagnostics/src/rules/**/*.ts',
+    ],
+    { cwd: root },
+  )
     .map(read)
     .join('\n')
     .replaceAll("\\'", "'")

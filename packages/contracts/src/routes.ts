@@ -41,7 +41,7 @@ export const routes = {
   readFreeVmid: { method: 'GET', path: '/api/clusters/:cluster/free-vmid' },
   listBackups: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/backups' },
   readBackupHistory: { method: 'GET', path: '/api/clusters/:cluster/backups' },
-  explainTask: { method: 'GET', path: '/api/clusters/:cluster/task-explanation' },
+  readTaskExplanation: { method: 'GET', path: '/api/clusters/:cluster/task-explanation' },
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },
   readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
   listClusterLines: { method: 'GET', path: '/api/clusters' },

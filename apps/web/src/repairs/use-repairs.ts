@@ -23,7 +23,7 @@ export function useUsableRepairs(repairs: readonly Repair[] = []): Repair[] {
 export function useTaskExplanation(upid: string | null) {
   const cluster = useClusterId()
   return useQuery({
-    ...apiQuery('explainTask', { params: { cluster }, query: { upid: upid ?? '' } }),
+    ...apiQuery('readTaskExplanation', { params: { cluster }, query: { upid: upid ?? '' } }),
     enabled: upid !== null,
   })
 }

@@ -9,7 +9,7 @@ export const diagnosis = {
     params: cluster,
     response: (r) => r.FindingList,
   },
-  explainTask: {
+  readTaskExplanation: {
     summary: 'Explain why a task has failed, from its log and the state of the cluster',
     access: 'session',
     params: cluster,

@@ -14,7 +14,7 @@ import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
 type Names =
-  | 'explainTask'
+  | 'readTaskExplanation'
   | 'readStuck'
   | 'listFindings'
   | 'listRules'
@@ -71,7 +71,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
   return {
     listFindings: async ({ params }, { request }) =>
       (await requestAuth.readingView(request, params.cluster)).view.bytes('findings'),
-    explainTask: ({ params, query }, { request }) => {
+    readTaskExplanation: ({ params, query }, { request }) => {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       return explainTask(requestAuth.clusterView(request, params.cluster).clusterView, cluster.api(auth), query.upid)
     },

@@ -1,4 +1,4 @@
-import type { FailureSources } from '../failures/start-facts.ts'
+import type { FailureSources } from '../failures/sources.ts'
 import type { ClusterStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'

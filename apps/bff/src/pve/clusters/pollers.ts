@@ -1,4 +1,4 @@
-import type { FailureSources } from '../failures/start-facts.ts'
+import type { FailureSources } from '../failures/sources.ts'
 import type { GuestObservations } from '@steward/cluster-state'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'

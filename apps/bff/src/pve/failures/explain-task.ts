@@ -3,12 +3,13 @@ import type { Explanation } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { parseBackupLog, parseUpid } from '@steward/pve-format'
 import { AppError } from '../../http/app-error.ts'
+import type { AccessFilter } from '../../users/access/visibility.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { readTaskLogEnds } from './task-log.ts'
 
 type View = {
   poller: Pick<ClusterView['poller'], 'clusterState'>
-  view: Pick<ClusterView['view'], 'access'>
+  view: { access: Pick<AccessFilter, 'row'> & Partial<Pick<AccessFilter, 'seesAll'>> }
   diagnosis: Partial<Pick<ClusterView['diagnosis'], 'knowledge'>>
 }
 

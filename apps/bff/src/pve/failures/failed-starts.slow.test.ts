@@ -73,7 +73,7 @@ test('without SSH access, a debug start finds the cause, and problem, task and r
   expect(run.problem?.params).toMatchObject({ cause: 'bind-mount-missing' })
   const { explanation } = await problemOffering('Create directory and start')
   const upid = run.steps[0]?.upid ?? ''
-  expect(await world.root.call('explainTask', { params, query: { upid } })).toMatchObject({ ...explanation })
+  expect(await world.root.call('readTaskExplanation', { params, query: { upid } })).toMatchObject({ ...explanation })
 
   await world.simulator.ask('/requests/reset', {})
   world.steward.clock.jump(4000)

@@ -5,13 +5,6 @@ import { readPathExistence } from '@steward/runbooks'
 import type { RoundContext } from '../readers/scheduler/round.ts'
 import { readGpuDevices } from './gpu-devices.ts'
 
-/** The sources besides PVE's API. `shell` returns null without SSH access. */
-export type FailureSources = {
-  shell(node: string): Parameters<typeof readPathExistence>[2]
-  /** Newest first. */
-  versions(vmid: string): Promise<readonly SettingsVersion[]>
-}
-
 const volumesAtMost = 4
 const recentSec = 7 * 86_400
 

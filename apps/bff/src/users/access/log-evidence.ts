@@ -1,7 +1,7 @@
 import type { FindingRow, LogSource } from '@steward/contracts'
 import { parseUpid } from '@steward/pve-format'
 
-type Viewer = { user: string | null; may(path: string, privilege: string): boolean }
+type Viewer = { user: string | null; may: (path: string, privilege: string) => boolean }
 
 /** pve-manager: PVE/API2/Tasks.pm (read_task_log) and PVE/API2/Nodes.pm (journal). */
 function mayRead(source: LogSource, { user, may }: Viewer): boolean {

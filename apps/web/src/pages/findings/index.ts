@@ -1,7 +1,6 @@
 export { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
 export { FindingFrame } from './FindingFrame.tsx'
 export { FindingMark } from './FindingMark.tsx'
-export { NetworkApplied } from './NetworkApplied.tsx'
 export { nodeNameColumn } from './node-name-column.tsx'
 export { ObjectProblems } from './ObjectProblems.tsx'
 export { ProblemList, ProblemMenu, LazyProblemFixButton } from './ProblemList.tsx'

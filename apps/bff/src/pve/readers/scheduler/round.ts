@@ -1,4 +1,4 @@
-import type { FailureSources } from '../../failures/start-facts.ts'
+import type { FailureSources } from '../../failures/sources.ts'
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
