@@ -46,9 +46,9 @@ test('a forced stop is due after ten seconds of a shutdown, not while most guest
 test('only a lock that was left over has Unlock in the header', () => {
   expect(ids({ lock: 'backup' })).toContain('clear-lock')
   expect(head({ lock: 'backup' })).not.toContain('clear-lock')
-  expect(head({ lock: 'backup' }, { findingsOf: () => [{ rule: 'lock-left-over' } as FindingRow] })[0]).toBe(
-    'clear-lock',
-  )
+  expect(
+    head({ lock: 'backup' }, { findingsOf: () => [{ repairs: [{ runbook: 'guest-clear-lock' }] } as FindingRow] })[0],
+  ).toBe('clear-lock')
 })
 
 test('pointless actions are left out', () => {

@@ -1,3 +1,4 @@
+import { explain, toParams } from '@steward/causes'
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { composeNotification, composeTestMessage } from './compose.ts'
@@ -13,13 +14,22 @@ test('the test message names the quiet hours, if there are any', async () => {
   expect((await composeTestMessage({ name: 'Phone', locale: 'en', quiet: null }, null)).lines).toHaveLength(1)
 })
 
-test('a message that quotes why a start has failed does not ask to find that out', async () => {
-  const textFor = async (error: string) => {
-    const problems = [finding('guest-start-failed', { name: 'web', node: 'attic', error })]
-    return (await composeNotification({ problems, resolved: [] } as never, 'en', place)).lines.join()
+test('a failed start is told with its cause and remedy, and only an unknown cause with the guide', async () => {
+  const messageFor = (error: string, locale: 'en' | 'zh-CN' = 'en') => {
+    const explanation = explain({ status: error, log: [] })
+    const because = explanation.cause && toParams('because', explanation.cause.title)
+    const problems = [
+      { ...finding('guest-start-failed', { name: 'web', node: 'attic', error, ...because }), explanation },
+    ]
+    return composeNotification({ problems, resolved: [] } as never, locale, place)
   }
-  expect(await textFor('KVM is not available')).not.toContain('How to fix')
-  expect(await textFor('–')).toContain('How to fix')
+  const noBridge = "bridge 'vmbr7' does not exist"
+  const { title, lines } = await messageFor(noBridge)
+  expect(title).toBe('web failed to start: a network bridge is missing')
+  expect(lines.join()).toMatch(/vmbr7.*Connect the card/)
+  expect(lines.join()).not.toContain('How to fix')
+  expect((await messageFor(noBridge, 'zh-CN')).title).toBe('web 启动失败：缺少网桥')
+  expect((await messageFor('–')).lines.join()).toContain('How to fix')
 })
 
 test('the end of a locked device’s problem says that it was removed', async () => {

@@ -35,7 +35,11 @@ describe('permissions', () => {
   })
 
   test('users who may see everything share a view, and so do users with equal permissions', () => {
-    const withAgent = { ...auditor, '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 } }
+    const withAgent = {
+      ...auditor,
+      '/nodes': { 'Sys.Audit': 1, 'Sys.Syslog': 1 },
+      '/vms': { 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 },
+    }
     expect(accessFilterOf('a@pve', withAgent, new Set())).toBe(fullAccess)
     expect(accessFilterOf('b@pve', withAgent, new Set())).toBe(fullAccess)
     expect(accessFilterOf('a@pve', auditor, new Set()).key).toBe(accessFilterOf('b@pve', auditor, new Set()).key)

@@ -24,7 +24,7 @@ export const journal = {
   'nfs-server-silent.detail': 'Found in the journal of {{node}}',
   'nfs-server-silent.cost': 'Everything that uses the share waits',
   'journal-flooded.title': 'Journal grows too fast',
-  'journal-flooded.says': '{{node}} logs more lines than Steward reads',
+  'journal-flooded.says': 'The journal of {{node}} is too large to read in full',
   'journal-flooded.detail': 'Found in the journal of {{node}}',
   'journal-flooded.cost': 'A fault in the skipped lines is not noticed',
   'guest-out-of-memory.title': 'Guest killed for lack of memory',

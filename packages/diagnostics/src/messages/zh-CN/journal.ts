@@ -27,7 +27,7 @@ export const journal = translationOf<typeof english>()({
   'nfs-server-silent.detail': '见 {{node}} 的系统日志',
   'nfs-server-silent.cost': '所有使用该共享的操作都会等待',
   'journal-flooded.title': '系统日志增长过快',
-  'journal-flooded.says': '{{node}} 的日志量超过 Steward 的读取上限',
+  'journal-flooded.says': '{{node}} 的系统日志过多，无法完整读取',
   'journal-flooded.detail': '见 {{node}} 的系统日志',
   'journal-flooded.cost': '被跳过的日志中的故障不会被发现',
   'guest-out-of-memory.title': '客户机因内存不足被终止',

@@ -22,7 +22,7 @@ test('the remainder of clones keeps their password, and its result includes the 
   const first = await world.run('guest-clones', input)
   expect(states(first)).toEqual(['created', 'not-created', 'not-created'])
   expect(first.result.unfinished).toMatchObject(
-    ['web-2', 'web-3'].map((name) => ({ name, problem: { key: 'engine.storage-busy' } })),
+    ['web-2', 'web-3'].map((name) => ({ name, problem: { params: { cause: 'storage-busy' } } })),
   )
 
   await world.simulator.event('cfs-lock-release', { lock: 'storage-nas/301' })

@@ -78,7 +78,7 @@ test('a migration that PVE aborts at once has failed, shows the reason, and bloc
   const run = await world.run('guest-migrate', { vmid: 101, target: 'beech' })
   expect(run).toMatchObject({
     state: 'failed',
-    problem: { key: 'migrate.no-ssh', params: { node: 'ash', target: 'beech' } },
+    problem: { params: { cause: 'ssh-failed' } },
     steps: [{ state: 'failed', words: "Can't connect to destination address using public key" }],
   })
   expect(run.startedAt).toBeLessThanOrEqual(unixSeconds(world.steward.clock))

@@ -90,6 +90,9 @@ test('a reload that fails is rolled back at once', async () => {
   await stage({ comments: 'broken' })
   await world.simulator.event('network-reload-fail', { node })
   const { id } = await start()
-  expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'engine.task-failed-words' } })
+  expect(await world.settled(id)).toMatchObject({
+    state: 'undone',
+    problem: { params: { cause: 'network-reload-failed' } },
+  })
   expect(await network()).toEqual(before)
 })

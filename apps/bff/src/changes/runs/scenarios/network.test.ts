@@ -33,6 +33,6 @@ test('changes that PVE has saved are not in use if the reload fails', async () =
       { type: 'network-reload-fail', node },
     ],
   })
-  expect(record).toMatchObject({ state: 'needs-attention', problem: { key: 'engine.task-failed-words' } })
+  expect(record).toMatchObject({ state: 'needs-attention', problem: { params: { cause: 'network-reload-failed' } } })
   expect(record.steps[0]?.words).toContain('ifreload')
 })

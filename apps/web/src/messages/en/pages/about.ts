@@ -149,4 +149,10 @@ export const about = {
   newArrowKeys: 'The graphical console has arrow keys on phones and tablets',
   newEditAfterFailure: 'After a failed change, its form can be opened again with the same values',
   newReportedAddress: 'A guest that does not use its configured IP address is shown with the one that it reports',
+  newCauses: 'Problems, tasks, changes and notifications name the cause of a failure, with the log line that proves it',
+  newStartRepairs: 'A guest that does not start is repaired and started with one plan',
+  newJournalRules:
+    'Steward says why a node rebooted, and reports killed guests and hardware faults. An existing API token needs the permission Sys.Syslog for this.',
+  newFreeSpace: 'A storage shows what fills it, and proposes how to free up space',
+  newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
 } as const

@@ -133,4 +133,10 @@ export const about = translationOf<typeof english>()({
   newArrowKeys: '手机和平板上的图形控制台有了方向键',
   newEditAfterFailure: '变更失败后，可以带着原来的取值重新打开表单',
   newReportedAddress: '客户机未使用配置的 IP 地址时，会显示它实际报告的地址',
+  newCauses: '问题、任务、操作和通知会指出失败的原因，并附上可作为证据的日志行',
+  newStartRepairs: '无法启动的客户机可通过一个执行计划完成修复并启动',
+  newJournalRules:
+    'Steward 会说明节点重启的原因，并报告被终止的客户机和硬件故障。现有的 API 令牌需要为此添加 Sys.Syslog 权限。',
+  newFreeSpace: '存储页面会显示空间占用情况，并给出释放空间的建议',
+  newExplainCommand: '“steward explain”命令无需集群即可从日志中找出原因',
 })

@@ -53,12 +53,12 @@ test('a reboot is blocked before it shuts down a guest that could not start agai
 })
 
 test.each([
-  ['engine.no-path', { config: { scsi1: '/dev/gone,size=4T' } }],
-  ['engine.no-path', { type: 'lxc', config: { dev0: '/dev/gone' } }],
-  ['power.container-failed', { type: 'lxc', config: { mp0: '/dev/gone,mp=/media' } }],
-  ['engine.no-port', { config: { serial0: '/dev/gone' } }],
-])('without SSH access, the failed start is explained as %s for %j', async (key, guest) => {
+  ['file-missing', { config: { scsi1: '/dev/gone,size=4T' } }],
+  ['container-device-missing', { type: 'lxc', config: { dev0: '/dev/gone' } }],
+  ['container-preparation-failed', { type: 'lxc', config: { mp0: '/dev/gone,mp=/media' } }],
+  ['port-missing', { config: { serial0: '/dev/gone' } }],
+])('without SSH access, the failed start is explained as %s for %j', async (cause, guest) => {
   await open(guest)
   await remove('/dev/gone')
-  expect((await world.run('guest-power', start)).problem?.key).toBe(key)
+  expect((await world.run('guest-power', start)).problem?.params).toMatchObject({ cause })
 })
