@@ -30,6 +30,7 @@ const exceptions = new Set([
   '/nodes/{node}/ceph/mon',
   '/nodes/{node}/ceph/osd',
   '/nodes/{node}/ceph/status',
+  '/nodes/{node}/certificates/acme/certificate',
   '/nodes/{node}/scan/cifs',
   '/nodes/{node}/scan/nfs',
   '/nodes/{node}/scan/pbs',

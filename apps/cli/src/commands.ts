@@ -116,7 +116,10 @@ function addDiagnose(command: Command) {
       'the fingerprint of a node’s certificate, one for each --url in the same order (default: certificates that this system trusts)',
       repeated,
     )
-    .option('--token-file <file>', 'a file with one line: user@realm!name=secret (PVEAuditor is enough for most rules)')
+    .option(
+      '--token-file <file>',
+      'a file with one line: user@realm!name=secret (PVEAuditor is enough for most rules; journals need Sys.Syslog)',
+    )
     .option('--profile <name>', 'home or production: rules and thresholds (home)')
     .option('--evidence', 'also print the values, API calls and times behind each problem')
     .option('--json', 'print JSON instead of text')

@@ -4,6 +4,7 @@
  * a test checks that the list is complete.
  */
 export const pveValidationMethods: Readonly<Record<string, string>> = {
+  'DELETE /access/roles/{roleid}': 'pve-access-control: src/PVE/API2/Role.pm, delete_role',
   'DELETE /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, delete_job',
   'DELETE /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, delete',
   'DELETE /cluster/config/nodes/{node}': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, delnode',
@@ -17,6 +18,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'DELETE /nodes/{node}/storage/{storage}/content/{volume}': 'pve-storage: src/PVE/API2/Storage/Content.pm, delete',
   'DELETE /nodes/{node}/tasks/{upid}': 'pve-manager: PVE/API2/Tasks.pm, stop_task',
   'DELETE /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, delete',
+  'POST /access/roles': 'pve-access-control: src/PVE/API2/Role.pm, create_role',
   'POST /access/ticket': 'pve-access-control: src/PVE/API2/AccessControl.pm, create_ticket',
   'POST /cluster/backup': 'pve-manager: PVE/API2/Backup.pm, create_job',
   'POST /cluster/ha/resources': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, create',
@@ -81,6 +83,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'PUT /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, update',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',
   'PUT /nodes/{node}/apt/repositories': 'pve-manager: PVE/API2/APT.pm, add_repository',
+  'PUT /nodes/{node}/certificates/acme/certificate': 'pve-manager: PVE/API2/ACME.pm, renew_certificate',
   'PUT /nodes/{node}/config': 'pve-manager: PVE/API2/NodeConfig.pm, set_options',
   'PUT /nodes/{node}/lxc/{vmid}/config': 'pve-container: src/PVE/API2/LXC/Config.pm, update_vm',
   'PUT /nodes/{node}/lxc/{vmid}/resize': 'pve-container: src/PVE/API2/LXC.pm, resize_vm',

@@ -231,12 +231,7 @@ export class Simulator {
     node: Node,
     { known, index }: { known: NodeHttpsListener | undefined; index: number },
   ): Promise<NodeHttpsListener> {
-    const certificate = await certificateFor(
-      world.scenario,
-      node.name,
-      node.certificateSerial,
-      node.description.certificateDays ?? 700,
-    )
+    const certificate = await certificateFor(world.scenario, node.name, node.certificateSerial, certificateDaysOf(node))
     world.fingerprints.set(node.name, certificate.fingerprint)
     world.certificates.set(node.name, certificate.cert)
     if (known?.enter(world, node.name, certificate)) return known
@@ -262,7 +257,7 @@ export class Simulator {
   async #follow(world: World, node: Node): Promise<void> {
     const listener = this.#listeners.find((one) => one.name === node.name)
     if (!listener || world !== this.#world) return
-    const days = node.description.certificateDays ?? 700
+    const days = certificateDaysOf(node)
     const certificate = await (isReinstalled(node)
       ? certificateOfReinstalled(node)
       : certificateFor(world.scenario, node.name, node.certificateSerial, days))
@@ -279,4 +274,9 @@ export class Simulator {
     await listener.follow(node)
     await this.#sshPorts.get(node.name)?.follow()
   }
+}
+
+/** A renewed certificate lasts longer than the one that it replaces. */
+function certificateDaysOf({ description, certificateSerial }: Node): number {
+  return (description.certificateDays ?? 700) + 60 * certificateSerial
 }

@@ -78,6 +78,14 @@ import { nodeFreeRepositories } from './node/repositories.ts'
 import { nodeRetire } from './node/retire.ts'
 import { nodeStartService } from './node/service.ts'
 import { pveNotifications } from './notifications/connect.ts'
+import { journalAccess } from './remedies/journal-access.ts'
+import { networkOffloadingOff } from './remedies/offloading.ts'
+import { networkInterfaceUp } from './remedies/interface-up.ts'
+import { nodeStartDelay } from './remedies/start-delay.ts'
+import { guestSecureBootCertificates } from './remedies/secure-boot.ts'
+import { guestOwnAddress } from './remedies/own-address.ts'
+import { backupTmpdir } from './remedies/backup-tmpdir.ts'
+import { certificateRenew } from './remedies/certificate.ts'
 import { corosyncRepair } from './repair/corosync.ts'
 import { guestDiscard } from './repair/discard.ts'
 import { clusterExpected } from './repair/expected-votes.ts'
@@ -239,6 +247,14 @@ export const runbooks: readonly Runbook[] = [
   guestGrowFilesystem,
   containerFsck,
   thinPoolRepair,
+  certificateRenew,
+  backupTmpdir,
+  guestOwnAddress,
+  guestSecureBootCertificates,
+  nodeStartDelay,
+  networkInterfaceUp,
+  networkOffloadingOff,
+  journalAccess,
   storageAdd,
   storageEdit,
   storageRemove,

@@ -1,4 +1,5 @@
 export { Evidence } from './Evidence.tsx'
+export { JournalOffer } from './JournalOffer.tsx'
 export { RepairButton, RepairButtons } from './RepairButton.tsx'
 export { Remedy, RuledOut } from './Remedy.tsx'
 export { useTaskExplanation, useUsableRepairs } from './use-repairs.ts'

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { backUpNow, editStorage, showJobs, showSnapshots } from '../repairs/index.ts'
+import { backUpNow, editStorage, showJobs, showSnapshots, useLocalTmpdir } from '../repairs/index.ts'
 
 /** vzdump. */
 export const backup: readonly CauseDefinition[] = [
@@ -20,7 +20,7 @@ export const backup: readonly CauseDefinition[] = [
       '该目录不支持容器的用户 ID 或 ACL，这在 NFS 和 SMB 上很常见。',
       '请在 /etc/vzdump.conf 中添加“tmpdir: /var/tmp”。在挂起模式下，该目录需要能容纳整个容器。',
     ],
-    manual: 'shell',
+    repairs: [useLocalTmpdir],
     examples: ['INFO: tar: /mnt/pve/nas/dump/vzdump-lxc-210-2026_01_01-01_00_00.tmp: Cannot open: Permission denied'],
   },
   {

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { showDisks } from '../repairs/index.ts'
+import { showDisks, turnOffOffloading } from '../repairs/index.ts'
 
 /** Messages of the journal about failing hardware. */
 export const journalHardware: readonly CauseDefinition[] = [
@@ -11,15 +11,15 @@ export const journalHardware: readonly CauseDefinition[] = [
     en: [
       'the network card hangs',
       '{{interface}} has stopped sending, a known fault of these Intel cards with offloading.',
-      'Disable segmentation offloading (TSO and GSO) on the card, and make that permanent with a post-up line.',
+      'Disable segmentation offloading (TSO and GSO) on the card, now and at each boot.',
     ],
     zh: [
       '网卡挂起',
       '{{interface}} 已停止发送数据，这是此类 Intel 网卡启用卸载功能时的已知故障。',
-      '请禁用该网卡的分段卸载（TSO 和 GSO），并通过 post-up 行使其永久生效。',
+      '请禁用该网卡的分段卸载（TSO 和 GSO），并使其在每次启动时生效。',
     ],
     commands: ['ethtool -K {{interface}} tso off gso off'],
-    manual: 'shell',
+    repairs: [turnOffOffloading],
     examples: ['e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:'],
   },
   {

@@ -13,6 +13,8 @@ export type RunbookInputs = {
   'backup-protect-former': { vmid: number }
   'backup-prune': { storage: string; node: string; which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; last?: number | undefined; hourly?: number | undefined; daily?: number | undefined; weekly?: number | undefined; monthly?: number | undefined; yearly?: number | undefined }
   'backup-restore': { from: string; archive: string; target: string; vmid?: number | undefined; name?: string | undefined; storage?: string | undefined; unique?: boolean | undefined; start?: boolean | undefined }
+  'backup-tmpdir': { node: string; vmid?: number | undefined }
+  'certificate-renew': { node: string; file: "pve-ssl.pem" | "pveproxy-ssl.pem" }
   'cluster-create': { name: string; link0: string; link1?: string | undefined }
   'cluster-expected': { node: string }
   'cluster-join': { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string } }
@@ -61,6 +63,7 @@ export type RunbookInputs = {
   'guest-network': { vmid: number; nic?: string | undefined; bridge: string; vlan?: number | undefined; model?: "virtio" | "e1000" | "rtl8139" | undefined; firewall?: boolean | undefined; connected?: boolean | undefined; ipv4?: "dhcp" | "static" | "none" | undefined; address4?: string | undefined; gateway4?: string | undefined; ipv6?: "auto" | "dhcp" | "static" | "none" | undefined; address6?: string | undefined; gateway6?: string | undefined; rate?: string | null | undefined; mtu?: number | null | undefined }
   'guest-network-remove': { vmid: number; nic: string }
   'guest-notes': { vmid: number; notes: string; before: string }
+  'guest-own-address': { vmid: number; other: number; address?: string | undefined }
   'guest-pool': { vmid: number; pool?: string | undefined }
   'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume"; awaitPage?: boolean | undefined }
   'guest-put-back': { vmid: number; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
@@ -69,6 +72,7 @@ export type RunbookInputs = {
   'guest-restore': { vmid: number; archive: string; from: string; over: boolean }
   'guest-restore-elsewhere': { vmid: number; target: string; storage?: string | undefined }
   'guest-rollback': { vmid: number; name: string; start?: boolean | undefined }
+  'guest-secure-boot-certificates': { vmid: number }
   'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
   'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined }
   'guest-snapshot-keep': { vmid: number; name: string }
@@ -83,12 +87,15 @@ export type RunbookInputs = {
   'guests-update': { vmids: ReadonlyArray<number>; by?: "batch" | "schedule" | undefined }
   'guests-wanted': { guests: { [key: string]: { digest?: unknown; node?: unknown; name?: unknown; description?: unknown; tags?: unknown; cores?: unknown; sockets?: unknown; memory?: unknown; swap?: unknown; onboot?: unknown; protection?: unknown; agent?: unknown; boot?: ReadonlyArray<unknown> | undefined; networks?: { [key: string]: { model?: unknown; mac?: unknown; name?: unknown; bridge?: unknown; tag?: unknown; firewall?: unknown; link_down?: unknown; rate?: unknown; mtu?: unknown; queues?: unknown; trunks?: unknown; ip?: unknown; gw?: unknown; ip6?: unknown; gw6?: unknown } } | undefined; disks?: { [key: string]: { volume?: unknown; storage?: unknown; size?: unknown; path?: unknown; discard?: unknown; ssd?: unknown; iothread?: unknown; cache?: unknown; backup?: unknown; replicate?: unknown } } | undefined; cdroms?: { [key: string]: unknown } | undefined; options?: { [key: string]: unknown } | undefined } } }
   'ha-clear-error': { vmid: number; wanted: "started" | "stopped" }
+  'journal-access': {  }
   'many': { runs: ReadonlyArray<{ runbook: string; input: unknown; stage?: number | undefined }>; perNode?: number | undefined }
   'network-apply': { node: string }
   'network-bond': { node: string; name: string; ports: ReadonlyArray<string>; mode: "active-backup" | "802.3ad" | "balance-alb" | "balance-tlb" | "balance-xor" | "balance-rr" | "broadcast"; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
   'network-bridge': { node: string; name: string; ports?: ReadonlyArray<string> | undefined; vlanAware?: boolean | undefined; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
   'network-discard': { node: string }
   'network-edit': { node: string; name: string; ports?: ReadonlyArray<string> | null | undefined; mode?: "active-backup" | "802.3ad" | "balance-alb" | "balance-tlb" | "balance-xor" | "balance-rr" | "broadcast" | undefined; vlanAware?: boolean | undefined; cidr?: string | null | undefined; gateway?: string | null | undefined; cidr6?: string | null | undefined; gateway6?: string | null | undefined; mtu?: number | null | undefined; comments?: string | null | undefined }
+  'network-interface-up': { node: string; name: string }
+  'network-offloading-off': { node: string; card: string }
   'network-put-back': { node: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'network-remove': { node: string; name: string }
   'network-rescan': { node: string }
@@ -104,6 +111,7 @@ export type RunbookInputs = {
   'node-refill': { node: string; guests: ReadonlyArray<number>; ha: boolean }
   'node-remove': { node: string }
   'node-retire': { node: string; targets?: { [key: string]: string } | undefined }
+  'node-start-delay': { node: string; vmids?: ReadonlyArray<number> | undefined }
   'node-start-elsewhere': { node: string; guests: ReadonlyArray<{ vmid: number; target: string }> }
   'node-start-service': { node: string; service: "pvestatd" | "pvedaemon" | "pveproxy" | "pvescheduler" | "pve-ha-lrm" | "pve-ha-crm" | "corosync" | "corosync-qdevice" | "pve-cluster" | "pve-firewall" | "qmeventd" | "chrony" }
   'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }

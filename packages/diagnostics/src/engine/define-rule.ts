@@ -113,7 +113,7 @@ export type Rule<
   secondReading?: true
   /**
    * The problem is an event at the time `began`, which a user can mark as seen; a later event opens it again.
-   * `until-seen`: it also stays open after the rule has stopped reporting it.
+   * `until-seen`: it also stays open after the rule has stopped reporting it, unless it is repaired.
    */
   pastEvent?: 'expires' | 'until-seen'
   /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */

@@ -137,6 +137,8 @@ export type NodeJournal = {
   events: readonly JournalEvent[]
   /** The telling messages at the end of the previous boot; none if the journal lacks them. Null for an old boot. */
   lastBoot: { bootedAt: number; before: readonly JournalMessage[] } | null
+  /** By network card, when a repair last turned off its offloading. */
+  offloadingOffAt?: ReadonlyMap<string, number>
   /** When lines were last skipped, because there were too many. */
   skippedAt: number | null
   /** Where the next reading continues. */

@@ -172,6 +172,7 @@ import { restoreTestLeftover } from './steward/restore-test-leftover.ts'
 import { scheduleFailed } from './steward/schedule-failed.ts'
 import { scheduleStopped } from './steward/schedule-stopped.ts'
 import { scsiControllerLsi } from './guest/disks/scsi-controller-lsi.ts'
+import { secureBootCertificatesOld } from './certificate/secure-boot-certificates-old.ts'
 import { shutdownStuck } from './power/shutdown-stuck.ts'
 import { snapshotOld } from './guest/disks/snapshot-old.ts'
 import { snapshotUnfinished } from './guest/disks/snapshot-unfinished.ts'
@@ -187,6 +188,7 @@ import { storageDisabledInUse } from './storage/storage-disabled-in-use.ts'
 import { storageFilling } from './storage/storage-filling.ts'
 import { storageFullSoon } from './storage/storage-full-soon.ts'
 import { storageGoneInUse } from './storage/storage-gone-in-use.ts'
+import { storageLateAtBoot } from './storage/storage-late-at-boot.ts'
 import { storageNodeUnknown } from './storage/storage-node-unknown.ts'
 import { storageSharedButLocal } from './storage/storage-shared-but-local.ts'
 import { storageUnavailable } from './storage/storage-unavailable.ts'
@@ -383,6 +385,7 @@ export const rules: readonly AnyRule[] = [
   scheduleFailed,
   scheduleStopped,
   scsiControllerLsi,
+  secureBootCertificatesOld,
   shutdownStuck,
   snapshotOld,
   snapshotUnfinished,
@@ -398,6 +401,7 @@ export const rules: readonly AnyRule[] = [
   storageFilling,
   storageFullSoon,
   storageGoneInUse,
+  storageLateAtBoot,
   storageNodeUnknown,
   storageSharedButLocal,
   storageUnavailable,

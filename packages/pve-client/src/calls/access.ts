@@ -64,6 +64,12 @@ export const accessCalls = {
     params: { roleid: 'string', privs: 'list?' },
     reply: ignoredReply,
   }),
+  roleUpdate: defineCall({
+    method: 'PUT',
+    path: '/access/roles/{roleid}',
+    params: { privs: 'list', append: 'boolean?' },
+    reply: ignoredReply,
+  }),
   roleDelete: defineCall({ method: 'DELETE', path: '/access/roles/{roleid}', reply: ignoredReply }),
   groups: defineCall({ method: 'GET', path: '/access/groups', reply: Groups }),
   acl: defineCall({ method: 'GET', path: '/access/acl', reply: Acl }),

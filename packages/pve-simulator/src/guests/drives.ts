@@ -115,6 +115,9 @@ function allocate(
     log(`transferred ${formatBytes(bytes)} of ${formatBytes(bytes)} (100.00%)`)
   }
   const options = wish.options.filter((part) => !part.startsWith('format='))
+  // The firmware of PVE 9.2 comes with the certificates of 2023 (qemu-server: src/PVE/QemuServer/OVMF.pm).
+  if (options.includes('pre-enrolled-keys=1') && wish.importFrom === undefined && call.world.pve !== '8.4')
+    options.push('ms-cert=2023k')
   const text = [volid, ...options, `size=${formatPveSize(bytes)}`].join(',')
   if (guest.type === 'qemu') log(`${wish.key}: successfully created disk '${text}'`)
   return text

@@ -103,11 +103,12 @@ function vzdump(call: ApiCall): string | null {
 
 /** A storage's retention comes before that of vzdump.conf (pve-manager: PVE/VZDump.pm, new). */
 function defaultsOf(call: ApiCall) {
-  const file = call.node.description.vzdumpDefaults ?? {}
+  const file = call.node.vzdumpDefaults
   const storage = call.text('storage') ?? file['storage'] ?? 'local'
   const keep = call.world.storage(storage).config['prune-backups'] ?? file['prune-backups'] ?? 'keep-all=1'
   return {
     storage,
+    ...(file['tmpdir'] !== undefined && { tmpdir: file['tmpdir'] }),
     mode: file['mode'] ?? 'snapshot',
     remove: Number(file['remove'] ?? 1),
     'prune-backups': String(keep),

@@ -202,6 +202,16 @@ function certificates(call: ApiCall): Row[] {
   return [{ ...rows[0] }, { ...rows[1], ...unused }, { ...rows[1], ...acme, san: [acmeDomain] }]
 }
 
+function renewAcmeCertificate({ world, node, authid }: ApiCall): string {
+  if (!Object.keys(node.config).some((key) => key.startsWith('acme')))
+    throw serverError('ACME domain list in node configuration is missing!')
+  return world.tasks.start({ node: node.name, type: 'acmerenew', id: '', authid }, async (worker) => {
+    await worker.sleep(8)
+    node.certificateSerial += 1
+    world.onNodeChange(node)
+  })
+}
+
 const colons = (text: string): string => text.toUpperCase().match(/../g)?.join(':') ?? ''
 
 const time = async (call: ApiCall): Promise<Row> => {
@@ -259,6 +269,7 @@ export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/disks/lvm': volumeGroups,
   'GET /nodes/{node}/disks/lvmthin': thin,
   'GET /nodes/{node}/certificates/info': certificates,
+  'PUT /nodes/{node}/certificates/acme/certificate': renewAcmeCertificate,
   'GET /nodes/{node}/time': time,
   'GET /nodes/{node}/dns': (call) => ({ search: 'home.arpa', dns1: '192.168.1.1', ...call.node.description.dns }),
   'GET /nodes/{node}/hosts': hosts,

@@ -67,7 +67,7 @@ const machines = [
         ostype: 'win11',
         bios: 'ovmf',
         machine: 'pc-q35-10.0',
-        efidisk0: `${efiDisk(121)},pre-enrolled-keys=1`,
+        efidisk0: `${efiDisk(121)},ms-cert=2023k,pre-enrolled-keys=1`,
         tpmstate0: 'local-lvm:vm-121-disk-2,size=4M,version=v2.0',
         ide2: 'none,media=cdrom',
       },

@@ -12,6 +12,7 @@ import { type Session, toText } from './program.ts'
 const sharedCorosync = '/etc/pve/corosync.conf'
 const localCorosync = '/etc/corosync/corosync.conf'
 const authorizedKeys = '/etc/pve/priv/authorized_keys'
+const vzdumpConf = '/etc/vzdump.conf'
 const guestUpdatesFlag = '/etc/ssh/steward_guest_updates'
 
 /** Files that mean nothing to the world, such as backup copies. */
@@ -43,6 +44,7 @@ export function listFiles(session: Session): Map<string, string> {
     ['/var/log/apt/term.log', toText(node.upgrade?.log ?? [])],
     ['/sys/class/hwmon/hwmon0/name', 'coretemp\n'],
     ['/sys/class/hwmon/hwmon0/temp1_input', `${38_000 + Math.round(node.load * 100) * 400}\n`],
+    [vzdumpConf, toText(Object.entries(node.vzdumpDefaults).map(([key, value]) => `${key}: ${value}`))],
     [authorizedKeys, authorizedKeysText(world)],
     ...node.sources,
     ...plainFilesOf(node),
@@ -95,6 +97,8 @@ export async function writeFile(session: Session, given: string, text: string): 
   if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
   else if (path === localCorosync) node.corosyncFile = text === renderCorosyncConf(world) ? undefined : text
   else if (path === guestUpdatesFlag) node.guestUpdates = true
+  else if (path === vzdumpConf)
+    node.vzdumpDefaults = Object.fromEntries([...text.matchAll(/^([\w-]+): *(.+)$/gm)].map((line) => line.slice(1)))
   else if (path === '/etc/hosts') node.hostsFile = text
   else if (/^\/etc\/apt\/.*\.(?:list|sources)$/.test(path)) node.sources.set(path, text)
   else if (path === authorizedKeys) {

@@ -43,11 +43,17 @@ const execInContainer: Program = ([vmid, ...words], { world, node }) => {
 }
 
 /** PVE's command line tools. Most are another way to call its API. */
+const renewCertificate: Program = async (_, { world, node }) => {
+  await worldEvents['certificate-renew']?.(world, { node: node.name })
+  return ''
+}
+
 export const pveTools: Programs = {
   ...guestTools('qm', 'qemu'),
   ...guestTools('pct', 'lxc'),
   ...asOverSsh('qm unlock', 'pct unlock', 'pct unmount', 'pvesm path', 'corosync-cfgtool'),
   ...asOverSsh('pvecm status', 'pvecm nodes', 'pvecm expected', 'pvecm delnode', 'pvecm updatecerts'),
+  'pvecm updatecerts --force': renewCertificate,
   ...asOverSsh('pvecm qdevice setup', 'pvecm qdevice remove', 'ha-manager crm-command node-maintenance'),
   'pvesh get': pvesh('GET'),
   'pvesh set': pvesh('PUT'),
@@ -95,10 +101,7 @@ export const pveTools: Programs = {
   'pveum user token add': tool('POST /access/users/*/token/*'),
   'pveum user token remove': tool('DELETE /access/users/*/token/*'),
   pvesubscription: (_, session) => tool('GET ~/subscription')([], session),
-  'pvenode acme cert renew': async (_, { world, node }) => {
-    await worldEvents['certificate-renew']?.(world, { node: node.name })
-    return ''
-  },
+  'pvenode acme cert renew': renewCertificate,
   pveversion: tool('GET ~/version'),
   pve8to9: (_, { world, node }) =>
     toText([

@@ -129,6 +129,10 @@ export const systemPrograms: Programs = {
     ]),
   lsusb: listing('~/hardware/usb', 'vendid prodid manufacturer product'),
   ip,
+  'ethtool -K': ([name], { node }) => {
+    if (!liveInterfaces(node).some(({ iface }) => iface === name)) throw new Error('no device matches name')
+    return ''
+  },
   ifup([name], { node }) {
     const row = liveInterfaces(node).find(({ iface }) => iface === name)
     if (!row) throw new Error(`cannot find interface ${name}`)

@@ -53,6 +53,8 @@ export interface Node {
   readonly seed: number
   /** The content of /etc/pve/nodes/…/config: notes, and the delay before guests start. */
   config: Readonly<Record<string, string>>
+  /** The settings in /etc/vzdump.conf. */
+  vzdumpDefaults: Readonly<Record<string, string>>
   id: number
   ip: string
   /** The address of link 0 in corosync.conf, once it has been set apart from `ip`. */
@@ -215,7 +217,8 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     name: given.name,
     description: given,
     seed,
-    config: {},
+    config: given.acmeDomain === undefined ? {} : { acmedomain0: given.acmeDomain },
+    vzdumpDefaults: given.vzdumpDefaults ?? {},
     id: place.clustered ? (given.id ?? place.index + 1) : 0,
     secondIp: given.secondIp,
     powerCuts: 0,

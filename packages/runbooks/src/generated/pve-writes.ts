@@ -21,6 +21,7 @@ export interface PveWrites {
   'DELETE /cluster/notifications/endpoints/webhook/{name}': {  }
   'DELETE /cluster/notifications/matchers/{name}': {  }
   'DELETE /cluster/replication/{id}': { "force": Flag; "keep": Flag }
+  'DELETE /nodes/{node}/certificates/acme/certificate': {  }
   'DELETE /nodes/{node}/certificates/custom': { "restart": Flag }
   'DELETE /nodes/{node}/disks/lvmthin/{name}': { "cleanup-config": Flag; "cleanup-disks": Flag; "volume-group": ActText | number }
   'DELETE /nodes/{node}/disks/zfs/{name}': { "cleanup-config": Flag; "cleanup-disks": Flag }
@@ -75,6 +76,7 @@ export interface PveWrites {
   'POST /nodes/{node}/apt/repositories': { "digest": ActText | number; "enabled": Flag; "index": ActText | number; "path": ActText | number }
   'POST /nodes/{node}/apt/update': { "notify": Flag; "quiet": Flag }
   'POST /nodes/{node}/ceph/osd': { "crush-device-class": ActText | number; "db_dev": ActText | number; "db_dev_size": ActText | number; "dev": ActText | number; "encrypted": Flag; "osds-per-device": ActText | number; "wal_dev": ActText | number; "wal_dev_size": ActText | number }
+  'POST /nodes/{node}/certificates/acme/certificate': { "force": Flag }
   'POST /nodes/{node}/certificates/custom': { "certificates": ActText | number; "force": Flag; "key": ActText | number; "restart": Flag }
   'POST /nodes/{node}/disks/lvm': { "add_storage": Flag; "device": ActText | number; "name": ActText | number }
   'POST /nodes/{node}/disks/lvmthin': { "add_storage": Flag; "device": ActText | number; "name": ActText | number }
@@ -161,6 +163,7 @@ export interface PveWrites {
   'PUT /cluster/replication/{id}': { "comment": ActText | number; "delete": ActText | number; "digest": ActText | number; "disable": Flag; "rate": ActText | number; "remove_job": "local" | "full"; "schedule": ActText | number; "source": ActText | number }
   'PUT /cluster/sdn': { "lock-token": ActText | number; "release-lock": Flag }
   'PUT /nodes/{node}/apt/repositories': { "digest": ActText | number; "handle": ActText | number }
+  'PUT /nodes/{node}/certificates/acme/certificate': { "force": Flag }
   'PUT /nodes/{node}/config': { "acme": ActText | number; [key: `acmedomain${number}`]: ActText | number; "ballooning-target": ActText | number; "delete": ActText | number; "description": ActText | number; "digest": ActText | number; "location": ActText | number; "startall-onboot-delay": ActText | number; "wakeonlan": ActText | number }
   'PUT /nodes/{node}/dns': { "dns1": ActText | number; "dns2": ActText | number; "dns3": ActText | number; "search": ActText | number }
   'PUT /nodes/{node}/firewall/options': { "delete": ActText | number; "digest": ActText | number; "enable": Flag; "log_level_forward": "emerg" | "alert" | "crit" | "err" | "warning" | "notice" | "info" | "debug" | "nolog"; "log_level_in": "emerg" | "alert" | "crit" | "err" | "warning" | "notice" | "info" | "debug" | "nolog"; "log_level_out": "emerg" | "alert" | "crit" | "err" | "warning" | "notice" | "info" | "debug" | "nolog"; "log_nf_conntrack": Flag; "ndp": Flag; "nf_conntrack_allow_invalid": Flag; "nf_conntrack_helpers": ActText | number; "nf_conntrack_max": ActText | number; "nf_conntrack_tcp_timeout_established": ActText | number; "nf_conntrack_tcp_timeout_syn_recv": ActText | number; "nftables": Flag; "nosmurfs": Flag; "protection_synflood": Flag; "protection_synflood_burst": ActText | number; "protection_synflood_rate": ActText | number; "smurf_log_level": "emerg" | "alert" | "crit" | "err" | "warning" | "notice" | "info" | "debug" | "nolog"; "tcp_flags_log_level": "emerg" | "alert" | "crit" | "err" | "warning" | "notice" | "info" | "debug" | "nolog"; "tcpflags": Flag }

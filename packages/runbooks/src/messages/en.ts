@@ -19,6 +19,7 @@ import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
 import { outcomes } from './en/outcomes.ts'
 import { power } from './en/power.ts'
+import { remedies } from './en/remedies.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
 import { replication } from './en/replication.ts'
@@ -45,6 +46,7 @@ export const en = {
     ...outcomes,
     ...power,
     ...lock,
+    ...remedies,
     ...removal,
     ...config,
     ...setting,

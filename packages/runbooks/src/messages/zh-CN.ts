@@ -19,6 +19,7 @@ import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
 import { outcomes } from './zh-CN/outcomes.ts'
 import { power } from './zh-CN/power.ts'
+import { remedies } from './zh-CN/remedies.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
 import { replication } from './zh-CN/replication.ts'
@@ -44,6 +45,7 @@ export const zhCN = {
     ...outcomes,
     ...power,
     ...lock,
+    ...remedies,
     ...removal,
     ...config,
     ...setting,

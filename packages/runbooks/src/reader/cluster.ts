@@ -133,6 +133,12 @@ export type ClusterReader = {
   haGroups(): Promise<readonly string[]>
   /** All changes of an object's settings that Steward has recorded. */
   changesOf(kind: VersionKind, id: string): Promise<readonly SettingChange[]>
+  /** The ID of the API token with which Steward reads this cluster; null if it has none. */
+  readingToken(): Promise<string | null>
+  /** What a user or token may do on a path. */
+  privilegesOf(holder: string, path: string): Promise<readonly string[]>
+  /** Null if there is no such role. */
+  rolePrivileges(role: string): Promise<readonly string[] | null>
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
   /** What a save point stores besides its snapshots; empty if another installation made it. */

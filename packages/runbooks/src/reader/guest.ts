@@ -165,6 +165,8 @@ export type GuestReader = {
   fileInside(guest: Pick<GuestNow, 'node' | 'vmid'>, file: string): Promise<{ text: string | null } | null>
   /** Addresses that the agent reports, without loopback; null while it does not answer. */
   addresses(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[] | null>
+  /** The addresses of a container's interfaces; none while it is off. */
+  containerAddresses(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[]>
   /** File systems inside the guest; null while its agent does not answer. */
   fileSystems(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly FileSystemNow[] | null>
 

@@ -54,7 +54,7 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
       ...(losing.length > 0 ? [warn('own', say('put-back.acl-own', { names: losing.join(', ') }))] : []),
     ]
   },
-  steps: (input, { now }) => entriesOf(input, now).map((entry) => step(input.path, entry)),
+  steps: (input, { now }) => entriesOf(input, now).map((entry) => aclStep(input.path, entry)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),
   // A link can open this plan, so a single click must not grant anything.
   confirm: ({ path }) => path,
@@ -83,7 +83,7 @@ function write(path: string, { holder, role }: Entry, inherited: boolean | null)
   return pveshAct('PUT /access/acl', {}, { node: null, parameters: { path, roles: role, ...who, ...how } })
 }
 
-function step(path: string, entry: Entry): Step {
+export function aclStep(path: string, entry: Entry): Step {
   const { holder, role, from, to } = entry
   const has = async (pve: PveReader) =>
     parseAclRoles((await pve.cluster.kept('acl', path))?.[holder] ?? null).get(role) ?? null

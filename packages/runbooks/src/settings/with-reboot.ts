@@ -84,7 +84,7 @@ export function withReboot(book: Runbook): Runbook {
   }
 }
 
-function withoutRemark(step: Step): Step {
+export function withoutRemark(step: Step): Step {
   const copy = { ...step }
   delete copy.remark
   return copy

@@ -1,6 +1,6 @@
 import type { CallResult, PlannedCall } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { shellWord } from '@steward/runbooks'
+import { journalRole, shellWord } from '@steward/runbooks'
 import { errorMessageOf } from '../../http/app-error.ts'
 
 /** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
@@ -20,7 +20,7 @@ const user = 'steward@pve'
 /** A call that creates or removes an account: the description shown to the user, and how to send it. */
 export type AccountStep = {
   planned: PlannedCall
-  run: (api: PveApi) => Promise<{ message: string | null; token?: string }>
+  run: (api: PveApi) => Promise<{ message: string | null; token?: string; existed?: true }>
 }
 
 /** The calls that create a reading account, in order. `tokenId` is the part after the "!". */
@@ -36,7 +36,7 @@ export function readerAccountCreationSteps(tokenId: string): AccountStep[] {
         { roleid: role, privs },
         `pveum role add ${role} --privs ${privs}`,
       ),
-      run: createRole,
+      run: createOrExtendRole,
     },
     createUserStep(user, 'reads for Steward'),
     {
@@ -91,6 +91,17 @@ export const createUserStep = (userid: string, comment: string): AccountStep => 
   run: async (api) => withoutResultMessage(api.call('userCreate', { userid, comment })),
 })
 
+/** The role of an earlier release lacks Sys.Syslog. */
+async function createOrExtendRole(api: PveApi): ReturnType<AccountStep['run']> {
+  try {
+    return await createRole(api)
+  } catch (error) {
+    if (!errorMessageOf(error).includes('already exists')) throw error
+    await api.call('roleUpdate', { roleid: role, privs: ['Sys.Syslog'], append: true })
+    return { message: 'the role already exists, and now includes Sys.Syslog', existed: true }
+  }
+}
+
 async function createRole(api: PveApi) {
   try {
     return await withoutResultMessage(api.call('roleCreate', { roleid: role, privs: [...privileges, since9] }))
@@ -134,16 +145,20 @@ export function readerAccountRemovalSteps(fullTokenId: string): AccountStep[] {
         return withoutResultMessage(api.call('userDelete', { userid }))
       },
     },
-    {
-      planned: describeAccountCall('remove-role', 'DELETE', `/access/roles/${role}`, {}, `pveum role delete ${role}`),
-      async run(api) {
-        const used = (await api.call('acl', {})).data.some((entry) => entry.roleid === role)
-        if (used) return { message: 'kept: the role is still granted to somebody' }
-        return withoutResultMessage(api.call('roleDelete', { roleid: role }))
-      },
-    },
+    ...[role, journalRole].map(removeRoleStep),
   ]
 }
+
+const removeRoleStep = (roleid: string): AccountStep => ({
+  planned: describeAccountCall('remove-role', 'DELETE', `/access/roles/${roleid}`, {}, `pveum role delete ${roleid}`),
+  async run(api) {
+    const isThisRole = (entry: { roleid: string }) => entry.roleid === roleid
+    if ((await api.call('acl', {})).data.some(isThisRole))
+      return { message: 'kept: the role is still granted to somebody' }
+    if (!(await api.call('roles', {})).data.some(isThisRole)) return { message: 'the role does not exist' }
+    return withoutResultMessage(api.call('roleDelete', { roleid }))
+  },
+})
 
 /** Runs the steps in order and stops at the first that fails. An existing user or role is not a failure. */
 export async function runAccountSteps(
@@ -161,7 +176,7 @@ export async function runAccountSteps(
     try {
       const done = await run(api)
       token = done.token ?? token
-      results.push({ call: planned, outcome: 'done', message: done.message })
+      results.push({ call: planned, outcome: done.existed ? 'already-there' : 'done', message: done.message })
     } catch (error) {
       const there = /already exists/.test(errorMessageOf(error)) && planned.purpose !== 'create-token'
       results.push({ call: planned, outcome: there ? 'already-there' : 'failed', message: errorMessageOf(error) })

@@ -1,17 +1,26 @@
 import { expect, test } from 'vitest'
 import { createReadingAccountService } from './reading-account-service.ts'
 
-test.each<[{ isWanted?: boolean; madeReader?: boolean; tokens?: object[]; acl?: object[] }, string[]]>([
+test.each<
+  [{ isWanted?: boolean; madeReader?: boolean; tokens?: object[]; acl?: object[]; roles?: object[] }, string[]]
+>([
   [{}, ['tokenDelete', 'userDelete', 'roleDelete']],
+  [
+    { roles: [{ roleid: 'StewardReader' }, { roleid: 'StewardSysSyslog' }] },
+    ['tokenDelete', 'userDelete', 'roleDelete', 'roleDelete'],
+  ],
   [{ isWanted: false }, []],
   [{ madeReader: false }, []],
   [{ acl: [{ roleid: 'Other' }, { roleid: 'StewardReader' }] }, ['tokenDelete', 'userDelete']],
   [{ tokens: [{}], acl: [{ roleid: 'StewardReader' }] }, ['tokenDelete']],
 ])(
   'disconnecting removes only what Steward created and nobody else uses: %j',
-  async ({ isWanted = true, madeReader = true, tokens = [], acl = [] }, expected) => {
+  async (
+    { isWanted = true, madeReader = true, tokens = [], acl = [], roles = [{ roleid: 'StewardReader' }] },
+    expected,
+  ) => {
     const writes: string[] = []
-    const call = async (name: string) => ({ data: { tokens, acl }[name] ?? writes.push(name) })
+    const call = async (name: string) => ({ data: { tokens, acl, roles }[name] ?? writes.push(name) })
     const cluster = {
       record: { madeReader, token: 'steward@pve!reading=secret' },
       api: () => ({ call }),

@@ -167,9 +167,11 @@ function notSeen(
   const outcome = outcomes.find((item) => item.rule === row.rule)
   // Without the rule there are no findings.
   if (!outcome || outcome.state === 'off') return null
-  if (ruleOf(row.rule)?.pastEvent === 'until-seen') return { row, absentSince: null }
   const reason = absenceOf?.(row) ?? 'gone'
   const isRepaired = reason === 'repaired'
+  if (ruleOf(row.rule)?.pastEvent === 'until-seen')
+    // After a restart, the event may be read again without its repair.
+    return { row: isRepaired ? { ...over(row, now), seen: { at: now, by: 'Steward' } } : row, absentSince: null }
   const absence = row.state === 'open' && !isRepaired ? reason : 'gone'
   if (wasSubjectUnchecked(outcome, row) || (absence === 'unchecked' && !isOver))
     return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }

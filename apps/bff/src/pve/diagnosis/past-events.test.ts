@@ -7,7 +7,12 @@ const rule = 'node-reset'
 const id = `${rule}:node/birch/boot`
 const day = 86_400
 
-function advance(state: FindingsState, now: number, began?: number): FindingsState {
+function advance(
+  state: FindingsState,
+  now: number,
+  began?: number,
+  absence: 'obsolete' | 'repaired' = 'obsolete',
+): FindingsState {
   const subject = { kind: 'node', id: 'birch/boot' } as const
   const problem: DetectedProblem = {
     id,
@@ -26,7 +31,13 @@ function advance(state: FindingsState, now: number, began?: number): FindingsSta
     findings: began === undefined ? [] : [{ ...problem, began }],
   }
   const ruleOf = () => rules.find((one) => one.id === rule)
-  return advanceFindings(state, { now, outcomes: [withoutSeenEvents(outcome, state.rows)], under: new Map(), ruleOf })
+  return advanceFindings(state, {
+    now,
+    outcomes: [withoutSeenEvents(outcome, state.rows)],
+    under: new Map(),
+    ruleOf,
+    absenceOf: () => absence,
+  })
 }
 const opened = advance({ rows: new Map(), absences: new Map() }, 1000, 900)
 
@@ -45,4 +56,9 @@ test('once it is marked as seen, only a later reset opens it again', () => {
 
 test('a problem that still lasts cannot be marked as seen', () => {
   expect(() => markedAsSeen({} as never, { at: 1, by: 'root@pam' })).toThrow('still lasts')
+})
+
+test('a repaired reset ends, and stays closed if it is read again', () => {
+  const repaired = advance(opened, 2000, undefined, 'repaired')
+  expect(advance(repaired, 3 * day, 900).rows.get(id)?.state).toBe('resolved')
 })

@@ -48,3 +48,16 @@ export function addEvents(
   const recent = [...events.values()].filter(({ at }) => now - at < eventsKeptSec).toSorted((a, b) => b.at - a.at)
   return [...Map.groupBy(recent, ({ cause }) => cause).values()].flatMap((same) => same.slice(0, eventsPerCause))
 }
+
+/** Adds the receipts of the runbook `network-offloading-off`, which only root can cause. */
+export function addOffloadingReceipts(
+  held: ReadonlyMap<string, number> | undefined,
+  messages: readonly JournalMessage[],
+): Map<string, number> {
+  const times = new Map(held)
+  for (const { at, program, text } of messages) {
+    const card = program === 'systemd' && /^Started steward-done-offloading-([\w-]+)\.service/.exec(text)?.[1]
+    if (card) times.set(card, Math.max(at, times.get(card) ?? 0))
+  }
+  return times
+}

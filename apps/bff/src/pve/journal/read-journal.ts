@@ -1,7 +1,7 @@
 import { lastMessagesOf } from '@steward/causes'
 import type { JournalMessage, NodeJournal } from '@steward/diagnostics'
 import { deriveNodeClock, timeOfCursor } from '../node-log/lines.ts'
-import { addEvents, eventsKeptSec, toMessage } from './messages.ts'
+import { addEvents, addOffloadingReceipts, eventsKeptSec, toMessage } from './messages.ts'
 
 /** `GET /nodes/{node}/journal`. Only `lastentries` limits its reply, and that only counts backwards. */
 export type JournalCall = (query: {
@@ -49,12 +49,10 @@ export async function readJournal(
   const cursor = pages.at(-1)?.last ?? ''
   const isKnownBoot = bootedAt === null || Math.abs(bootedAt - (held?.lastBoot?.bootedAt ?? 0)) <= bootSlackSec
   const isRecent = bootedAt !== null && now - bootedAt < explainedBootsSec
+  const messages = pages.flatMap((page) => messagesOf(page))
   return {
-    events: addEvents(
-      held?.events ?? [],
-      pages.flatMap((page) => messagesOf(page)),
-      now,
-    ),
+    events: addEvents(held?.events ?? [], messages, now),
+    offloadingOffAt: addOffloadingReceipts(held?.offloadingOffAt, messages),
     lastBoot: isKnownBoot
       ? (held?.lastBoot ?? null)
       : isRecent

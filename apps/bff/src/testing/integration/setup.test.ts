@@ -34,7 +34,7 @@ describe('first start', () => {
     await steward.end()
   })
 
-  test('a reading token is created with audit permissions only, and each call is shown before and audited after', async () => {
+  test('a reading token is created with read-only permissions, and each call is shown before and audited after', async () => {
     const { steward, browser, cluster } = await unlocked()
     const plan = await browser.call('planReader', { params: { cluster } })
     expect(plan.map((call) => call.purpose)).toEqual([
@@ -52,6 +52,7 @@ describe('first start', () => {
     expect(made.ok, JSON.stringify(made.results)).toBe(true)
     expect(made.results.map((result) => result.call.path)).toEqual(plan.map((call) => call.path))
     expect(made.check?.features.find((feature) => feature.feature === 'guests')?.state).toBe('on')
+    expect(made.check?.features.find((feature) => feature.feature === 'journal')?.state).toBe('on')
     expect(made.check?.features.find((feature) => feature.feature === 'updates')).toMatchObject({ state: 'off' })
 
     const admin = steward.browser()
@@ -71,10 +72,10 @@ describe('first start', () => {
 
     // Neither the password nor the ticket nor the token's secret is stored in the clear or logged.
     const removal = await admin.call('planRemoval', { params: { cluster } })
-    expect(removal.map((call) => call.purpose)).toEqual(['remove-token', 'remove-user', 'remove-role'])
+    expect(removal.map((call) => call.purpose)).toEqual(['remove-token', 'remove-user', 'remove-role', 'remove-role'])
     const removed = await admin.call('removeConnection', { params: { cluster }, body: { removeReader: true } })
     expect(removed, JSON.stringify(removed)).toMatchObject({ ok: true })
-    expect(removed.results.map((result) => result.outcome)).toEqual(['done', 'done', 'done'])
+    expect(removed.results.map((result) => result.outcome)).toEqual(['done', 'done', 'done', 'done'])
     const after = await admin.call('readSession')
     expect(after).toMatchObject({ setup: 'needed', session: null })
     expect(steward.log()).not.toContain('steward-demo')

@@ -13,6 +13,7 @@ import {
   worstCauseFirst,
 } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
+import { JournalOffer } from '../../repairs/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
   ButtonLink,
@@ -124,6 +125,7 @@ function Findings() {
             {roots.length > 0 && <EvidenceExportButtons rows={roots} name="findings" />}
           </>
         )}
+        <JournalOffer />
       </ClusterFrame>
     </>
   )

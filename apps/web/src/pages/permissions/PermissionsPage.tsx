@@ -4,6 +4,7 @@ import { apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
+import { JournalOffer } from '../../repairs/index.ts'
 import { Button, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'
 import { PermissionReport } from '../setup/index.ts'
 
@@ -38,6 +39,7 @@ export function PermissionsPage() {
             </span>
           )}
         </div>
+        {of === 'reader' && <JournalOffer />}
       </Section>
       <Section label={t('setup:checkTitle')}>
         {check.error ? (

@@ -77,6 +77,11 @@ export const guest = {
   'efi-disk-missing.says': '{{name}}: OVMF without EFI disk',
   'efi-disk-missing.detail': 'Guest {{guest}} uses OVMF (UEFI), but has no EFI disk',
   'efi-disk-missing.cost': 'Boot entries and Secure Boot keys are lost at every stop',
+  'secure-boot-certificates-old.title': 'Outdated Secure Boot certificates',
+  'secure-boot-certificates-old.says': '{{name}}: outdated Secure Boot certificates',
+  'secure-boot-certificates-old.detail':
+    'Microsoft’s certificates of 2011 expired in 2026, and PVE has not enrolled all of their successors on the EFI disk',
+  'secure-boot-certificates-old.cost': 'The VM can refuse to start a newer boot loader',
   'windows11-without-tpm.title': 'Windows 11 without TPM',
   'windows11-without-tpm.says': '{{name}}: Windows 11 without TPM',
   'windows11-without-tpm.detail':

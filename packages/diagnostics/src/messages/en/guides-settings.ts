@@ -66,6 +66,12 @@ export const guidesSettings = {
   'install-agent-in-clones.title': 'Install the guest agent in new clones',
   'install-agent-in-clones.steps':
     'If the image already has the agent, enable the option:\n$ qm set {{guest}} --agent 1\nOtherwise let cloud-init install it: in the cloud-init settings of the template, edit Custom data.\nExisting clones stay as they are.',
+  'enroll-certificates.title': 'Enroll the certificates of 2023',
+  'enroll-certificates.steps':
+    'Update the node to PVE 9.1.7 or later.\nIf the VM uses BitLocker, suspend it on each drive, or it asks for its recovery key.\nIn PVE, select the VM’s EFI disk under Hardware, and enroll the certificates under Disk Action.\nShut down the VM, and start it again.',
+  'delay-guest-starts.title': 'Let the node wait for its storage',
+  'delay-guest-starts.steps':
+    'In PVE, under System, Options of {{node}}, set the start delay to the time that the NAS needs to boot.\nIf the NAS is itself a guest, give it the first start order and a delay instead.\nStart the guests.',
   'renew-machine-id.title': 'Give the guest its own address',
   'renew-machine-id.steps':
     'In the consoles of both guests, compare the machine ID:\n$ cat /etc/machine-id\nIf it is the same, renew it inside guest {{guest}}, not on the node, and reboot the guest:\n$ rm -f /var/lib/dbus/machine-id && truncate -s 0 /etc/machine-id\nThen replace their template: Convert a VM removes the machine ID.\nIf the IDs differ, change the static address, or take it out of the DHCP range.',

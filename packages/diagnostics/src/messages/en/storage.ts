@@ -30,6 +30,10 @@ export const storage = {
   'storage-shared-but-local.detail': 'Storage {{storage}} of type {{type}} is local to each node, but marked as shared',
   'storage-shared-but-local.cost':
     'PVE does not copy the disks during migration, and the guest cannot start on the target',
+  'storage-late-at-boot.title': 'Storage was not ready at boot',
+  'storage-late-at-boot.says': '{{node}} tried to start guests before {{storage}} was ready',
+  'storage-late-at-boot.detail': '{{storage}} is available now, but PVE does not retry. Still off: {{guests}}.',
+  'storage-late-at-boot.cost': 'These guests stay off after each power failure',
   'storage-node-unknown.title': 'Storage restricted to unknown nodes',
   'storage-node-unknown.says': 'Storage {{storage}}: unknown nodes {{nodes}}',
   'storage-node-unknown.detail': 'Storage {{storage}} is restricted to nodes that are not cluster members: {{nodes}}',

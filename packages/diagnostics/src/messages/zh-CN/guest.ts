@@ -75,6 +75,10 @@ export const guest = translationOf<typeof english>()({
   'efi-disk-missing.says': '{{name}} 使用 OVMF，没有 EFI 磁盘',
   'efi-disk-missing.detail': '客户机 {{guest}} 使用 OVMF（UEFI），但没有 EFI 磁盘',
   'efi-disk-missing.cost': '每次停止都会丢失引导项和安全启动密钥',
+  'secure-boot-certificates-old.title': '安全启动证书已过时',
+  'secure-boot-certificates-old.says': '{{name}} 的安全启动证书已过时',
+  'secure-boot-certificates-old.detail': '微软 2011 版证书已于 2026 年过期，PVE 尚未在 EFI 磁盘中注册全部新证书',
+  'secure-boot-certificates-old.cost': '虚拟机可能拒绝启动较新的引导程序',
   'windows11-without-tpm.title': 'Windows 11 没有 TPM',
   'windows11-without-tpm.says': '{{name}} 是 Windows 11，没有 TPM',
   'windows11-without-tpm.detail':

@@ -1,3 +1,4 @@
+import { renewCertificate } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { certificatesOf } from '../../helpers/certificates.ts'
@@ -10,7 +11,7 @@ export const certificateExpired = defineRule({
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   fix: 'renew-certificate',
-  repairs: { manual: 'a new certificate comes from its issuer' },
+  repairs: [renewCertificate],
   learnMore: 'https://pve.proxmox.com/wiki/Certificate_Management',
   check: ({ nodes, nodeCertificates }, { now }) =>
     certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {

@@ -1,3 +1,4 @@
+import { renewCertificate } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { Certificate } from '../../engine/rule-input.ts'
@@ -25,7 +26,7 @@ export const certificateExpiring = defineRule({
     soon: { unit: 'days', home: 7, production: 7, min: 1, max: 90 },
   },
   fix: 'renew-certificate',
-  repairs: { manual: 'a new certificate comes from its issuer' },
+  repairs: [renewCertificate],
   check: ({ nodes, nodeCertificates }, { now, settings }) =>
     certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {
       const { filename, notafter } = certificate

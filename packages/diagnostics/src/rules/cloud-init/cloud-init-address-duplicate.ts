@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editOptions, giveOwnAddress } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
@@ -12,7 +12,7 @@ export const cloudInitAddressDuplicate = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
-  repairs: [editOptions],
+  repairs: [giveOwnAddress, editOptions],
   alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) => {
     const first = new Map<string, StaticAddress>()

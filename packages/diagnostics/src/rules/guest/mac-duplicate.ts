@@ -1,4 +1,4 @@
-import { editHardware } from '@steward/causes/repairs'
+import { editHardware, giveOwnAddress } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { type GuestNetworkCard } from '@steward/pve-format'
@@ -40,7 +40,7 @@ export const macDuplicate = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'give-own-mac',
-  repairs: [editHardware],
+  repairs: [giveOwnAddress, editHardware],
   alsoRepairedBy: ['guest-network', 'guest-network-remove'],
   check: (facts) =>
     twins(ports(facts)).map(({ item, net, mac, other }) =>

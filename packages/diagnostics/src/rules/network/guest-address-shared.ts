@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editOptions, giveOwnAddress } from '@steward/causes/repairs'
 import { normalizeAddress } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -19,7 +19,7 @@ export const guestAddressShared = defineRule({
   confirmSec: 300,
   onlyInTests: 'simulated clones get their own addresses',
   fix: 'renew-machine-id',
-  repairs: [editOptions],
+  repairs: [giveOwnAddress, editOptions],
   check: (facts) => {
     const byAddress = Map.groupBy(guestsWithConfig(facts).filter(hasCurrentAddress), ({ guest }) => guest.address?.text)
     const groups = [...byAddress.values()].flatMap((all) =>

@@ -1,4 +1,4 @@
-import { editNetwork } from '@steward/causes/repairs'
+import { editNetwork, plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
@@ -16,7 +16,13 @@ export const interfaceInactive = defineRule({
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,
   fix: 'bring-interface-up',
-  repairs: [editNetwork],
+  repairs: [
+    plan(['Bring up', '启用'], 'network-interface-up', (context) => ({
+      node: context.node,
+      name: valueOf(context, 'iface'),
+    })),
+    editNetwork,
+  ],
   alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>

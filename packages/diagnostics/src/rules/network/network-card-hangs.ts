@@ -1,6 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { showJournal } from '@steward/causes/repairs'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
+import { isHangRepaired, journalOf } from '../../helpers/offloading.ts'
 
 /** The link of a hanging card stays up, so only the journal shows it. */
 export const networkCardHangs = defineRule({
@@ -9,5 +10,15 @@ export const networkCardHangs = defineRule({
   area: 'network',
   needs: ['nodeJournals'],
   repairs: [showJournal],
-  check: ({ nodeJournals }) => journalMatches(nodeJournals, ['nic-hang', 'nic-timeout']),
+  alsoRepairedBy: ['network-offloading-off'],
+  whenAbsent({ subject, inputs }) {
+    const journal = journalOf(subject, inputs)
+    return journal?.events.some((event) => isHangRepaired(journal, event)) ? 'repaired' : 'obsolete'
+  },
+  check: ({ nodeJournals }) =>
+    journalMatches(
+      nodeJournals,
+      ['nic-hang', 'nic-timeout'],
+      (event, node) => !isHangRepaired(nodeJournals.read.get(node)?.value, event),
+    ),
 })

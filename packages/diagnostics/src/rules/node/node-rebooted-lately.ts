@@ -1,5 +1,5 @@
 import { isMissingInput } from '../../engine/rule-input.ts'
-import { showJournal } from '@steward/causes/repairs'
+import { showJournal, allowJournals, when } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf, wasShutDownInOrder } from '../../helpers/nodes.ts'
@@ -20,7 +20,7 @@ export const nodeRebootedLately = defineRule({
   },
   confirmSec: 60,
   fix: 'find-reboot-cause',
-  repairs: [showJournal],
+  repairs: [when(({ values }) => values['journal'] === 'forbidden', allowJournals), showJournal],
   whenAbsent: () => 'obsolete',
   check: ({ nodes, tasks, nodeJournals }, { now, settings }) =>
     onlineNodesOf(nodes).flatMap((node) => {
@@ -33,10 +33,15 @@ export const nodeRebootedLately = defineRule({
         wasShutDownInOrder(node, earlier) &&
         earlier.some((task) => task.type === 'stopall' && startedAt - task.startedAt <= settings.before * 60)
       if (earlier.length === 0 || inOrder) return []
+      const unread = isMissingInput(nodeJournals) ? nodeJournals : nodeJournals.missing.get(name)
       return [
         {
           subject: nodeSubject(name, 'start'),
-          params: { node: name, minutes: Math.floor((now - startedAt) / 60) },
+          params: {
+            node: name,
+            minutes: Math.floor((now - startedAt) / 60),
+            ...(unread?.reason === 'no-right' && { journal: 'forbidden' }),
+          },
           evidence: [evidenceFrom(nodes, 'runs since', startedAt), evidenceFrom(tasks, 'stopall before it', 'none')],
         },
       ]

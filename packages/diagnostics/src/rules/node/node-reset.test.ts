@@ -26,3 +26,20 @@ test('hours after a power cut, it is reported with the guest that stayed off', (
 test('a requested reboot is no problem', () => {
   expect(after('systemd', 'Shutting down.')).toEqual([])
 })
+
+test('a reset after a hanging card ends when its offloading is turned off', () => {
+  const before = [
+    { at: now - 700, program: 'kernel', text: 'e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:' },
+    { at: now - 640, program: 'watchdog-mux', text: 'client watchdog expired - disable watchdog updates' },
+  ]
+  const turnedOffAt = (at: number) =>
+    findingsOf(nodeReset, {
+      ...journalInputs([], { lastBoot: { bootedAt: now - 600, before }, offloadingOffAt: new Map([['eno1', at]]) }),
+      guests: testReading([]),
+    })
+  expect(turnedOffAt(now - 9000)[0]?.explanation?.repairs).toMatchObject([
+    { input: { node: 'alder', card: 'eno1' } },
+    { path: 'quorum' },
+  ])
+  expect(turnedOffAt(now)).toEqual([])
+})

@@ -2,12 +2,20 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { explainBootEnding } from '@steward/causes'
 import { buildRepairs, repairQuorum } from '@steward/causes/repairs'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { isMissingInput } from '../../engine/rule-input.ts'
+import { isMissingInput, type NodeJournal } from '../../engine/rule-input.ts'
 import { journalRule } from '../../helpers/journal.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
+import { isHangRepaired, journalOf } from '../../helpers/offloading.ts'
 
 /** `ha-reset-node` knows the boot time from another reading. */
 const sameBootSec = 60
+
+/** A hanging card only explains a reset by HA. */
+function isRepaired(journal: NodeJournal | undefined, known: { wasFenced: boolean }): boolean {
+  const { bootedAt: at = 0, before = [] } = journal?.lastBoot ?? {}
+  const fault = explainBootEnding(before, known)?.fault
+  return fault?.definition.id === 'nic-hang' && isHangRepaired(journal, { values: fault.context.values, at })
+}
 
 /** Says why a node went down without a shutdown. That often happens at night, so the problem waits to be seen. */
 export const nodeReset = defineRule({
@@ -20,13 +28,15 @@ export const nodeReset = defineRule({
   pastEvent: 'until-seen',
   fix: 'find-reboot-cause',
   repairs: { manual: 'unless the journal names a fault, only the user can check power and hardware' },
+  whenAbsent: ({ subject, inputs }) =>
+    isRepaired(journalOf(subject, inputs), { wasFenced: true }) ? 'repaired' : 'obsolete',
   check: ({ nodeJournals, guests, observed }) =>
     [...nodeJournals.read].flatMap(([node, journal]) => {
       const { bootedAt = 0, before = [] } = journal.value.lastBoot ?? {}
       const isolation = isMissingInput(observed) ? undefined : observed.value.isolations?.get(node)
       const wasFenced = isolation?.wasRunning === true && Math.abs((isolation.bootedAt ?? 0) - bootedAt) < sameBootSec
       const ending = explainBootEnding(before, { wasFenced })
-      if (!ending) return []
+      if (!ending || isRepaired(journal.value, { wasFenced })) return []
       const { kind, cause, fault, lines } = ending
       const at = before.at(-1)?.at ?? bootedAt
       const builders = [...(fault?.definition.repairs ?? []), ...(kind === 'fenced' ? [repairQuorum] : [])]

@@ -31,7 +31,7 @@ export const guestStartFailed = defineRule({
   impact: 'outage',
   fix: 'look-at-start',
   repairs: [showTaskLog, startGuest],
-  alsoRepairedBy: ['guest-repair-start'],
+  alsoRepairedBy: ['guest-repair-start', 'node-start-delay'],
   whenAbsent: whenStarted,
   check: ({ tasks, guests, ...inputs }, { now, settings }) =>
     guests.value.flatMap((guest) => {

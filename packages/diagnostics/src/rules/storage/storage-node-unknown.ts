@@ -1,4 +1,4 @@
-import { editStorage } from '@steward/causes/repairs'
+import { editStorage, plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
@@ -10,16 +10,27 @@ export const storageNodeUnknown = defineRule({
   severity: 'notice',
   needs: ['storageConfig', 'nodes'],
   fix: 'mend-storage-nodes',
-  repairs: [editStorage],
+  repairs: [
+    // Without a remaining node there is no plan: an empty list would mean all nodes.
+    plan(['Remove from its nodes', '从节点列表中移除'], 'storage-edit', (context) => ({
+      storage: valueOf(context, 'storage'),
+      nodes: valueOf(context, 'remaining')?.split(','),
+    })),
+    editStorage,
+  ],
   check: ({ storageConfig, nodes }) => {
     const members = new Set(nodes.value.filter((node) => !node.ghost).map((node) => node.name))
     return storageConfig.value.flatMap((storage) => {
       const gone = (storage.nodes ?? '').split(',').filter((name) => name !== '' && !members.has(name))
       if (gone.length === 0) return []
+      const remaining = storage.nodes
+        ?.split(',')
+        .filter((name) => members.has(name))
+        .join()
       return [
         {
           subject: { kind: 'storage' as const, id: storage.storage },
-          params: { storage: storage.storage, nodes: joinSorted(gone) },
+          params: { storage: storage.storage, nodes: joinSorted(gone), ...(remaining && { remaining }) },
           evidence: [evidenceFrom(storageConfig, `nodes of ${storage.storage}`, storage.nodes)],
         },
       ]

@@ -132,7 +132,8 @@ export const callEffects = {
   ),
   'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode),
   'POST /nodes/{node}/wakeonlan': withoutEffects('can only switch a node on', changesNode),
-  'PUT /nodes/{node}/config': withoutEffects('sets notes, on which nothing depends'),
+  'PUT /nodes/{node}/config': withoutEffects('sets notes, or a delay for the next boot'),
+  'PUT /nodes/{node}/certificates/acme/certificate': withoutEffects('guests do not use the certificate', changesNode),
   'DELETE /nodes/{node}/tasks/{upid}': withoutEffects('the task cleans up after itself', needsNode),
 
   'POST /cluster/config': withoutEffects('a single node keeps its quorum', changesCluster),
@@ -150,6 +151,8 @@ export const callEffects = {
   'PUT /cluster/ha/groups/{group}': haPlacement,
   'DELETE /cluster/ha/groups/{group}': haPlacement,
 
+  'POST /access/roles': withoutEffects('grants nothing by itself'),
+  'DELETE /access/roles/{roleid}': withoutEffects('changes only who has access'),
   'PUT /access/acl': withoutEffects('changes only who has access'),
   'PUT /pools': withoutEffects('changes only who has access'),
   'POST /cluster/notifications/endpoints/webhook': notifications,

@@ -77,8 +77,12 @@ export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): R
 /** These runs change things by hand or inside a guest, which their acts do not tell. */
 export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
   const { node, vmid }: { node?: string; vmid?: number } = Object(input)
-  const rounds: Readonly<Record<string, readonly ReadingName[]>> = {
+  const rounds: Readonly<Record<string, readonly (ReadingName | 'addresses')[]>> = {
+    'guest-own-address': ['addresses'],
     'free-space': ['nodeThinPools', 'nodeZfs'],
+    'network-offloading-off': ['nodeJournals'],
+    'network-interface-up': ['nodeNetwork'],
+    'certificate-renew': ['nodeCertificates'],
     'thin-pool-repair': ['nodeThinPools'],
     'guest-grow-filesystem': ['agents'],
   }

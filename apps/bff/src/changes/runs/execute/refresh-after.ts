@@ -38,6 +38,8 @@ export async function refreshAfterRun(
   const isUnnamed = endpoints.some((endpoint) => endpoint.node === shown)
   if (run.runbook === 'cluster-create' && run.state === 'succeeded' && name !== undefined && isUnnamed)
     await service.update(id, { name }, run)
+  // A reading that PVE has refused is otherwise not tried again for half an hour.
+  if (run.runbook === 'journal-access') cluster.wake()
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)

@@ -8,6 +8,7 @@ import {
   readQdevice,
   readCorosyncFileVersion,
 } from './cluster-reads.ts'
+import { accessReads } from './access.ts'
 import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
@@ -27,6 +28,7 @@ export const clusterReader = (
   { api, asked, cluster, clusterView, may, picture: clusterState, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
+  ...accessReads({ api, asked, cluster }),
   async nodes(options) {
     const polled = [...((await unread()) ?? clusterState()).nodes.values()]
     const lost =

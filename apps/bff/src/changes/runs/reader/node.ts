@@ -27,6 +27,7 @@ export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sour
     ...guestsOfNode(look, onGuest),
     ...networkReads(look),
     ...addressReads(look),
+    ...settingReads(look),
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
@@ -62,6 +63,27 @@ export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sour
       asked(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
   }
 }
+
+const settingReads = ({
+  api,
+  asked,
+}: ReaderContext): Pick<NodeReader, 'options' | 'certificateExpiry' | 'backupTmpdir'> => ({
+  options: (node) =>
+    asked(async () => {
+      const { data } = await api().call('nodeConfig', { node })
+      return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, String(value)]))
+    }),
+  certificateExpiry: (node, file) =>
+    asked(async () => {
+      const { data } = await api().call('nodeCertificates', { node })
+      return data.find(({ filename }) => filename === file)?.notafter ?? null
+    }),
+  backupTmpdir: (node) =>
+    asked(async () => {
+      const { tmpdir } = (await api().call('backupDefaults', { node })).data
+      return typeof tmpdir === 'string' ? tmpdir : null
+    }),
+})
 
 const guestsOfNode = (
   look: ReaderContext,

@@ -5,6 +5,7 @@ import { guestCases } from './harness-cases/guests.ts'
 import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
+import { remedyCases } from './harness-cases/remedies.ts'
 import { restoreTestCases } from './harness-cases/restore-tests.ts'
 import { settingCases } from './harness-cases/settings.ts'
 import { storageCases } from './harness-cases/storages.ts'
@@ -22,4 +23,5 @@ export const cases: readonly HarnessCase[] = [
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,
+  ...remedyCases,
 ]

@@ -47,6 +47,8 @@ export type HarnessCase = {
   withProposals?: RegExp
   /** Adds this node's address and certificate to the input. It joins a cluster that consists of the first node. */
   joins?: string
+  /** The check that blocks the plan on the oldest release, which lacks the feature. */
+  blockedOnOldest?: string
   /** The check that refuses the steps a second time, if that is correct after the first. */
   refusesTwice?: string
   /** The event that stands for a manual step whose commands cannot simply be sent to a node's terminal. */
@@ -213,6 +215,8 @@ export async function openCase(rig: HarnessRig, one: HarnessCase) {
     hide: secrets.hide,
     guestUpdates: recordsInMemory(),
   })
+  // The rig has no stored connection. Every simulated world has this token.
+  pve.cluster.readingToken = async () => 'steward@pve!reading'
   return { book, input, secrets, reach, pve }
 }
 

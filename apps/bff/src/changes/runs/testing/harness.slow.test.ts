@@ -28,7 +28,12 @@ describe.each(namedCases)('%s', (_, harnessCase) => {
   })
 
   test('also succeeds on the oldest release', async () => {
-    const { record } = await tryRun(simulator(), { ...harnessCase, pve: '8.4' })
+    const trial = tryRun(simulator(), { ...harnessCase, pve: '8.4' })
+    if (harnessCase.blockedOnOldest !== undefined) {
+      await expect(trial).rejects.toThrow(harnessCase.blockedOnOldest)
+      return
+    }
+    const { record } = await trial
     expect(record, JSON.stringify(record.steps)).toMatchObject({ state: 'succeeded', problem: null })
   })
 

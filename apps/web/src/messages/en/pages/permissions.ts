@@ -8,6 +8,8 @@ export const permissions = {
   me: 'My account',
   checked: 'checked {{time}} as {{identity}}',
   again: 'Refresh',
+  journalOffer: 'With access to the nodes’ journals, Steward can explain reboots and find hardware faults.',
+  journalAllow: 'Allow reading journals',
   allOn: 'No missing permissions',
   'state-on': 'available',
   'state-off': 'not available',
@@ -35,7 +37,7 @@ export const permissions = {
   'about-pools': 'members of resource pools',
   'about-agent': 'IP addresses and OS information of guests',
   'about-updates': 'available updates of nodes; this permission also allows changing their settings',
-  'about-journal': 'system log of nodes',
+  'about-journal': 'causes of reboots, hardware faults and killed guests, from the journal',
   'about-network': 'bridges, bonds and ports',
 } as const satisfies Record<FeatureId | `about-${FeatureId}` | `state-${FeatureCheck['state']}`, string> &
   Record<string, string>

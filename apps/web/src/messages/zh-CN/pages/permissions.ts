@@ -9,6 +9,8 @@ export const permissions = translationOf<typeof english>()({
   me: '我的账户',
   checked: '{{time}} 以 {{identity}} 的身份检查',
   again: '刷新',
+  journalOffer: '能读取节点的系统日志后，Steward 可以解释重启原因并发现硬件故障。',
+  journalAllow: '允许读取系统日志',
   allOn: '没有缺少的权限',
   'state-on': '可用',
   'state-off': '不可用',
@@ -36,6 +38,6 @@ export const permissions = translationOf<typeof english>()({
   'about-pools': '资源池的成员',
   'about-agent': '客户机的 IP 地址和系统信息',
   'about-updates': '节点的可用更新；该权限也允许更改节点设置',
-  'about-journal': '节点的系统日志',
+  'about-journal': '从系统日志中查找重启原因、硬件故障和被终止的客户机',
   'about-network': '网桥、Bond 和端口',
 })

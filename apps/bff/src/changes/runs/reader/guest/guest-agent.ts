@@ -4,7 +4,10 @@ import { isAgentEnabled, type FileSystemNow, type GuestNow, type GuestReader } f
 import type { ReaderContext } from '../reader-context.ts'
 import { readConfig } from './guest-config.ts'
 
-type AgentReads = Pick<GuestReader, 'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'fileSystems'>
+type AgentReads = Pick<
+  GuestReader,
+  'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'containerAddresses' | 'fileSystems'
+>
 type At = { node: string; vmid: number }
 
 export const agentReads = (look: ReaderContext): AgentReads => {
@@ -15,6 +18,8 @@ export const agentReads = (look: ReaderContext): AgentReads => {
     agentRuns: (guest) => asked(() => readAgentRuns(api(), at(guest))),
     fileInside: (guest, file) => asked(() => readFileInside(api(), at(guest), file)),
     addresses: (guest) => asked(() => readAddresses(api(), at(guest))),
+    containerAddresses: (guest) =>
+      asked(async () => reachableAgentAddresses((await api().call('lxcInterfaces', at(guest))).data ?? [])),
     fileSystems: (guest) => asked(() => readFileSystems(api(), at(guest))),
   }
 }

@@ -1,0 +1,21 @@
+import type { ClusterReader } from '@steward/runbooks'
+import { readRoles } from '../../../users/access/grants.ts'
+import type { ReaderContext } from './reader-context.ts'
+
+export const accessReads = ({
+  api,
+  asked,
+  cluster,
+}: Pick<ReaderContext, 'api' | 'asked' | 'cluster'>): Pick<
+  ClusterReader,
+  'readingToken' | 'privilegesOf' | 'rolePrivileges'
+> => ({
+  readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
+  privilegesOf: (userid, path) =>
+    asked(async () => Object.keys((await api().call('accessPermissions', { userid, path })).data[path] ?? {})),
+  rolePrivileges: (role) =>
+    asked(async () => {
+      const privileges = (await readRoles(api())).get(role)
+      return privileges ? [...privileges] : null
+    }),
+})

@@ -1,0 +1,56 @@
+import * as z from 'zod'
+import { onNodes } from '../channel/manual-step.ts'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { noImpact } from '../guest/power/actions.ts'
+import {
+  findInterface,
+  networkPermission,
+  nodeOnlineCheck,
+  readNetwork,
+  type NetworkReadings,
+} from '../network/readings.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { nodeName } from '../repair/node-off.ts'
+import { say } from '../say.ts'
+
+const Input = z.object({
+  node: nodeName,
+  name: z.string().regex(/^[A-Za-z][\w.-]{0,30}$/, 'this is not the name of an interface'),
+})
+
+/** Brings up one interface. The API can only reload all of them, and applies pending changes with that. */
+export const networkInterfaceUp = defineRunbook<z.infer<typeof Input>, NetworkReadings>({
+  id: 'network-interface-up',
+  input: Input,
+  subject: ({ node }) => ({ kind: 'node', id: node }),
+  read: ({ node }, pve) => readNetwork(node, pve),
+  title: (input) => say('interface-up.title', input),
+  checks({ node, name }, readings) {
+    if (!readings.online) return [nodeOnlineCheck(node, readings)]
+    const found = findInterface(name, readings)
+    if (!found) return [block('interface', say('interface-up.missing', { node, name }))]
+    return [...found.ports, ...(found.device === null ? [] : [found.device])]
+      .filter((port) => findInterface(port, readings)?.missing)
+      .map((port) => warn(`port-${port}`, say('interface-up.missing', { node, name: port })))
+  },
+  steps({ node, name }) {
+    const isUp = async (pve: PveReader) => findInterface(name, await pve.node.network(node))?.active === true
+    return [
+      {
+        id: 'up',
+        title: say('interface-up.title', { node, name }),
+        act: {
+          kind: 'person',
+          says: say('interface-up.says'),
+          risk: say('interface-up.risk'),
+          commands: [onNodes([node], [`ifup ${name}`])],
+        },
+        isAlreadyDone: isUp,
+        verify: async (pve) => ((await isUp(pve)) ? null : say('interface-up.down', { name })),
+        undo: { notPossible: say('interface-up.undo', { name }) },
+      },
+    ]
+  },
+  impact: () => ({ ...noImpact, says: say('interface-up.risk') }),
+  permissions: [networkPermission],
+})
