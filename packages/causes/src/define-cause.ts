@@ -24,7 +24,7 @@ export const manualReasons = {
 export type CauseDefinition = {
   /** In kebab case; never reused. */
   id: string
-  /** The line that proves the cause. Named groups become values. */
+  /** The line that proves the cause, in upper or lower case. Named groups become values. */
   match: RegExp | readonly RegExp[]
   /** Some line of the log must also match this. Named groups become values. */
   requires?: RegExp

@@ -75,6 +75,13 @@ test.each([
   expect(idsOf(log)).toEqual([])
 })
 
+test.each([
+  ["500 Can't clone to non-shared storage 'fast'", 'clone-needs-shared-storage'],
+  ["/sbin/zfs list -Hp' failed: got timeout", 'zfs-too-slow'],
+])('reads %j despite its changed beginning', (log, id) => {
+  expect(idsOf(log)).toEqual([id])
+})
+
 test('each guest of a backup job has its own cause', () => {
   const log = `INFO: Starting Backup of VM 210 (qemu)
 ERROR: VM 210 qmp command 'guest-fsfreeze-freeze' failed - got timeout

@@ -15,8 +15,11 @@ type Match = { definition: CauseDefinition; line: LogLine; match: RegExpExecArra
 /** Later lines may still be accepted by `refine`, but a flood of them must stay cheap. */
 const maxMatchesPerCause = 20
 
+// Versions of PVE, and the clients that relay its messages, differ in their capitals.
 const candidatesFor = indexPatterns(
-  catalogue.flatMap((definition) => [definition.match].flat().map((pattern) => ({ definition, pattern }))),
+  catalogue.flatMap((definition) =>
+    [definition.match].flat().map((pattern) => ({ definition, pattern: new RegExp(pattern, 'i') })),
+  ),
 )
 
 const levelOf = ({ rank }: CauseDefinition): number => [undefined, 'symptom', 'inconclusive'].indexOf(rank)

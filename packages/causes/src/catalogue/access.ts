@@ -4,7 +4,10 @@ import type { CauseDefinition } from '../define-cause.ts'
 export const access: readonly CauseDefinition[] = [
   {
     id: 'root-required',
-    match: /only root can |only allowed for root@pam|Only root may use|user != root@pam|is only possible for root/i,
+    match: [
+      /only root can |only allowed for root@pam|Only root may use|user != root@pam|is only possible for root/i,
+      /Only root may set|only root@pam (?:can|may)|root-only command/,
+    ],
     en: [
       'only root@pam may do this',
       'No role grants it, and API tokens of root do not count.',
@@ -85,7 +88,8 @@ export const access: readonly CauseDefinition[] = [
     id: 'parameter-invalid',
     match: [
       /Parameter verification failed|property is not defined in schema/,
-      /explicit media parameter is required|: invalid format - |property is missing and it is not optional|does not have a value in the enumeration|value does not match the regex|missing value for required option/,
+      /: invalid format - |property is missing and it is not optional|does not have a value in the enumeration|value does not match the regex|missing value for required option/,
+      /type check \('\w+'\) failed|does not look like a valid|value (?:must|may only) (?:have|be) |duplicate key in comma|value without key, but schema|contains illegal character|option conflicts with|you can't use '-.*at the same time|unable to parse option|400 (?:too many|not enough) arguments/,
     ],
     rank: 'symptom',
     en: [
@@ -96,5 +100,71 @@ export const access: readonly CauseDefinition[] = [
     zh: ['PVE 拒绝了某个参数', '某个值无效，或此版本的 PVE 不支持该选项。', '请更正消息中指出的参数。'],
     manual: 'request',
     examples: ['400 Parameter verification failed.'],
+  },
+  {
+    id: 'object-missing',
+    match:
+      /\b(?:pool|group|role|user|rule|realm|domain|ID) '[^']+' does not exist|no such (?:ha group|ha rule|vzdump job|replication job|user \()/,
+    rank: 'symptom',
+    en: [
+      'the request names something that does not exist',
+      'The pool, user, group or job was not found.',
+      'Correct the name in the line, or create it first.',
+    ],
+    zh: ['请求引用的对象不存在', '未找到该资源池、用户、组或作业。', '请更正该行中的名称，或先创建。'],
+    manual: 'request',
+    examples: ["pool 'lab' does not exist"],
+  },
+  {
+    id: 'object-exists',
+    match:
+      /\b(?:pool|group|role|user|rule|job|ID|model|server|to target|account config file) '[^']+' already (?:exists|defined)|(?:interface|Token) already exists/,
+    rank: 'symptom',
+    en: [
+      'an entry with this name already exists',
+      'PVE does not create it twice.',
+      'Use or edit the existing one, or choose another name.',
+    ],
+    zh: ['同名条目已存在', 'PVE 不会重复创建。', '请使用或编辑现有条目，或改用其他名称。'],
+    manual: 'request',
+    examples: ["pool 'lab' already exists"],
+  },
+  {
+    id: 'object-in-use',
+    match:
+      /pool '\S+' is not empty|ha group is used by service|used as base of another storage|volume group '\S+' still in use/,
+    en: ['the entry is still in use', 'Guests or storages depend on it.', 'Assign them elsewhere first.'],
+    zh: ['该条目仍在使用', '有客户机或存储依赖于此。', '请先将其分配到别处。'],
+    manual: 'request',
+    examples: ["pool 'lab' is not empty (contains VM 210)"],
+  },
+  {
+    id: 'guest-in-pool',
+    match: /is already a pool member|belongs already to pool/,
+    en: [
+      'the guest or storage is already in a pool',
+      'A guest belongs to one pool at most.',
+      'Leave out this step, or move the guest with allow-move.',
+    ],
+    zh: ['客户机或存储已在资源池中', '客户机最多属于一个资源池。', '请跳过此步骤，或使用 allow-move 移动。'],
+    manual: 'request',
+    examples: ['is already a pool member'],
+  },
+  {
+    id: 'api-path-unknown',
+    match: /Method '\w+ \/\S*' not implemented|no '\w+' handler defined for/,
+    rank: 'symptom',
+    en: [
+      'PVE does not know this API call',
+      'A part of the path is wrong or empty, or needs another version.',
+      'Check the address, the node and the VMID, and that the client suits this PVE.',
+    ],
+    zh: [
+      'PVE 不认识此 API 调用',
+      '路径有误、部分为空，或需要其他版本。',
+      '请检查地址、节点和 VMID，并确认客户端适用于此 PVE。',
+    ],
+    manual: 'request',
+    examples: ["501 Method 'GET /nodes/qemu' not implemented"],
   },
 ]

@@ -8,6 +8,7 @@ export const backupServer: readonly CauseDefinition[] = [
     match: [
       /(?:(?<storage>[\w.-]{1,64}): )?error fetching datastores - 500 (?:Can't connect(?!.*(?:Name or service|name resolution))|read timeout|Status read failed)/,
       /error trying to connect: (?:tcp connect|error connecting)|backup connect failed: .*(?:timed out|client error \(Connect\))/,
+      /http (?:upgrade |download )?request timed out/,
     ],
     en: [
       'the Backup Server does not respond',
@@ -26,8 +27,10 @@ export const backupServer: readonly CauseDefinition[] = [
   },
   {
     id: 'pbs-login-refused',
-    match:
+    match: [
       /error fetching datastores - 40[013]|no password input mechanism|backup connect failed: .*authentication failed/,
+      /API token secret must be provided/,
+    ],
     en: [
       'the Backup Server refuses the login',
       'The password or token is wrong, missing or expired.',
@@ -100,7 +103,7 @@ export const backupServer: readonly CauseDefinition[] = [
   {
     id: 'pbs-maintenance',
     match:
-      /(?:offline|read-only) maintenance mode|datastore '[^']+' is (?:not mounted|unavailable)|unable to open (?:existing )?chunk store/,
+      /(?:offline|read-only) maintenance mode|datastore '[^']+' is (?:not mounted|unavailable)|unable to open (?:existing )?chunk store(?!.*Permission denied)/,
     en: [
       'the datastore is not available',
       'The datastore is in maintenance, or its disk is not mounted.',
@@ -112,8 +115,10 @@ export const backupServer: readonly CauseDefinition[] = [
   },
   {
     id: 'pbs-group-busy',
-    match:
+    match: [
       /unable to acquire (?:shared )?lock on (?:backup group|snapshot)|another backup is already running|while creating locked backup group.*lock/,
+      /unable to acquire manifest lock|Start GC failed - \(already/,
+    ],
     en: [
       'another task is using these backups',
       'A backup, sync or verification holds their lock on the Backup Server.',
@@ -129,12 +134,12 @@ export const backupServer: readonly CauseDefinition[] = [
     en: [
       'the last backup is dated later than this one',
       'A clock is or was wrong, or two guests share this backup group.',
-      'Correct the clocks, and remove a backup that is dated in the future.',
+      'Correct the clocks and retry after the last backup’s time. Give each cluster its own namespace.',
     ],
     zh: [
       '上一个备份的时间晚于本次备份',
       '时钟有误或曾经有误，或两个客户机共用此备份组。',
-      '请校正时钟，并删除时间在未来的备份。',
+      '请校正时钟，并在上次备份的时间之后重试。请为每个集群使用独立的命名空间。',
     ],
     manual: 'remote',
     examples: ['Error: backup timestamp is older than last backup.'],
@@ -159,7 +164,10 @@ export const backupServer: readonly CauseDefinition[] = [
   },
   {
     id: 'backup-key-wrong',
-    match: /(?:missing|wrong) key\b|no encryption key file found|failed to open encryption key/,
+    match: [
+      /(?:missing|wrong) key\b|no encryption key file found|failed to open encryption key/,
+      /missing CryptConfig|master public key configured but no key/,
+    ],
     blames: 'key',
     en: [
       'the backup’s encryption key is missing or wrong',
@@ -175,8 +183,24 @@ export const backupServer: readonly CauseDefinition[] = [
     examples: ['restore failed: missing key - manifest was created with key 1a:2b'],
   },
   {
+    id: 'pbs-atime-unsupported',
+    match: /access time safety check failed/,
+    en: [
+      'the datastore does not record access times',
+      'Garbage collection relies on them.',
+      'Correct the share’s options and permissions. Disabling the check can destroy backups.',
+    ],
+    zh: ['数据存储不记录访问时间', '垃圾回收依赖访问时间。', '请更正共享的选项和权限。禁用该检查可能毁坏备份。'],
+    manual: 'remote',
+    examples: ['access time safety check failed'],
+  },
+  {
     id: 'pbs-datastore-unwritable',
-    match: /(?:atime|chunk|fs info|backup group).*EPERM: |(?:atime|chunk|fs info|backup group).*EACCES: /,
+    match: [
+      /(?:atime|chunk|fs info|backup group).*EPERM: |(?:atime|chunk|fs info|backup group).*EACCES: /,
+      /backup connect failed: command error: (?:Permission denied|Operation not permitted|EACCES|EPERM)|(?:mkstemp|fchmod|fchown) .*failed: (?:EACCES|EPERM)/,
+      /chunk store.*Permission denied|permissions or owner not correct/,
+    ],
     en: [
       'the Backup Server may not write to its datastore',
       'The files must belong to its user “backup” (ID 34).',
@@ -188,6 +212,49 @@ export const backupServer: readonly CauseDefinition[] = [
       '请更正数据存储目录的所有者，或其所在共享的用户映射。',
     ],
     manual: 'remote',
-    examples: ['update atime failed for chunk/file "/a/.chunks/b" - EPERM: Operation not permitted'],
+    examples: [
+      'update atime failed for chunk/file "/a/.chunks/b" - EPERM: Operation not permitted',
+      'backup connect failed: command error: Permission denied (os error 13)',
+    ],
+  },
+  {
+    id: 'live-restore-unsupported',
+    match: /live-restore is only compatible|live restore from backup provider|Only PBS storages supported/,
+    en: [
+      'this kind of restore needs a Backup Server',
+      'Other backups can only be restored whole.',
+      'Make an ordinary restore to a free VMID.',
+    ],
+    zh: ['此类还原需要 Backup Server', '其他备份只能整体还原。', '请普通还原到空闲的 VMID。'],
+    repairs: [restoreBackup],
+    examples: ['live-restore is only compatible'],
+  },
+  {
+    id: 'pbs-attribute-too-large',
+    match: /try --skip-e2big-xattr/,
+    en: [
+      'a file’s extended attributes are too large to back up',
+      'The kernel cannot return them.',
+      'Exclude the file that the line names, or shorten its attributes.',
+    ],
+    zh: ['文件的扩展属性过大，无法备份', '内核无法返回这些属性。', '请排除该行所指的文件，或缩减其属性。'],
+    manual: 'shell',
+    examples: ['try --skip-e2big-xattr'],
+  },
+  {
+    id: 'pbs-datastore-not-empty',
+    match: /datastore path (?:is )?not empty|unable to create chunk store .*(?:EEXIST|File exists)/,
+    en: [
+      'the directory for the datastore is not empty',
+      'The directory may hold earlier backups.',
+      'Reuse the existing datastore, or choose an empty directory. Deleting .chunks destroys all backups there.',
+    ],
+    zh: [
+      '数据存储的目录不为空',
+      '其中可能存有以前的备份。',
+      '请复用现有数据存储，或选择空目录。删除 .chunks 会毁坏其中的全部备份。',
+    ],
+    manual: 'remote',
+    examples: ['datastore path not empty'],
   },
 ]

@@ -24,6 +24,26 @@ export const backup: readonly CauseDefinition[] = [
     examples: ['INFO: tar: /mnt/pve/nas/dump/vzdump-lxc-210-2026_01_01-01_00_00.tmp: Cannot open: Permission denied'],
   },
   {
+    id: 'backup-tmpdir-without-acls',
+    match: /rsync.*(?:set_acl|lsetxattr).*Operation not supported/,
+    overrides: ['backup-tmpdir-forbidden', 'container-files-unreadable'],
+    requires: /\/var\/tmp\/vzdumptmp/,
+    en: [
+      'the backup’s temporary directory does not support ACLs',
+      'Suspend mode copies the container to /var/tmp first.',
+      'Enable ACLs there (acltype=posixacl on ZFS), set tmpdir to a file system that has them, or use snapshot or stop mode.',
+    ],
+    zh: [
+      '备份的临时目录不支持 ACL',
+      '挂起模式会先将容器复制到 /var/tmp。',
+      '请为其启用 ACL（ZFS 为 acltype=posixacl）、将 tmpdir 设到支持 ACL 的文件系统，或使用快照、停止模式。',
+    ],
+    manual: 'shell',
+    examples: [
+      'INFO: starting first sync /proc/7/root/ to /var/tmp/vzdumptmp7_210\nrsync: set_acl: sys_acl_set_file(var/log/journal, ACL_TYPE_ACCESS): Operation not supported (95)',
+    ],
+  },
+  {
     id: 'container-files-unreadable',
     match: [
       /tar: (?<path>\.\/.*): Cannot \w+: Permission denied/,

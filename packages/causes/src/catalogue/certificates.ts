@@ -89,10 +89,14 @@ export const certificates: readonly CauseDefinition[] = [
     match: /Error add(?:ing)? txt (?:for|record to) domain|proxmox-acme setup .*failed/i,
     en: [
       'the DNS plugin could not create its record',
-      'The DNS provider has refused the request.',
-      'Check the plugin’s credentials, their permissions and the zone.',
+      'The DNS provider has refused the request, or the plugin’s script has failed.',
+      'Read the plugin’s output. Check its credentials (without quotes), their permissions and the zone, and update libproxmox-acme-plugins.',
     ],
-    zh: ['DNS 插件无法创建记录', 'DNS 服务商拒绝了请求。', '请检查插件的凭据、其权限以及区域。'],
+    zh: [
+      'DNS 插件无法创建记录',
+      'DNS 服务商拒绝了请求，或插件脚本出错。',
+      '请查看插件输出，检查凭据（不带引号）、权限和区域，并更新 libproxmox-acme-plugins。',
+    ],
     manual: 'secret',
     examples: ['Error add txt for domain:_acme-challenge.example.org'],
   },
@@ -115,7 +119,7 @@ export const certificates: readonly CauseDefinition[] = [
   {
     id: 'acme-not-configured',
     match:
-      /ACME account config file '[^']+' does not exist|ACME domain list in node configuration is empty|plugin '[^']+' for domain '[^']+' not found/,
+      /ACME account config file '[^']+' does not exist|ACME domain list in node configuration is missing|plugin '[^']+' for domain '[^']+' not found/,
     en: [
       'ACME is not fully set up',
       'The account, the plugin or the domain is missing.',
@@ -136,5 +140,50 @@ export const certificates: readonly CauseDefinition[] = [
     zh: ['80 端口已被占用', 'HTTP 验证需要使用节点上的此端口。', '请停止占用该端口的 Web 服务器，或改用 DNS 验证。'],
     manual: 'shell',
     examples: ['TASK ERROR: Failed to initialize HTTP daemon'],
+  },
+  {
+    id: 'certificate-exists',
+    match: /Custom certificate (?:key )?(?:file )?exists but/,
+    en: [
+      'the node already has a custom certificate',
+      'PVE does not replace it unasked.',
+      'Keep a copy of it and its key, then repeat with force.',
+    ],
+    zh: ['节点已有自定义证书', 'PVE 不会自行替换。', '请先保存证书和私钥的副本，再使用 force 重试。'],
+    manual: 'request',
+    examples: ["Custom certificate exists but 'force' is not set."],
+  },
+  {
+    id: 'certificate-not-due',
+    match: /does not expire within the next/,
+    en: ['the certificate is not due for renewal', 'More than 30 days are left.', 'Wait, or renew with force.'],
+    zh: ['证书尚无需续期', '有效期还剩 30 天以上。', '请等待，或使用 force 续期。'],
+    manual: 'request',
+    examples: ['does not expire within the next'],
+  },
+  {
+    id: 'certificate-upload-invalid',
+    match:
+      /not a valid PEM-formatted|certificate without \(existing\) key|key values mismatch|Failed to validate private key and cert/,
+    en: [
+      'the certificate and key are not a valid pair',
+      'One is missing, in another format, or belongs to another.',
+      'Upload the chain and its unencrypted key, both as PEM.',
+    ],
+    zh: ['证书和私钥不是有效的一对', '其中之一缺失、格式不对或不匹配。', '请以 PEM 格式上传证书链及其未加密的私钥。'],
+    manual: 'secret',
+    examples: ['not a valid PEM-formatted'],
+  },
+  {
+    id: 'acme-account-rejected',
+    match: /acme:error:(?:accountDoesNotExist|invalidContact|invalidEmail|externalAccountRequired)/,
+    en: [
+      'the certificate authority refuses the account',
+      'The account is unknown, or its details are not accepted.',
+      'Register again with a real mail address, and with EAB credentials if the authority needs them.',
+    ],
+    zh: ['证书颁发机构拒绝了该账户', '账户不存在，或信息不被接受。', '请用真实邮箱重新注册，必要时提供 EAB 凭据。'],
+    manual: 'secret',
+    examples: ['urn:ietf:params:acme:error:invalidContact'],
   },
 ]

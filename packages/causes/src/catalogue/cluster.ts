@@ -30,8 +30,10 @@ export const cluster: readonly CauseDefinition[] = [
   },
   {
     id: 'cluster-filesystem-down',
-    match:
+    match: [
       /ipcc_send_rec\[\d+\] failed|pve configuration filesystem not mounted|Unable to load access control list|\/etc\/pve.*Transport endpoint is not connected/,
+      /pmxcfs\)? not mounted|cluster filesystem not online/,
+    ],
     rank: 'symptom',
     en: [
       'the cluster file system is not running',
@@ -157,9 +159,13 @@ export const cluster: readonly CauseDefinition[] = [
     en: [
       'the node already has a cluster configuration',
       'The node is a member of a cluster, or an earlier attempt has left its files.',
-      'Separate the node from the old cluster, or reinstall it.',
+      'Check with pvecm status whether it has already joined. Otherwise back up its guests and /etc/pve, then separate it from the old cluster.',
     ],
-    zh: ['节点已有集群配置', '该节点属于某个集群，或之前的尝试留下了文件。', '请将节点从旧集群中分离，或重新安装。'],
+    zh: [
+      '节点已有集群配置',
+      '该节点属于某个集群，或之前的尝试留下了文件。',
+      '请用 pvecm status 确认是否已加入。否则请先备份客户机和 /etc/pve，再将其从旧集群分离。',
+    ],
     manual: 'shell',
     examples: ["* cluster config '/etc/pve/corosync.conf' already exists"],
   },
@@ -197,8 +203,11 @@ export const cluster: readonly CauseDefinition[] = [
   },
   {
     id: 'node-versions-differ',
-    match:
+    match: [
       /incompatible join API version|unsupported old API version on joining|Remote tunnel endpoint (?:too old|not compatible)|target node \S+ is too old|Unknown option: (?:nets-host-mtu|with-conntrack-state|snapshot)/,
+      /target node too old|needs at least pve-manager version/,
+      /target node is too old|is too old for preserving/,
+    ],
     en: [
       'the nodes’ versions are too far apart',
       'One node is too old for what the other one sends.',

@@ -69,12 +69,12 @@ export const containerStart: readonly CauseDefinition[] = [
     en: [
       'the disk’s file system is damaged',
       'The file system cannot be mounted or read, often after a power loss or a full thin pool.',
-      'Make sure that the storage has room, then check the file system. If that fails, restore a backup.',
+      'Make sure that the storage has room. Copy the disk, since a repair can discard files, then check the file system. If that fails, restore a backup.',
     ],
     zh: [
       '磁盘的文件系统已损坏',
       '无法挂载或读取文件系统，通常由断电或精简池已满引起。',
-      '请先确保存储有剩余空间，再检查文件系统。如果仍然失败，请从备份还原。',
+      '请确认存储有空间。修复可能丢弃文件，请先复制磁盘再检查文件系统。如果失败，请从备份还原。',
     ],
     commands: ['pct fsck {{vmid}}'],
     repairs: [checkContainerDisks, restoreBackup],
@@ -152,7 +152,10 @@ export const containerStart: readonly CauseDefinition[] = [
   },
   {
     id: 'lxc-hook-failed',
-    match: /Failed to run (?<hook>autodev|mount|pre-mount|start) hooks/,
+    match: [
+      /Failed to run (?<hook>autodev|mount|pre-mount|start) hooks/,
+      /Failed to run lxc\.hook\.(?<hook>start-host|start)\b/,
+    ],
     rank: 'symptom',
     en: [
       'a hook of the container has failed',
@@ -173,12 +176,12 @@ export const containerStart: readonly CauseDefinition[] = [
     en: [
       'the program was built for another architecture',
       'The node cannot execute it. Usually the container was made from a template for ARM.',
-      'Create the container from a template for the node’s architecture.',
+      'Use a template or program for the node’s architecture. If the file is a script, add its first line with #!.',
     ],
     zh: [
       '程序是为其他架构构建的',
       '节点无法执行该程序，通常是因为容器使用了 ARM 模板。',
-      '请使用与节点架构相符的模板创建容器。',
+      '请使用适合节点架构的模板或程序。如果是脚本，请补上以 #! 开头的首行。',
     ],
     manual: 'request',
     examples: ['start: 2197 Exec format error - Failed to exec "/sbin/init"'],
@@ -257,11 +260,15 @@ export const containerStart: readonly CauseDefinition[] = [
     match: [/(?<path>\/dev\/\S+) is not a device/, /Could not get mode or device ID of (?<path>\S+)/],
     refine: withKeyOf('path'),
     en: [
-      'a passed-through path is not a device',
-      '{{path}} is a directory or an ordinary file.',
-      'Enter the device file itself, or remove it from the container.',
+      'the node has no device at a passed-through path',
+      '{{path}} is missing, or is a directory or an ordinary file.',
+      'Check that the node has the device and its driver. Enter the current device file, or remove it from the container.',
     ],
-    zh: ['直通的路径不是设备', '{{path}} 是目录或普通文件。', '请填写设备文件本身，或从容器中移除。'],
+    zh: [
+      '节点在直通的路径上没有设备',
+      '{{path}} 不存在，或是目录、普通文件。',
+      '请确认节点有该设备及其驱动。填写当前的设备文件，或从容器中移除。',
+    ],
     repairs: [startWithout, editHardware],
     examples: ['/dev/dri is not a device'],
   },

@@ -58,12 +58,12 @@ export const disks: readonly CauseDefinition[] = [
     en: [
       'a disk with this name already exists',
       '{{name}} is left on the target from an earlier guest, migration or replication.',
-      'Make sure that no guest needs that volume, remove it from the target storage, and retry.',
+      'Check whose data that volume holds. Rename it, or remove it if the data is not needed, and retry.',
     ],
     zh: [
       '已存在同名磁盘',
       '目标上的 {{name}} 是之前的客户机、迁移或复制留下的。',
-      '请确认没有客户机需要该卷，将其从目标存储删除后重试。',
+      '请确认该卷中数据的归属。将其重命名，或在不需要这些数据时删除，然后重试。',
     ],
     repairs: [freeStorageSpace],
     examples: [
@@ -151,16 +151,34 @@ export const disks: readonly CauseDefinition[] = [
     en: [
       'linked clones depend on this template',
       'Their disks are based on the template’s.',
-      'Remove the clones, or move their disks to another storage, which makes them independent.',
+      'Keep the template, or move the clones’ disks to another storage, which makes them independent.',
     ],
-    zh: ['链接克隆依赖此模板', '这些克隆的磁盘基于该模板的磁盘。', '请删除克隆，或将其磁盘移到其他存储使其独立。'],
+    zh: [
+      '链接克隆依赖此模板',
+      '这些克隆的磁盘基于该模板的磁盘。',
+      '请保留模板，或将克隆的磁盘移到其他存储，使其独立。',
+    ],
     manual: 'request',
     examples: ["base volume 'local:base-900-disk-0' is still in use by linked cloned"],
   },
   {
+    id: 'clone-bind-mount',
+    match: /unable to clone mount ?po?int/,
+    en: [
+      'a bind mount cannot be cloned',
+      'PVE only copies its own volumes.',
+      'Remove the bind mount from the settings, clone, and add it again.',
+    ],
+    zh: ['无法克隆绑定挂载', 'PVE 只复制自己管理的卷。', '请先从设置中移除绑定挂载，克隆后再添加。'],
+    repairs: [editHardware],
+    examples: ["unable to clone mountpoint 'mp0' (type bind)"],
+  },
+  {
     id: 'clone-unsupported',
-    match:
-      /(?:Linked|Full) clone feature .{0,120}not (?:supported|available)|not allowed for linked clones|unable to clone mount ?point|Template feature is not available/,
+    match: [
+      /(?:Linked|Full) clone feature .{0,120}not (?:supported|available)|not allowed for linked clones|Template feature is not available/,
+      /can't (?:clone|create base) images in|only works on base images|does not support clone_image|cannot copy volumes of type/,
+    ],
     en: [
       'a disk cannot be cloned in this way',
       'Linked clones stay on a storage that supports them. Bind mounts, and snapshots on some storages, cannot be copied.',
@@ -188,7 +206,10 @@ export const disks: readonly CauseDefinition[] = [
   },
   {
     id: 'volume-name-invalid',
-    match: /unable to parse (?:\w+ )?volume (?:ID|name|filename) '(?<name>[^']*)'|illegal name '[^']+' - /,
+    match: [
+      /unable to parse (?:\w+ )?volume (?:ID|name|filename) '(?<name>[^']*)'|illegal name '[^']+' - /,
+      /not a valid volid|unable to associate path|incomplete volume ID|does not match requested format|no storage ID specified/,
+    ],
     en: [
       'the volume’s name is not valid',
       'The name does not have the form that its storage expects.',
@@ -239,6 +260,7 @@ export const disks: readonly CauseDefinition[] = [
     match: [
       /device '(?<path>\/dev\/[^']+)' is already (?:in use|used by)/,
       /disk\/partition '(?<path>[^']+)' (?:has a holder|is mounted)/,
+      /disk (?<path>\/dev\/\S+) (?:is )?already in use/,
     ],
     en: [
       'the disk is already in use',
@@ -267,7 +289,10 @@ export const disks: readonly CauseDefinition[] = [
   },
   {
     id: 'storage-command-timed-out',
-    match: /command '(?:\S*\/)?(?:qemu-img|rbd|[lv][vg]\w+) .*' failed: got timeout/,
+    match: [
+      /command '(?:\S*\/)?(?:qemu-img|rbd|[lv][vg]\w+) .*' failed: got timeout/,
+      /qemu-img (?:resize|create|snapshot) .*got timeout/,
+    ],
     en: [
       'the storage did not finish in time',
       'A command on a disk has timed out, although it may have taken effect.',

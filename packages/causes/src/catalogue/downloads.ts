@@ -32,8 +32,24 @@ export const downloads: readonly CauseDefinition[] = [
     examples: ["refusing to override existing file '/a/b.iso'"],
   },
   {
+    id: 'template-not-listed',
+    match: /no such template/,
+    en: [
+      'the template is not in the node’s list',
+      'The list is old, or this version was replaced.',
+      'Run pveam update, and use a name from pveam available.',
+    ],
+    zh: [
+      '节点的列表中没有该模板',
+      '列表已过期，或该版本已被取代。',
+      '请运行 pveam update，并使用 pveam available 列出的名称。',
+    ],
+    manual: 'shell',
+    examples: ['no such template'],
+  },
+  {
     id: 'download-refused',
-    match: /ERROR [45]\d\d: |download failed: .*exit code 8|no such template/,
+    match: /ERROR [45]\d\d: |download failed: .*exit code 8/,
     en: [
       'the server does not deliver the file',
       'The address is wrong or outdated, or access is denied.',
@@ -44,9 +60,21 @@ export const downloads: readonly CauseDefinition[] = [
     examples: ['TASK ERROR: download failed: exit code 8'],
   },
   {
-    id: 'file-type-wrong',
+    id: 'image-refers-to-files',
     match:
-      /failed to verify file|wrong file extension|invalid filename or wrong extension|not allowed for untrusted image/,
+      /not allowed for untrusted image|'data-file' references are not|children or extents are not allowed|images with backing file/,
+    en: [
+      'the image refers to other files',
+      'PVE only imports self-contained images.',
+      'If you trust it, make one file of it with qemu-img convert.',
+    ],
+    zh: ['镜像引用了其他文件', 'PVE 只导入独立的镜像。', '如果信任该镜像，请用 qemu-img convert 合并为单个文件。'],
+    manual: 'shell',
+    examples: ['not allowed for untrusted image'],
+  },
+  {
+    id: 'file-type-wrong',
+    match: /failed to verify file|wrong file extension|invalid filename or wrong extension/,
     en: [
       'the file is not of an accepted type',
       'The extension or the content does not fit the content type.',

@@ -13,8 +13,10 @@ import {
 export const general: readonly CauseDefinition[] = [
   {
     id: 'dns-failed',
-    match:
+    match: [
       /Temporary failure (?:in name resolution|resolving)|Name or service not known|Could not resolve |unable to resolve host address/,
+      /unable to resolve (?:address for server|portal address)|No address associated with hostname|failed to lookup address information/,
+    ],
     rank: 'symptom',
     inWarnings: true,
     en: [
@@ -123,7 +125,7 @@ export const general: readonly CauseDefinition[] = [
   },
   {
     id: 'task-interrupted',
-    match: /received interrupt|interrupted by signal/,
+    match: [/received interrupt|interrupted by signal/, /interrupted by unexpected signal/],
     rank: 'symptom',
     en: [
       'the task was stopped',
@@ -213,5 +215,79 @@ export const general: readonly CauseDefinition[] = [
     zh: ['归档已损坏或不完整', '无法解压该文件。', '请重新下载或复制，或使用其他归档。'],
     repairs: [restoreBackup],
     examples: ['tar: Unexpected EOF in archive'],
+  },
+  {
+    id: 'port-taken',
+    match: /Address already in use|unable to find free port|Failed to find an available port/,
+    rank: 'symptom',
+    en: [
+      'a network port is taken',
+      'Another process uses it.',
+      'Find that process with ss -tlnp, or choose another port.',
+    ],
+    zh: ['网络端口已被占用', '其他进程正在使用。', '请用 ss -tlnp 查找该进程，或改用其他端口。'],
+    manual: 'shell',
+    examples: ['Address already in use'],
+  },
+  {
+    id: 'mount-disconnected',
+    match: /Transport endpoint is not connected/,
+    rank: 'symptom',
+    en: [
+      'a mount has lost its connection',
+      'The FUSE program or server behind it has stopped.',
+      'Check that service, then mount the path again.',
+    ],
+    zh: ['挂载已断开连接', '其背后的 FUSE 程序或服务器已停止。', '请检查该服务，然后重新挂载。'],
+    manual: 'shell',
+    examples: ['Transport endpoint is not connected'],
+  },
+  {
+    id: 'mount-timed-out',
+    match:
+      /command '(?:\S*\/)?(?:u?mount|showmount|smbclient|rpcinfo|iscsiadm) .*failed: got timeout|mount error\(11[1235]\)/,
+    rank: 'symptom',
+    en: [
+      'the storage’s server does not respond',
+      'The connection was not made in time.',
+      'Check the server, its address and the firewall.',
+    ],
+    zh: ['存储服务器无响应', '未能及时建立连接。', '请检查服务器、地址和防火墙。'],
+    manual: 'remote',
+    examples: ["command '/bin/mount -t nfs nas:/a /mnt/pve/nas' failed: got timeout"],
+  },
+  {
+    id: 'command-not-found',
+    match: [
+      /open3: exec of (?<program>\S+) .*No such file/,
+      /(?<![^ ])(?<program>\S+): command not found/,
+      /Can't exec "(?<program>[^"]+)": No such file/,
+      /\bsh: \d+: (?<program>\S+): not found/,
+    ],
+    rank: 'symptom',
+    overrides: ['tpm-failed', 'disk-not-created'],
+    en: [
+      'a program is not installed',
+      '{{program}} was not found.',
+      'Install the package with the program that the line names, or correct PATH.',
+    ],
+    zh: ['某个程序未安装', '未找到 {{program}}。', '请安装包含该行所指程序的软件包，或更正 PATH。'],
+    manual: 'shell',
+    examples: [
+      "command 'swtpm_setup --tpm2' failed: open3: exec of swtpm_setup --tpm2 failed: No such file or directory",
+    ],
+  },
+  {
+    id: 'command-timed-out',
+    match: /command '(?<program>[^' ]+).*' failed: got timeout/,
+    rank: 'inconclusive',
+    en: [
+      'a command did not finish in time',
+      '{{program}} has timed out, although it may have taken effect.',
+      'Check the node’s load and storages, and the result, before you retry.',
+    ],
+    zh: ['命令未能及时完成', '{{program}} 已超时，但可能已经生效。', '重试前请检查节点负载、存储以及执行结果。'],
+    repairs: [showNodeLoad],
+    examples: ["command 'sync -f /srv' failed: got timeout"],
   },
 ]

@@ -6,8 +6,10 @@ import {
   forceStop,
   openGuest,
   removeGuest,
+  resumeGuest,
   setUpAgent,
   shutDownGuest,
+  updateNodes,
   when,
 } from '../repairs/index.ts'
 
@@ -19,12 +21,12 @@ export const guestState: readonly CauseDefinition[] = [
     en: [
       'the guest did not shut down in time',
       'The guest has ignored the request, or needs longer. A VM must handle ACPI or have a running guest agent.',
-      'Shut it down from its console, or force it to stop. For a VM, install the guest agent.',
+      'Shut it down from its console. For a VM, check that the guest agent runs. A forced stop loses unsaved data.',
     ],
     zh: [
       '客户机未能按时关机',
       '客户机忽略了请求，或需要更长时间。虚拟机必须能处理 ACPI 或运行 Guest Agent。',
-      '请在其控制台中关机，或强制停止。对于虚拟机，请安装 Guest Agent。',
+      '请从控制台关机。对于虚拟机，请确认 Guest Agent 在运行。强制停止会丢失未保存的数据。',
     ],
     repairs: [forceStop, when(({ guest }) => guest?.kind === 'qemu', setUpAgent)],
     examples: ['TASK ERROR: VM quit/powerdown failed - got timeout'],
@@ -49,17 +51,17 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'freeze-failed',
-    match: /'guest-fsfreeze-(?:freeze|thaw)' failed/,
+    match: [/'guest-fsfreeze-(?:freeze|thaw)' failed/, /unable to freeze guest fs/],
     rank: 'symptom',
     en: [
       'the guest could not freeze or thaw its file systems',
       'The guest agent hung or reported an error, often because of a loop or FUSE mount.',
-      'Reset the guest if it hangs. Update its agent, or disable freezing in the VM’s agent options.',
+      'Update the guest’s agent and look for loop or FUSE mounts, or disable freezing in the agent options. Resetting a hanging guest loses unsaved data.',
     ],
     zh: [
       '客户机无法冻结或解冻文件系统',
       'Guest Agent 卡住或报错，通常由 loop 或 FUSE 挂载引起。',
-      '如果客户机卡住，请重置。更新其 Agent，或在虚拟机的 Agent 选项中禁用冻结。',
+      '请更新 Agent 并检查 loop 或 FUSE 挂载，或在 Agent 选项中禁用冻结。重置卡住的客户机会丢失未保存的数据。',
     ],
     repairs: [editOptions],
     examples: ["ERROR: VM 210 qmp command 'guest-fsfreeze-thaw' failed - got timeout"],
@@ -78,22 +80,28 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'guest-must-be-stopped',
-    match:
-      /is running - destroy failed|unable to \w+ (?:vm|CT) \d+ ?[:-] (?:vm|container) is running|can't overwrite running|cannot move (?:TPM state while|volumes of a running)|clone of a running container is only possible|to template if \w+ is running/i,
+    match: [
+      /is running - destroy failed|unable to \w+ (?:vm|CT) \d+ ?[:-] (?:vm|container) is running|can't overwrite running|cannot move (?:TPM state while|volumes of a running)|clone of a running container is only possible|to template if (?:the )?\w+ is running/i,
+      /cannot run fsck when|cannot clone TPM state while|while (?:the source )?(?:VM|CT) is running|cannot be removed while the VM is/,
+      /full clones on a running container|fsck on active container|while the source (?:container )?is running/,
+    ],
     en: ['the guest is still running', 'This operation needs a stopped guest.', 'Shut the guest down, then retry.'],
     zh: ['客户机仍在运行', '此操作要求客户机已停止。', '请关闭客户机，然后重试。'],
     repairs: [shutDownGuest],
-    examples: ['VM 210 is running - destroy failed'],
+    examples: ['VM 210 is running - destroy failed', 'cannot clone TPM state while VM is running'],
   },
   {
     id: 'guest-is-template',
-    match: /you can't .{1,25} if (?:it's|vm is) a template/i,
+    match: [
+      /you can't .{1,25} if (?:it's|vm is) a template/i,
+      /(?:VM|CT) \d+ is a template|convert a template to a template|from or to template|live-restore for template/,
+    ],
     en: [
       'the guest is a template',
-      'A template cannot be started, and has no snapshots.',
+      'A template cannot be started or changed in this way.',
       'Clone the template and use the clone.',
     ],
-    zh: ['该客户机是模板', '模板无法启动，也不能使用快照。', '请克隆该模板并使用克隆。'],
+    zh: ['该客户机是模板', '模板无法启动，也不能这样修改。', '请克隆该模板并使用克隆。'],
     repairs: [openGuest],
     examples: ["you can't start a vm if it's a template"],
   },
@@ -111,7 +119,10 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'guest-not-on-node',
-    match: /unable to find configuration file for|Configuration file '[^']+' does not exist|unable to find VM '\d+'/,
+    match: [
+      /unable to find configuration file for|Configuration file '[^']+' does not exist|unable to find VM '\d+'/,
+      /could not find (?:target )?(?:VM|CT) \d|no such (?:guest '|VM \()|Guest '\d+' does not exist|resource '\S+' does not exist in cluster|(?:owner VM \d+|guest '\d+' is) not on local node|guest with ID \d+ is not a/,
+    ],
     en: [
       'the guest is not on this node',
       'The guest was migrated or removed, is of the other kind, or the node was renamed.',
@@ -127,7 +138,11 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'vmid-taken',
-    match: /(?:VM|CT) \d+ already exists|config file already exists/,
+    match: [
+      /(?:VM|CT) \d+ already exists|config file already exists/,
+      /Guest with ID '\d+' already exists/,
+      /Could not reserve ID \d+, already taken/,
+    ],
     en: [
       'the VMID is taken',
       'Another guest has this VMID, possibly one that was created at the same moment.',
@@ -139,7 +154,7 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'guest-still-referenced',
-    match: /used in HA resources and purge|There is a replication job '[^']+' for guest/,
+    match: [/used in HA resources and purge|There is a replication job '[^']+' for guest/, /\d - used in HA resources/],
     en: [
       'HA or replication still uses the guest',
       'The guest cannot be removed while a job refers to it.',
@@ -151,7 +166,10 @@ export const guestState: readonly CauseDefinition[] = [
   },
   {
     id: 'ha-error-state',
-    match: /service '\w+:\d+' in error state|service \w+:\d+ is in an error state/,
+    match: [
+      /service '\w+:\d+' in error state|service \w+:\d+ is in an error state/,
+      /in error state, must be disabled/,
+    ],
     en: [
       'the guest is in HA’s error state',
       'HA could not start or stop it, and accepts no requests for it.',
@@ -180,5 +198,78 @@ export const guestState: readonly CauseDefinition[] = [
     ],
     repairs: [shutDownGuest],
     examples: ["scsi1: hotplug problem - error on hot-unplugging device 'virtioscsi1' - still busy in guest?"],
+  },
+  {
+    id: 'guest-paused',
+    match: /VM is paused - cannot shutdown/,
+    en: ['the VM is paused', 'A paused VM cannot shut down.', 'Resume it first.'],
+    zh: ['虚拟机已暂停', '暂停的虚拟机无法关机。', '请先恢复运行。'],
+    repairs: [resumeGuest],
+    examples: ['VM is paused - cannot shutdown'],
+  },
+  {
+    id: 'agent-command-refused',
+    match: /Command guest-[\w-]+ has been disabled|command guest-[\w-]+ has not been found/,
+    rank: 'symptom',
+    en: [
+      'the guest agent does not allow the command',
+      'The command is blocked, or the file systems are frozen.',
+      'Allow it in the agent’s configuration in the guest, or thaw the guest.',
+    ],
+    zh: [
+      'Guest Agent 不允许该命令',
+      '命令被禁用，或文件系统已冻结。',
+      '请在客户机的 Agent 配置中允许该命令，或解冻客户机。',
+    ],
+    manual: 'guest',
+    examples: ['Agent error: Command guest-exec has been disabled'],
+  },
+  {
+    id: 'ha-prevents-operation',
+    match: /Cannot suspend HA managed|that is configured for HA|Not applicable for HA resources/,
+    en: [
+      'this does not work for an HA guest',
+      'HA controls the guest’s state.',
+      'Remove the guest from HA for this operation.',
+    ],
+    zh: ['此操作不适用于 HA 客户机', '客户机的状态由 HA 控制。', '请在操作期间将其移出 HA。'],
+    manual: 'request',
+    examples: ['Cannot suspend HA managed'],
+  },
+  {
+    id: 'ha-groups-replaced',
+    match: /ha groups have been migrated to rules/,
+    en: [
+      'HA groups were replaced by rules',
+      'PVE 9 has no HA groups.',
+      'Use a node affinity rule, and update the tool that sends the request.',
+    ],
+    zh: ['HA 组已被规则取代', 'PVE 9 没有 HA 组。', '请使用节点亲和性规则，并更新发送请求的工具。'],
+    manual: 'request',
+    examples: ['ha groups have been migrated to rules'],
+  },
+  {
+    id: 'ha-rules-not-ready',
+    match: /ha groups have not been migrated yet/,
+    en: [
+      'HA rules are not available yet',
+      'The groups are converted when all nodes run PVE 9.',
+      'Upgrade all nodes, and bring them online and out of maintenance.',
+    ],
+    zh: ['HA 规则尚不可用', '所有节点运行 PVE 9 后才会转换 HA 组。', '请升级所有节点，使其在线并退出维护。'],
+    repairs: [updateNodes],
+    examples: ['ha groups have not been migrated yet'],
+  },
+  {
+    id: 'ha-resource-missing',
+    match: /not HA managed|no such resource '|cannot use unmanaged resource/,
+    en: [
+      'the guest is not managed by HA',
+      'The request needs an HA resource.',
+      'Add the guest to HA first, or leave out this step.',
+    ],
+    zh: ['客户机未由 HA 管理', '该请求需要 HA 资源。', '请先将其加入 HA，或跳过此步骤。'],
+    manual: 'request',
+    examples: ['not HA managed'],
   },
 ]

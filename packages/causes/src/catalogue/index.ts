@@ -31,6 +31,12 @@ import { systemChecks } from './system-checks.ts'
 import { transferChecks } from './transfer-checks.ts'
 import { vmResources } from './vm-resources.ts'
 import { vmStart } from './vm-start.ts'
+import { qemuOptions } from './qemu-options.ts'
+import { imports } from './imports.ts'
+import { diskRequests } from './disk-requests.ts'
+import { storageSetup } from './storage-setup.ts'
+import { membership } from './membership.ts'
+import { nodeNetwork } from './node-network.ts'
 import { zfs } from './zfs.ts'
 
 /** If two entries match the same line, the earlier one wins: specific areas come first. */
@@ -40,11 +46,13 @@ export const areas: Readonly<Record<string, readonly CauseDefinition[]>> = {
   passthrough,
   vmResources,
   vmStart,
+  qemuOptions,
   containerStart,
   containerSetup,
   locks,
   guestState,
   cluster,
+  membership,
   certificates,
   packages,
   backupServer,
@@ -56,10 +64,14 @@ export const areas: Readonly<Record<string, readonly CauseDefinition[]>> = {
   zfs,
   storage,
   disks,
+  imports,
+  diskRequests,
+  storageSetup,
   snapshots,
   replication,
   migration,
   downloads,
+  nodeNetwork,
   access,
   journalKernel,
   journalHardware,

@@ -83,19 +83,19 @@ export const locks: readonly CauseDefinition[] = [
     en: [
       'a cluster-wide lock is taken',
       'Another change holds {{lock}}, or the cluster network is too slow.',
-      'Retry in two minutes, when a stale lock has expired. If this recurs, check corosync’s links.',
+      'Retry when the other tasks are done, and start fewer at once. If none was running, wait two minutes and check corosync’s links.',
     ],
     zh: [
       '集群级锁被占用',
       '另一项操作持有 {{lock}}，或集群网络过慢。',
-      '请在两分钟后重试，届时残留的锁已过期。如果反复出现，请检查 corosync 链路。',
+      '请等其他任务完成后重试，并减少并发任务。如果没有其他任务，请等待两分钟并检查 corosync 链路。',
     ],
     repairs: [retry],
     examples: ["cfs-lock 'file-corosync_conf' error: got lock request timeout"],
   },
   {
     id: 'backup-already-running',
-    match: /vzdump\.lock' - got timeout/,
+    match: [/vzdump\.lock' - got timeout/, /vzdump\.lock' \(wait = 0/],
     en: [
       'another backup is still running',
       'A node makes one backup at a time, and the wait timed out.',

@@ -48,6 +48,7 @@ export const lvm: readonly CauseDefinition[] = [
       /no such logical volume (?<pool>[\w.+-]+\/(?!vm-|base-|snap_)[\w.+-]+)/,
       /Volume group "(?<pool>[^"]+)" not found/,
       /no such volume group '(?<pool>[^']+)'/,
+      /no such thin pool (?<pool>\S+)/,
     ],
     refine: withStorage,
     en: [
@@ -136,5 +137,22 @@ export const lvm: readonly CauseDefinition[] = [
     zh: ['卷组中的卷过多', '卷列表已无法放入 LVM 的元数据区。', '请删除未使用的磁盘和快照。'],
     repairs: [freeStorageSpace],
     examples: ['VG slow 9 metadata on /dev/sdb (521537 bytes) exceeds maximum metadata size (521472 bytes)'],
+  },
+  {
+    id: 'lvm-group-foreign',
+    match:
+      /Cannot access VG \S+ with (?:system ID|lock type)|Cannot activate LVs in a foreign VG|Volume group \S+ is exported/,
+    en: [
+      'the volume group is reserved for another system',
+      'The group is exported, or has another system ID or lock type.',
+      'Only claim it with vgimport or vgchange if no other host uses it; two writers destroy its data.',
+    ],
+    zh: [
+      '卷组属于其他系统',
+      '卷组已导出，或具有其他系统 ID、锁类型。',
+      '仅在没有其他主机使用时才用 vgimport 或 vgchange 接管；同时写入会毁坏数据。',
+    ],
+    manual: 'shell',
+    examples: ['Cannot activate LVs in a foreign VG.'],
   },
 ]

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editHardware, editNetwork, migrateGuest, moveDisk } from '../repairs/index.ts'
+import { editHardware, editNetwork, migrateGuest, moveDisk, showReplication } from '../repairs/index.ts'
 
 /** Moving guests between nodes. */
 export const migration: readonly CauseDefinition[] = [
@@ -13,7 +13,10 @@ export const migration: readonly CauseDefinition[] = [
   },
   {
     id: 'migration-local-device',
-    match: /which uses (?:local|(?:following )?mapped) devices|: local file\/device|migrate VM with local resources/,
+    match: [
+      /which uses (?:local|(?:following )?mapped) devices|: local file\/device|migrate VM with local resources/,
+      /VM uses local resources/,
+    ],
     en: [
       'the VM uses a device of its node',
       'A passed-through device cannot move with the VM.',
@@ -62,7 +65,10 @@ export const migration: readonly CauseDefinition[] = [
   },
   {
     id: 'migration-storage-types',
-    match: /cannot migrate from storage type|no matching import\/export format|storage type '\w+' not supported/,
+    match: [
+      /cannot migrate from storage type|no matching import\/export format|storage type '\w+' not supported/,
+      /(?:ex|im)port format \S+ not available for|unsupported (?:ex|im)port stream format|cannot import format \w+ into|cannot be imported with|volumes together with their snapshots/,
+    ],
     en: [
       'the disk cannot be transferred between these storage types',
       'The two storages have no transfer format in common.',
@@ -93,8 +99,27 @@ export const migration: readonly CauseDefinition[] = [
     examples: ["can't migrate 'a:base-900-disk-0/vm-210-disk-0' as it's a clone of 'base-900-disk-0'"],
   },
   {
+    id: 'cpu-register-refused',
+    match: /failed to set MSR/,
+    unless: /migrat|incoming|loading/,
+    during: ['start'],
+    en: [
+      'KVM refuses a feature of the VM’s CPU type',
+      'This is common if the node is itself a VM.',
+      'Choose a generic CPU type, and update the kernel and any outer hypervisor.',
+    ],
+    zh: [
+      'KVM 拒绝了虚拟机 CPU 类型的某项特性',
+      '节点本身是虚拟机时较常见。',
+      '请选择通用 CPU 类型，并更新内核和外层虚拟化平台。',
+    ],
+    repairs: [editHardware],
+    examples: ['kvm: error: failed to set MSR 0xe1 to 0x0\nstart failed: QEMU exited with code 1'],
+  },
+  {
     id: 'migration-cpu-differs',
-    match: /failed to set MSR|Putting registers after init|error while loading state for instance \S+ of device 'cpu'/,
+    match:
+      /failed to set MSR|config mismatch for flags|Putting registers after init|error while loading state for instance \S+ of device 'cpu'/,
     en: [
       'the node’s CPU does not accept the VM’s CPU state',
       'The CPU type host only migrates between identical CPUs.',
@@ -110,7 +135,10 @@ export const migration: readonly CauseDefinition[] = [
   },
   {
     id: 'migration-network-missing',
-    match: /could not get migration ip|failed to get ip for node '[^']+' in network/,
+    match: [
+      /could not get migration ip|failed to get ip for node '[^']+' in network/,
+      /configured on local node for network|local IP address in network/,
+    ],
     en: [
       'a node has no unique address in the migration network',
       'Each node needs exactly one address in that network.',
@@ -135,5 +163,73 @@ export const migration: readonly CauseDefinition[] = [
     zh: ['HA 规则禁止使用目标节点', '某条亲和性规则不允许客户机在该节点上运行。', '请选择其他节点，或修改规则。'],
     repairs: [migrateGuest],
     examples: ["- resource 'vm:210' not allowed on target node 'elm'"],
+  },
+  {
+    id: 'volume-not-exportable',
+    match: /no export formats for|cannot export volume '/,
+    en: [
+      'the source storage cannot export this disk',
+      'The storage has no transfer format for the disk’s format or snapshots.',
+      'Move the disk to another storage or to raw, migrate the VM while it runs, or use backup and restore.',
+    ],
+    zh: [
+      '源存储无法导出此磁盘',
+      '存储没有适用于该磁盘格式或快照的传输格式。',
+      '请将磁盘移到其他存储或转为 raw、在线迁移，或使用备份和还原。',
+    ],
+    repairs: [moveDisk],
+    examples: ['no export formats for'],
+  },
+  {
+    id: 'target-is-source',
+    match: /target is local node|Source and target must not be identical|unable to sync to local node/,
+    en: [
+      'the guest is already on the target node',
+      'Source and target are the same.',
+      'Choose another node, or leave out this step.',
+    ],
+    zh: ['客户机已在目标节点上', '源与目标相同。', '请选择其他节点，或跳过此步骤。'],
+    manual: 'request',
+    examples: ['target is local node'],
+  },
+  {
+    id: 'migration-mapping-needed',
+    match: /requires explicit storage mapping/,
+    en: [
+      'the remote migration lacks a target storage',
+      'Storages are not matched by name.',
+      'Name a target storage for each source storage.',
+    ],
+    zh: ['远程迁移缺少目标存储', '存储不会按名称匹配。', '请为每个源存储指定目标存储。'],
+    manual: 'request',
+    examples: ['requires explicit storage mapping'],
+  },
+  {
+    id: 'remote-migration-replicated',
+    match: /cannot remote-migrate replicated/,
+    en: [
+      'a replicated guest cannot move to another cluster',
+      'Replication only works within a cluster.',
+      'Remove the job first, which also deletes the replica.',
+    ],
+    zh: ['已复制的客户机无法迁往其他集群', '复制仅在集群内有效。', '请先删除作业，副本也会被删除。'],
+    repairs: [showReplication],
+    examples: ['cannot remote-migrate replicated'],
+  },
+  {
+    id: 'migration-local-cloud-init',
+    match: /VM with local cloudinit disk/,
+    en: [
+      'the cloud-init drive is on a local storage',
+      'This version of PVE cannot migrate it while the VM runs.',
+      'Recreate the drive on a shared storage, or migrate while the VM is off.',
+    ],
+    zh: [
+      'cloud-init 驱动器位于本地存储',
+      '此 PVE 版本无法在线迁移该驱动器。',
+      '请在共享存储上重建该驱动器，或关机后迁移。',
+    ],
+    repairs: [editHardware],
+    examples: ['VM with local cloudinit disk'],
   },
 ]

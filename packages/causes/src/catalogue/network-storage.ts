@@ -57,12 +57,12 @@ export const networkStorage: readonly CauseDefinition[] = [
     en: [
       'the share’s mount is stale',
       'The export or its files have changed on the server while it was mounted.',
-      'Unmount the share; PVE mounts it again. Guests with disks on it need a restart.',
+      'Shut down the guests with disks on the share, then unmount it; PVE mounts it again.',
     ],
     zh: [
       '共享的挂载已失效',
       '挂载期间，服务器上的导出或其文件发生了变化。',
-      '请卸载该共享，PVE 会重新挂载。磁盘位于其上的客户机需要重启。',
+      '请先关闭磁盘位于该共享的客户机，再卸载共享；PVE 会重新挂载。',
     ],
     commands: ['umount -l /mnt/pve/{{storage}}'],
     manual: 'shell',
@@ -106,9 +106,25 @@ export const networkStorage: readonly CauseDefinition[] = [
     examples: ['iscsiadm: initiator reported error (24 - iSCSI login failed due to authorization failure)'],
   },
   {
+    id: 'ceph-metadata-server-down',
+    match: /no mds server is up/,
+    en: [
+      'CephFS has no reachable metadata server',
+      'No MDS is active, or the client cannot reach or log in to Ceph.',
+      'Check ceph fs status, the monitors’ addresses and the storage’s secret.',
+    ],
+    zh: [
+      'CephFS 没有可用的元数据服务器',
+      '没有活动的 MDS，或客户端无法连接、登录 Ceph。',
+      '请检查 ceph fs status、监视器地址和存储密钥。',
+    ],
+    manual: 'remote',
+    examples: ['no mds server is up'],
+  },
+  {
     id: 'ceph-unreachable',
     match: [
-      /rados_connect failed|rbd: couldn't connect to the cluster|no mds server is up|monclient\(hunting\): authenticate timed out/,
+      /rados_connect failed|rbd: couldn't connect to the cluster|monclient\(hunting\): authenticate timed out/,
       /rbd\b.*error connecting: /,
     ],
     en: [
@@ -151,12 +167,12 @@ export const networkStorage: readonly CauseDefinition[] = [
     en: [
       'the Ceph pool lists an image that cannot be opened',
       'An interrupted removal has left its entry.',
-      'Compare the short and the long listing of the pool, and remove the broken image.',
+      'Compare the short and the long listing of the pool. Only remove the broken image if no guest uses it: its data is lost.',
     ],
     zh: [
       'Ceph 池中列有无法打开的镜像',
       '中断的删除操作留下了该条目。',
-      '请对比该池的简要列表和详细列表，并删除损坏的镜像。',
+      '请比较池的简短列表和详细列表。仅在没有客户机使用时才删除损坏的镜像，其数据将丢失。',
     ],
     commands: ['rbd ls -l POOL'],
     manual: 'shell',

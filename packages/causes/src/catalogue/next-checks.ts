@@ -71,8 +71,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'ssh-failed',
-    match:
+    match: [
       /Can't connect to destination address using public key|command '\/usr\/bin\/ssh .*(?:pvesr|mtunnel|\/bin\/true).*exit code 255/,
+      /connect to destination address \(|unable to copy ssh ID|can't rsync data from host/,
+    ],
     rank: 'inconclusive',
     en: [
       'a command by SSH on the other node has failed',
@@ -90,7 +92,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'container-network-failed',
-    match: /Failed to create (?:the network|network device)|network script \S+ failed/,
+    match: [
+      /Failed to create (?:the network|network device)|network script \S+ failed/,
+      /Failed to setup (?:network|netdev)|can't enslave '|failed to create interface '/,
+    ],
     rank: 'inconclusive',
     en: [
       'the guest’s network card could not be connected',
@@ -118,6 +123,23 @@ export const nextChecks: readonly CauseDefinition[] = [
     commands: ['pct start {{vmid}} --debug'],
     repairs: [startWithDebugLog],
     examples: ['lxc_init: 845 Failed to run lxc.hook.pre-start for container "210"'],
+  },
+  {
+    id: 'container-setup-failed',
+    match: /error in setup task PVE::LXC::Setup::post_/,
+    rank: 'inconclusive',
+    en: [
+      'PVE could not configure the system in the container',
+      'The template lacks a file, or is too new for PVE.',
+      'Read the line before this one. Update the node, or use one of PVE’s templates.',
+    ],
+    zh: [
+      'PVE 无法配置容器中的系统',
+      '模板缺少文件，或对 PVE 来说过新。',
+      '请查看上一行日志。更新节点，或使用 PVE 提供的模板。',
+    ],
+    manual: 'request',
+    examples: ['error in setup task PVE::LXC::Setup::post_create_hook'],
   },
   {
     id: 'container-start-failed',
@@ -174,6 +196,24 @@ export const nextChecks: readonly CauseDefinition[] = [
     ],
   },
   {
+    id: 'migration-tunnel-failed',
+    match:
+      /failed to connect to (?:websocket )?tunnel|tunnel command '.*failed|mtunnel exited unexpectedly|no tunnel (?:IP|port) received|can't open (?:migration )?tunnel|writing to tunnel failed/,
+    rank: 'inconclusive',
+    en: [
+      'the tunnel to the target node has failed',
+      'The target has ended it, or sent something unexpected.',
+      'Read the target’s task log. Check the firewall, and that root’s shell prints nothing at login.',
+    ],
+    zh: [
+      '到目标节点的隧道失败',
+      '目标关闭了隧道，或发送了意外内容。',
+      '请查看目标的任务日志，检查防火墙，并确认 root 的 Shell 登录时没有输出。',
+    ],
+    manual: 'remote',
+    examples: ["no tunnel IP received, got 'Welcome'"],
+  },
+  {
     id: 'migration-target-failed',
     match: /online migrate failure|resume failed - |migration status error: failed/,
     rank: 'inconclusive',
@@ -195,6 +235,7 @@ export const nextChecks: readonly CauseDefinition[] = [
     match: [
       /(?:VM|CT) '?\d+'? not running/,
       /qmp command '[^']+' failed - client closed connection|can only (?:push|pull) files \w+ a running/,
+      /VM \d+ is not running|container '\d+' not running/,
     ],
     rank: 'inconclusive',
     en: [
@@ -209,6 +250,36 @@ export const nextChecks: readonly CauseDefinition[] = [
     ],
     repairs: [showJournal, startGuest],
     examples: ['ERROR: VM 210 not running'],
+  },
+  {
+    id: 'qemu-drive-failed',
+    match: /kvm: -(?:drive|blockdev) \S+: (?!info|warning|.*No such file)/,
+    rank: 'inconclusive',
+    en: [
+      'QEMU cannot open a disk of the VM',
+      'The line names the disk and the reason.',
+      'Check that disk with qemu-img info, and its storage and options.',
+    ],
+    zh: ['QEMU 无法打开虚拟机的磁盘', '该行给出了磁盘和原因。', '请用 qemu-img info 检查该磁盘，并检查其存储和选项。'],
+    repairs: [editHardware],
+    examples: ['kvm: -drive file=/dev/a,if=none: Could not refresh total sector count'],
+  },
+  {
+    id: 'qemu-device-failed',
+    match: /kvm: -(?:device|chardev|netdev|object|audiodev) (?<name>[\w-]+)(?:,\S+)?: (?!info|warning)/,
+    rank: 'inconclusive',
+    en: [
+      'QEMU cannot create a device of the VM',
+      'The line gives the reason for {{name}}.',
+      'Correct that device in the hardware or in args, or start without it.',
+    ],
+    zh: [
+      'QEMU 无法创建虚拟机的设备',
+      '该行给出了 {{name}} 失败的原因。',
+      '请在硬件或 args 中更正该设备，或移除后启动。',
+    ],
+    repairs: [editHardware],
+    examples: ['kvm: -device qxl-vga,id=vga: invalid revision'],
   },
   {
     id: 'qemu-exited',
@@ -232,6 +303,7 @@ export const nextChecks: readonly CauseDefinition[] = [
     match: [
       /mirroring error|block job \(mirror\) error|copy failed: command/,
       /command '\S*qemu-img (?:dd|convert) .*failed: exit code/,
+      /mirroring has been cancelled|Failed to completed? storage migration|qemu-img: error while (?:reading|writing)|block job \(\S+\) timed out/,
     ],
     rank: 'inconclusive',
     en: [
@@ -269,6 +341,7 @@ export const nextChecks: readonly CauseDefinition[] = [
       /(?<![^ ])(?<path>\S+): non-existent or non-regular file/,
       /Could not open '(?<path>[^'/][^']*)': No such file/,
       /unable to open file '(?<path>[^']+)' - No such file/,
+      /(?:file|path) '?(?<path>\/[^' ]+)'? does not exist/,
     ],
     rank: 'inconclusive',
     refine: withKeyOf('path'),
@@ -330,7 +403,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'console-failed',
-    match: /Failed to run vncproxy/,
+    match: [
+      /Failed to run vncproxy/,
+      /Timeout while waiting for port|failed waiting for client: timed out|LC_PVE_TICKET not set/,
+    ],
     rank: 'inconclusive',
     en: [
       'the console could not be connected',
@@ -390,7 +466,10 @@ export const nextChecks: readonly CauseDefinition[] = [
   },
   {
     id: 'storage-plugin-failed',
-    match: /PVE\/Storage\/Custom\/\w+\.pm|API Return-Code: \d+\. Message|Error loading storage plugin/,
+    match: [
+      /PVE\/Storage\/Custom\/\w+\.pm|API Return-Code: \d+\. Message|Error loading storage plugin/,
+      /(?:Free|True)NAS::.*(?:error|fail)|TrueNAS \[ERROR\]|LunCmd\/FreeNAS\.pm|not implemented in storage plugin/,
+    ],
     rank: 'inconclusive',
     en: [
       'a third-party storage plugin has reported an error',

@@ -4,6 +4,20 @@ import { showRepositories, updateNodes, useFreeRepositories } from '../repairs/i
 /** apt and dpkg. */
 export const packages: readonly CauseDefinition[] = [
   {
+    id: 'apt-login-refused',
+    match: /Failed to fetch \S+ 40[13]\b/,
+    overrides: ['apt-subscription-missing'],
+    unless: /enterprise/,
+    en: [
+      'a repository refuses access',
+      'The server or a proxy needs credentials, or blocks the node.',
+      'Check its credentials and the proxy, use another mirror, or disable the repository.',
+    ],
+    zh: ['软件源拒绝访问', '服务器或代理需要凭据，或屏蔽了该节点。', '请检查凭据和代理、更换镜像站，或禁用该软件源。'],
+    repairs: [showRepositories],
+    examples: ['E: Failed to fetch https://example.org/InRelease 401 Unauthorized'],
+  },
+  {
     id: 'apt-subscription-missing',
     match: [/401 Unauthorized/, /repository 'https:\/\/enterprise\.proxmox\.com[^']*' is (?:not|no longer) signed/],
     during: ['apt'],
@@ -176,8 +190,10 @@ export const packages: readonly CauseDefinition[] = [
   },
   {
     id: 'program-missing',
-    match:
+    match: [
       /binary not installed: |unable to find command '|executable not found '|Install '\w+' to pull OCI|you need ifupdown2|please install open-iscsi/,
+      /(?:package|zfsutils-linux|VSwitch is) not installed|binary from package|need ifupdown2/,
+    ],
     en: [
       'a program is not installed on the node',
       'This feature needs an optional package.',
@@ -186,5 +202,80 @@ export const packages: readonly CauseDefinition[] = [
     zh: ['节点上未安装所需程序', '此功能需要一个可选软件包。', '请安装该行所指的软件包。'],
     manual: 'shell',
     examples: ['binary not installed: /usr/bin/ceph-mon'],
+  },
+  {
+    id: 'dpkg-file-conflict',
+    match: /which is also in package (?<name>\S+)/,
+    overrides: ['apt-dependencies-unmet'],
+    en: [
+      'two packages contain the same file',
+      'The file already belongs to {{name}}.',
+      'Remove the package that is not PVE’s, then run apt -f install. Abort if apt would remove proxmox-ve.',
+    ],
+    zh: [
+      '两个软件包含有同一文件',
+      '该文件已属于 {{name}}。',
+      '请删除不属于 PVE 的那个软件包，再运行 apt -f install。如果 apt 要删除 proxmox-ve，请中止。',
+    ],
+    manual: 'shell',
+    examples: ["trying to overwrite '/lib/firmware/a.fw', which is also in package firmware-a 1.0"],
+  },
+  {
+    id: 'apt-package-unknown',
+    match: /Unable to locate package|has no installation candidate/,
+    rank: 'symptom',
+    en: [
+      'no repository offers the package',
+      'The name is wrong, or a repository is missing.',
+      'Enable a PVE repository that the node may use, refresh the lists, and check the name.',
+    ],
+    zh: ['没有软件源提供该软件包', '名称有误，或缺少软件源。', '请启用节点可用的 PVE 软件源，刷新列表并核对名称。'],
+    repairs: [showRepositories],
+    examples: ['Unable to locate package'],
+  },
+  {
+    id: 'apt-index-damaged',
+    match: /Clearsigned file isn't valid|Problem with MergeList|Mirror sync in progress/,
+    en: [
+      'apt has received an invalid index',
+      'A proxy or login page has answered, or the mirror is being updated.',
+      'Check DNS and the proxy, then refresh the lists or use another mirror.',
+    ],
+    zh: [
+      'apt 收到了无效的索引',
+      '响应来自代理或登录页，或镜像站正在同步。',
+      '请检查 DNS 和代理，然后刷新列表或更换镜像站。',
+    ],
+    manual: 'shell',
+    examples: ["Clearsigned file isn't valid"],
+  },
+  {
+    id: 'boot-partition-full',
+    match: /No space left on device/,
+    overrides: ['storage-full', 'root-disk-full'],
+    requires: /update-initramfs:.failed|mkinitramfs.failure|espmounts|'\.?\/boot\//,
+    en: [
+      'there is no room for the new kernel',
+      'The file system with the boot files is full.',
+      'Remove old kernels, but not the running one. Finish the update before you reboot.',
+    ],
+    zh: ['没有空间存放新内核', '引导文件所在的文件系统已满。', '请删除旧内核（保留正在运行的），并在重启前完成更新。'],
+    manual: 'shell',
+    examples: [
+      'gzip: stdout: No space left on device\nupdate-initramfs: failed for /boot/initrd.img-6.8.12-1-pve with 1.',
+    ],
+  },
+  {
+    id: 'subscription-key-unsuitable',
+    match:
+      /Wrong subscription key format|wrong number of sockets|subscription key is for the|no matching server ID|Invalid Server ID/,
+    en: [
+      'the subscription key does not fit the node',
+      'A key is for one product, server and number of sockets.',
+      'Check the key, or have it reissued.',
+    ],
+    zh: ['订阅密钥不适用于该节点', '密钥对应特定的产品、服务器和插槽数。', '请核对密钥，或申请重新签发。'],
+    manual: 'secret',
+    examples: ['Wrong subscription key format'],
   },
 ]

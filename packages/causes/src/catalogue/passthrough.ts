@@ -50,8 +50,10 @@ export const passthrough: readonly CauseDefinition[] = [
   },
   {
     id: 'pci-device-in-use',
-    match:
+    match: [
       /PCI device '(?<device>[^']+)' already in use by VMID|could not find a free device for '(?<key>hostpci\d+)'|\/dev\/vfio\/\d+'?: Device or resource busy|assigned more than once|vfio .*device is already attached/,
+      /reserved for use by VMID|already in use by running VMID/,
+    ],
     refine: withOnlyKey(pci),
     en: [
       'a PCI device is already in use',
@@ -73,12 +75,12 @@ export const passthrough: readonly CauseDefinition[] = [
     en: [
       'the PCI device shares its IOMMU group',
       'The node uses another device of group {{group}}.',
-      'Pass through the whole group, move the card to another slot, or enable ACS in the firmware.',
+      'Move the card to another slot, or enable ACS in the firmware. Only pass through the whole group if the node needs none of its devices.',
     ],
     zh: [
       'PCI 设备与其他设备共用 IOMMU 组',
       '节点正在使用组 {{group}} 中的另一个设备。',
-      '请直通整个组、将卡移到其他插槽，或在固件中启用 ACS。',
+      '请更换插槽，或在固件中启用 ACS。仅当节点不需要组内任何设备时才直通整个组。',
     ],
     repairs: [startWithout, editHardware],
     examples: ['kvm: -device vfio-pci,host=0000:03:00.0: vfio 0000:03:00.0: group 9 is not viable'],
@@ -101,19 +103,51 @@ export const passthrough: readonly CauseDefinition[] = [
     examples: ['kvm: vfio 0000:03:00.0: Failed to set iommu for container: Operation not permitted'],
   },
   {
-    id: 'pci-bind-failed',
+    id: 'mediated-device-failed',
+    match: /vfio [\da-f]{8}-[\da-f-]{27}: (?!.*allocate memory)|could not set vgpu type|unable to reset vgpu type/,
+    en: [
+      'the node’s vGPU driver cannot start the virtual GPU',
+      'The driver has refused the mediated device.',
+      'Read the driver’s log (nvidia-vgpu-mgr for NVIDIA), and check its version and the profile. Keep the card bound to that driver.',
+    ],
+    zh: [
+      '节点的 vGPU 驱动无法启动虚拟 GPU',
+      '驱动拒绝了该中介设备。',
+      '请查看驱动日志（NVIDIA 为 nvidia-vgpu-mgr），并检查驱动版本和 vGPU 类型。请保持显卡绑定该驱动。',
+    ],
+    repairs: [showJournal],
+    examples: ['kvm: vfio 00000000-0000-0000-0000-000000000210: error getting device from group 9: Input/output error'],
+  },
+  {
+    id: 'mediated-type-missing',
     match:
-      /Cannot bind (?<device>\S+) to vfio|can't unbind\/bind PCI group|Verify all devices in group \d+ are bound|error getting device from group/i,
+      /does not support mediated devices|pci device '\S+' has no type|vgpu type '\S+' not available|no nvidia sysfs api|mediated device with multifunction/,
+    en: [
+      'the card does not offer this virtual GPU',
+      'The vGPU driver is not loaded, or the type or function is wrong.',
+      'Check the driver and the virtual functions, then select one function and a type that it lists.',
+    ],
+    zh: [
+      '显卡不提供此虚拟 GPU',
+      'vGPU 驱动未加载，或类型、功能有误。',
+      '请检查驱动和虚拟功能，然后选择单个功能及其列出的类型。',
+    ],
+    repairs: [editHardware],
+    examples: ['does not support mediated devices'],
+  },
+  {
+    id: 'pci-bind-failed',
+    match: /Cannot bind (?<device>\S+) to vfio|can't unbind\/bind PCI group/i,
     refine: withOnlyKey(pci),
     en: [
       'the node does not release the PCI device',
       'The device could not be bound to vfio-pci.',
-      'Load the vfio modules, keep the node’s own driver from claiming the device, and reboot.',
+      'Load the vfio modules, bind only this device to vfio-pci at boot, and reboot. First check that the node does not need it for its disks or network.',
     ],
     zh: [
       '节点未释放该 PCI 设备',
       '无法将设备绑定到 vfio-pci。',
-      '请加载 vfio 模块，阻止节点自身的驱动占用该设备，然后重启。',
+      '请加载 vfio 模块，在引导时仅将此设备绑定到 vfio-pci 并重启。请先确认节点的磁盘和网络不依赖该设备。',
     ],
     commands: ['lspci -nnk'],
     repairs: [startWithout],
@@ -198,7 +232,10 @@ export const passthrough: readonly CauseDefinition[] = [
   },
   {
     id: 'mapping-outdated',
-    match: /(?<bus>PCI|USB|directory)(?: device)? [Mm]apping invalid/,
+    match: [
+      /(?<bus>PCI|USB|directory)(?: device)? [Mm]apping invalid/,
+      /(?:pci|usb) device '\S+' not found|'(?:id|iommugroup|subsystem-id)' does not match for/,
+    ],
     refine: (context) => withOnlyKey({ PCI: pci, USB: usb }[String(context.values['bus'])] ?? /^virtiofs/)(context),
     en: [
       'a resource mapping no longer matches the node',
@@ -298,8 +335,28 @@ export const passthrough: readonly CauseDefinition[] = [
     examples: ['vfio 0000:03:00.0: VFIO_DEVICE_SET_IRQS failure: Device or resource busy'],
   },
   {
+    id: 'pci-memory-not-mapped',
+    match: /vfio_\w*dma_map\(.*= -22|VFIO_MAP_DMA failed: Invalid/,
+    rank: 'symptom',
+    en: [
+      'the IOMMU cannot map the memory of the PCI device',
+      'Usually the VM uses wider addresses than the IOMMU.',
+      'Limit the CPU’s guest-phys-bits to the IOMMU’s width (often 39), or disable Resizable BAR in the firmware.',
+    ],
+    zh: [
+      'IOMMU 无法映射 PCI 设备的内存',
+      '通常是虚拟机的地址宽度超过了 IOMMU。',
+      '请将 CPU 的 guest-phys-bits 限制为 IOMMU 的宽度（常为 39），或在固件中禁用 Resizable BAR。',
+    ],
+    repairs: [editHardware],
+    examples: ['kvm: VFIO_MAP_DMA failed: Invalid argument'],
+  },
+  {
     id: 'pci-passthrough-failed',
-    match: /: vfio (?<device>[\da-f:.]+): |vfio_(?:container_)?dma_map\(|VFIO_MAP_DMA/,
+    match: [
+      /: vfio (?<device>[\da-f:.]+): |vfio_(?:container_)?dma_map\(|VFIO_MAP_DMA/,
+      /Verify all devices in group \d+ are bound|error getting device from group/,
+    ],
     rank: 'inconclusive',
     refine: withOnlyKey(pci),
     en: [

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editHardware, moveDisk, replicateNow, showReplication } from '../repairs/index.ts'
+import { editHardware, moveDisk, replicateNow, retry, showReplication } from '../repairs/index.ts'
 
 /** ZFS replication. */
 export const replication: readonly CauseDefinition[] = [
@@ -11,20 +11,22 @@ export const replication: readonly CauseDefinition[] = [
     en: [
       'source and replica have no snapshot in common',
       'A snapshot was removed or rolled back, so changes cannot be sent.',
-      'Remove the job together with its replica, and create it again for a full copy.',
+      'Make sure that the source has the current data. Then remove the job, which deletes the replica, and create it again.',
     ],
     zh: [
       '源与副本没有共同的快照',
       '某个快照已被删除或回滚，因此无法发送增量。',
-      '请删除作业及其副本，然后重新创建以进行完整复制。',
+      '请确认源端数据是最新的，然后删除作业（副本会被删除）并重新创建。',
     ],
     repairs: [showReplication],
     examples: ['end replication job with error: No common base snapshot on volume(s) tank:vm-210-disk-0'],
   },
   {
     id: 'replication-unsupported',
-    match:
+    match: [
       /missing replicate feature on volume|No replicatable volumes found|unable to replicate (?:local file|mountpoint)/,
+      /volume to a replicated VM|is not replicatable|unable to replicate volume|Storage does not support replication|missing replication support/,
+    ],
     en: [
       'a disk cannot be replicated',
       'Replication only works for volumes on ZFS.',
@@ -57,5 +59,25 @@ export const replication: readonly CauseDefinition[] = [
     zh: ['客户机的复制阻止了此次迁移', '目标上没有副本，或作业正在删除中。', '请为目标添加作业，或等待作业删除完成。'],
     repairs: [showReplication],
     examples: ["Cannot live-migrate replicated VM to node 'elm' - not a replication target"],
+  },
+  {
+    id: 'replication-running',
+    match: /Failed to obtain guest migration lock/,
+    en: ['a replication or migration is using the guest', 'The wait for its lock timed out.', 'Retry when it is done.'],
+    zh: ['复制或迁移正在使用该客户机', '等待锁超时。', '请在其完成后重试。'],
+    repairs: [retry],
+    examples: ['Failed to obtain guest migration lock'],
+  },
+  {
+    id: 'replication-clock-wrong',
+    match: /start time before last sync/,
+    en: [
+      'the clock is behind the last replication',
+      'A node’s time is or was wrong.',
+      'Correct the clocks, and retry.',
+    ],
+    zh: ['时钟早于上次复制的时间', '节点时间有误或曾经有误。', '请校正时钟后重试。'],
+    manual: 'shell',
+    examples: ['start time before last sync'],
   },
 ]

@@ -23,7 +23,10 @@ export const restore: readonly CauseDefinition[] = [
   },
   {
     id: 'archive-without-config',
-    match: /archive contains no configuration|does not look like a QemuServer vzdump/,
+    match: [
+      /archive contains no configuration|does not look like a QemuServer vzdump/,
+      /dos not lock like a QemuServer|archive contaio?ns no data/,
+    ],
     rank: 'symptom',
     blames: 'backup',
     en: [
@@ -38,6 +41,22 @@ export const restore: readonly CauseDefinition[] = [
     ],
     repairs: [restoreBackup],
     examples: ['unable to restore CT 210 - ERROR: archive contains no configuration file'],
+  },
+  {
+    id: 'archive-type-unsupported',
+    match: /does not look like a template archive|unrecognized compression format|archive format not defined/,
+    en: [
+      'the file’s name is not that of a supported archive',
+      'PVE reads the format from the extension.',
+      'For a container, use a complete .tar, .tar.gz, .tar.xz or .tar.zst file; convert other formats first. Restore a .vma file as a VM.',
+    ],
+    zh: [
+      '文件名不属于受支持的归档',
+      'PVE 根据扩展名判断格式。',
+      '容器请使用完整的 .tar、.tar.gz、.tar.xz 或 .tar.zst 文件，其他格式需先转换。.vma 文件请还原为虚拟机。',
+    ],
+    manual: 'request',
+    examples: ['does not look like a template archive'],
   },
   {
     id: 'archive-name-unknown',
@@ -86,7 +105,7 @@ export const restore: readonly CauseDefinition[] = [
   },
   {
     id: 'restore-kind-wrong',
-    match: /cannot restore non-(?:LXC|VM) guest/,
+    match: [/cannot restore non-(?:LXC|VM) guest/, /does not look like a qemu-server backup/],
     en: [
       'the backup is of the other kind of guest',
       'A VM’s backup cannot become a container, nor the reverse.',

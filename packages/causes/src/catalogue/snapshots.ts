@@ -23,7 +23,11 @@ export const snapshots: readonly CauseDefinition[] = [
   },
   {
     id: 'snapshot-unsupported',
-    match: /snapshot feature is not available|can't snapshot (?:this image format|'\w+' volume)/,
+    match: [
+      /snapshot feature is not available|can't snapshot (?:this image format|'\w+' volume)/,
+      /snapshot (?:\w+ )?is not possible on|storage '\S+' does not support snapshots|snapshot (?:\w+ )?file\/device|snapshot is working with qcow2/,
+      /(?:lvm|drbd) snapshot (?:\w+ )?is not implemented/,
+    ],
     en: [
       'a disk of the guest does not support snapshots',
       'Raw files, plain LVM, bind mounts and passed-through disks have none. EFI and TPM disks count too.',
@@ -52,18 +56,20 @@ export const snapshots: readonly CauseDefinition[] = [
   },
   {
     id: 'snapshot-missing',
-    match:
+    match: [
       /snapshot '[^']+' does not exist|could not find any snapshots to destroy|Failed to find logical volume "\S+\/snap_|Can't find the snapshot|snapshot not found/,
+      /could not find snapshot '/,
+    ],
     rank: 'symptom',
     en: [
-      'the snapshot does not exist',
-      'The snapshot was already removed, at least from one disk.',
-      'If the guest still lists it, unlock the guest and remove the entry by force.',
+      'the snapshot was not found',
+      'The name is wrong, a disk lacks the snapshot, or its storage could not list it.',
+      'List the snapshots on the storage itself. If it is there, check the storage’s connection and plugin. Only remove the guest’s entry if it is really gone: that cannot be undone.',
     ],
     zh: [
-      '快照不存在',
-      '该快照已被删除，至少在某个磁盘上如此。',
-      '如果客户机仍列有该快照，请解锁客户机并强制删除该条目。',
+      '未找到快照',
+      '名称有误、某个磁盘缺少该快照，或存储无法列出快照。',
+      '请直接在存储上列出快照。如果存在，请检查存储的连接和插件。仅在确已丢失时才删除客户机中的条目，此操作不可撤销。',
     ],
     repairs: [when(({ guest }) => guest?.config['lock'] !== undefined, unlockGuest), showSnapshots],
     examples: ['zfs error: could not find any snapshots to destroy; check snapshot names.'],
@@ -74,9 +80,13 @@ export const snapshots: readonly CauseDefinition[] = [
     en: [
       'this storage only rolls back to the newest snapshot',
       'Newer snapshots exist, possibly made by another tool.',
-      'Remove the newer snapshots, or restore a backup instead.',
+      'Restore a backup or clone the snapshot. Or remove the newer snapshots, whose states are then lost.',
     ],
-    zh: ['此存储只能回滚到最新的快照', '存在更新的快照，可能由其他工具创建。', '请删除较新的快照，或改为从备份还原。'],
+    zh: [
+      '此存储只能回滚到最新的快照',
+      '存在更新的快照，可能由其他工具创建。',
+      '请从备份还原或克隆该快照。也可删除较新的快照，但其状态将丢失。',
+    ],
     repairs: [showSnapshots],
     examples: ["can't rollback, 'a' is not most recent snapshot on 'tank:vm-210-disk-0'"],
   },
@@ -94,25 +104,31 @@ export const snapshots: readonly CauseDefinition[] = [
   },
   {
     id: 'snapshots-in-the-way',
-    match:
+    match: [
       /non-migratable snapshot exists|not possible if (?:non-replicated )?snapshot exists|migration with snapshots not supported|volume is still in use \(snapshot|can't move a (?:disk|volume) with snapshots|contains snapshots|resize an image which has snapshots/,
+      /used by a snapshot to another|unable to create base volume - found|external snapshot exists/,
+      /can't resize volume: \S+ if snapshot exists/,
+    ],
     en: [
       'the guest’s snapshots prevent this',
       'The operation cannot preserve the snapshots of a disk.',
-      'Remove the snapshots. On ZFS and with qcow2, a stopped guest can migrate with them.',
+      'Work on a full clone, or remove the snapshots, whose states are then lost. On ZFS and with qcow2, a stopped guest can migrate with them.',
     ],
     zh: [
       '客户机的快照阻止了此操作',
       '此操作无法保留磁盘的快照。',
-      '请删除快照。使用 ZFS 或 qcow2 时，已停止的客户机可以带快照迁移。',
+      '请改用完整克隆，或删除快照（其状态将丢失）。在 ZFS 或 qcow2 上，已停止的客户机可带快照迁移。',
     ],
     repairs: [showSnapshots],
     examples: ["can't migrate local disk 'local-lvm:vm-210-disk-0': non-migratable snapshot exists"],
   },
   {
     id: 'state-not-saveable',
-    match:
+    match: [
       /VFIO migration is not supported|VFIO device doesn't support migration|blocked by non-migratable|cannot (?:suspend|snapshot) VM.*passed-through|virgl is not yet migratable|are not live migratable/i,
+      /or hibernate a VM with/,
+      /to disk with assigned PCI devices/,
+    ],
     en: [
       'the state of a device cannot be saved',
       'Passed-through and some virtual devices prevent snapshots with RAM, hibernation and live migration.',
@@ -141,5 +157,21 @@ export const snapshots: readonly CauseDefinition[] = [
     ],
     repairs: [rebootGuest],
     examples: ["qmp command 'savevm-start' failed - VM snapshot already started"],
+  },
+  {
+    id: 'snapshot-name-invalid',
+    match: /unable to use snapshot name|snapname: invalid format/,
+    en: [
+      'the snapshot’s name is not allowed',
+      'The names current, pending and vzdump are reserved.',
+      'Use another name that begins with a letter and has only letters, digits, - and _.',
+    ],
+    zh: [
+      '不允许使用该快照名称',
+      'current、pending 和 vzdump 是保留名称。',
+      '请改用以字母开头且只含字母、数字、- 和 _ 的名称。',
+    ],
+    manual: 'request',
+    examples: ['unable to use snapshot name'],
   },
 ]

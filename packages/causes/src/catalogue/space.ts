@@ -33,12 +33,12 @@ export const space: readonly CauseDefinition[] = [
     en: [
       'the thin pool is full',
       'The pool’s data or metadata has reached its limit.',
-      'Remove snapshots and unused disks, trim the guests, or grow the part of the pool that is full.',
+      'Trim the guests, grow the part of the pool that is full, or remove snapshots and disks whose data you no longer need.',
     ],
     zh: [
       '精简池已满',
       '该池的数据或元数据已达上限。',
-      '请删除快照和未使用的磁盘、对客户机执行 trim，或扩容池中已满的部分。',
+      '请对客户机执行 trim、扩容精简池已满的部分，或删除不再需要其数据的快照和磁盘。',
     ],
     commands: ['lvs -a'],
     repairs: [freeStorageSpace],
@@ -66,12 +66,12 @@ export const space: readonly CauseDefinition[] = [
     en: [
       'the ZFS pool has too little free space',
       'Reservations count as used: without thin provisioning, a snapshot needs as much again as its disk holds.',
-      'Remove snapshots and unused disks, or remove the disks’ reservations.',
+      'Use a smaller size or another storage, or remove data that you no longer need. Without reservations, guests fail when the pool fills up.',
     ],
     zh: [
       'ZFS 池的空闲空间不足',
       '预留空间也计为已用：未启用精简置备时，快照需要与磁盘数据量相同的空间。',
-      '请删除快照和未使用的磁盘，或取消磁盘的空间预留。',
+      '请减小容量、改用其他存储，或删除不再需要的数据。如果取消预留，池写满时客户机会出错。',
     ],
     commands: ['zfs list -o space'],
     repairs: [freeStorageSpace],

@@ -128,7 +128,9 @@ export const storage: readonly CauseDefinition[] = [
     match: [
       /storage '(?<storage>[^']+)' does not support (?:content|vm images|container|backups|templates|CT|'\w+' content)/i,
       /content[- ]type '\w+' is not available (?:or configured )?on storage '(?<storage>[^']+)'/i,
-      /can't use storage (?:'(?<storage>[^']+)'|type '\w+') for backup|can't upload to storage type|is not configured for content-type|has wrong type '\w+' - needs to be/,
+      /can't use storage (?:'(?<storage>[^']+)'|type '\w+') for backup|can't upload to storage type|is not configured for content-type/,
+      /storage '(?<storage>[^']+)' (?:does not allow content type|cannot store)|storage (?:\S+ )?does not support (?:vm images|templates)/,
+      /unable to create containers on storage type/,
     ],
     en: [
       'the storage does not allow this content',
@@ -141,7 +143,10 @@ export const storage: readonly CauseDefinition[] = [
       '请在存储设置中启用该内容类型，或使用其他存储。',
     ],
     repairs: [editStorage],
-    examples: ["storage 'local' does not support content-type 'images'"],
+    examples: [
+      "storage 'local' does not support content-type 'images'",
+      "storage 'local' does not allow content type 'rootdir' (Container)",
+    ],
   },
   {
     id: 'storage-name-taken',

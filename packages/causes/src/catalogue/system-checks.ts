@@ -1,12 +1,22 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editHardware, freeRootSpace, retry, showDisks, showJournal, updateNodes } from '../repairs/index.ts'
+import {
+  editHardware,
+  editStorage,
+  freeRootSpace,
+  retry,
+  showDisks,
+  showJournal,
+  updateNodes,
+} from '../repairs/index.ts'
 
 /** Next checks for errors of which only the failing part of the system is known. */
 export const systemChecks: readonly CauseDefinition[] = [
   {
     id: 'lvm-failed',
-    match:
+    match: [
       /can't (?:activate|deactivate|refresh) LV|activating LV '[^']+' failed|device-mapper: \w+ ioctl on .*failed|lvremove .*error|command '\/sbin\/(?:lv|vg|pv)\w+ .*failed/,
+      /Aborting\. Failed to (?:wipe|activate|locally activate)|device not cleared/,
+    ],
     rank: 'inconclusive',
     en: [
       'LVM has reported an error',
@@ -114,5 +124,65 @@ export const systemChecks: readonly CauseDefinition[] = [
     zh: ['PVE 遇到内部错误', '这是 PVE 或插件的缺陷，或更新未完成。', '请更新节点及其存储插件，然后重试。'],
     repairs: [updateNodes],
     examples: ['Insecure dependency in exec while running with -T switch'],
+  },
+  {
+    id: 'zfs-failed',
+    match: /zfs error: |cannot receive(?: [a-z ]+ stream)?: |command '(?:\S*\/)?z(?:fs|pool) .*failed: exit code/,
+    rank: 'inconclusive',
+    en: [
+      'ZFS has reported an error',
+      'The first of its messages has the reason.',
+      'Check zpool status, and the dataset that the message names.',
+    ],
+    zh: ['ZFS 报告了错误', '原因见第一条消息。', '请检查 zpool status 以及消息所指的数据集。'],
+    repairs: [showDisks],
+    examples: ["zfs error: cannot set property for 'tank/a': invalid value"],
+  },
+  {
+    id: 'ceph-osd-not-created',
+    match: /command 'ceph-volume .*failed/,
+    rank: 'inconclusive',
+    en: [
+      'Ceph could not set up the disk',
+      'Often the bootstrap key is outdated, or the disk holds old data.',
+      'Read /var/log/ceph/ceph-volume.log.',
+    ],
+    zh: [
+      'Ceph 无法配置该磁盘',
+      '常见原因是 bootstrap 密钥过期，或磁盘上有旧数据。',
+      '请查看 /var/log/ceph/ceph-volume.log。',
+    ],
+    manual: 'shell',
+    examples: ["command 'ceph-volume lvm create --data /dev/sdb' failed: exit code 1"],
+  },
+  {
+    id: 'acme-request-failed',
+    match: /\b(?:POST|GET) to https?:\/\/|urn:ietf:params:acme:error:/,
+    rank: 'inconclusive',
+    en: [
+      'a request to the certificate authority has failed',
+      'The authority is unreachable, or has refused it.',
+      'Read its reply in the log, and open its directory address from the node with curl.',
+    ],
+    zh: [
+      '向证书颁发机构的请求失败',
+      '机构无法访问，或拒绝了请求。',
+      '请查看日志中的回复，并在节点上用 curl 访问其目录地址。',
+    ],
+    manual: 'remote',
+    examples: ['Error: GET to https://acme.example.org/directory'],
+  },
+  {
+    id: 'storage-not-activated',
+    match: /(?:could not|unable to|can't) activate storage '/,
+    rank: 'inconclusive',
+    en: [
+      'a storage could not be activated',
+      'The node cannot use its disk, pool or server.',
+      'Run pvesm status on the node to see the reason.',
+    ],
+    zh: ['无法激活存储', '节点无法使用其磁盘、池或服务器。', '请在节点上运行 pvesm status 查看原因。'],
+    repairs: [editStorage],
+    examples: ["could not activate storage 'nas'"],
   },
 ]

@@ -4,9 +4,46 @@ import { freeStorageSpace, retry, showGuestTasks, showJobs, showJournal } from '
 /** Next checks for backups and transfers that have broken off. */
 export const transferChecks: readonly CauseDefinition[] = [
   {
+    id: 'pbs-prune-failed',
+    match: /error pruning backups/,
+    rank: 'inconclusive',
+    en: [
+      'old backups could not be removed',
+      'The new backup was made before that.',
+      'Read the lines before this one, and check the permission to prune.',
+    ],
+    zh: ['无法删除旧备份', '新备份已在此之前完成。', '请查看之前的日志行，并检查清理权限。'],
+    manual: 'remote',
+    examples: ['error pruning backups'],
+  },
+  {
+    id: 'process-killed',
+    match: /failed: (?:got signal 9|exit code 137)\b/,
+    rank: 'inconclusive',
+    en: ['a program was killed', 'Usually the node ran out of memory.', 'Look for the OOM killer in the node’s log.'],
+    zh: ['某个程序被终止', '通常是节点内存耗尽。', '请在节点日志中查找 OOM killer。'],
+    repairs: [showJournal],
+    examples: ["command 'zstd -d a' failed: got signal 9"],
+  },
+  {
+    id: 'command-crashed',
+    match: /failed: got signal (?:4|6|7|11)\b|Segmentation fault|Illegal instruction/,
+    rank: 'inconclusive',
+    en: [
+      'a program has crashed',
+      'A bug, an unsupported CPU or faulty memory can cause this.',
+      'Read the lines before this one and the kernel’s log, and update the node.',
+    ],
+    zh: ['某个程序崩溃', '可能是程序缺陷、CPU 不受支持或内存故障。', '请查看之前的日志行和内核日志，并更新节点。'],
+    repairs: [showJournal],
+    examples: ["command 'vma verify a' failed: got signal 11"],
+  },
+  {
     id: 'pbs-transfer-failed',
-    match:
+    match: [
       /backup (?:write data|close image|finish|connect) failed|protocol canceled|proxmox-backup-client.*failed|pbs-restore .*failed|error fetching datastores/,
+      /(?:POST|PUT) \/(?:fixed|dynamic)_\w+: 400|backup register image failed|inserting chunk on store .*failed|unable to (?:read|open) (?:fixed|dynamic) index/,
+    ],
     rank: 'inconclusive',
     unless: /Input\/output error/,
     en: [
@@ -20,7 +57,10 @@ export const transferChecks: readonly CauseDefinition[] = [
       '请查看备份服务器上对应的任务，并检查其空闲空间。',
     ],
     repairs: [retry],
-    examples: ['ERROR: backup write data failed: command error: protocol canceled'],
+    examples: [
+      'ERROR: backup write data failed: command error: protocol canceled',
+      'POST /fixed_index: 400 Bad Request: EINVAL: Invalid argument',
+    ],
   },
   {
     id: 'backup-target-unwritable',

@@ -18,6 +18,18 @@ import { hasNo } from '../settings.ts'
 /** CPU, memory and machine types that a node cannot provide. */
 export const vmResources: readonly CauseDefinition[] = [
   {
+    id: 'kvm-in-use',
+    match: /failed to initialize kvm: Device or resource busy/,
+    en: [
+      'another hypervisor holds the CPU’s virtualization',
+      'KVM cannot share it.',
+      'Stop VirtualBox or VMware on the node, and unload its modules.',
+    ],
+    zh: ['CPU 虚拟化被其他虚拟化软件占用', 'KVM 无法与其共用。', '请停止节点上的 VirtualBox 或 VMware，并卸载其模块。'],
+    manual: 'shell',
+    examples: ['failed to initialize kvm: Device or resource busy'],
+  },
+  {
     id: 'kvm-unavailable',
     match:
       /KVM virtuali[sz]ation configured, but not available|failed to initialize kvm|Could not access KVM kernel module/i,
@@ -102,8 +114,10 @@ export const vmResources: readonly CauseDefinition[] = [
   },
   {
     id: 'hugepages-unavailable',
-    match:
+    match: [
       /hugepage allocation failed|system doesn't support hugepages|to use hugepages|unable to map backing store for guest RAM|multiple of the requested huge ?page/,
+      /cannot use for hugepages|host only supports \d+ \w+ hugepages|when hugepages are enabled/,
+    ],
     isGone: hasNo(/^hugepages$/),
     overrides: ['not-enough-memory'],
     en: [

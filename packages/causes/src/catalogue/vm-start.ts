@@ -141,14 +141,14 @@ export const vmStart: readonly CauseDefinition[] = [
     match: /command 'swtpm(?:_setup)? .*failed|failed to start swtpm|tpm-emulator: TPM result/,
     rank: 'symptom',
     en: [
-      'the virtual TPM does not start',
+      'the TPM emulator has failed',
       'The TPM emulator could not use its state volume or its certificates.',
-      'Check the volume’s storage and /var/lib/swtpm-localca. A new TPM state loses its keys, so have BitLocker’s recovery key first.',
+      'Read swtpm’s own lines, and check the state volume’s storage, /var/lib/swtpm-localca and AppArmor denials. Keep the TPM state, which holds the guest’s keys.',
     ],
     zh: [
-      '虚拟 TPM 无法启动',
+      'TPM 模拟器运行失败',
       'TPM 模拟器无法使用其状态卷或证书。',
-      '请检查该卷的存储和 /var/lib/swtpm-localca。新建 TPM 状态会丢失密钥，请先备好 BitLocker 恢复密钥。',
+      '请查看 swtpm 的输出，并检查状态卷的存储、/var/lib/swtpm-localca 和 AppArmor 拒绝记录。请保留 TPM 状态，其中存有客户机的密钥。',
     ],
     repairs: [editHardware],
     examples: ["start failed: command 'swtpm_setup --tpmstate file:///dev/a' failed: exit code 1"],
@@ -309,7 +309,7 @@ export const vmStart: readonly CauseDefinition[] = [
   },
   {
     id: 'bridge-port-missing',
-    match: /bridge port (?<port>\S+) does not exist/,
+    match: [/bridge port (?<port>\S+) does not exist/, /unable to find (?:bridge port|port) '(?<port>[^']+)'/],
     en: [
       'a bridge’s port does not exist',
       'The node has no card {{port}}. Names can change with the kernel, or when a card is added.',
@@ -322,12 +322,14 @@ export const vmStart: readonly CauseDefinition[] = [
     ],
     commands: ['ip -br link'],
     repairs: [editNetwork],
-    examples: ['error: vmbr0: bridge port enp3s0 does not exist'],
+    examples: ['error: vmbr0: bridge port enp3s0 does not exist', "bridge 'vmbr0' - unable to find bridge port 'eno1'"],
   },
   {
     id: 'kernel-module-missing',
-    match:
-      /zfs error: .*(?:ZFS modules|modprobe zfs)|modprobe: FATAL: Module (?!zfs)\S+ not found|Error: Unknown device type|Required device-mapper target\(s\) not detected/,
+    match: [
+      /zfs error: .*(?:ZFS modules|modprobe zfs)|modprobe: FATAL: Module (?!zfs)\S+ not found|(?:^|Error: )Unknown device type|Required device-mapper target\(s\) not detected/,
+      /Cannot find vfio-pci module|The ZFS modules (?:are not|cannot be)/,
+    ],
     rank: 'symptom',
     en: [
       'the running kernel lacks a module',

@@ -1,5 +1,5 @@
 import type { CauseDefinition } from '../define-cause.ts'
-import { editStorage, growDisk, moveDisk, retry, showDisks } from '../repairs/index.ts'
+import { editStorage, growDisk, moveDisk, retry, showDisks, updateNodes } from '../repairs/index.ts'
 import { isStorageAvailable, withStorage } from '../storages.ts'
 
 /** ZFS pools and datasets. */
@@ -165,14 +165,83 @@ export const zfs: readonly CauseDefinition[] = [
     en: [
       'the disks for the ZFS pool differ in size',
       'A mirror or RAIDZ only uses as much of each as the smallest has.',
-      'Use equal disks, or create the pool in a shell with zpool create -f.',
+      'Use equal disks. zpool create -f accepts unequal ones, but also overwrites disks that hold data.',
     ],
     zh: [
       '用于 ZFS 池的磁盘容量不一致',
       '镜像或 RAIDZ 在每块磁盘上只能使用最小磁盘的容量。',
-      '请使用容量相同的磁盘，或在 Shell 中用 zpool create -f 创建。',
+      '请使用容量相同的磁盘。zpool create -f 接受不同容量，但也会覆盖有数据的磁盘。',
     ],
     repairs: [showDisks],
     examples: ['mirror contains devices of different sizes'],
+  },
+  {
+    id: 'zfs-origin-missing',
+    match: /local origin for clone \S+ does not exist/,
+    en: [
+      'the target lacks the base of a linked clone',
+      'The stream only holds the differences from the template.',
+      'Make a full clone and send that, or send the template first.',
+    ],
+    zh: ['目标缺少链接克隆的基础卷', '数据流只包含与模板的差异。', '请创建完整克隆后发送，或先发送模板。'],
+    repairs: [moveDisk],
+    examples: ['cannot receive: local origin for clone tank/a@b does not exist'],
+  },
+  {
+    id: 'zfs-target-exists',
+    match: /new filesystem stream: destination (?:'\S+' exists|has snapshots)/,
+    en: [
+      'the target already has this dataset',
+      'A full stream would overwrite it.',
+      'Rename the dataset on the target, and retry. Forcing the transfer destroys its data.',
+    ],
+    zh: ['目标已有此数据集', '完整数据流会将其覆盖。', '请重命名目标上的数据集后重试。强制传输会销毁其数据。'],
+    manual: 'shell',
+    examples: ["cannot receive new filesystem stream: destination 'tank/a' exists"],
+  },
+  {
+    id: 'zfs-features-differ',
+    match: /stream has unsupported feature|pool must be upgraded to receive|unsupported version or feature/,
+    en: [
+      'this ZFS lacks a feature that the data uses',
+      'The pool or stream comes from a newer version.',
+      'Update the node and boot its newest kernel. Upgrading a pool cannot be undone, and can keep GRUB from booting.',
+    ],
+    zh: [
+      '此 ZFS 缺少数据所用的特性',
+      '池或数据流来自较新的版本。',
+      '请更新节点并引导最新内核。升级池不可撤销，且可能导致 GRUB 无法引导。',
+    ],
+    repairs: [updateNodes],
+    examples: ['stream has unsupported feature'],
+  },
+  {
+    id: 'zfs-pool-ambiguous',
+    match: /more than one matching pool/,
+    en: [
+      'two ZFS pools have the same name',
+      'An old disk still carries one.',
+      'Import the right pool by its numeric ID.',
+    ],
+    zh: ['两个 ZFS 池同名', '旧磁盘上仍有同名的池。', '请按数字 ID 导入正确的池。'],
+    manual: 'shell',
+    examples: ['more than one matching pool'],
+  },
+  {
+    id: 'zfs-has-dependents',
+    match: /(?:filesystem|volume) has (?:children|dependent clones)/,
+    rank: 'symptom',
+    en: [
+      'other datasets depend on this one',
+      'The dataset has snapshots, children or clones.',
+      'List them and check which are needed. A recursive removal destroys them all.',
+    ],
+    zh: [
+      '其他数据集依赖于此数据集',
+      '该数据集有快照、子数据集或克隆。',
+      '请列出并确认哪些仍需要。递归删除会将其全部销毁。',
+    ],
+    manual: 'shell',
+    examples: ["cannot destroy 'tank/a': volume has children"],
   },
 ]

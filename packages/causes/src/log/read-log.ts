@@ -19,7 +19,7 @@ const maxContinuations = 4
 export const shorten = (text: string): string =>
   text.length > maxLength ? `${text.slice(0, maxLength / 2)} … ${text.slice(-maxLength / 2)}` : text
 
-const time = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: [AP]M)?(?:Z| ?[+-]\d\d:?\d\d| UTC| [A-Z]{2,3}T\b)?`
+const time = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: [AP]M)?(?:Z| ?[+-]\d\d:?\d\d| UTC| (?!POST|PUT|GET)[A-Z]{2,3}T\b)?`
 const date = String.raw`(?:\p{L}{2,3},? )?(?:\d{1,4}[-/.]\d\d?[-/.]\d{2,4}|[\p{L}\d]{1,4}\p{L}\.? {1,2}\d\d?(?:,? \d{4})?),?[ T]`
 const stamp = new RegExp(
   String.raw`^(?:\[?(?:${date})?${time}(?: \d{4}(?=\]))?\]?|\[ *\+?\d+\.\d+\]|\d{10}\.\d+):?\s*`,
@@ -58,6 +58,9 @@ const toPlainText = (text: string): string =>
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
 
+/** People often copy a failed command from its path on, without the words by which the patterns know it. */
+const cutCommand = /^'?(?=\/(?:usr\/)?s?bin\/.*' failed: )/
+
 function readMessage(raw: string, message: string): LogLine {
   const short = shorten(message)
   let text = markup.test(short) ? toPlainText(short) : short.trim()
@@ -71,6 +74,7 @@ function readMessage(raw: string, message: string): LogLine {
     if (!prefix) break
     text = text.slice(prefix[0].length)
   }
+  text = text.replace(cutCommand, "command '")
   return {
     raw,
     text,
