@@ -43,7 +43,8 @@ export const networkInterfaceUp = defineRunbook<z.infer<typeof Input>, NetworkRe
           kind: 'person',
           says: say('interface-up.says'),
           risk: say('interface-up.risk'),
-          commands: [onNodes([node], [`ifup ${name}`])],
+          // PVE reports the old state until this file changes (pve-common: src/PVE/INotify.pm, read_file).
+          commands: [onNodes([node], [`ifup ${name}`, 'touch -m /etc/network/interfaces'])],
         },
         isAlreadyDone: isUp,
         verify: async (pve) => ((await isUp(pve)) ? null : say('interface-up.down', { name })),

@@ -63,7 +63,10 @@ test.each(['eno1;reboot', '../cron', '-a', 'eno1\n', '$(id)'])('%j is not taken 
 
 const down: Situation = { input: { node: 'alder', name: 'vmbr1' }, ...network(0) }
 testChecks('network-interface-up', down, [['it does not exist', { input: { name: 'vmbr2' } }, 'interface-up.missing']])
-testWrite('network-interface-up', 'up', down, { sends: 'alder: ifup vmbr1', done: network(1) })
+testWrite('network-interface-up', 'up', down, {
+  sends: 'alder: ifup vmbr1; touch -m /etc/network/interfaces',
+  done: network(1),
+})
 
 const delay = (seconds: number): Situation => ({ 'node.options': { 'startall-onboot-delay': String(seconds) } })
 const late: Situation = {
