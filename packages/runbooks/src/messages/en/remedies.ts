@@ -18,7 +18,7 @@ export const remedies = {
   'offloading.no-card': '{{node}} has no physical network card {{card}}',
   'offloading.step': 'Turn off TSO and GSO, now and at each boot',
   'offloading.says':
-    'The command turns off offloading, and adds a script that does so whenever {{card}} comes up. It needs the package ethtool.',
+    'The command turns off offloading, and adds a script that does so whenever {{card}} is brought up. It needs the package ethtool.',
   'offloading.risk': 'The link can drop for a few seconds, and sending takes slightly more CPU',
   'offloading.undo': 'To turn it on again, delete {{file}} and reboot the node',
   'interface-up.title': 'Bring up {{name}} on {{node}}',
@@ -28,10 +28,10 @@ export const remedies = {
   'interface-up.risk': 'The interface’s addresses and routes take effect at once',
   'interface-up.down': '{{name}} is still down',
   'interface-up.undo': 'To take it down again, run ifdown {{name}}',
-  'start-delay.title': 'Delay the start of guests when {{node}} boots',
+  'start-delay.title': 'Delay the start of guests at boot on {{node}}',
   'done.start-delay.title': '{{node}} now waits at boot before it starts guests',
   'start-delay.step': 'Set the start delay to {{seconds}} s',
-  'start-delay.longest': 'The delay is already the longest that PVE allows. Switch on the NAS before the node.',
+  'start-delay.longest': 'The delay is already the longest that PVE allows. Start the NAS before the node.',
   'start-delay.impact':
     'The delay applies to all guests that start at boot, except those under HA. If the NAS is itself such a guest, give it the first start order and a delay instead.',
   'secure-boot.title': 'Update the Secure Boot certificates of {{name}}',
@@ -43,7 +43,8 @@ export const remedies = {
   'secure-boot.declaration': 'Disk encryption is off or suspended, or I have its recovery key',
   'secure-boot.undo': 'Only a snapshot or backup restores the EFI disk. The old certificates stay on it.',
   'secure-boot.check': 'Check that the certificates are enrolled',
-  'secure-boot.pending': 'PVE has not enrolled the certificates. It retries at each start, and logs the reason there.',
+  'secure-boot.pending':
+    'PVE has not enrolled the certificates. It retries at each start, so keep BitLocker suspended, or revert the pending change of the EFI disk.',
   'own-address.title': 'Give {{name}} its own address',
   'done.own-address.title': '{{name}} has its own address',
   'own-address.nothing': 'No address is found that it shares with guest {{other}}',
@@ -51,7 +52,7 @@ export const remedies = {
     'Guest {{other}} has the same MAC address, so this guest gets a new one. Settings inside it that name the old one need to be changed.',
   'own-address.static':
     'Guest {{other}} uses this guest’s static address, so this guest changes to an automatic one. Without a DHCP server, edit its address instead.',
-  'own-address.machine-id': 'Guest {{other}} has the same machine-id, by which DHCP servers tell machines apart',
+  'own-address.machine-id': 'Guest {{other}} has the same machine-id, by which DHCP servers tell guests apart',
   'own-address.maybe-machine-id':
     'Guest {{other}} may have the same machine-id, as clones often do. Steward cannot read it: compare /etc/machine-id in both.',
   'own-address.inside': 'The address of guest {{other}} is also set inside this guest, or the DHCP server assigns it',
@@ -61,7 +62,7 @@ export const remedies = {
     'If the machine-id is the same, run this as root inside {{name}}. Otherwise change the address there.',
   'own-address.renew-container': 'The command writes a new machine-id inside {{name}}',
   'own-address.renew': 'Create a new machine-id',
-  'own-address.renew-undo': 'Programs that use the machine-id see a new machine',
+  'own-address.renew-undo': 'Programs that use the machine-id see a new system',
   'own-address.not-renewed': 'The machine-id has not changed',
   'own-address.wait': 'Wait for the new address',
   'own-address.none': 'The guest reports no address',

@@ -41,14 +41,15 @@ export const remedies = {
   'secure-boot.declaration': '磁盘加密已关闭或暂停，或者我有恢复密钥',
   'secure-boot.undo': '只有快照或备份才能还原 EFI 磁盘。旧证书仍会保留。',
   'secure-boot.check': '检查证书是否已注册',
-  'secure-boot.pending': 'PVE 未能注册证书。它会在每次启动时重试，并在启动日志中记录原因。',
+  'secure-boot.pending':
+    'PVE 未能注册证书。它会在每次启动时重试，因此请保持 BitLocker 暂停，或还原 EFI 磁盘的待定更改。',
   'own-address.title': '让 {{name}} 使用自己的地址',
   'done.own-address.title': '{{name}} 已有自己的地址',
   'own-address.nothing': '未发现与客户机 {{other}} 相同的地址',
   'own-address.mac': '客户机 {{other}} 的 MAC 地址相同，因此本客户机将获得新地址。其内部引用旧地址的设置需要修改。',
   'own-address.static':
     '客户机 {{other}} 正在使用本客户机的静态地址，因此本客户机将改为自动获取。如果没有 DHCP 服务器，请改为编辑其地址。',
-  'own-address.machine-id': '客户机 {{other}} 的 machine-id 相同，而 DHCP 服务器靠它区分机器',
+  'own-address.machine-id': '客户机 {{other}} 的 machine-id 相同，而 DHCP 服务器靠它区分客户机',
   'own-address.maybe-machine-id':
     '客户机 {{other}} 的 machine-id 可能相同，这在克隆中很常见。Steward 无法读取，请比较两者的 /etc/machine-id。',
   'own-address.inside': '客户机 {{other}} 的地址也被设置在本客户机内部，或由 DHCP 服务器分配',
@@ -56,7 +57,7 @@ export const remedies = {
   'own-address.renew-inside': '如果 machine-id 相同，请在 {{name}} 内以 root 身份运行以下命令，否则请在其中修改地址。',
   'own-address.renew-container': '该命令会在 {{name}} 内写入新的 machine-id',
   'own-address.renew': '生成新的 machine-id',
-  'own-address.renew-undo': '使用 machine-id 的程序会将其视为新机器',
+  'own-address.renew-undo': '使用 machine-id 的程序会将其视为新系统',
   'own-address.not-renewed': 'machine-id 没有改变',
   'own-address.wait': '等待新地址',
   'own-address.none': '客户机未报告地址',
