@@ -54,7 +54,10 @@ export const logService = (world: World, node: Node, service: string): void =>
   add(node, serviceEntries(node, service, world.seconds()))
 
 export const logUnitStart = (world: World, node: Node, unit: string): void =>
-  add(node, [bySystemd(world.seconds(), unit, `Started ${unit}.service - [systemd-run] /usr/bin/true.`)])
+  add(node, [
+    bySystemd(world.seconds(), unit, `Started ${unit}.service - [systemd-run] /usr/bin/true.`),
+    bySystemd(world.seconds(), unit, `${unit}.service: Deactivated successfully.`),
+  ])
 
 /** Each line is `SOURCE: TEXT`, as in `kernel: nfs: server nas OK`. */
 export function logLines(node: Node, time: number, lines: readonly string[]): void {

@@ -47,6 +47,6 @@ export type SpaceReader = {
   oldKernels(node: string): Promise<readonly { package: string; version: string }[]>
   /** The size and usage of a container's root file system; null while it is stopped. */
   containerRoot(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<{ bytes: number; used: number } | null>
-  /** The last line of a systemd unit in the node's journal; null if it has none. */
+  /** The journal's line about the last start of a systemd unit; null if it has none. */
   lastUnitLine(node: string, unit: string): Promise<string | null>
 }

@@ -42,6 +42,10 @@ testChecks('free-space', isos, [
 
 testWarnings('free-space', growth, [['a container runs on the full pool', { guest: { kind: 'lxc' } }, 'space.exposed']])
 
+testWarnings('free-space', combine(growth, thinPool(90, 10), { other: { kind: 'lxc' } }), [
+  ['a paused VM shows that the pool has been full', { guest: { qmp: 'io-error' } }, 'space.exposed'],
+])
+
 testSteps('free-space', growth, [
   ['a VM was paused by the storage', { guest: { qmp: 'io-error' } }, 'grow-1 usage resume-101 statistics'],
   ['a VM was paused by its user', { guest: { qmp: 'paused' } }, 'grow-1 usage statistics'],

@@ -135,7 +135,7 @@ async function read({ node, storage, proposals }: Input, pve: PveReader): Promis
     exposed: residents
       .filter(
         ({ kind, state, disks }) =>
-          hasFailedWrites &&
+          (hasFailedWrites || paused.length > 0) &&
           kind === 'lxc' &&
           state === 'running' &&
           disks.some(({ volume }) => !volume.includes('subvol-')),

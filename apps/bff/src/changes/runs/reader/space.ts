@@ -15,6 +15,12 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
         const { used, total } = (await api().call('nodeStatus', { node })).data.rootfs ?? {}
         return used === undefined || !total ? null : { used, total, free: total - used }
       }
+      const { storages } = picture()
+      // PVE's status call waits for every storage of the node.
+      if ([...storages.values()].some((row) => row.node === node && row.fault?.reason === 'hangs')) {
+        const { used = null, max = null, free = null } = storages.get(`${node}/${storage}`) ?? {}
+        return used === null || !max ? null : { used, total: max, free: free ?? max - used }
+      }
       const { active, used, total, avail } = (await api().call('storageStatus', { node, storage })).data
       return active && used !== undefined && total ? { used, total, free: avail ?? total - used } : null
     }),
@@ -96,6 +102,6 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
   lastUnitLine: (node, unit) =>
     asked(async () => {
       const { data } = await api().call('nodeSyslog', { node, service: unit, limit: 5000 })
-      return data.findLast(({ t }) => t.includes(`${unit}.service`))?.t ?? null
+      return data.findLast(({ t }) => t.includes(`Started ${unit}.service`))?.t ?? null
     }),
 })
