@@ -257,4 +257,20 @@ export const backupServer: readonly CauseDefinition[] = [
     manual: 'remote',
     examples: ['datastore path not empty'],
   },
+  {
+    id: 'pbs-base-missing',
+    match: /no previous backup found, cannot do incremental/,
+    manual: 'request',
+    en: [
+      'the incremental backup has no base',
+      'The VM tracks changes since a backup that the Backup Server cannot use.',
+      'Retry. If that fails too, shut the VM down and start it, so that the next backup reads everything.',
+    ],
+    zh: [
+      '增量备份缺少基准',
+      '虚拟机记录的是某个备份之后的变更，但 Backup Server 无法使用该备份。',
+      '请重试。如果仍然失败，请关闭并启动虚拟机，使下次备份读取全部数据。',
+    ],
+    examples: ['backup register image failed: command error: no previous backup found, cannot do incremental backup'],
+  },
 ]

@@ -29,12 +29,12 @@ export const certificates: readonly CauseDefinition[] = [
     en: [
       'the server’s certificate is not trusted',
       'The certificate has expired, is for another name, or comes from an unknown issuer.',
-      'Check the clock, connect by the name in the certificate, and renew it or trust its issuer.',
+      'Check the clock, connect by the name in the certificate, and renew it or trust its issuer. Between nodes, run pvecm updatecerts and restart pveproxy.',
     ],
     zh: [
       '服务器的证书不受信任',
       '证书已过期、名称不符，或签发者未知。',
-      '请检查时钟，使用证书中的名称连接，并续期证书或信任其签发者。',
+      '请检查时钟，使用证书中的名称连接，并续期证书或信任其签发者。如果发生在节点之间，请执行 pvecm updatecerts 并重启 pveproxy。',
     ],
     manual: 'remote',
     examples: ["500 Can't connect to 192.0.2.2:8006 (hostname verification failed)"],

@@ -280,4 +280,25 @@ export const containerStart: readonly CauseDefinition[] = [
     repairs: [editHardware],
     examples: ['produced output: symlink encountered at: //srv/data'],
   },
+  {
+    id: 'bind-mount-unreachable',
+    match: /produced output: directory '(?<path>\/[^']+)' does not exist/,
+    // The hook exits with its errno: EIO, ENODEV, ENOTCONN, EHOSTDOWN or ESTALE.
+    requires: /Script exited with status (?:5|19|107|112|116)$/,
+    overrides: ['bind-mount-missing'],
+    manual: 'shell',
+    en: [
+      'the share or disk of a bind mount does not respond',
+      'The node cannot open {{path}}, although something is mounted there.',
+      'Check the server or disk, then unmount it on the node and mount it again.',
+    ],
+    zh: [
+      '绑定挂载所在的共享或磁盘无响应',
+      '节点无法打开 {{path}}，但该位置已有挂载。',
+      '请检查服务器或磁盘，然后在节点上卸载并重新挂载。',
+    ],
+    examples: [
+      "pre-start produced output: directory '/mnt/nas/a' does not exist\nrun_buffer: 321 Script exited with status 116",
+    ],
+  },
 ]

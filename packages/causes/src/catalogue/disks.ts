@@ -180,12 +180,12 @@ export const disks: readonly CauseDefinition[] = [
       /can't (?:clone|create base) images in|only works on base images|does not support clone_image|cannot copy volumes of type/,
     ],
     en: [
-      'a disk cannot be cloned in this way',
+      'this kind of clone is not possible',
       'Linked clones stay on a storage that supports them. Bind mounts, and snapshots on some storages, cannot be copied.',
       'Make a full clone of the current state, without bind mounts and passed-through disks.',
     ],
     zh: [
-      '无法以此方式克隆磁盘',
+      '无法进行此类克隆',
       '链接克隆只能留在支持该功能的存储上。绑定挂载以及某些存储上的快照无法复制。',
       '请对当前状态做完整克隆，且不包含绑定挂载和直通磁盘。',
     ],
@@ -305,5 +305,21 @@ export const disks: readonly CauseDefinition[] = [
     ],
     repairs: [retry, editStorage],
     examples: ["command '/usr/bin/qemu-img resize -f raw /a.raw 1024' failed: got timeout"],
+  },
+  {
+    id: 'base-disk-immutable',
+    match: /Could not open '(?<path>[^']*\/base-\d+-[^']+)': Operation not permitted/,
+    manual: 'request',
+    en: [
+      'the disk belongs to a template',
+      'PVE has made {{path}} immutable.',
+      'Make a full clone and use that. Writing to this disk would damage all its linked clones.',
+    ],
+    zh: [
+      '该磁盘属于模板',
+      'PVE 已将 {{path}} 设为不可更改。',
+      '请创建完整克隆并使用该克隆。写入此磁盘会损坏其所有链接克隆。',
+    ],
+    examples: ["kvm: Could not open '/var/lib/vz/images/900/base-900-disk-0.qcow2': Operation not permitted"],
   },
 ]

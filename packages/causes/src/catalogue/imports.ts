@@ -71,12 +71,12 @@ export const imports: readonly CauseDefinition[] = [
     en: [
       'the import from ESXi has failed',
       'The host refuses the login, limits requests, or locks the disk.',
-      'Check the credentials, shut the source VM down, and import one VM at a time. vSAN disks must be moved first.',
+      'Shut the source VM down, check the credentials, and import one VM at a time. vSAN disks must be moved first.',
     ],
     zh: [
       '从 ESXi 导入失败',
       '主机拒绝登录、限制请求或锁定了磁盘。',
-      '请检查凭据、关闭源虚拟机并逐个导入。vSAN 磁盘需先移走。',
+      '请关闭源虚拟机、检查凭据并逐个导入。vSAN 磁盘需先移走。',
     ],
     manual: 'remote',
     examples: ['failed to spawn fuse mount'],

@@ -369,4 +369,22 @@ export const journalKernel: readonly CauseDefinition[] = [
     repairs: [showDisks],
     examples: ['Buffer I/O error on dev dm-7, logical block 1, lost async page write'],
   },
+  {
+    id: 'swap-io-error',
+    match: /^(?:Write|Read)-error on swap-device/,
+    programs: ['kernel'],
+    commands: ['swapon --show'],
+    manual: 'shell',
+    en: [
+      'the swap device fails',
+      'The device is full, as compressed or thin swap can be, or its disk is faulty.',
+      'Check the swap device, and give the guests less memory.',
+    ],
+    zh: [
+      '交换设备出错',
+      '该设备已满（压缩或精简置备的交换空间可能如此），或其磁盘有故障。',
+      '请检查交换设备，并减少客户机的内存。',
+    ],
+    examples: ['kernel: Write-error on swap-device (251:0:8)'],
+  },
 ]

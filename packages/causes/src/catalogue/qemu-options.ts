@@ -47,7 +47,10 @@ export const qemuOptions: readonly CauseDefinition[] = [
       '请在 args 或虚拟机硬件中更正。否则请同时更新 qemu-server 和 pve-qemu-kvm。',
     ],
     manual: 'shell',
-    examples: ["'vmgenid' is not a valid device model name"],
+    examples: [
+      "'vmgenid' is not a valid device model name",
+      "kvm: -device tpm-tis: 'tpm-tis' is not a valid device model name",
+    ],
   },
   {
     id: 'qemu-file-missing',

@@ -80,12 +80,12 @@ export const snapshots: readonly CauseDefinition[] = [
     en: [
       'this storage only rolls back to the newest snapshot',
       'Newer snapshots exist, possibly made by another tool.',
-      'Restore a backup or clone the snapshot. Or remove the newer snapshots, whose states are then lost.',
+      'Restore a backup, or remove the newer snapshots, whose states are then lost.',
     ],
     zh: [
       '此存储只能回滚到最新的快照',
       '存在更新的快照，可能由其他工具创建。',
-      '请从备份还原或克隆该快照。也可删除较新的快照，但其状态将丢失。',
+      '请从备份还原。也可删除较新的快照，但其状态将丢失。',
     ],
     repairs: [showSnapshots],
     examples: ["can't rollback, 'a' is not most recent snapshot on 'tank:vm-210-disk-0'"],

@@ -87,12 +87,12 @@ export const systemChecks: readonly CauseDefinition[] = [
     en: [
       'a package could not be installed',
       'The reason precedes the first of dpkg’s errors.',
-      'Configure the pending packages to see it again, and check the free space of / and /boot.',
+      'Configure the pending packages to see it again. Check the free space of / and /boot, and for PVE’s own packages that pve-cluster runs.',
     ],
     zh: [
       '某个软件包无法安装',
       '原因位于 dpkg 的第一个错误之前。',
-      '请配置未完成的软件包以再次查看原因，并检查 / 和 /boot 的空闲空间。',
+      '请配置未完成的软件包以再次查看原因，并检查 / 和 /boot 的空闲空间；如果是 PVE 自身的软件包，还需确认 pve-cluster 在运行。',
     ],
     commands: ['dpkg --configure -a'],
     manual: 'shell',

@@ -226,7 +226,8 @@ export const vmResources: readonly CauseDefinition[] = [
   },
   {
     id: 'machine-version-unsupported',
-    match: /too old to run machine type|unsupported machine type|Installed qemu-server \(max feature level/,
+    match:
+      /Installed QEMU version '[^']+' is too old|too old to run machine type|unsupported machine type|Installed qemu-server \(max feature level/,
     en: [
       'the node’s QEMU does not have the VM’s machine version',
       'The version is newer than the installed QEMU, or was removed from it.',

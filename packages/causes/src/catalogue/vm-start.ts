@@ -17,7 +17,7 @@ import { hasNo, withOnlyKey } from '../settings.ts'
 /** Blames `args` if the line quotes one of its options, or if PVE itself would not make that mistake. */
 function withOwnArgument({ guest, values }: Context): Values | null {
   if (!guest)
-    return /invalid option|is not a valid device model|is not a valid char driver|VNC server: .*(?:assign requested|available port)/.test(
+    return /invalid option|is not a valid char driver|VNC server: .*(?:assign requested|available port)/.test(
       String(values['reason']),
     )
       ? {}

@@ -19,8 +19,9 @@ export function withoutForbiddenEvidence(row: FindingRow, viewer: Viewer): Findi
   return {
     ...row,
     explanation: { cause, lines: [], source: null, ruledOut: [] },
-    repairs: (row.repairs ?? []).filter(
-      (repair) => repair.kind !== 'page' || !/^activity\/|\/log(?:\?|$)/.test(repair.path),
-    ),
+    // A guest's repairs are built from its settings, but those of a node may name a device from its journal.
+    repairs: (row.repairs ?? [])
+      .filter((repair) => explanation.source?.kind === 'task' || row.subject.kind === 'guest' || repair.kind === 'page')
+      .filter((repair) => repair.kind !== 'page' || !/^activity\/|\/log(?:\?|$)/.test(repair.path)),
   }
 }
