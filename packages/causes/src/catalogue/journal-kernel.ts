@@ -385,6 +385,6 @@ export const journalKernel: readonly CauseDefinition[] = [
       '该设备已满（压缩或精简置备的交换空间可能如此），或其磁盘有故障。',
       '请检查交换设备，并减少客户机的内存。',
     ],
-    examples: ['kernel: Write-error on swap-device (251:0:8)'],
+    examples: ['Write-error on swap-device (251:0:8)'],
   },
 ]

@@ -71,9 +71,9 @@ test('a day of faults sends each message once to the right users, and then "reso
 
   const backup = { node: 'ash', taskType: 'vzdump', id: '101', seconds: 30 }
   await simulator.event('task-start', { ...backup, endsAs: 'No space left on device' })
-  await told('admin: Backup of home-assistant failed on ash')
+  await told('admin: Backup of home-assistant failed on ash: the backup storage is full')
   await simulator.event('task-start', backup)
-  await told('admin: Resolved: Backup of home-assistant failed on ash')
+  await told('admin: Resolved: Backup of home-assistant failed on ash: the backup storage is full')
 
   await simulator.event('storage-fill', { storage: 'nas', percent: 97 })
   await told(...both('Storage nas is 97 % full'))
