@@ -80,6 +80,8 @@ for (const [scenario, list] of [
       await expect(mark).toBeVisible({ timeout: 60_000 })
       await mark.click()
       await page.waitForURL('**/findings?id=*')
+      // A storage's failure has a cause, and so a page of its own.
+      if (list === 'storage') return expect(page.getByRole('region', { name: 'Evidence' })).toBeInViewport()
       const opened = page.getByRole('article').filter({ has: page.getByRole('button', { expanded: true }) })
       await expect(opened.last()).toBeInViewport()
       await expect(page.getByText('Data used').first()).toBeVisible()

@@ -31,7 +31,7 @@ for (const width of [1440, 390])
         `/c/home-lab/runs/new?runbook=guest-clones&input=${encodeURIComponent(JSON.stringify(input))}`,
       )
       await page.getByRole('button', { name: /3 times$/ }).click()
-      await expect(headline(page)).toHaveText('web-3 was not created: Storage nas was busy', soon)
+      await expect(headline(page)).toHaveText('web-3 was not created: Another task is using the storage', soon)
       await expect(page.getByRole('region', { name: 'Evidence' })).toContainText('got lock request timeout')
       await expect(page.getByRole('row', { name: 'web-3' })).toContainText('Nothing was left behind')
       await simulator.event('cfs-lock-release', { lock: 'storage-nas/302' })

@@ -1,5 +1,5 @@
-import { withCause } from '@steward/messages'
 import { problemRankOf, type FindingRow } from '@steward/contracts'
+import { withCause } from '@steward/messages'
 import { localeOf, type T } from '../messages/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
 import {

@@ -1,5 +1,5 @@
-import { capitalize } from '@steward/messages'
 import type { EvidenceLine, Explanation } from '@steward/contracts'
+import { capitalize } from '@steward/messages'
 import { parseUpid } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../api/index.ts'

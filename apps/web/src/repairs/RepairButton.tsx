@@ -13,14 +13,16 @@ type Props = {
   name: string
   /** `link`: in a narrow column. */
   variant: 'plain' | 'primary' | 'link'
+  /** Opens a plan as a page, with all its checks, instead of a dialog. */
+  fullPlan?: boolean
 }
 
 /** Opens a plan, a form or a page, and never changes anything by itself. */
-export function RepairButton({ repair, name, variant }: Props) {
+export function RepairButton({ repair, name, variant, fullPlan = false }: Props) {
   const { locale } = useLocale()
   const cluster = useClusterId()
   const label = repair.label[locale]
-  if (repair.kind !== 'plan')
+  if (repair.kind !== 'plan' || fullPlan)
     return variant === 'link' ? (
       <Link {...repairLinkOf(repair, cluster)} className="tap link-action">
         {label}
@@ -44,11 +46,11 @@ export function RepairButton({ repair, name, variant }: Props) {
 }
 
 /** `variant` is that of the first button. */
-export function RepairButtons({ repairs, name, variant }: Omit<Props, 'repair'> & { repairs: readonly Repair[] }) {
+export function RepairButtons({ repairs, variant, ...props }: Omit<Props, 'repair'> & { repairs: readonly Repair[] }) {
   return (
     <div className="flex flex-wrap items-center gap-2 empty:hidden">
       {useUsableRepairs(repairs).map((repair, at) => (
-        <RepairButton key={JSON.stringify(repair)} repair={repair} name={name} variant={at === 0 ? variant : 'plain'} />
+        <RepairButton key={JSON.stringify(repair)} repair={repair} {...props} variant={at === 0 ? variant : 'plain'} />
       ))}
     </div>
   )

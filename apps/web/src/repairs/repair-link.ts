@@ -1,8 +1,10 @@
-import type { Repair } from '@steward/contracts'
+import { type Repair, uncheckedRequest } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import { paths } from '../routes/index.ts'
+import { toPlanSearch } from '../runs/index.ts'
 
-export function repairLinkOf(repair: Exclude<Repair, { kind: 'plan' }>, cluster: string): LinkOptions {
+export function repairLinkOf(repair: Repair, cluster: string): LinkOptions {
+  if (repair.kind === 'plan') return paths.planRun(cluster, toPlanSearch(uncheckedRequest(repair)))
   if (repair.kind === 'form') {
     const { vmid, ...given } = repair.given
     const hasValues = Object.keys(given).length > 0

@@ -1,5 +1,5 @@
-import { LocalizedText } from './causes.ts'
 import { z } from 'zod'
+import { LocalizedText } from './causes.ts'
 
 export const GuestBackup = z.object({
   vmid: z.int().describe("The guest's current VMID."),

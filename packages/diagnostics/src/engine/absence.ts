@@ -1,6 +1,6 @@
-import { isStartTask } from '../helpers/task-kinds.ts'
 import type { FindingRow, GuestWithoutMetrics, StorageRow } from '@steward/contracts'
 import { guestVerdict, storageVerdict, nodeVerdict } from '@steward/verdicts'
+import { isStartTask } from '../helpers/task-kinds.ts'
 import { isPersistentProblem } from './confirmation.ts'
 import type { Absence, AnyRule } from './define-rule.ts'
 import { memoizeByObject } from './memoize.ts'

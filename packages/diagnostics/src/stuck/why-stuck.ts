@@ -1,4 +1,3 @@
-import { stuckFixes } from './fixes.ts'
 import { hasCrashed } from '@steward/verdicts'
 import { isMissingInput } from '../engine/rule-input.ts'
 import { isCreationLock } from '../helpers/lock-owners.ts'
@@ -15,6 +14,7 @@ import {
   checkTasks,
   findUnconfirmedTask,
 } from './checks.ts'
+import { stuckFixes } from './fixes.ts'
 import type { StuckCheckResult, StuckDiagnosis, StuckInputs, StuckVerdict } from './inputs.ts'
 
 /**

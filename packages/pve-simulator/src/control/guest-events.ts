@@ -1,5 +1,5 @@
-import { startGuest } from '../guests/start.ts'
 import { holdFlock, powerOffFromInside, handleGuestExit, handleGuestStart } from '../guests/power.ts'
+import { startGuest } from '../guests/start.ts'
 import { runStates } from '../world/description.ts'
 import { isRunning } from '../world/guest.ts'
 import type { World } from '../world/world.ts'

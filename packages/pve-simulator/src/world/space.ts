@@ -1,6 +1,6 @@
 import { allocatedDrives, type Guest } from './guest.ts'
-import type { ThinPool } from './node-space.ts'
 import type { Node } from './node.ts'
+import type { ThinPool } from './node-space.ts'
 import { addUsedBytes, isOnNode, totalBytesOn, type Storage } from './storage.ts'
 import type { World } from './world.ts'
 

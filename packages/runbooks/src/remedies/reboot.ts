@@ -1,8 +1,8 @@
+import type { Permission } from '../define-runbook.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
-import type { Permission } from '../define-runbook.ts'
 
 type Readings = { guest: GuestNow | null }
 

@@ -1,4 +1,3 @@
-import { offersFor } from '../../pve/diagnosis/offers.ts'
 import type { FastifyRequest } from 'fastify'
 import { contract } from '@steward/contracts/schemas'
 import {
@@ -23,6 +22,7 @@ import { checkGuestAccess } from '../../changes/runs/result/guest-access.ts'
 import type { RunService } from '../../changes/runs/service.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
+import { offersFor } from '../../pve/diagnosis/offers.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'

@@ -1,7 +1,7 @@
-import { backupReasonOf } from '../failures/backup-evidence.ts'
 import type { BackupAttempt, GuestBackup } from '@steward/contracts'
 import type { GuestBackupResult } from '@steward/pve-format'
 import type { BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
+import { backupReasonOf } from '../failures/backup-evidence.ts'
 
 export type TaskResult = { task: BackupTaskRecord; result: GuestBackupResult }
 

@@ -1,6 +1,4 @@
-import { withoutSeenEvents } from './past-events.ts'
 import type { Knowledge } from '@steward/causes'
-import { withRepairs } from './finding-repairs.ts'
 import type { FindingRow, DiagnosisStatus, PlannedGuest, RuleSettings, RulesReply } from '@steward/contracts'
 import {
   classifyAbsence,
@@ -28,6 +26,7 @@ import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { isCheckComplete, summarizeMissingInputs } from './check-status.ts'
 import { clampFindingTimes, clampInitialScanTime, clampObservedTimes } from './clamp-times.ts'
 import { vmidOfFinding, advanceFindings, nextFindingTransitionAt, type FindingsState } from './finding-lifecycle.ts'
+import { withRepairs } from './finding-repairs.ts'
 import { compileIgnores } from './ignores.ts'
 import {
   beginInitialScan,
@@ -38,6 +37,7 @@ import {
 } from './initial-scan.ts'
 import { meterLimitsOf } from './meter-limits.ts'
 import { parseLastCheckedAt, updateObservations, serializeObservations, parseObservations } from './observations.ts'
+import { withoutSeenEvents } from './past-events.ts'
 import { withCurrentThresholdNames } from './renamed-thresholds.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 import { refuseOddThreshold, ruleRow, withChanges } from './rule-settings.ts'

@@ -1,4 +1,3 @@
-import { repairFieldsOf } from './finding-repairs.ts'
 import type { FindingEvidence, FindingRow } from '@steward/contracts'
 import {
   type Absence,
@@ -12,6 +11,7 @@ import {
   defaultConfirmSec,
 } from '@steward/diagnostics'
 import { withoutProblemsCausedByRuns } from './expected-problems.ts'
+import { repairFieldsOf } from './finding-repairs.ts'
 
 /** A finding that has been absent this long is resolved. Recurrences are counted in `flaps`. */
 const resolveAfterSec = 30

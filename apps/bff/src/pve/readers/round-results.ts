@@ -1,5 +1,5 @@
-import type { RuleInput } from '@steward/diagnostics'
 import type { GuestAddress, GuestBackup } from '@steward/contracts'
+import type { RuleInput } from '@steward/diagnostics'
 import type { CallReply } from '@steward/pve-client'
 import type { BackupLog, ConfigValues, PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'

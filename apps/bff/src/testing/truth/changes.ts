@@ -1,8 +1,8 @@
 import type { FindingRow, RunPlan } from '@steward/contracts'
-import { plansOf } from '../repairs.ts'
 import type { LabRequest } from '../../changes/runs/testing/outages/lab.ts'
 import type { SeededRandom } from '../../changes/runs/testing/promises/draw.ts'
 import { params } from '../../changes/runs/testing/world.ts'
+import { plansOf } from '../repairs.ts'
 import { nodes, vmids, type Lab } from './lab.ts'
 import type { Truth } from './truth.ts'
 

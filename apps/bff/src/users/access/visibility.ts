@@ -1,4 +1,3 @@
-import { withoutForbiddenEvidence } from './log-evidence.ts'
 import { createHash } from 'node:crypto'
 import type {
   ClusterStatus,
@@ -10,6 +9,7 @@ import type {
   StorageRow,
   TaskRow,
 } from '@steward/contracts'
+import { withoutForbiddenEvidence } from './log-evidence.ts'
 
 /** `/access/permissions`: path → privilege → propagate (0 or 1). The key's presence is the grant. */
 export type PermissionMap = Record<string, Record<string, number>>

@@ -27,11 +27,11 @@ import {
   Section,
   UnknownValue,
 } from '../../ui/index.ts'
-import { TaskEnd } from './TaskEnd.tsx'
 import { taskGuestId, taskFilterStateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
 import { parseProgress } from './progress.ts'
 import { TaskDetails } from './TaskDetails.tsx'
+import { TaskEnd } from './TaskEnd.tsx'
 import { taskTypeLabel } from './TaskLabels.tsx'
 import { TaskDuration } from './Times.tsx'
 import { useTask } from './use-task.ts'

@@ -1,5 +1,5 @@
-import { capitalize } from '@steward/messages'
 import type { BackupJobRow, BackupAttempt } from '@steward/contracts'
+import { capitalize } from '@steward/messages'
 import { backupVerdict } from '@steward/verdicts'
 import { formatAge, formatDateTime } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'

@@ -1,4 +1,3 @@
-import { MarkSeenButton } from './MarkSeenButton.tsx'
 import { type FindingRow, type Repair, uncheckedRequest } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
@@ -35,6 +34,7 @@ import { CopyReportButton } from './CopyReportButton.tsx'
 import { FindingGuide, FindingNotes } from './FindingDetails.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
+import { MarkSeenButton } from './MarkSeenButton.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
 import { ProblemFixButton } from './ProblemFixButton.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
@@ -113,7 +113,7 @@ function CauseHead({ row }: Pick<Props, 'row'>) {
 /** The evidence has its own link to the log. */
 const isLogLink = (repair: Repair): boolean => repair.kind === 'page' && repair.path.startsWith('activity/')
 
-function CauseColumns({ row, explanation: { cause, ruledOut }, all }: Props) {
+function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Props) {
   const t = useT()
   const named = useWithGuestNames()
   const preceding = usePrecedingChanges(row)
@@ -128,7 +128,11 @@ function CauseColumns({ row, explanation: { cause, ruledOut }, all }: Props) {
       text: translateRuleString(t, effect.rule, 'says', effect.params),
       action: <ProblemFixButton problem={{ rows: [effect] }} variant="link" otherwise={null} />,
     }))
-  const cost = { text: translateRuleString(t, row.rule, 'cost', named(row).params) }
+  const cost = {
+    text: translateRuleString(t, row.rule, 'cost', named(row).params),
+    // With a log, the rule's details only repeat the evidence.
+    small: source ? undefined : translateRuleString(t, row.rule, 'detail', named(row).params),
+  }
   return (
     <ResultColumns>
       {preceding.about !== null && (

@@ -1,4 +1,3 @@
-import { RepairButtons } from '../../repairs/index.ts'
 import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import {
@@ -12,6 +11,7 @@ import {
 } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
+import { RepairButtons } from '../../repairs/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runLabel, useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink, Card, CodeLine, Notice, StatusListItem, StatusList, UntrustedText } from '../../ui/index.ts'

@@ -1,4 +1,3 @@
-import { CausePage } from './CausePage.tsx'
 import type { FindingRow } from '@steward/contracts'
 import { useMemo } from 'react'
 import { useNow } from '../../api/index.ts'
@@ -25,6 +24,7 @@ import {
   WithRuleStrings,
   SearchBox,
 } from '../../ui/index.ts'
+import { CausePage } from './CausePage.tsx'
 import { EvidenceExportButtons } from './FindingEvidence.tsx'
 import { ProblemItem } from './ProblemItem.tsx'
 

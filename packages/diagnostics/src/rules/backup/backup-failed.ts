@@ -1,11 +1,11 @@
-import { explainFailure } from '../../helpers/explanations.ts'
-import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { backUpNow, showTaskLog } from '@steward/causes/repairs'
 import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { FailedBackupTask } from '../../engine/rule-input.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
+import { explainFailure } from '../../helpers/explanations.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**

@@ -1,5 +1,5 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { showJournal } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
 import { isHangRepaired, journalOf } from '../../helpers/offloading.ts'
 

@@ -1,5 +1,5 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { showJournal } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 

@@ -1,7 +1,7 @@
-import { isMissingInput } from '../../engine/rule-input.ts'
 import { showJournal, allowJournals, when } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { nodeSubject, onlineNodesOf, wasShutDownInOrder } from '../../helpers/nodes.ts'
 
 /**

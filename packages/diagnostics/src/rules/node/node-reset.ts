@@ -1,6 +1,6 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { explainBootEnding } from '@steward/causes'
 import { buildRepairs, repairQuorum } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type NodeJournal } from '../../engine/rule-input.ts'
 import { journalRule } from '../../helpers/journal.ts'

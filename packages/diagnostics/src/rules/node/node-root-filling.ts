@@ -1,10 +1,10 @@
 import { freeRootSpace } from '@steward/causes/repairs'
-import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { absenceAtUsage } from '../../helpers/usage-drop.ts'
 
 /** A full root file system stops pmxcfs, and with it all changes and sign-ins. */

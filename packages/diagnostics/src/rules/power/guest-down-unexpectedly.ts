@@ -1,7 +1,7 @@
-import { whenStarted } from '../../engine/absence.ts'
 import { startGuest } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
+import { whenStarted } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'

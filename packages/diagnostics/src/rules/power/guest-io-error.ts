@@ -17,6 +17,7 @@ export const guestIoError = defineRule({
   impact: 'outage',
   fix: 'resume-after-io-error',
   repairs: [resumeGuest],
+  alsoRepairedBy: ['free-space'],
   check: ({ guests }) =>
     guestsDownFor('io-error', guests).map((guest) => ({
       subject: guestSubject(guest),

@@ -1,7 +1,7 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { editHardware, startGuest, when } from '@steward/causes/repairs'
-import { journalMatch, journalRule } from '../../helpers/journal.ts'
+import { defineRule } from '../../engine/define-rule.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { journalMatch, journalRule } from '../../helpers/journal.ts'
 
 /** The kernel has killed a VM, or a process of a container. PVE records neither. */
 export const guestOutOfMemory = defineRule({

@@ -1,10 +1,10 @@
-import { whenStarted } from '../../engine/absence.ts'
-import { explainTask } from '../../helpers/explanations.ts'
-import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { showTaskLog, startGuest } from '@steward/causes/repairs'
+import { whenStarted } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { explainTask } from '../../helpers/explanations.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isPowerTask, isStartTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
 /** Whether a start only failed because the guest was already running or is on another node. */

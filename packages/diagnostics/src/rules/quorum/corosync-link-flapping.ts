@@ -1,5 +1,5 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { repairQuorum } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
 
 const downsAtLeast = 4

@@ -1,8 +1,8 @@
-import { explainFailure, ifConclusive } from '../../helpers/explanations.ts'
-import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { replicateNow, showReplication } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { explainFailure, ifConclusive } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { replicationJobsOf, waitsForOfflineTarget } from '../../helpers/replication.ts'
 
 export const replicationFailing = defineRule({

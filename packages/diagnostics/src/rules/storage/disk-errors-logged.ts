@@ -1,5 +1,5 @@
-import { defineRule } from '../../engine/define-rule.ts'
 import { showDisks } from '@steward/causes/repairs'
+import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
 
 /** The kernel sees failing disks and cables long before SMART does. */

@@ -1,5 +1,4 @@
 import { freeStorageSpace } from '@steward/causes/repairs'
-import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
 import { storageVerdict } from '@steward/verdicts'
@@ -8,6 +7,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { guestSubject } from '../../helpers/guests.ts'
 import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { uniqueStorages, storageParams, storageSubject, guestsUsingStorage } from '../../helpers/storages.ts'
 import { absenceAtUsage } from '../../helpers/usage-drop.ts'
 

@@ -1,10 +1,10 @@
 import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
-import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { mainStorageParam, storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 
 /** A full thin pool pauses the VMs that write to it, and fails the writes of containers. */
 export const thinPoolDataFilling = defineRule({

@@ -1,10 +1,10 @@
 import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
-import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { mainStorageParam, storagesOnThinPool, thinPoolAbsence } from '../../helpers/pool-storages.ts'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 
 /**
  * PVE does not show it prominently, but a thin pool with full metadata becomes read-only and may need repair, even with

@@ -1,11 +1,11 @@
 import { freeStorageSpace, showDisks } from '@steward/causes/repairs'
-import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { gib, percentOf, roundPercent } from '../../helpers/numbers.ts'
 import { mainStorageParam, storagesOnZfsPool } from '../../helpers/pool-storages.ts'
+import { spaceFreeingRunbooks } from '../../helpers/space-runbooks.ts'
 import { absenceAtUsage } from '../../helpers/usage-drop.ts'
 
 /** ZFS never overwrites blocks, so a pool becomes slow long before it is full. */

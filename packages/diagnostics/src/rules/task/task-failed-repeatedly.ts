@@ -1,9 +1,9 @@
-import { explainTask } from '../../helpers/explanations.ts'
-import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { showTaskLog } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { explainTask } from '../../helpers/explanations.ts'
+import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isConsoleTask, isGuestTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
 /** Reports a task that keeps failing, with no success since. Backups have their own rules. */

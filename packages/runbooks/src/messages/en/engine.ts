@@ -24,6 +24,7 @@ export const engine = {
   'engine.no-path': '{{path}} does not exist on the node. Connect or mount it, or remove it from the guest.',
   'engine.no-port':
     'A serial or parallel port of the guest does not exist on the node. Connect the device, or remove the port.',
+  // Runs that were stored before 0.10 name their causes with keys such as these.
   'engine.no-kvm':
     'The node has no hardware virtualization. Disable KVM in the options of the VM, or enable VT-x or AMD-V in the BIOS of the node.',
   'engine.no-memory': 'The node does not have enough free memory',

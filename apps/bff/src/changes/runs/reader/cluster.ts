@@ -1,4 +1,5 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
+import { accessReads } from './access.ts'
 import {
   readBackupJobs,
   readMembership,
@@ -8,7 +9,6 @@ import {
   readQdevice,
   readCorosyncFileVersion,
 } from './cluster-reads.ts'
-import { accessReads } from './access.ts'
 import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'

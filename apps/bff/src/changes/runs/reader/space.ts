@@ -1,9 +1,9 @@
 import { findOldKernels, usageRatio } from '@steward/pve-format'
 import type { SpaceReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
-import { toFile, volumesIn } from './storage.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext } from './reader-context.ts'
+import { toFile, volumesIn } from './storage.ts'
 
 const hour = 3600
 

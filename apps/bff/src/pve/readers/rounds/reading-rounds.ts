@@ -1,8 +1,8 @@
-import { journalTargets, readNodeJournal } from '../../journal/reading.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { disksOf, stoppedServiceSeverity, type GuestConfig } from '@steward/diagnostics'
 import { pveCalls, PveError, type CallName } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
+import { journalTargets, readNodeJournal } from '../../journal/reading.ts'
 import { interpretGuestStatus } from '../guest-status.ts'
 import {
   readingNames,

@@ -1,5 +1,5 @@
-import { failedStartRound, taskLogRound } from '../../failures/rounds.ts'
 import { archivedConfigsRound, containerCreationsRound } from '../../backup-catalog/rounds.ts'
+import { failedStartRound, taskLogRound } from '../../failures/rounds.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
 import { doubtedStorageRound, quietStorageRound } from '../storages/rounds.ts'

@@ -153,6 +153,7 @@ export const about = {
   newStartRepairs: 'A guest that does not start is repaired and started with one plan',
   newJournalRules:
     'Steward says why a node rebooted, and reports killed guests and hardware faults. An existing API token needs the permission Sys.Syslog for this.',
-  newFreeSpace: 'A storage shows what fills it, and proposes how to free up space',
+  newFreeSpace:
+    'A storage shows what fills it, and proposes how to free up space. Install the script for SSH access again to let Steward run the new commands.',
   newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
 } as const

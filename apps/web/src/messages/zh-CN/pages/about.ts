@@ -137,6 +137,7 @@ export const about = translationOf<typeof english>()({
   newStartRepairs: '无法启动的客户机可通过一个执行计划完成修复并启动',
   newJournalRules:
     'Steward 会说明节点重启的原因，并报告被终止的客户机和硬件故障。现有的 API 令牌需要为此添加 Sys.Syslog 权限。',
-  newFreeSpace: '存储页面会显示空间占用情况，并给出释放空间的建议',
+  newFreeSpace:
+    '存储页面会显示空间占用情况，并给出释放空间的建议。请重新安装 SSH 访问脚本，以便 Steward 执行新增的命令。',
   newExplainCommand: '“steward explain”命令无需集群即可从日志中找出原因',
 })

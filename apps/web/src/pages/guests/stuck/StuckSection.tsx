@@ -1,4 +1,3 @@
-import { RepairButtons } from '../../../repairs/index.ts'
 import type { GuestRow, StuckReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, toApiError } from '../../../api/index.ts'
@@ -13,6 +12,7 @@ import {
 } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
+import { RepairButtons } from '../../../repairs/index.ts'
 import { Card, CodeLine, KeyValues, Loading, Notice, UntrustedText, Section } from '../../../ui/index.ts'
 import { PrecedingChanges } from '../../../versions/index.ts'
 import { startsFailingSince } from './failing-since.ts'
@@ -109,7 +109,7 @@ function NextStep({ fix, guest, reply }: { fix: string; guest: GuestRow; reply: 
     <Card variant="next">
       <p className="text-sm font-medium">{translateStuckString(t, 'next')}</p>
       <p className="font-medium">{stuckGuideTitle(t, fix)}</p>
-      <RepairButtons repairs={reply.repairs} name={guest.name ?? guest.id} variant="primary" />
+      <RepairButtons fullPlan repairs={reply.repairs} name={guest.name ?? guest.id} variant="primary" />
       {stuckGuide(t, fix, commandNames(guest, reply)).map((line) =>
         line.startsWith('$ ') ? (
           <CodeLine key={line} command={line.slice(2)} />

@@ -7,12 +7,12 @@ import { formatClock } from '../../../format/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { translateRunMessage } from '../../../runs/index.ts'
+import { ResultColumn, ResultColumns, type ResultLine } from '../../../ui/index.ts'
 import { agentLines, backupLines, identityLines, settingLines } from './guest-facts.ts'
 import type { NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { checkedGuestsOf, type ResultGuest } from './result-guests.ts'
 import { leadRemarkOf } from './result-headline.ts'
-import { ResultColumn, ResultColumns, type ResultLine } from '../../../ui/index.ts'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
 

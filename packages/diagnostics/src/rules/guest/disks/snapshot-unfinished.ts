@@ -1,10 +1,10 @@
-import { explainTask } from '../../../helpers/explanations.ts'
-import { knowledgeInputs } from '../../../helpers/knowledge.ts'
 import { deleteSnapshot, forceDeleteSnapshot, showSnapshots } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import type { RuleInput, InputReading, Snapshot } from '../../../engine/rule-input.ts'
+import { explainTask } from '../../../helpers/explanations.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
+import { knowledgeInputs } from '../../../helpers/knowledge.ts'
 import { joinSorted } from '../../../helpers/numbers.ts'
 import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
 

@@ -1,5 +1,5 @@
-import { plansOf } from '../../../../testing/repairs.ts'
 import type { NodeLoss, RunReply } from '@steward/contracts'
+import { plansOf } from '../../../../testing/repairs.ts'
 import { cluster, params } from '../world.ts'
 import { hasStopped, obstaclesOf, type OutageLab, type LabRequest } from './lab.ts'
 
