@@ -24,7 +24,8 @@ export function explainPveError(
   }
   const { cause, lines } = explain(failure, known)
   const line = cause?.isConclusive ? lines[0]?.text : saysNothing.test(status) ? tellingLines(failure)[0] : undefined
-  const words = (line?.replace(prefix, '') ?? status).trim()
+  const isEnough = !saysNothing.test(status) && explain({ ...failure, log: [] }).cause?.isConclusive
+  const words = (isEnough ? status : (line?.replace(prefix, '') ?? status)).trim()
   if (cause) return { says: causeMessage(cause), words }
   return { says: words === '' ? say(otherwise) : say(`${otherwise}-words`, { words }), words }
 }

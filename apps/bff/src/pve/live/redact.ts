@@ -26,14 +26,7 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
   const piece = (text: string) => (hidden.has(text) ? placeholder : text.replaceAll(/\d{3,9}/g, byId))
   const byId = (digits: string) => (hidden.has(digits) ? placeholder : digits)
   const plain = (text: string) => text.replaceAll(/[A-Za-z0-9][A-Za-z0-9_.-]*/g, piece)
-  /** Numbers and the names of runbooks are left out: 512 may be an amount of memory, and "start" a guest's name. */
-  const namesHidden = (repair: Repair): boolean => {
-    const { storage, id, prepare }: { storage?: string; id?: string; prepare?: { target: string } } = Object(
-      repair.kind === 'plan' ? repair.input : repair.kind === 'form' ? repair.given : null,
-    )
-    const inPath = repair.kind === 'page' ? /^(?:guests|storage\/[^/]+)\/([^/?]+)/.exec(repair.path)?.[1] : undefined
-    return [storage, id, prepare?.target, inPath].some((name) => name !== undefined && plain(name) !== name)
-  }
+  const namesHidden = (repair: Repair): boolean => namesInRepair(repair).some((name) => plain(name) !== name)
   return {
     key: [...hidden].toSorted().join(' '),
     hides: (word) => hidden.has(word),
@@ -66,6 +59,22 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
     },
   }
 }
+
+/** Fields with fixed words, such as "start", or with the guest's own settings. */
+const namelessFields = new Set(['action', 'after', 'changes', 'command', 'rule', 'service', 'wanted'])
+
+function namesInInput(value: unknown, field = ''): string[] {
+  if (namelessFields.has(field)) return []
+  if (Array.isArray(value)) return value.flatMap((item) => namesInInput(item, field))
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([key, item]) => namesInInput(item, key))
+  return typeof value === 'string' || typeof value === 'number' ? [String(value)] : []
+}
+
+const namesInRepair = (repair: Repair): string[] =>
+  repair.kind === 'page'
+    ? (/^(?:guests|storage\/[^/]+)\/([^/?]+)/.exec(repair.path)?.slice(1) ?? [])
+    : namesInInput(repair.kind === 'plan' ? repair.input : repair.given)
 
 type Explanation = NonNullable<FindingRow['explanation']>
 
