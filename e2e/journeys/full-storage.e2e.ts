@@ -23,7 +23,7 @@ for (const [width, device] of [
       await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-desktop.raw', percent: 70 })
       await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-laptop.raw', percent: 100 })
       await simulator.event('guest-set', { vmid: 105, state: 'io-error' })
-      await simulator.advance(15)
+      await simulator.event('status-refresh', {})
       await expect(headline(page)).toHaveText(/nas is 100\s% full/, soon)
 
       await presses.on(page.getByRole('link', { name: 'Free up space' }).first())
@@ -53,7 +53,7 @@ for (const [width, device] of [
 test('a full root disk is freed from the node’s page, in its terminal', async ({ page, signIn, simulator }) => {
   await signIn(page)
   await simulator.event('mount-point-fill', { node: 'alder', storage: 'nas', bytes: 70 * 1024 ** 3 })
-  await simulator.advance(15)
+  await simulator.event('status-refresh', {})
   await page.getByRole('link', { name: 'Free up space' }).first().click(soon)
   await page.getByRole('checkbox', { name: /hidden under \/mnt\/pve\/nas/ }).check()
   await page.getByRole('link', { name: 'Show plan' }).click()
