@@ -92,7 +92,7 @@ export const passthrough: readonly CauseDefinition[] = [
     en: [
       'the kernel refuses to isolate the PCI device',
       'The platform lacks interrupt remapping, or its firmware reserves memory for the device (RMRR).',
-      'The kernel’s log tells which. Update the firmware and check its IOMMU settings.',
+      'The kernel’s log shows which. Update the firmware and check its IOMMU settings.',
     ],
     zh: [
       '内核拒绝隔离该 PCI 设备',

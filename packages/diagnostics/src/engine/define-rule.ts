@@ -118,7 +118,7 @@ export type Rule<
   pastEvent?: 'expires' | 'until-seen'
   /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */
   onlyInTests?: string
-  /** The guide that tells how to fix the problem by hand (`guides:<name>`). */
+  /** The guide that explains how to fix the problem by hand (`guides:<name>`). */
   fix: string
   /** The gentlest first; or the reason why only a person can repair it. `repairs.ts` has the values that they get. */
   repairs: readonly [RepairBuilder, ...RepairBuilder[]] | { manual: string }

@@ -49,7 +49,7 @@ export const guestGrowFilesystem = defineRunbook<Input, Readings>({
     const guest = requireGuest(readings)
     const diskSteps = growth.gib === growth.size ? [] : growthSteps(guest, growth, { ...growth, inside: null })
     if (found.system) return [...diskSteps, ...insideSteps(guest, found.system, growth)]
-    // Only the log tells that PVE has enlarged the disk but not its file system.
+    // Only the log shows that PVE has enlarged the disk but not its file system.
     const failedInLog = (log: readonly string[]) =>
       log.find((line) => /Failed to update the container/.test(line)) ?? null
     return diskSteps.map((step) => ({ ...step, provenByTask: true, failedInLog }))

@@ -57,7 +57,7 @@ export async function readInventory(pve: PveReader, row: StorageNow): Promise<In
   return { ...row, settings, volumes, guests, residents: guestsOnStorage(guests, row), pool, datasets }
 }
 
-/** PVE tells a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */
+/** PVE reports a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */
 async function askLargestDisks(pve: PveReader, { node, storage }: StorageNow, disks: readonly ListedVolume[]) {
   const sizes = new Map<string, number | undefined>()
   for (const { volid } of disks.toSorted((a, b) => (b.bytes ?? 0) - (a.bytes ?? 0)).slice(0, mostProposalsOfKind))

@@ -72,7 +72,7 @@ const manualStep = (node: string, { id, title, risk, line }: Manual): Step => ({
   undo: { notPossible: say('space.no-undo') },
 })
 
-/** Never over SSH: whoever had Steward's key could erase the record of its use. */
+/** Never over SSH: anyone with Steward's key could erase the record of its use. */
 export const journalStep = (node: string): Step =>
   manualStep(node, {
     id: 'journal',
