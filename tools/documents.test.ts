@@ -39,7 +39,7 @@ test('every button and page that the guide names in italics exists in the app', 
     [
       'apps/web/src/messages/en/**/*.ts',
       'packages/*/src/messages/en/*.ts',
-      'packages/causes/src/*/*.ts',
+      'packages/causes/src/*/**/*.ts',
       'packages/diagnostics/src/rules/**/*.ts',
     ],
     { cwd: root },

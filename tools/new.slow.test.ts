@@ -42,9 +42,9 @@ test('a rule is four files: itself, its test, and its strings in both languages'
 
 test('a cause is one entry in the file of its area', () => {
   const changes = createSourceEditor(copy)
-  newCause(changes, ['tried-here', 'vm-start'])
+  newCause(changes, ['tried-here', 'vm/start'])
   expect(changes.save().map(textOf)).toEqual([expect.stringContaining("id: 'tried-here'")])
-  expect(() => newCause(changes, ['no-quorum', 'cluster'])).toThrow('already exists')
+  expect(() => newCause(changes, ['no-quorum', 'cluster/ha'])).toThrow('already exists')
   expect(() => newCause(changes, ['tried-here', 'nowhere'])).toThrow('Areas: ')
 })
 

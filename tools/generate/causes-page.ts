@@ -1,5 +1,4 @@
 import { areas, catalogue, manualReasons } from '@steward/causes'
-import { toKebabCase } from '../new/edit.ts'
 import { generatedPage, inlineCode, markdownTable } from './markdown.ts'
 
 const row = ({ id, rank, en: [title, , remedy], manual }: (typeof catalogue)[number]): string[] => [
@@ -14,9 +13,7 @@ export const causesPage = (): string =>
     'Causes of failures',
     `The ${catalogue.length} causes that Steward recognises in task logs, error messages and the journal. A button opens a plan, a form or the page for the next step, if Steward knows the values for it. [\`steward explain\`](../guide/command-line.md#explain-a-log) looks for the causes in any log.`,
     Object.entries(areas)
-      .map(
-        ([area, causes]) =>
-          `## ${toKebabCase(area)}\n\n${markdownTable(['Id', 'Cause', 'Remedy', 'Button'], causes.map(row))}`,
-      )
+      .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
+      .map(([area, causes]) => `## ${area}\n\n${markdownTable(['Id', 'Cause', 'Remedy', 'Button'], causes.map(row))}`)
       .join('\n\n'),
   )

@@ -1,12 +1,10 @@
 import { capturedValues } from './captured-values.ts'
-import { journalCluster } from './catalogue/journal-cluster.ts'
-import { journalHardware } from './catalogue/journal-hardware.ts'
-import { journalKernel } from './catalogue/journal-kernel.ts'
+import { catalogue } from './catalogue/index.ts'
 import type { FoundCause } from './find-causes.ts'
 import { shorten } from './log/read-log.ts'
 
 const byProgram = Map.groupBy(
-  [...journalKernel, ...journalHardware, ...journalCluster].flatMap((definition) =>
+  catalogue.flatMap((definition) =>
     (definition.programs ?? []).flatMap((program) =>
       [definition.match].flat().map((pattern) => ({ program, pattern, definition })),
     ),

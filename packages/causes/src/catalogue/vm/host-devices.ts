@@ -1,0 +1,113 @@
+import type { CauseDefinition } from '../../define-cause.ts'
+import { editHardware, startWith, startWithout } from '../../repairs/index.ts'
+import { hasNo, isBackOrUnused, withKeyOf, withOnlyKey } from '../../settings.ts'
+import { pci } from './pci-passthrough.ts'
+
+const usb = /^usb\d+$/
+const mapped = /^(?:hostpci|usb|virtiofs)\d+$/
+
+/** Resource mappings, USB devices, ports and drives of the node that are passed to a VM. */
+export const hostDevices: readonly CauseDefinition[] = [
+  {
+    id: 'mapping-missing',
+    match:
+      /device mapping not found for '(?<device>[^']+)'|missing mapped devices|Directory ID \S+ does not exist|No directory mapping for node/,
+    refine: withOnlyKey(mapped),
+    isGone: hasNo(mapped),
+    en: [
+      'a resource mapping is missing on the node',
+      'The mapping was removed, or has no entry for this node.',
+      'Add the node to the mapping, or remove the device from the VM.',
+    ],
+    zh: ['节点上缺少资源映射', '该映射已被删除，或没有此节点的条目。', '请将节点加入映射，或从虚拟机中移除该设备。'],
+    repairs: [startWithout, editHardware],
+    examples: ["USB device mapping not found for 'stick'"],
+  },
+  {
+    id: 'mapping-outdated',
+    match: [
+      /(?<bus>PCI|USB|directory)(?: device)? [Mm]apping invalid/,
+      /(?:pci|usb) device '\S+' not found|'(?:id|iommugroup|subsystem-id)' does not match for/,
+    ],
+    refine: (context) => withOnlyKey({ PCI: pci, USB: usb }[String(context.values['bus'])] ?? /^virtiofs/)(context),
+    en: [
+      'a resource mapping no longer matches the node',
+      'The device is gone, or its address or IOMMU group has changed.',
+      'Connect the device and select it again in the mapping, or remove it from the VM.',
+    ],
+    zh: [
+      '资源映射与节点不再匹配',
+      '设备已不存在，或其地址、IOMMU 组已改变。',
+      '请连接设备并在映射中重新选择，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: [
+      "PCI device mapping invalid (hardware probably changed): 'iommugroup' does not match for 'gpu' (9 != 11)",
+    ],
+  },
+  {
+    id: 'usb-device-unusable',
+    match: /failed to (?:find|open) host usb device|using (?<key>usb\d+) is only possible with|no usb id or path given/,
+    refine: withOnlyKey(usb),
+    isGone: hasNo(usb),
+    en: [
+      'a USB device cannot be attached',
+      'The device is missing, or the VM’s machine version has too few ports.',
+      'Select the device again, or remove it from the VM.',
+    ],
+    zh: [
+      '无法连接 USB 设备',
+      '设备不存在，或虚拟机的机器类型版本提供的端口不足。',
+      '请重新选择设备，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ['using usb6 is only possible with machine type >= 7.1 and ostype l26 or windows > 7'],
+  },
+  {
+    id: 'port-missing',
+    match: [
+      /no such (?<kind>serial|parallel) device/,
+      /-chardev (?<kind>serial|parallel),id=(?<key>\w+),.*Could not open/,
+    ],
+    refine: (context) => withOnlyKey(context.values['kind'] === 'serial' ? /^serial\d/ : /^parallel\d/)(context),
+    en: [
+      'a serial or parallel port is missing',
+      'The VM uses a port that the node does not have.',
+      'Plug the adapter in, correct its path, or remove the port from the VM.',
+    ],
+    zh: ['缺少串口或并口', '虚拟机使用了节点上不存在的端口。', '请插入适配器、更正其路径，或从虚拟机中移除该端口。'],
+    repairs: [startWithout, editHardware],
+    examples: ['TASK ERROR: no such serial device'],
+  },
+  {
+    id: 'rng-source-missing',
+    match: /cannot create VirtIO RNG device|with passed-through RNG device/,
+    en: [
+      'the source of random numbers is missing',
+      'The node has no usable hardware generator.',
+      'Use /dev/urandom as the source.',
+    ],
+    zh: ['缺少随机数源', '节点上没有可用的硬件随机数生成器。', '请使用 /dev/urandom 作为来源。'],
+    repairs: [startWith(['Use /dev/urandom and start', '改用 /dev/urandom 并启动'], { rng0: 'source=/dev/urandom' })],
+    examples: ["cannot create VirtIO RNG device: source file '/dev/hwrng' doesn't exist"],
+  },
+  {
+    id: 'host-disk-missing',
+    match:
+      /(?:Could not open|stat for) '(?<path>\/dev\/(?:disk\/|sd|nvme|sr|cdrom)[^']*)'(?::| failed -) No (?:such file|medium)/,
+    refine: withKeyOf('path'),
+    isGone: isBackOrUnused('path'),
+    en: [
+      'a passed-through drive is missing',
+      '{{path}} is disconnected, empty, or has another name now.',
+      'Connect the drive, use its name in /dev/disk/by-id, or remove it from the VM.',
+    ],
+    zh: [
+      '缺少直通的驱动器',
+      '{{path}} 已断开、没有介质，或名称已改变。',
+      '请连接驱动器、使用其在 /dev/disk/by-id 中的名称，或从虚拟机中移除。',
+    ],
+    repairs: [startWithout, editHardware],
+    examples: ["stat for '/dev/disk/by-id/ata-X' failed - No such file or directory"],
+  },
+]
