@@ -161,7 +161,7 @@ const failedStart: Benchmark = {
           const [config, cause] =
             round % 2 === 0
               ? [{ memory: 4_000_000, kvm: 1 }, /start:.* memory/]
-              : [{ memory: 512, kvm: 0, cpu: 'host' }, /start:.* KVM/]
+              : [{ memory: 512, kvm: 0, cpu: 'host' }, /start:.* CPU type/]
           await lab.simulator.event('guest-set', { vmid: vm.vmid, state: 'stopped', config })
           await wait(12_000 + afterMs)
           const upid = await sendPower(lab.api, 'qemu', vm, 'start')
