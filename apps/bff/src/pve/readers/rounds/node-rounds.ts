@@ -15,7 +15,7 @@ const nodesThere = (context: RoundContext) =>
 export const nodeDetailsRound: PollingRound = {
   id: 'nodeDetails',
   section: 'nodeDetails',
-  everySec: { ...intervalsOf(readingDefinitions.nodeStatus), watched: 30, watchedCalm: 45 },
+  everySec: { ...intervalsOf(readingDefinitions.nodeStatus), watched: 30, watchedCalm: 50 },
   refusedRetryMs: forbiddenRetryMs * 5,
   targets: (context) => toPollTargets(nodesThere(context)),
   read: readDetails,
@@ -25,7 +25,8 @@ export const nodeDetailsRound: PollingRound = {
 export const failedTasksRound: PollingRound = {
   id: 'failures',
   section: 'nodeDetails',
-  everySec: { watched: 300, idle: 900 },
+  // A failure in the cluster's list makes it due at once.
+  everySec: { watched: 300, watchedCalm: 900, idle: 900 },
   refusedRetryMs: forbiddenRetryMs * 5,
   targets(context) {
     const troubles = lastFailureActivityByNode(context.clusterState.tasks.values())
@@ -60,7 +61,7 @@ export const bulkStopRound: PollingRound = {
 export const nodeLoadHistoryRound: PollingRound = {
   id: 'history',
   section: 'history',
-  everySec: { watched: 300, idle: 600, calm: 1800 },
+  everySec: { watched: 300, watchedCalm: 900, idle: 600, calm: 1800 },
   refusedRetryMs: forbiddenRetryMs * 5,
   targets: (context) => toPollTargets(nodesThere(context)),
   async read({ id: node }, { api, signal, gathered, nowSec }) {
