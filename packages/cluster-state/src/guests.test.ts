@@ -14,3 +14,11 @@ test.each([
   const before = buildTestState(listed({ status: 'guest-panicked', diskread: 500 }))
   expect(buildTestState(listed(values), before).guests.get('100')?.state).toBe(state)
 })
+
+test.each([
+  [500, 'io-error'],
+  [0, 'running'],
+])('a halted VM that had read %d bytes is %s after two lists without disk metrics', (diskread, state) => {
+  const before = buildTestState(listed({ uptime: 110 }), buildTestState(listed({ status: 'io-error', diskread })))
+  expect(buildTestState(listed({ uptime: 120 }), before).guests.get('100')?.state).toBe(state)
+})

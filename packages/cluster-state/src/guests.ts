@@ -95,13 +95,16 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
       if (last.lostWithNode) lost.add(id)
       continue
     }
-    const moved = raw.uptime ? updateUsageSample(held, raw.uptime, countersOf(raw), context.now) : undefined
+    const reported =
+      last && held && isStillHalted(raw, last, held)
+        ? { ...raw, status: last.rawState, diskread: held.counters.diskRead, diskwrite: held.counters.diskWrite }
+        : raw
+    const moved = raw.uptime ? updateUsageSample(held, raw.uptime, countersOf(reported), context.now) : undefined
     // Unless the guest is stopped, a missing uptime does not mean that it has exited: pvestatd may hang while the guest
     // runs on.
     const kept = moved ?? (raw.status === 'stopped' ? undefined : held)
     if (kept) motion.set(id, kept)
     else motion.delete(id)
-    const reported = last && isStillHalted(raw, last, held) ? { ...raw, status: last.rawState } : raw
     const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, reported, moved, context)
     row.lostWithNode = isLost(row, context) || endedWithBoot(row, held, context)
     if (row.lostWithNode && row.state === 'stopped' && !row.template) row.offOnPurpose = null
@@ -114,10 +117,11 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
 const haltedStates = new Set<GuestState>(['io-error', 'internal-error', 'guest-panicked'])
 
 /** PVE lists a VM whose QEMU it could not ask as running, without disk metrics (docs/dev/pve-behaviour.md §7.7). */
-function isStillHalted(raw: PveResource, last: GuestRow, held: UsageSample | undefined): boolean {
+function isStillHalted(raw: PveResource, last: GuestRow, held: UsageSample): boolean {
   if (raw.status !== 'running' || !haltedStates.has(last.state)) return false
-  const isSameProcess = held !== undefined && (raw.uptime ?? 0) >= held.uptime
-  return isSameProcess && Boolean(raw.maxdisk) && !raw.diskread && !raw.diskwrite
+  const isSameProcess = (raw.uptime ?? 0) >= held.uptime
+  const hadMetrics = held.counters.diskRead + held.counters.diskWrite > 0
+  return isSameProcess && hadMetrics && Boolean(raw.maxdisk) && !raw.diskread && !raw.diskwrite
 }
 
 /** Whether the guest was running just before its node failed. This is cleared when a user starts or stops it. */
