@@ -89,11 +89,9 @@ export function createReadingAccountService(
         },
         by,
       )
-      if (token === null) {
-        // PVE shows a token's secret only once, so the next attempt needs an unused name.
-        tokenIds.delete(id)
-        return { ok: false, results, check: null, holder }
-      }
+      // PVE shows a token's secret only once, so the next attempt needs an unused name.
+      tokenIds.delete(id)
+      if (token === null) return { ok: false, results, check: null, holder }
       return { ok: true, results, check: await takeToken(cluster, token, true), holder }
     },
     async pasteToken(id, text, actor) {
