@@ -1,3 +1,4 @@
+import { hasCause } from '@steward/causes'
 import { defineRunbook, type Permission, type NextRun } from '../define-runbook.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
@@ -128,9 +129,10 @@ const asRoot = ({ disks }: ImportReadings): boolean => disks.some(({ volume }) =
 
 function failureOf({ storage }: ImportInput) {
   return ({ words }: TaskEndNow) => {
-    if (/No space left|out of space|insufficient free space/i.test(words)) return say('storage.ran-full', { storage })
-    if (/backing file|data-file|multiple children/.test(words)) return say('import.is-part')
-    return /already exists on node/.test(words) ? say('import.vmid-taken') : null
+    if (['storage-full', 'volume-group-full', 'zfs-pool-full'].some((id) => hasCause(words, id)))
+      return say('storage.ran-full', { storage })
+    if (hasCause(words, 'image-refers-to-files')) return say('import.is-part')
+    return hasCause(words, 'vmid-taken') ? say('import.vmid-taken') : null
   }
 }
 

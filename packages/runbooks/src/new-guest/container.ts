@@ -1,3 +1,4 @@
+import { hasCause } from '@steward/causes'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
@@ -198,7 +199,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
       known,
       // Only root@pam may set features of a privileged container (pve-container: src/PVE/LXC.pm).
       asRoot: input.privileged && input.nesting,
-      failure: ({ words }) => (/already exists on node/.test(words) ? say('import.vmid-taken') : null),
+      failure: ({ words }) => (hasCause(words, 'vmid-taken') ? say('import.vmid-taken') : null),
     }),
     ...(input.start ? [startNewGuestStep({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
   ],

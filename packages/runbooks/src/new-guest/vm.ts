@@ -1,3 +1,4 @@
+import { hasCause } from '@steward/causes'
 import type { RunCheck } from '@steward/contracts'
 import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
@@ -243,7 +244,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
       drives: drivesOf(input, readings),
       options: optionsOf(input, readings),
       known,
-      failure: ({ words }) => (/already exists on node/.test(words) ? say('import.vmid-taken') : null),
+      failure: ({ words }) => (hasCause(words, 'vmid-taken') ? say('import.vmid-taken') : null),
     }),
     ...(input.start ? [startNewGuestStep({ node: input.node, name: input.name, known })] : []),
   ],

@@ -1,3 +1,4 @@
+import { hasCause } from '@steward/causes'
 import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
 import { pveshAct, type PveAct } from '../acts.ts'
@@ -92,7 +93,7 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
     ...(sum === null && { isAlreadyDone: (pve) => fileExists(pve, place) }),
     async retry({ words }, pve) {
       // PVE deletes a download with a wrong checksum, so an existing file was there before.
-      if (sum === null || !/checksum mismatch/.test(words) || !(await fileExists(pve, now()))) return null
+      if (sum === null || !hasCause(words, 'download-checksum-wrong') || !(await fileExists(pve, now()))) return null
       const other = { ...place, file: fileNameWithChecksum(file, sum) }
       return {
         says: say('storage.other-sum', { storage }),
@@ -127,12 +128,14 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
   }
 }
 
-/** wget's exit codes give the reason that PVE's final message lacks (docs/dev/pve-behaviour.md §10.2). */
+/** The catalogue's cause, in terms of this download. */
 function whyNot(words: string, { storage }: FileLocation) {
-  const [, got, wanted] = /checksum mismatch: got '(\w{8})\w*' != expect '(\w{8})/.exec(words) ?? []
-  if (got !== undefined && wanted !== undefined) return say('storage.mismatch-sums', { got, wanted })
-  if (/checksum mismatch/.test(words)) return say('storage.mismatch')
-  if (/exit code 3\b|No space left/.test(words)) return say('storage.ran-full', { storage })
-  if (/exit code [48]\b/.test(words)) return say('storage.download-cut')
-  return /failed to verify file/.test(words) ? say('storage.not-an-image') : null
+  if (hasCause(words, 'storage-full')) return say('storage.ran-full', { storage })
+  if (hasCause(words, 'host-unreachable') || hasCause(words, 'download-refused')) return say('storage.download-cut')
+  if (hasCause(words, 'file-type-wrong')) return say('storage.not-an-image')
+  if (!hasCause(words, 'download-checksum-wrong')) return null
+  const [, got, wanted] = /got '(\w{8})\w*' != expect '(\w{8})/.exec(words) ?? []
+  return got !== undefined && wanted !== undefined
+    ? say('storage.mismatch-sums', { got, wanted })
+    : say('storage.mismatch')
 }

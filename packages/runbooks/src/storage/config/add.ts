@@ -1,3 +1,4 @@
+import { hasCause } from '@steward/causes'
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { pveshAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
@@ -123,15 +124,15 @@ function createStep(input: AddStorageInput, nodes: readonly string[]): Step {
   }
 }
 
+/** The catalogue's remedies are for an existing storage; these refer to the form. */
 function explain({ type, storage, server = '', nfs4 }: AddStorageInput, error: string): TranslatableMessage | null {
-  if (/is not online|Can't connect to/.test(error))
+  const is = (...ids: string[]): boolean => ids.some((id) => hasCause(error, id))
+  if (is('storage-offline', 'pbs-unreachable'))
     return say(type === 'nfs' && !nfs4 ? 'storage-add.offline-nfs' : 'storage-add.offline', { server })
-  if (/access denied by server/.test(error)) return say('storage-add.denied-nfs', { server })
-  if (type === 'nfs' && /(mkdir|create content directory) .*Permission denied/.test(error))
-    return say('storage-add.root-squash', { server, storage })
-  if (/NT_STATUS_(LOGON_FAILURE|ACCESS_DENIED)|401 Unauthorized/.test(error))
-    return say('storage-add.denied', { server })
-  return /expected to be a mount point/.test(error) ? say('storage-add.not-mounted') : null
+  if (is('nfs-access-denied')) return say('storage-add.denied-nfs', { server })
+  if (type === 'nfs' && is('share-not-writable')) return say('storage-add.root-squash', { server, storage })
+  if (is('smb-login-refused', 'pbs-login-refused')) return say('storage-add.denied', { server })
+  return is('storage-not-mounted') ? say('storage-add.not-mounted') : null
 }
 
 const removal = (storage: string): Undo => ({
