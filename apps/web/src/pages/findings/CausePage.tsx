@@ -30,11 +30,11 @@ import {
   WithHelpStrings,
 } from '../../ui/index.ts'
 import { ChangedLines } from '../../versions/index.ts'
-import { CopyReportButton } from './CopyReportButton.tsx'
 import { FindingGuide, FindingNotes } from './FindingDetails.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
 import { MarkSeenButton } from './MarkSeenButton.tsx'
+import { OtherWays } from './OtherWays.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
 import { ProblemFixButton } from './ProblemFixButton.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
@@ -154,7 +154,7 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
               name={subjectNameOf(row)}
               variant="plain"
             />
-            {!cause?.isConclusive && <CopyReportButton row={row} />}
+            {!cause?.isConclusive && <OtherWays row={row} />}
           </Remedy>
         </>
       )}

@@ -7,7 +7,7 @@ import { createMask, withoutFreeText } from './mask.ts'
 export function evidenceAsText(
   t: T,
   rows: readonly FindingRow[],
-  about: { version: string | null; at: number; mask: boolean },
+  about: { version: string | null; at: number; mask: boolean; settings?: readonly string[] },
 ): string {
   const mask = about.mask ? createMask(rows) : (text: string) => text
   const head = `Steward, PVE ${about.version ?? '?'}, ${new Date(about.at * 1000).toISOString()}`
@@ -24,7 +24,8 @@ export function evidenceAsText(
       ...guideLines(t, row).map((line) => `> ${line}`),
     ].join('\n'),
   )
-  return mask([head, ...blocks].join('\n\n'))
+  const settings = about.settings?.map((line) => `    ${line}`).join('\n')
+  return mask([head, ...blocks, ...(settings ? [settings] : [])].join('\n\n'))
 }
 
 export function evidenceAsJson(

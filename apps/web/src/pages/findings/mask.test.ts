@@ -15,6 +15,7 @@ test.each([
   ['fe80::1%vmbr0', '2001:db8::1'],
   ['at 12:34:56, 2026-01-02T10:20:30.000Z', 'at 12:34:56, 2026-01-02T10:20:30.000Z'],
   ['10.1.2.3 BC:24:11:00:11:22', '192.0.2.1 AA:BB:CC:DD:EE:FF'],
+  ['lxc.mount.entry on lxc.example.org', 'lxc.mount.entry on host-1'],
   ['pve-ssl.pem from download.proxmox.com', 'pve-ssl.pem from download.proxmox.com'],
 ])('%s becomes %s', (text, masked) => {
   expect(createMask([])(text)).toBe(masked)

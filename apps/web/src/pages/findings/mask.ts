@@ -7,9 +7,9 @@ const mac = /\b(?:[0-9A-F]{2}:){5}[0-9A-F]{2}\b/gi
 const ipv6 = /(?<![\w:.])(?=[0-9a-f:]*::|(?:[0-9a-f]{1,4}:){7})[0-9a-f:]{2,39}(?:%\w+)?(?![\w:])/gi
 const account = /[\w.+-]+@[A-Za-z][\w.-]*(?:![\w.-]+)?/g
 const hostName = /(?<![\w./@-])(?:[a-z0-9-]+\.)+[a-z]{2,}(?![\w-])/gi
-/** Names that look like hosts but need no masking: file names and well-known public hosts. */
+/** Names that look like hosts but need no masking: file names, LXC's settings and well-known public hosts. */
 const noSecret =
-  /\.(?:pem|conf|cfg|list|sources|service|log|key|crt|iso|img|raw|qcow2|gz|zst|vma|tar|lock)$|(?:^|\.)(?:proxmox\.com|debian\.org)$/i
+  /\.(?:pem|conf|cfg|list|sources|service|log|key|crt|iso|img|raw|qcow2|gz|zst|vma|tar|lock)$|^lxc\.(?:idmap|(?:mount|cap|hook|apparmor)\.\w+|cgroup2?\.\w+\.\w+)$|(?:^|\.)(?:proxmox\.com|debian\.org)$/i
 
 /**
  * Makes a text safe to post in a forum. A name is always replaced by the same placeholder, so that the text still makes

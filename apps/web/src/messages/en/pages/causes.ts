@@ -17,4 +17,8 @@ export const causes = {
   reportHas: 'A report with the log lines. Known names and addresses are masked.',
   workedSince: 'A later task of this kind has succeeded',
   evidence: 'Evidence',
+  reportHasSettings: 'A report with the log lines and settings. Known names and addresses are masked.',
+  useBackup: 'Go back to the last backup ({{time}})',
+  asNewGuest: 'As a new guest, so this one is kept',
+  restore: 'Restore',
 } as const

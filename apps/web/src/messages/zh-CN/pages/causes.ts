@@ -19,4 +19,8 @@ export const causes = translationOf<typeof english>()({
   reportHas: '包含日志内容的报告，已知的名称和地址已隐藏。',
   workedSince: '之后的同类任务已成功',
   evidence: '证据',
+  reportHasSettings: '包含日志行和设置的报告，已知的名称和地址会被遮盖。',
+  useBackup: '回到最近的备份（{{time}}）',
+  asNewGuest: '还原为新客户机，当前客户机保持不变',
+  restore: '还原',
 })
