@@ -155,7 +155,7 @@ const clusterPages = [
     search.storageContentSearch,
   ),
   clusterPage('cluster/{-$tab}', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
-  clusterPage('backups/{-$tab}', () => import('./pages/backups/BackupsPage.tsx'), 'BackupsPage'),
+  clusterPage('backups/{-$tab}', () => import('./pages/backups/BackupsPage.tsx'), 'BackupsPage', search.backupsSearch),
   clusterPage('schedules', () => import('./pages/schedules/SchedulesPage.tsx'), 'SchedulesPage'),
   clusterPage(
     'schedules/edit',

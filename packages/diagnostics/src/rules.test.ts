@@ -96,8 +96,10 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
   })
 })
 
-test('at most 20 rules have text alone, besides those for what Steward does not manage: users, HA, time and disks', () => {
-  const managed = rules.filter(({ id, area }) => !['access', 'ha', 'time'].includes(area) && !/^(disk|zfs)-/.test(id))
+test('at most 20 rules have text alone, besides those for what Steward does not manage: users, HA, time zones and disks', () => {
+  const managed = rules.filter(
+    ({ id, area }) => !['access', 'ha'].includes(area) && !/^(disk|zfs|node-timezones)-/.test(id),
+  )
   expect(managed.filter(({ repairs }) => 'manual' in repairs).length).toBeLessThanOrEqual(20)
 })
 

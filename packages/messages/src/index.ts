@@ -52,6 +52,10 @@ export const translationOf =
 
 type Params = Readonly<Record<string, string | number>>
 
+/** Problems that were stored before 0.10.1 only have the ID of their job. */
+export const withJobName = (params: Params): Params =>
+  params['job'] === undefined ? params : { jobName: params['job'], ...params }
+
 /** Parameters that are texts of Steward's own come in both languages, as `name` and `name.zh-CN`. Returns only those. */
 export const localizeParams = (params: Params, locale: Locale): Params =>
   Object.fromEntries(

@@ -76,6 +76,7 @@ export {
   type ExternalClient,
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
+export { replaceLineCommand } from './guest/power/lxc-line-commands.ts'
 export { readPathExistence } from './guest/shared/host-paths.ts'
 export { execPrivilege, missingAgentReason, unsupportedReason } from './guest-update/access.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'

@@ -77,6 +77,7 @@ import { nodeStartService } from './node/service.ts'
 import { pveNotifications } from './notifications/connect.ts'
 import { backupTmpdir } from './remedies/backup-tmpdir.ts'
 import { certificateRenew } from './remedies/certificate.ts'
+import { storageMount } from './remedies/storage-mount.ts'
 import { networkInterfaceUp } from './remedies/interface-up.ts'
 import { journalAccess } from './remedies/journal-access.ts'
 import { networkOffloadingOff } from './remedies/offloading.ts'
@@ -253,6 +254,7 @@ export const runbooks: readonly Runbook[] = [
   guestSecureBootCertificates,
   nodeStartDelay,
   networkInterfaceUp,
+  storageMount,
   networkOffloadingOff,
   journalAccess,
   storageAdd,

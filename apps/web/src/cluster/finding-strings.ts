@@ -1,5 +1,5 @@
 import { problemRankOf, type FindingRow } from '@steward/contracts'
-import { type Locale, localizeListSeparators, localizeParams, withCause } from '@steward/messages'
+import { type Locale, localizeListSeparators, localizeParams, withCause, withJobName } from '@steward/messages'
 import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { truncateAtWord } from '../ui/index.ts'
@@ -18,7 +18,10 @@ export function translateRuleString(
   params: FindingRow['params'] = {},
 ): string {
   const locale = localeOf(t)
-  const text = sayer(t)(`rules:${rule}.${part}`, { ...clean(params, locale), ...localizeParams(params, locale) })
+  const text = sayer(t)(`rules:${rule}.${part}`, {
+    ...clean(withJobName(params), locale),
+    ...localizeParams(params, locale),
+  })
   return part === 'says' ? withCause(text, params, locale) : text
 }
 

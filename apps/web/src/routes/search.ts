@@ -20,6 +20,8 @@ export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'spa
 /** `id`: the schedule to edit. The others are the initial values of a new one; `vmids` and `nodes` are lists with commas. */
 export const scheduleSearch = pickedUpTo(2000)('id', 'action', 'vmids', 'nodes', 'guests')
 export type ScheduleSearch = ReturnType<typeof scheduleSearch>
+/** `edit`: the job whose editor is open. */
+export const backupsSearch = picked('edit')
 export const firstBackupSearch = picked('storage', 'vmid')
 /** `path`: a directory in the backup, in base64. */
 export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')

@@ -32,6 +32,8 @@ export const clearHaErrorAndStop = plan(
 export const migrateGuest = form(['Migrate', '迁移'], 'guest-migrate', { vmid: 'vmid' })
 export const moveDisk = form(['Move disk', '移动磁盘'], 'guest-disk-move', { vmid: 'vmid' })
 export const growDisk = form(['Resize disk', '扩容磁盘'], 'guest-disk-grow', { vmid: 'vmid' })
+export const editCloudInit = form(['Edit Cloud-Init', '编辑 Cloud-Init'], 'guest-cloudinit-settings', { vmid: 'vmid' })
+export const chooseBridge = form(['Choose bridge', '选择网桥'], 'guest-network', { vmid: 'vmid', nic: 'nic' })
 
 export const openGuest = page(['Open guest', '打开客户机'], 'guests/{{vmid}}')
 export const editHardware = page(['Edit hardware', '编辑硬件'], 'guests/{{vmid}}/hardware')

@@ -8,3 +8,7 @@ export const enableStorage = plan(['Enable storage', '启用存储'], 'storage-e
   enabled: true,
 }))
 export const showDisks = page(['Show disks', '查看磁盘'], 'nodes/{{node}}/disks')
+export const mountStorage = plan(['Mount', '挂载'], 'storage-mount', (context) => ({
+  node: context.node,
+  storage: valueOf(context, 'storage'),
+}))

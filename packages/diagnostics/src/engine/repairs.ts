@@ -19,13 +19,17 @@ export function repairsOf(rule: Pick<AnyRule, 'id' | 'repairs'>, problem: Proble
     // The parameter `job` may be the job's description.
     values: { ...params, rule: rule.id, part, upid: upid ?? '', ...(subject.kind === 'job' && { job: id }) },
   })
-  return explanation ? uniqueRepairs([...explanation.repairs, ...own]) : own
+  if (!explanation) return own
+  // If the rule knows the cause's repairs too, it may have a better one.
+  const ownKeys = new Set(own.map(keyOf))
+  const addsNothing = explanation.repairs.every((repair) => repair.kind === 'page' && ownKeys.has(keyOf(repair)))
+  return addsNothing ? own : uniqueRepairs([...explanation.repairs, ...own])
 }
 
+const keyOf = (repair: Repair): string => JSON.stringify({ ...repair, label: null })
+
 export const uniqueRepairs = (repairs: readonly Repair[]): Repair[] =>
-  [...Map.groupBy(repairs, (repair) => JSON.stringify({ ...repair, label: null })).values()].flatMap(
-    ([first]) => first ?? [],
-  )
+  [...Map.groupBy(repairs, keyOf).values()].flatMap(([first]) => first ?? [])
 
 /** The runbooks whose plans leave this problem out. Only a plan that the problem itself offers lifts its block. */
 export function repairingRunbooks(rule: AnyRule, problem: Problem, { blocks }: { blocks: boolean }): string[] {

@@ -3,6 +3,15 @@ import type { ProblemSubject } from '../engine/define-rule.ts'
 import { isMissingInput, type BackupJob, type RuleInputs, type StorageConfig } from '../engine/rule-input.ts'
 import { guestsOfBackupJob, parseProperty } from '@steward/pve-format'
 
+/** PVE generates the IDs of jobs, so users know them by their comments. Only for problems whose subject is the job. */
+export const jobParams = ({ id, comment }: BackupJob): { job: string; jobName: string } => ({
+  job: id,
+  jobName: comment?.trim() || id,
+})
+
+export const jobById = (jobs: RuleInputs['backupJobs'], id: string): BackupJob =>
+  (isMissingInput(jobs) ? undefined : jobs.value.find((job) => job.id === id)) ?? { id }
+
 export const jobSubject = (job: BackupJob): ProblemSubject => ({ kind: 'job', id: job.id })
 
 /** Whether a retention setting limits the number of backups. PVE returns it as a property string or as an object. */

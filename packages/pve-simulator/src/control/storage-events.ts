@@ -54,6 +54,12 @@ export const storageEvents: Readonly<Record<string, WorldEvent>> = {
     if (body.on === false) offlineOn.clear()
     else for (const node of world.nodes.keys()) offlineOn.add(node)
   },
+  'storage-unmount': (world, body) => {
+    const { config, offlineOn } = world.storage(stringField(body, 'storage') ?? '')
+    config['is_mountpoint'] = '1'
+    offlineOn.add(stringField(body, 'node') ?? '')
+    world.touch()
+  },
   'storage-read-only': (world, body) => {
     const { id } = world.storage(stringField(body, 'storage') ?? '')
     if (body.on === false) world.readOnlyStorages.delete(id)

@@ -1,3 +1,4 @@
+import { offlineError } from './storage/activation.ts'
 import { sha1OfJson } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
@@ -119,7 +120,7 @@ async function content(call: ApiCall): Promise<Row[]> {
       `activating LV '${pool}' failed:   Check of pool ${pool} failed (status:64). Manual repair required!`,
     )
   }
-  if (storage.offlineOn.has(call.node.name)) throw serverError(`storage '${storage.id}' is not online`)
+  if (storage.offlineOn.has(call.node.name)) throw serverError(offlineError(storage))
   const wanted = call.text('content')
   const vmid = call.number('vmid')
   const rows = [...files(call, storage), ...images(call, storage)]

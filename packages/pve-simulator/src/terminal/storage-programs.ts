@@ -2,6 +2,17 @@ import { isOnNode, pathOf, type Storage, totalBytesOn, usedBytesOn, volumesOn } 
 import { asOverSsh, listing, readRows, tool } from './api.ts'
 import { gigabytes, operandsOf, type Programs, type Session, table, toText, withoutEffect } from './program.ts'
 
+function mountAt(path: string, session: Session): string {
+  const { world, node } = session
+  const storages = storagesOf(session, ['dir', 'btrfs']).filter((storage) =>
+    `${pathOf(storage)}/`.startsWith(`${path}/`),
+  )
+  if (storages.length === 0) throw new Error(`${path}: can't find in /etc/fstab.`)
+  for (const { offlineOn } of storages) offlineOn.delete(node.name)
+  world.touch()
+  return ''
+}
+
 const storagesOf = ({ world, node }: Session, types: readonly string[]): Storage[] =>
   [...world.storages.values()].filter((storage) => types.includes(storage.type) && isOnNode(storage, node.name))
 
@@ -33,12 +44,14 @@ export const storagePrograms: Programs = {
       ),
       [gigabytes(session.node.rootUsed), '/'],
     ]),
-  mount: (_, session) =>
-    toText(
-      storagesOf(session, shares).map(
-        (storage) => `${storage.config.server} on ${pathOf(storage)} type ${storage.type}`,
-      ),
-    ),
+  mount: ([path], session) =>
+    path?.startsWith('/')
+      ? mountAt(path, session)
+      : toText(
+          storagesOf(session, shares).map(
+            (storage) => `${storage.config.server} on ${pathOf(storage)} type ${storage.type}`,
+          ),
+        ),
   lsblk: listing('~/disks/list', 'devpath size model serial'),
   vgs: (_, { node }) =>
     table([['VG', 'VFree'], ...[...node.space.groupFree].map(([name, free]) => [name, gigabytes(free)])]),

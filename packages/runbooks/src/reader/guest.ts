@@ -126,6 +126,8 @@ export type GuestReader = {
   config(guest: GuestLocation): Promise<ConfigNow>
   /** The configuration as the next start uses it; null in a very large batch, which does without it. */
   atNextStart(guest: GuestLocation): Promise<ConfigValues | null>
+  /** The values of a container's `lxc.*` lines with this key. */
+  lxcValues(guest: GuestLocation, key: string): Promise<readonly string[]>
   /** Volumes that a guest's configuration names. */
   disks(guest: GuestLocation): Promise<readonly ConfiguredDisk[]>
   filed(vmid: number): Promise<ConfiguredGuest | null>

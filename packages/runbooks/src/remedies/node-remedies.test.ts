@@ -115,3 +115,16 @@ testChecks('certificate-renew', acme, [
 ])
 testWrite('certificate-renew', 'renew', acme, { sends: 'PUT /nodes/alder/certificates/acme/certificate', done })
 testWrite('certificate-renew', 'renew', { ...acme, 'node.options': { acme: 'account=default' } }, { sends: '', done })
+
+const directory = (settings: Record<string, string>): Situation => ({
+  input: { node: 'alder', storage: 'usb' },
+  'storage.configs': [{ id: 'usb', settings: { type: 'dir', path: '/mnt/usb/pve', ...settings }, key: null }],
+  'storage.whyInactive': 'not mounted',
+})
+testChecks('storage-mount', directory({ is_mountpoint: 'yes' }), [
+  ['it is a plain directory', directory({ is_mountpoint: '0' }), 'storage-mount.no-mount-point'],
+])
+testWrite('storage-mount', 'mount', directory({ is_mountpoint: '/mnt/usb' }), {
+  sends: 'alder: mount /mnt/usb || systemctl start /mnt/usb',
+  done: { 'storage.whyInactive': null },
+})

@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { type Locale, localizeListSeparators, localizeParams, withCause } from '@steward/messages'
+import { type Locale, localizeListSeparators, localizeParams, withCause, withJobName } from '@steward/messages'
 import { addStrings, createI18n, type StringTree } from '@steward/messages/i18n'
 import { toPrintableText } from './printable-text.ts'
 
@@ -19,7 +19,7 @@ export async function createRuleTranslator(locale: Locale, more: StringTree = {}
   addStrings(instance, locale, more)
   const t = instance.getFixedT(locale)
   return (key, params = {}) => {
-    const text = String(t(key, { ...clean(params, locale), ...localizeParams(params, locale) }))
+    const text = String(t(key, { ...clean(withJobName(params), locale), ...localizeParams(params, locale) }))
     return toPrintableText(key.endsWith('.says') ? withCause(text, params, locale) : text, 1000)
   }
 }

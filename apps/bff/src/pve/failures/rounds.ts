@@ -45,7 +45,7 @@ function isReadable({ nodes }: ClusterState, { node }: TaskRow): boolean {
 
 type Value = RoundContext['gathered']['failedTasks']['value']
 
-/** Adds readings, and drops the oldest. A slow round's list of tasks may be too old to tell which still matter. */
+/** Adds readings, and drops the oldest. A slow round's list of tasks may be too old to show which still matter. */
 function record({ gathered, nowSec, showNow }: RoundContext, added: Partial<Value>): void {
   const merge = <Entry>(held: ReadonlyMap<string, Entry>, more?: ReadonlyMap<string, Entry>) =>
     new Map([...held, ...(more ?? [])].slice(-2 * logsAtMost))

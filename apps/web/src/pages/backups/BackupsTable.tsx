@@ -1,4 +1,5 @@
 import type { BackupHistory } from '@steward/contracts'
+import { useSearch } from '@tanstack/react-router'
 import { useEffect, useMemo, useState } from 'react'
 import { useTimeDerivedValue } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
@@ -34,7 +35,8 @@ function Table({ history, groups }: { history: BackupHistory; groups: readonly B
   const t = useT()
   const cluster = useClusterId()
   const [open, setOpen] = useState<OpenCell | null>(null)
-  const [edited, setEdited] = useState<string | null>(null)
+  const { edit } = useSearch({ strict: false })
+  const [edited, setEdited] = useState(groups.find(({ job }) => job && job.id === edit)?.key ?? null)
   const rows = useMemo(() => groups.flatMap((group) => group.rows), [groups])
   const newestAt = rows.reduce((newest, { events }) => Math.max(newest, events[0]?.at ?? 0), 0)
   const lastNight = useTimeDerivedValue((now) => lastNightShown(now, newestAt))

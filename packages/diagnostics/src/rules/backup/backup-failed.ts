@@ -2,7 +2,7 @@ import { backUpNow, showTaskLog } from '@steward/causes/repairs'
 import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { FailedBackupTask } from '../../engine/rule-input.ts'
-import { jobSubject } from '../../helpers/backup-jobs.ts'
+import { jobById, jobParams, jobSubject } from '../../helpers/backup-jobs.ts'
 import { explainFailure } from '../../helpers/explanations.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
@@ -20,7 +20,7 @@ export const backupFailed = defineRule({
     optOut: { from: 'dependents', reason: 'a backup that broke off says nothing about the other guests of its node' },
   },
   needs: ['guests', 'backupResults'],
-  wants: knowledgeInputs,
+  wants: [...knowledgeInputs, 'backupJobs'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
   fix: 'look-at-backup',
   repairs: [showTaskLog, backUpNow],
@@ -58,7 +58,13 @@ export const backupFailed = defineRule({
         const guest = rows.get(vmid)
         if (!guest || !task || (job === null && !isRecent(at))) return []
         if (cause === 'aborted' && job !== null)
-          return [{ subject: jobSubject({ id: job }), began, ...about(task, { job, context: 'job' }, { at }) }]
+          return [
+            {
+              subject: jobSubject({ id: job }),
+              began,
+              ...about(task, { ...jobParams(jobById(inputs.backupJobs, job)), context: 'job' }, { at }),
+            },
+          ]
         const origin = job === null ? { context: 'guest' } : { job, context: 'scheduled' }
         return [
           {

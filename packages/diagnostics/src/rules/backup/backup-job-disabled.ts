@@ -1,7 +1,7 @@
 import { plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { jobSubject } from '../../helpers/backup-jobs.ts'
+import { jobParams, jobSubject } from '../../helpers/backup-jobs.ts'
 
 /** A disabled job is easily mistaken for a working one in the list of backup jobs. */
 export const backupJobDisabled = defineRule({
@@ -18,7 +18,7 @@ export const backupJobDisabled = defineRule({
       .filter((job) => job.enabled === 0)
       .map((job) => ({
         subject: jobSubject(job),
-        params: { job: job.id },
+        params: { ...jobParams(job) },
         evidence: [evidenceFrom(backupJobs, `enabled of ${job.id}`, job.enabled)],
       })),
 })

@@ -1,7 +1,7 @@
 import { plan, showJobs, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { jobSubject } from '../../helpers/backup-jobs.ts'
+import { jobById, jobParams, jobSubject } from '../../helpers/backup-jobs.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 
 const namesShown = 10
@@ -12,11 +12,12 @@ export const backupMissed = defineRule({
   area: 'backup',
   severity: 'warning',
   needs: ['guests', 'backupResults'],
+  wants: ['backupJobs'],
   onlyInTests: 'a job has to be watched from before its time until after it',
   fix: 'run-missed-backup',
   repairs: [plan(['Run now', '立即运行'], 'backup-job-run', (context) => ({ id: valueOf(context, 'job') })), showJobs],
   alsoRepairedBy: ['guest-backup', 'backup-job-edit'],
-  check: ({ guests, backupResults }) => {
+  check: ({ guests, backupResults, backupJobs }) => {
     const names = new Map(guests.value.map(({ id, name }) => [id, name]))
     const missing = backupResults.value.failures.filter(({ cause }) => cause === 'missing')
     return [...Map.groupBy(missing, ({ job }) => job ?? '')].map(([job, failures]) => {
@@ -25,7 +26,11 @@ export const backupMissed = defineRule({
       return {
         subject: jobSubject({ id: job }),
         began,
-        params: { job, count: failures.length, names: failures.length > namesShown ? `${shown} …` : shown },
+        params: {
+          ...jobParams(jobById(backupJobs, job)),
+          count: failures.length,
+          names: failures.length > namesShown ? `${shown} …` : shown,
+        },
         evidence: [evidenceFrom(backupResults, 'next-run', new Date(began * 1000).toISOString())],
       }
     })

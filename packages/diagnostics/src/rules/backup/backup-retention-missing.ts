@@ -1,7 +1,7 @@
-import { showJobs } from '@steward/causes/repairs'
+import { editJob, showJobs } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { jobSubject, hasNoRetentionLimit } from '../../helpers/backup-jobs.ts'
+import { jobParams, jobSubject, hasNoRetentionLimit } from '../../helpers/backup-jobs.ts'
 
 /** Without a limit in the job or its storage, PVE keeps every backup until the storage is full. */
 export const backupRetentionMissing = defineRule({
@@ -10,13 +10,13 @@ export const backupRetentionMissing = defineRule({
   severity: 'notice',
   needs: ['backupJobs', 'storageConfig'],
   fix: 'limit-backups',
-  repairs: [showJobs],
+  repairs: [editJob, showJobs],
   check: ({ backupJobs, storageConfig }) =>
     backupJobs.value
       .filter((job) => job.enabled !== 0 && hasNoRetentionLimit(job, storageConfig.value))
       .map((job) => ({
         subject: jobSubject(job),
-        params: { job: job.id, storage: job.storage ?? '' },
+        params: { ...jobParams(job), storage: job.storage ?? '' },
         evidence: [
           evidenceFrom(backupJobs, `prune-backups of ${job.id}`, JSON.stringify(job['prune-backups'] ?? null)),
         ],

@@ -1,7 +1,7 @@
-import { showJobs } from '@steward/causes/repairs'
+import { editJob, enableStorage, showJobs, when } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { jobSubject, jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
+import { jobParams, jobSubject, jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
 
 /** A backup job whose storage does not exist fails every time. */
 export const backupStorageMissing = defineRule({
@@ -11,7 +11,7 @@ export const backupStorageMissing = defineRule({
   needs: ['backupJobs', 'storageConfig'],
   wants: ['tasks'],
   fix: 'mend-backup-job',
-  repairs: [showJobs],
+  repairs: [when(({ values }) => values['state'] === 'disabled', enableStorage), editJob, showJobs],
   alsoRepairedBy: ['backup-job-edit', 'backup-job-remove'],
   check: ({ backupJobs, storageConfig, tasks }) =>
     backupJobs.value
@@ -25,7 +25,11 @@ export const backupStorageMissing = defineRule({
       )
       .map((job) => ({
         subject: jobSubject(job),
-        params: { job: job.id, storage: job.storage ?? '' },
+        params: {
+          ...jobParams(job),
+          storage: job.storage ?? '',
+          state: storageConfig.value.some(({ storage }) => storage === job.storage) ? 'disabled' : 'missing',
+        },
         evidence: [evidenceFrom(backupJobs, `storage of ${job.id}`, job.storage)],
       })),
 })

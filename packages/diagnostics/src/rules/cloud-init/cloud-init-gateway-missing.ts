@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editCloudInit, editOptions } from '@steward/causes/repairs'
 import { parseCidr } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
@@ -12,8 +12,7 @@ export const cloudInitGatewayMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',
-  repairs: [editOptions],
-  alsoRepairedBy: ['guest-cloudinit-settings'],
+  repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const fixed = item.ipConfigs.filter(({ ip }) => parseCidr(ip) !== null)

@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editCloudInit, editOptions } from '@steward/causes/repairs'
 import { isInNetwork, parseCidr, parseIpv4 } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
@@ -16,8 +16,7 @@ export const cloudInitGatewayOutside = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',
-  repairs: [editOptions],
-  alsoRepairedBy: ['guest-cloudinit-settings'],
+  repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const wrong = item.ipConfigs.flatMap(({ key, ip, gw }) => {

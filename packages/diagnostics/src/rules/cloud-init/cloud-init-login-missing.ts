@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editCloudInit, editOptions } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -13,8 +13,7 @@ export const cloudInitLoginMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'set-cloud-init-login',
-  repairs: [editOptions],
-  alsoRepairedBy: ['guest-cloudinit-settings'],
+  repairs: [editCloudInit, editOptions],
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
   check: (facts) =>
     cloudInitVmsOf(facts)

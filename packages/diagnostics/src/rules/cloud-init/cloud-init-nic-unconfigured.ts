@@ -1,4 +1,4 @@
-import { editOptions } from '@steward/causes/repairs'
+import { editCloudInit, editOptions } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
 import { networkCardsOf } from '../../helpers/guest-config.ts'
@@ -17,8 +17,7 @@ export const cloudInitNicUnconfigured = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'mend-cloud-init-network',
-  repairs: [editOptions],
-  alsoRepairedBy: ['guest-cloudinit-settings'],
+  repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const set = new Set(item.ipConfigs.map(({ index }) => `net${index}`))

@@ -1,4 +1,4 @@
-import { editHardware, editNetwork } from '@steward/causes/repairs'
+import { chooseBridge, editHardware, editNetwork } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeInterfacesForGuest, isStandardBridgeName } from '../../helpers/bridges.ts'
@@ -22,7 +22,7 @@ export const bridgeMissingOnNode = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   fix: 'mend-guest-network',
-  repairs: [editHardware, editNetwork],
+  repairs: [chooseBridge, editHardware, editNetwork],
   alsoRepairedBy: ['guest-network', 'guest-network-remove', 'guest-repair-start'],
   check: (facts) =>
     bridged(facts).flatMap(({ item, held }) => {
@@ -37,7 +37,7 @@ export const bridgeMissingOnNode = defineRule({
           item,
           lost.map((net) => net.key),
           {
-            params: { node: item.guest.node, bridges },
+            params: { node: item.guest.node, bridges, nic: lost[0]?.key ?? '' },
             evidence: [evidenceFrom(interfaces.part, 'interfaces', there)],
           },
         ),

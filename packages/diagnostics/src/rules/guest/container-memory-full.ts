@@ -1,4 +1,4 @@
-import { editHardware } from '@steward/causes/repairs'
+import { raiseMemory, editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -13,7 +13,7 @@ export const containerMemoryFull = defineRule({
   settings: { full: { unit: 'percent', home: 95, production: 92, min: 50, max: 100 } },
   confirmSec: 600,
   fix: 'give-container-more',
-  repairs: [editHardware],
+  repairs: [raiseMemory, editHardware],
   alsoRepairedBy: ['guest-config'],
   whenAbsent: ({ guest }) => (guest?.state === 'running' ? 'gone' : 'obsolete'),
   check: ({ guestUsage }, { settings }) =>
@@ -24,7 +24,11 @@ export const containerMemoryFull = defineRule({
       return [
         {
           subject: guestSubject(guest, 'memory'),
-          params: { ...guestParams(guest), percent: roundPercent(percent) },
+          params: {
+            ...guestParams(guest),
+            percent: roundPercent(percent),
+            limitMib: Math.round((guest.memoryMax ?? 0) / 1024 ** 2),
+          },
           evidence: [
             evidenceFrom(guestUsage, 'mem', guest.memory),
             evidenceFrom(guestUsage, 'maxmem', guest.memoryMax),

@@ -1,4 +1,4 @@
-import { editHardware } from '@steward/causes/repairs'
+import { fitMemoryToNode, editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { memoryMibOf } from '../../helpers/guest-config.ts'
@@ -19,7 +19,7 @@ export const memoryOverNode = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',
-  repairs: [editHardware],
+  repairs: [fitMemoryToNode, editHardware],
   alsoRepairedBy: ['guest-config', 'guest-repair-start'],
   check: (facts) => {
     // A VM that fits on the smallest node fits on all, so most guests need no further check.

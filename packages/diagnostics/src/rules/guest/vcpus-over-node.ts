@@ -1,4 +1,4 @@
-import { editHardware } from '@steward/causes/repairs'
+import { fitCoresToNode, editHardware } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { vcpusOf } from '../../helpers/guest-config.ts'
@@ -18,7 +18,7 @@ export const vcpusOverNode = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',
-  repairs: [editHardware],
+  repairs: [fitCoresToNode, editHardware],
   alsoRepairedBy: ['guest-config', 'guest-repair-start'],
   check: (facts) => {
     // A VM that fits on the smallest node fits on all, so most guests need no further check.

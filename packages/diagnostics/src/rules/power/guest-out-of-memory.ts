@@ -1,4 +1,4 @@
-import { editHardware, startGuest, when } from '@steward/causes/repairs'
+import { raiseMemory, editHardware, startGuest, when } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { journalMatch, journalRule } from '../../helpers/journal.ts'
@@ -10,7 +10,7 @@ export const guestOutOfMemory = defineRule({
   area: 'power',
   effects: { optOut: { from: 'all', reason: 'plans check the free memory themselves' } },
   needs: ['nodeJournals', 'guests'],
-  repairs: [editHardware, when(({ values }) => values['state'] === 'stopped', startGuest)],
+  repairs: [raiseMemory, editHardware, when(({ values }) => values['state'] === 'stopped', startGuest)],
   check: ({ nodeJournals, guests }) =>
     [...nodeJournals.read].flatMap(([node, journal]) => {
       const kills = ['oom-container', 'oom-node', 'oom-vm'].flatMap((cause) =>
@@ -22,7 +22,13 @@ export const guestOutOfMemory = defineRule({
         return journalMatch(events, { node, journal, vmid: guest.vmid }).map((match) => ({
           ...match,
           subject: guestSubject(guest, 'memory'),
-          params: { ...guestParams(guest), state: guest.state, ...(guest.kind === 'lxc' && { context: 'container' }) },
+          params: {
+            ...guestParams(guest),
+            state: guest.state,
+            ...(guest.kind === 'lxc' && { context: 'container' }),
+            // More memory for the guest does not help if the node has run out.
+            ...(events[0]?.cause === 'oom-container' && { limitMib: Math.round((guest.memoryMax ?? 0) / 1024 ** 2) }),
+          },
           // A guest that went down later did so for another reason.
           includes:
             guest.state === 'stopped' && Math.abs((guest.downSince ?? 0) - (match.began ?? 0)) < 300

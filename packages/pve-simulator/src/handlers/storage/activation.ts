@@ -43,9 +43,18 @@ export function activationError(call: ApiCall, { id, type, config }: Storage, no
       ? `connection check for storage '${id}' failed - tree connect failed: NT_STATUS_ACCESS_DENIED`
       : null
   }
-  const mount = setting('is_mountpoint')
-  const path = mount.startsWith('/') ? mount : setting('path')
-  return ['', '0', 'no', 'false'].includes(mount) || node.description.mounts?.includes(path)
-    ? null
+  const path = mountPointOf(config)
+  return path === null || node.description.mounts?.includes(path) ? null : offlineError({ id, config })
+}
+
+function mountPointOf({ is_mountpoint: mount = '', path = '' }: Storage['config']): string | null {
+  if (['', '0', 'no', 'false'].includes(String(mount))) return null
+  return String(String(mount).startsWith('/') ? mount : path)
+}
+
+export function offlineError({ id, config }: Pick<Storage, 'id' | 'config'>): string {
+  const path = mountPointOf(config)
+  return path === null
+    ? `storage '${id}' is not online`
     : `unable to activate storage '${id}' - directory is expected to be a mount point but is not mounted: '${path}'`
 }

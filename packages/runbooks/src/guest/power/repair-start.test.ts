@@ -13,6 +13,10 @@ const changing = (key: string, from: string, to: string | null): Situation => ({
   guest: stopped,
   'guestUpdate.webPage': () => null,
 })
+const disabling = (target: string, line: string): Situation => ({
+  input: { prepare: { action: 'disable-lxc-line', target, line } },
+  'guest.lxcValues': ['x'],
+})
 const fewerCores = changing('cores', '999', '1')
 
 testChecks(id, fewerCores, [
@@ -28,6 +32,9 @@ testChecks(id, fewerCores, [
     { input: { prepare: { action: 'create-directory', target: 'mp0' } } },
     'repair-start.outdated',
   ],
+  ['the lxc line is there', disabling('lxc.cap.drop', 'x'), null],
+  ['the lxc line was edited', disabling('lxc.cap.drop', 'y'), 'repair-start.outdated'],
+  ['the line maps IDs', disabling('lxc.idmap', 'x'), 'repair-start.outdated'],
   ['a VM should write a debug log', { input: { debug: true } }, 'setting.only-containers'],
   [
     'HA would drop the debug log',

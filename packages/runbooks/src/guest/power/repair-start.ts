@@ -52,7 +52,8 @@ export const guestRepairStart = defineRunbook<Wanted, Readings>({
       },
       pve,
     )
-    const prepared = prepare ? await readPreparation(prepare, config, pve) : null
+    const { guest } = readings
+    const prepared = prepare && guest ? await readPreparation(prepare, { guest, config }, pve) : null
     const omitted = new Set([...change.remove, ...(prepared?.keys ?? []), 'cipassword', 'description', 'sshkeys'])
     const after = Object.fromEntries(Object.entries({ ...config, ...change.set }).filter(([key]) => !omitted.has(key)))
     // The general form refuses keys that need root@pam, and the start checks the network cards itself.

@@ -6,15 +6,28 @@ import { say } from '../../say.ts'
 import { editEntryStep } from '../../settings/list-entry.ts'
 import { shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import { allowIdRangesCommand, asOptionalMount, replaceLineCommand } from './lxc-line-commands.ts'
 
 /** `target` is a storage, or a key of the guest's configuration. Paths are read from PVE, and never taken from a log. */
 export const Preparation = z.object({
-  action: z.enum(['enable-storage', 'create-directory', 'make-executable']),
+  action: z.enum([
+    'enable-storage',
+    'create-directory',
+    'make-executable',
+    'allow-id-ranges',
+    'make-mount-optional',
+    'disable-lxc-line',
+  ]),
   target: z.string().regex(/^[A-Za-z][\w.-]{0,99}$/),
+  /** The value of the `lxc.*` line, whose key may occur several times. */
+  line: z
+    .string()
+    .regex(/^[ -~]{0,1000}$/)
+    .optional(),
 })
 type Wanted = z.infer<typeof Preparation>
 
-/** `value`: the storage, path or volume. `keys`: the settings that only work after the preparation. */
+/** `value`: the storage, path, volume or `lxc.*` values. `keys`: the settings that only work after the preparation. */
 export type Prepared = { action: Wanted['action']; value: string; keys: readonly string[] }
 
 const readStorage = async (pve: PveReader, storage: string) =>
@@ -22,14 +35,24 @@ const readStorage = async (pve: PveReader, storage: string) =>
 
 /** Null if the guest has nothing that the preparation applies to. */
 export async function readPreparation(
-  { action, target }: Wanted,
-  config: ConfigValues,
+  { action, target, line }: Wanted,
+  { guest, config }: { guest: GuestNow; config: ConfigValues },
   pve: PveReader,
 ): Promise<Prepared | null> {
   const disks = parseDisks(config)
   if (action === 'enable-storage') {
     const keys = disks.flatMap(({ key, storage }) => (storage === target ? [key] : []))
     return (await readStorage(pve, target)) ? { action, value: target, keys } : null
+  }
+  if (action !== 'create-directory' && action !== 'make-executable') {
+    const values = await pve.guest.lxcValues(guest, target)
+    if (action === 'allow-id-ranges')
+      return target === 'lxc.idmap' && allowIdRangesCommand(values)
+        ? { action, value: values.join('\n'), keys: [] }
+        : null
+    // Without its ID mapping, a container's files would have other owners.
+    const applies = action === 'make-mount-optional' ? target === 'lxc.mount.entry' : target !== 'lxc.idmap'
+    return applies && line !== undefined && values.includes(line) ? { action, value: line, keys: [target] } : null
   }
   const mount = disks.find((disk) => disk.key === target && disk.role === 'mount' && isHostPath(disk))
   const value = action === 'create-directory' ? mount?.volume : config['hookscript']
@@ -41,13 +64,17 @@ export function withPreparation(start: Step, prepared: Prepared | null, { node, 
   if (prepared === null) return [start]
   const { action, value } = prepared
   if (action === 'enable-storage') return [enableStep(value), start]
-  const command =
-    action === 'create-directory'
-      ? shellLine(['mkdir', '-p', value])
-      : `chmod +x "$(${shellLine(['pvesm', 'path', value])})"`
-  const commands = [onNodes([node], [command, `${kind === 'qemu' ? 'qm' : 'pct'} start ${vmid}`])]
-  const says = say(`repair-start.${action}`, { path: value })
+  const commands = [onNodes([node], [commandOf(prepared, vmid), `${kind === 'qemu' ? 'qm' : 'pct'} start ${vmid}`])]
+  const says = say(`repair-start.${action}`, { path: value, key: prepared.keys[0] ?? '' })
   return [{ ...start, act: { kind: 'person', says, commands, risk: say(`repair-start.${action}-risk`) } }]
+}
+
+function commandOf({ action, value, keys: [key = ''] }: Prepared, vmid: number): string {
+  if (action === 'create-directory') return shellLine(['mkdir', '-p', value])
+  if (action === 'make-executable') return `chmod +x "$(${shellLine(['pvesm', 'path', value])})"`
+  if (action === 'allow-id-ranges') return allowIdRangesCommand(value.split('\n')) ?? ''
+  const replacement = action === 'make-mount-optional' ? `${key}: ${asOptionalMount(value)}` : `#${key}: ${value}`
+  return replaceLineCommand(`/etc/pve/lxc/${vmid}.conf`, key, value, replacement)
 }
 
 const enableStep = (storage: string): Step =>

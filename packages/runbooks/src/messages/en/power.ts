@@ -169,4 +169,13 @@ export const power = {
   'repair-start.make-executable-risk': 'The script will run as root on the node',
   'repair-start.without':
     '{{key}} is removed from the settings, and whatever relies on it will not work. The old value stays in the guest’s versions.',
+  'repair-start.allow-id-ranges': 'Allow the mapped IDs in /etc/subuid and /etc/subgid, and start the container',
+  'repair-start.allow-id-ranges-risk':
+    'The container can then act as these users and groups of the node, on every path that is mounted into it',
+  'repair-start.make-mount-optional': 'Mark the mount as optional, and start the container',
+  'repair-start.make-mount-optional-risk':
+    'The container starts without this device or directory. Once it is back, reboot the container.',
+  'repair-start.disable-lxc-line': 'Turn the line {{key}} into a comment, and start the container',
+  'repair-start.disable-lxc-line-risk':
+    'What the line allowed or restricted no longer applies. PVE shows the comment in the container’s notes.',
 } as const

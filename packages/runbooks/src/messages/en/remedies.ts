@@ -87,4 +87,11 @@ export const remedies = {
   'renew.not-yet': 'The node still has the old certificate',
   'renew.undo': 'The old certificate is replaced',
   'renew.risk': 'Open consoles can close, and Steward may ask you to confirm the new fingerprint',
+  'storage-mount.title': 'Mount {{storage}} on {{node}}',
+  'done.storage-mount.title': '{{storage}} is available on {{node}}',
+  'storage-mount.no-mount-point': '{{storage}} is not a storage with a mount point',
+  'storage-mount.says':
+    'Connect the disk, and mount {{path}}. If the node has neither a line in /etc/fstab nor a mount unit for it, add the device to the command.',
+  'storage-mount.risk': 'Files that were written to this directory meanwhile are hidden while the disk is mounted',
+  'storage-mount.undo': 'To unmount the disk, run “umount {{path}}” on the node',
 } as const

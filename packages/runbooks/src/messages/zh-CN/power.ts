@@ -158,4 +158,10 @@ export const power = translationOf<typeof english>()({
   'repair-start.make-executable': '为 {{path}} 添加执行权限，然后启动客户机',
   'repair-start.make-executable-risk': '该脚本将以 root 身份在节点上运行',
   'repair-start.without': '将从设置中移除 {{key}}，依赖它的功能将无法使用。旧值会保留在客户机的版本记录中。',
+  'repair-start.allow-id-ranges': '在 /etc/subuid 和 /etc/subgid 中允许映射的 ID，并启动容器',
+  'repair-start.allow-id-ranges-risk': '之后，容器可以在挂载到其中的所有路径上以节点的这些用户和组的身份操作',
+  'repair-start.make-mount-optional': '将该挂载标记为可选，并启动容器',
+  'repair-start.make-mount-optional-risk': '容器将在没有该设备或目录的情况下启动。设备或目录恢复后，请重启容器。',
+  'repair-start.disable-lxc-line': '将 {{key}} 行改为注释，并启动容器',
+  'repair-start.disable-lxc-line-risk': '该行允许或限制的内容不再生效。PVE 会在容器的备注中显示该注释。',
 })

@@ -80,4 +80,11 @@ export const remedies = {
   'renew.not-yet': '节点仍在使用旧证书',
   'renew.undo': '旧证书会被替换',
   'renew.risk': '已打开的控制台可能断开，Steward 可能会要求确认新指纹',
+  'storage-mount.title': '在 {{node}} 上挂载 {{storage}}',
+  'done.storage-mount.title': '{{storage}} 在 {{node}} 上已可用',
+  'storage-mount.no-mount-point': '{{storage}} 不是带挂载点的存储',
+  'storage-mount.says':
+    '请连接磁盘并挂载 {{path}}。如果节点上既没有对应的 /etc/fstab 行，也没有挂载单元，请在命令中加上设备。',
+  'storage-mount.risk': '磁盘挂载期间，此前写入该目录的文件会被遮盖',
+  'storage-mount.undo': '要卸载磁盘，请在节点上运行“umount {{path}}”',
 } as const

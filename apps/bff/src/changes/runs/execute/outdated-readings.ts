@@ -74,7 +74,7 @@ export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): R
   return [...new Map(outdated.map((one) => [`${one.round} ${one.target}`, one])).values()]
 }
 
-/** These runs change things by hand or inside a guest, which their acts do not tell. */
+/** These runs change things by hand or inside a guest, which their acts do not show. */
 export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
   const { node, vmid }: { node?: string; vmid?: number } = Object(input)
   const rounds: Readonly<Record<string, readonly (ReadingName | 'addresses')[]>> = {

@@ -10,9 +10,15 @@ export const readConfig = async (api: PveApi, guest: Place): Promise<ConfigNow> 
 /** The configuration of the next start. A container's `lxc.mount.entry` has one entry per line. */
 export async function readNextStartConfig(api: PveApi, guest: Place): Promise<ConfigValues> {
   const { config, raw } = await readWhole(api, guest)
-  const entries = raw.flatMap(([key, value = '']) => (key === 'lxc.mount.entry' ? [value] : []))
+  const entries = valuesOf(raw, 'lxc.mount.entry')
   return { ...linesAtNextStart(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
 }
+
+export const readLxcValues = async (api: PveApi, guest: Place, key: string): Promise<string[]> =>
+  valuesOf((await readWhole(api, guest)).raw, key)
+
+const valuesOf = (raw: readonly string[][], wanted: string): string[] =>
+  raw.flatMap(([key, value = '']) => (key === wanted ? [value] : []))
 
 async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow; raw: readonly string[][] }> {
   const at = { node: guest.node, vmid: guest.vmid }

@@ -29,6 +29,7 @@ export function guestReader(look: ReaderContext, { onGuest, backups, shell, star
     ...snapshotReads(look),
     ...agentReads(look),
     atNextStart: starts.atNextStart,
+    lxcValues: starts.lxcValues,
     runningBeside: starts.runningBeside,
     find: (vmid) =>
       asked(async () => {

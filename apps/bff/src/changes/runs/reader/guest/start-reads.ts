@@ -4,10 +4,10 @@ import { PveUnreachable, ReadRefused, type GuestReader, type NodeReader, type St
 import { toEngineError } from '../../execute/errors.ts'
 import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
 import { readVnets } from '../vnets.ts'
-import { readNextStartConfig } from './guest-config.ts'
+import { readLxcValues, readNextStartConfig } from './guest-config.ts'
 
 /** The conditions for a guest's start; each is null if PVE does not report it. */
-export type StartReads = Pick<GuestReader, 'atNextStart' | 'runningBeside'> &
+export type StartReads = Pick<GuestReader, 'atNextStart' | 'lxcValues' | 'runningBeside'> &
   Pick<NodeReader, 'bridges' | 'pciDevices' | 'hasMapping'> &
   Pick<StorageReader, 'findVolume'>
 
@@ -24,6 +24,7 @@ export function startReads(look: ReaderContext): StartReads {
   const { api, asked, clusterView, clock, may } = look
   const isInLargeBatch = isLargeBatchChild(look)
   return {
+    lxcValues: (guest, key) => asked(() => readLxcValues(api(), guest, key)),
     atNextStart: async (guest) => (isInLargeBatch ? null : asked(() => readNextStartConfig(api(), guest))),
     async bridges(node) {
       if (isInLargeBatch) return null

@@ -7,6 +7,12 @@ export const remedyCases: readonly HarnessCase[] = [
   { runbook: 'journal-access', scenario: 'healthy', input: {} },
   { runbook: 'network-offloading-off', scenario: 'healthy', input: { node: 'ash', card: 'enp2s0' } },
   { runbook: 'network-interface-up', scenario: 'broken-everything', input: { node: 'alpha', name: 'vmbr1' } },
+  {
+    runbook: 'storage-mount',
+    scenario: 'healthy',
+    prepare: [{ type: 'storage-unmount', storage: 'local', node: 'ash' }],
+    input: { node: 'ash', storage: 'local' },
+  },
   { runbook: 'backup-tmpdir', scenario: 'healthy', input: { node: 'ash' } },
   { runbook: 'certificate-renew', scenario: 'healthy', input: { node: 'beech', file: 'pve-ssl.pem' } },
   { runbook: 'certificate-renew', scenario: 'small-firm', input: { node: 'node3', file: 'pveproxy-ssl.pem' } },
