@@ -1,5 +1,7 @@
 import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRunner } from '@steward/contracts'
-import { commandRisk, commandText, type ShellCommand } from './channel/commands.ts'
+import { commandRisk } from './channel/command-risk.ts'
+import { commandText } from './channel/command-text.ts'
+import type { ShellCommand } from './channel/commands.ts'
 import type { KnownWrite } from './effects/calls/pve-calls.ts'
 import type { Secret } from './form/fields.ts'
 import { parameterPairs } from './list-parameters.ts'

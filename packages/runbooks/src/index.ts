@@ -28,18 +28,11 @@ export {
   type Temperature,
   type UpgradeState,
 } from './channel/output-parsers.ts'
-export {
-  commandInput,
-  commandOutputBytes,
-  commandText,
-  dispatcherArguments,
-  isAtomicCommand,
-  type PveService,
-  commandRisk,
-  shellCommandNames,
-  commandTimeoutSec,
-  type ShellCommand,
-} from './channel/commands.ts'
+export { commandOutputBytes, commandTimeoutSec } from './channel/command-limits.ts'
+export { isAtomicCommand, commandRisk } from './channel/command-risk.ts'
+export { commandText } from './channel/command-text.ts'
+export { type PveService, shellCommandNames, type ShellCommand } from './channel/commands.ts'
+export { commandInput, dispatcherArguments } from './channel/dispatcher-arguments.ts'
 export * from './guest-update/script/index.ts'
 export { pveServices } from './channel/services.ts'
 export {

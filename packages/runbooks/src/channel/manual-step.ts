@@ -1,7 +1,8 @@
 import type { ManualStep, TranslatableMessage } from '@steward/contracts'
 import type { ManualAct, ManualCommands, ShellAct } from '../acts.ts'
 import { say } from '../say.ts'
-import { commandText, type ShellCommand } from './commands.ts'
+import { commandText } from './command-text.ts'
+import type { ShellCommand } from './commands.ts'
 
 /** Commands for the root shell of each of these nodes, in order. A line only runs if the one before has succeeded. */
 export const onNodes = (nodes: readonly string[], lines: readonly string[]): ManualCommands => ({

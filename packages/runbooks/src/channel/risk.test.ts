@@ -5,7 +5,8 @@ import { makePlan } from '../engine/plan.ts'
 import { readerFor } from '../testing/situation.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { commandRisk, type ShellCommand } from './commands.ts'
+import { commandRisk } from './command-risk.ts'
+import type { ShellCommand } from './commands.ts'
 
 // These runbooks read nothing.
 const pve = readerFor({ 'node.updates': [] })

@@ -1,6 +1,6 @@
 import type { PlannedStep, RunCheck, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
-import { commandText } from '../channel/commands.ts'
+import { commandText } from '../channel/command-text.ts'
 import { block, warn, type Permission, type Runbook } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'

@@ -6,7 +6,7 @@ import type { ExportForm, PlannedStep, TranslatableMessage } from '@steward/cont
 import hcl from 'hcl2-parser'
 import { parse } from 'yaml'
 import { describe, expect, test } from 'vitest'
-import { commandText } from '../channel/commands.ts'
+import { commandText } from '../channel/command-text.ts'
 import type { ExportInput } from './common.ts'
 import { exportPlan } from './export.ts'
 

@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
-import { commandText } from '../channel/commands.ts'
+import { commandText } from '../channel/command-text.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'

@@ -1,6 +1,6 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { commandText } from '../channel/commands.ts'
+import { commandText } from '../channel/command-text.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'

@@ -53,7 +53,7 @@ test('no disk counts as an orphan while a configuration is unread', async () => 
   expect(await proposed('nas', share, { 'space.guests': [unread] })).not.toContain('orphan 10 only-copy')
 })
 
-test('a user only gets the proposals that they may carry out, and is told so', async () => {
+test('a user only gets the proposals that they may carry out, with a note about the others', async () => {
   const limited: Situation = { may: (_, privilege) => privilege !== 'Datastore.Allocate' }
   expect(await proposed('nas', share, limited)).toEqual(['removed 1 only-copy'])
   expect((await surveyOf('nas', share, limited))?.notes).toContainEqual({ key: 'space.note-forbidden' })
@@ -123,7 +123,7 @@ test.each<[string, Situation, string[]]>([
   ['a VM has no discard', { config: { agent: '1' } }, []],
   ['a disk is unused', unused, ['unused ? only-copy']],
   [
-    'SSH tells its size',
+    'SSH reports its size',
     { ...unused, 'node.printed': printed(`  ssd/vm-101-disk-1 ${8 * gib} 25.00\n  ssd/root 99\n`) },
     ['unused 2 only-copy'],
   ],

@@ -1,0 +1,24 @@
+import { guestReportMaxBytes } from '../guest-update/script/frame.ts'
+import type { ShellCommand } from './commands.ts'
+
+const slow: Partial<Record<ShellCommand['name'], number>> = {
+  'container-unmount': 80,
+  'container-trim': 1820,
+  'thin-pool-grow': 170,
+  'service-restart': 140,
+  'pvecm-delnode': 80,
+  'pvecm-updatecerts': 80,
+  'qdevice-setup': 200,
+  'qdevice-remove': 200,
+  'ghost-remove': 240,
+  'packages-preview': 300,
+  'packages-upgrade': 150,
+  'guest-updates-count': 290,
+}
+/** How long to wait for the command's response, in seconds: longer than the dispatcher lets the command run. */
+export const commandTimeoutSec = (command: ShellCommand): number => slow[command.name] ?? 90
+
+/** The most output that the dispatcher passes on for the command. */
+export const commandOutputBytes = (command: ShellCommand): number =>
+  command.name.startsWith('guest-updates-') ? guestReportMaxBytes : 64 * 1024
+
