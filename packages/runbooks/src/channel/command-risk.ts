@@ -46,4 +46,3 @@ export function commandRisk(command: ShellCommand): ShellRisk {
   if (command.name === 'service-restart' && vital.has(command.service)) return 'risky'
   return writes.has(command.name) ? 'write' : 'read'
 }
-

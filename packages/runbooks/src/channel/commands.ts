@@ -209,4 +209,3 @@ export const shellCommandNames: readonly ShellCommand['name'][] = ShellCommand.o
 
 export const isPathList = (text: string): boolean => PathList.safeParse(text).success
 export const isDataset = (text: string): boolean => Dataset.safeParse(text).success
-

@@ -136,4 +136,3 @@ const bytesOf = (text: string) => String(encodeURIComponent(text).replaceAll(/%.
 
 /** The command's standard input when it is run over SSH, or null. */
 export const commandInput = (command: ShellCommand): string | null => ('content' in command ? command.content : null)
-

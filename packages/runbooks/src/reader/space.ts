@@ -34,8 +34,8 @@ export type SpaceReader = {
   polledShare(place: SpacePlace): Promise<number | null>
   /** The bytes that were used a day ago; null if PVE's history does not reach back that far. */
   usedYesterday(place: SpacePlace): Promise<number | null>
-  /** The node's active directory storages whose file system has this size. */
-  directoriesOfSize(node: string, total: number): Promise<readonly string[]>
+  /** The size and usage of the node's root disk and of its storages, all from the same poll. */
+  polledSizes(node: string): Promise<readonly { storage?: string; used: number; total: number }[]>
   /** Everything on a storage that the user may see. */
   volumes(place: { node: string; storage: string }): Promise<readonly ListedVolume[]>
   /** The guests that the user may see. */

@@ -44,9 +44,10 @@ export function addUpParts(parts: readonly Part[], used: number, restKind: Part[
   return rest > 0 ? [...named, { kind: restKind, bytes: rest }] : named
 }
 
-/** The files that are new since then, and what remains of the whole change, if that is known. */
+/** The grown disks, the files that are new since then, and what remains of the whole change, if that is known. */
 export function growthOf(
   inventories: readonly Inventory[],
+  grownDisks: SpaceReport['growth'],
   since: number,
   change: number | null,
 ): SpaceReport['growth'] {
@@ -56,6 +57,7 @@ export function growthOf(
     .filter((file) => !isGuestDisk(file) && file.used && (file.takenAt ?? 0) >= since)
   const backups = fresh.filter(({ content }) => content === 'backup')
   const lines = [
+    ...grownDisks,
     {
       title: say('space.grown-backups'),
       detail: say('space.grown-count', { number: backups.length }),

@@ -1,5 +1,5 @@
 import { parseDisk } from '@steward/pve-format'
-import { deleteBackupStep } from '../backup-file/backup-file.ts'
+import { deleteBackupStep, findBackup } from '../backup-file/backup-file.ts'
 import { writeConfigAct } from '../guest/config/config-change.ts'
 import { deleteStep } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -7,12 +7,19 @@ import { say, timeParameter } from '../say.ts'
 import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
 import { volumeInUseMessage } from '../storage/in-use.ts'
+import { pathUsersAmong } from './path-users.ts'
 import { fileNameOf, type SpaceAction } from './proposal.ts'
 
 type Action<Kind> = Extract<SpaceAction, { kind: Kind }>
 
 const ownedMessage = async (pve: PveReader, vmid: number | null) =>
   vmid !== null && (await pve.guest.ownerOf(vmid)) ? say('space.vmid-taken', { vmid }) : null
+
+/** `owner` is the guest that lists the volume as unused. */
+async function readUsers(pve: PveReader, volid: string, owner?: number): Promise<number[]> {
+  const byId = (await pve.storage.usersOf(volid)).filter((vmid) => vmid !== owner)
+  return [...new Set([...byId, ...pathUsersAmong(await pve.space.guests())(volid)])]
+}
 
 export function fileStep(node: string, { volid, bytes, takenAt, vmid }: Action<'delete-file'>): Step {
   const step = removeFileStep({ node, volid })
@@ -22,16 +29,24 @@ export function fileStep(node: string, { volid, bytes, takenAt, vmid }: Action<'
     async guard(pve) {
       const now = await step.targetState?.now(pve)
       if (now && now.is !== `${bytes} ${takenAt}`) return say('space.replaced', { name: fileNameOf(volid) })
-      return (await ownedMessage(pve, vmid)) ?? volumeInUseMessage(await pve.storage.usersOf(volid))
+      return (await ownedMessage(pve, vmid)) ?? volumeInUseMessage(await readUsers(pve, volid))
     },
   }
 }
 
-export const removedGuestStep = (node: string, { volid, vmid, name, takenAt }: Action<'delete-backup'>): Step => ({
+export const removedGuestStep = (
+  node: string,
+  { volid, vmid, name, takenAt, isReused }: Action<'delete-backup'>,
+): Step => ({
   id: 'backup',
   ...deleteBackupStep({ node, volid }, { name, time: timeParameter(takenAt) }),
   // The guest may be in the middle of its restore.
-  guard: (pve) => ownedMessage(pve, vmid),
+  async guard(pve) {
+    if (!isReused) return ownedMessage(pve, vmid)
+    const isRestored =
+      (await pve.guest.find(vmid))?.lock === 'create' || !(await findBackup(pve, { node, volid }))?.former
+    return isRestored ? say('space.owner-changed', { vmid }) : null
+  },
 })
 
 /** Earlier steps may change the same configuration, so the guard compares the one line instead of the digest. */
@@ -49,7 +64,7 @@ export function unusedDiskStep({ guest, key, volid }: Action<'delete-unused'>): 
     isAlreadyDone: isGone,
     async guard(pve) {
       if ((await keysOf(pve)).join() !== key) return say('config.changed')
-      return volumeInUseMessage((await pve.storage.usersOf(volid)).filter((vmid) => vmid !== guest.vmid))
+      return volumeInUseMessage(await readUsers(pve, volid, guest.vmid))
     },
     verify: async (pve) => ((await isGone(pve)) ? null : say('hardware.still-there', { volume: volid })),
     undo: { notPossible: say('hardware.delete-undo') },

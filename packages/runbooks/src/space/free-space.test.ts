@@ -4,7 +4,7 @@ import { backup, now, snapshot } from '../testing/samples.ts'
 import { combine, readerFor } from '../testing/situation.ts'
 import { testSteps, testVerify, testWarnings } from '../testing/step-tables.ts'
 import { planIn, plannedCalls, plannedStep, testChecks, testGuard } from '../testing/tables.ts'
-import { filled, holding, listed, thinPool, ticking, volume } from './testing/situations.ts'
+import { filled, holding, listed, thinPool, ticking, volume, zfsRoot } from './testing/situations.ts'
 
 const [laptop, iso] = [volume('nas:import/laptop.raw', 50), volume('nas:iso/a.iso', 4)]
 const image = await ticking('nas', /^image/, holding(laptop, iso))
@@ -64,12 +64,29 @@ testVerify('free-space', 'usage', isos, [
 
 testGuard('free-space', 'file-1', isos, [
   ['the file is replaced', holding({ ...iso, takenAt: now }), 'space.replaced'],
+  ['a VM gets its path', { config: { args: '-cdrom /mnt/pve/nas/template/iso/a.iso' } }, 'storage.in-use'],
   ['the image is inserted', { 'storage.usersOf': [101] }, 'storage.in-use'],
 ])
 testGuard('free-space', 'file-1', await ticking('fast', /^orphan/, holding(volume('fast:vm-102-disk-0', 8))), [
   ['a guest takes the VMID', { other: {} }, 'space.vmid-taken'],
 ])
 testGuard('free-space', 'backup-1', removed, [['the guest is restored', { other: {} }, 'space.vmid-taken']])
+
+const former = backup(12, { former: 'same-type' })
+testGuard(
+  'free-space',
+  'backup-1',
+  await ticking('nas', /^former/, holding(listed(former)), { 'backup.files': [former] }),
+  [
+    ['a restore has begun', { guest: { lock: 'create' } }, 'space.owner-changed'],
+    ['the former guest is back', { 'backup.files': [backup(12)] }, 'space.owner-changed'],
+  ],
+)
+
+testVerify('free-space', 'usage', await ticking(undefined, /^image/, holding(laptop), zfsRoot(1)), [
+  ['the ZFS pool of a root disk is below 80 %', zfsRoot(21), 'succeeds'],
+  ['only the system’s dataset is', zfsRoot(10), 'fails'],
+])
 
 const spare = 'fast:vm-101-disk-1'
 testGuard(

@@ -8,6 +8,7 @@ import { quorateCheck } from '../guest/shared/checks.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { stepsOfActions } from './action-steps.ts'
 import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
@@ -38,6 +39,8 @@ type Readings = {
   exposed: readonly Pick<GuestNow, 'vmid' | 'name'>[]
   /** A Backup Server frees space only in its garbage collection. */
   isDeferred: boolean
+  /** `usage` is that of a root disk's whole ZFS pool. */
+  isPool: boolean
 }
 
 const actionsOf = ({ chosen }: Readings): SpaceAction[] => chosen.flatMap(({ actions }) => actions)
@@ -51,6 +54,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
   subject: ({ node, storage }) =>
     storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
   read,
+  stored: upgradeWithDefaults(2, { isPool: false }),
   title({ node, storage }, { usage, chosen }) {
     const ending = usage && goalOf(usage, chosen).endsSafe ? '-safe' : ''
     const limit = percent(safeShare)
@@ -62,12 +66,13 @@ export const freeSpace = defineRunbook<Input, Readings>({
   confirm: ({ node, storage }, readings) => (losesData(readings) ? (storage ?? node) : null),
   locks: (_, readings) => locksOf(readings),
   steps({ node, storage }, readings) {
-    const { usage, chosen, paused, isDeferred } = readings
+    const { usage, chosen, paused, isDeferred, isPool } = readings
     const steps = stepsOfActions(node, actionsOf(readings))
     if (!usage || isDeferred) return steps
+    const place = { node, storage, poolSize: isPool ? usage.total : null }
     return [
       ...steps,
-      usageStep({ node, storage }, goalOf(usage, chosen)),
+      usageStep(place, goalOf(usage, chosen)),
       ...paused.map((guest) => {
         const id = `resume-${guest.vmid}`
         // The user may have stopped it meanwhile.
@@ -80,7 +85,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
           remark: async () => say('space.resumed', { name: guest.name }),
         }
       }),
-      statisticsStep({ node, storage }, usage),
+      statisticsStep(place, usage),
     ]
   },
   impact: (_, readings) =>
@@ -114,7 +119,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
 
 async function read({ node, storage, proposals }: Input, pve: PveReader): Promise<Readings> {
   const survey = await surveySpace(pve, { node, storage })
-  const { inventories = [], usage = null } = survey ?? {}
+  const { inventories = [], pooled = [], usage = null } = survey ?? {}
   const residents = inventories.flatMap((inventory) => inventory.residents).filter(({ disks }) => disks.length > 0)
   const paused: GuestNow[] = []
   for (const vmid of new Set(residents.flatMap((guest) => (guest.state === 'io-error' ? guest.vmid : [])))) {
@@ -141,6 +146,7 @@ async function read({ node, storage, proposals }: Input, pve: PveReader): Promis
           disks.some(({ volume }) => !volume.includes('subvol-')),
       )
       .map(({ vmid, name }) => ({ vmid, name })),
+    isPool: pooled.length > 0,
     isDeferred: inventories.some(({ kind }) => kind === 'pbs'),
   }
 }

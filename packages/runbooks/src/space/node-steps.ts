@@ -95,12 +95,12 @@ export const unreserveStep = (node: string, { datasets }: Action<'unreserve'>): 
  */
 export function coveredFilesStep(node: string, { path }: Action<'delete-covered'>): Step {
   const enter = `mount -n --bind / /mnt && cd -P /mnt${path} && test "$PWD" = /mnt${path}`
-  const script = `${enter} && du -ah . | sort -h | tail -n 20 && { test -z "$(ls)" || rm -rI ./*; }`
+  const script = `${enter} && du -ah . | sort -h | tail -n 20 && { test -z "$(ls -A)" || rm -rI ./*; }`
   return manualStep(node, {
     id: 'covered',
     title: say('space.covered', { path }),
     risk: say('space.covered-risk'),
-    line: shellLine(['unshare', '-m', 'sh', '-c', script]),
+    line: shellLine(['unshare', '-m', 'bash', '-O', 'dotglob', '-c', script]),
   })
 }
 

@@ -14,7 +14,16 @@ export type SpaceAction =
       takenAt: number | null
       vmid: number | null
     }
-  | { kind: 'delete-backup'; storage: string; volid: string; takenAt: number | null; vmid: number; name: string }
+  | {
+      kind: 'delete-backup'
+      storage: string
+      volid: string
+      takenAt: number | null
+      vmid: number
+      name: string
+      /** Another guest has the VMID now. */
+      isReused?: true
+    }
   | { kind: 'prune'; storage: string; pruned: Pruned }
   | { kind: 'set-retention'; job: string; options: Options; rules: string }
   | { kind: 'delete-unused'; storage: string; guest: GuestNow; key: string; volid: string }

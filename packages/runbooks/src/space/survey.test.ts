@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { backup, disk, gib, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { reportSpace } from './survey.ts'
-import { filled, holding, listed, surveyOf, thinPool, volume } from './testing/situations.ts'
+import { filled, holding, listed, surveyOf, thinPool, volume, zfsRoot } from './testing/situations.ts'
 
 /** Each proposal as its kind and its gain in GiB. */
 const proposed = async (storage: string | undefined, ...situations: Situation[]) =>
@@ -66,7 +66,7 @@ test('the parts add up to the usage, also where the listed sizes exceed it', asy
 
 test('the growth names new files, and adds up to the change since yesterday', async () => {
   const pve = readerFor(combine(share, filled(97), { 'space.usedYesterday': 44 * gib }))
-  const report = await reportSpace(pve, { node: 'alder', storage: 'nas' })
+  const report = await reportSpace(pve, { node: 'alder', storage: 'nas' }, async () => [])
   expect(report?.growth.map(({ title, bytes }) => [title.params?.['names'] ?? title.key, bytes / gib])).toEqual([
     ['laptop.raw', 50],
     ['space.grown-rest', 3],
@@ -99,12 +99,17 @@ test.each<[string, Situation, string[]]>([
   [
     'the job would push out a former guest’s backups',
     holding(...[...week, backup(10, { former: 'same-type' })].map(listed)),
-    ['prune 2'],
+    ['prune 2', 'former 1 only-copy'],
   ],
   [
     'only damaged backups would stay',
     holding(...week.map((file, at) => listed(at < 3 ? { ...file, damaged: true } : file))),
     [],
+  ],
+  [
+    'the job never prunes',
+    { 'backup.job': { options: { all: '1', storage: 'nas', remove: '0', 'prune-backups': 'keep-last=9' }, lists: [] } },
+    ['prune 2'],
   ],
   ['the storage deduplicates', { nas: { kind: 'pbs' } }, ['retention ?']],
 ])('pruning, if %s', async (_, change, expected) => {
@@ -174,3 +179,65 @@ test.each(['/', '/etc', '/mnt/pve', '/mnt/..', '/mnt/a b', "/mnt/a';reboot"])(
     expect(await proposed(undefined, { 'storage.configs': configs })).toEqual(['packages ?', 'journal ? only-copy'])
   },
 )
+
+test('the files of a storage that works from the root disk are not hidden files', async () => {
+  const size = { used: 97 * gib, total: 100 * gib }
+  const boundToItself: Situation = {
+    'storage.configs': [{ id: 'nas', settings: { type: 'dir', path: '/mnt/data', is_mountpoint: '1' }, key: null }],
+    'space.polledSizes': [size, { storage: 'nas', ...size }],
+  }
+  expect(await proposed(undefined, boundToItself)).toEqual(['packages ?', 'journal ? only-copy'])
+})
+
+test('a root disk on ZFS includes the datasets beside it, but no other disk that is as full', async () => {
+  expect(await parts(undefined, holding(laptop), zfsRoot(1))).toEqual(['import 50', 'system 49'])
+  expect(await parts(undefined, holding(laptop), zfsRoot(1, '/mnt/usb'))).toEqual(['system 7'])
+})
+
+test.each<[string, Record<string, string>, number]>([
+  ['fast:subvol-300-disk-0', { mp0: '/tank/subvol-300-disk-0/photos,mp=/a' }, 0],
+  ['fast:vm-300-disk-0', { scsi1: '/dev/mapper/ssd-vm--300--disk--0' }, 0],
+  ['fast:iso/boot.img', { args: '-drive file=/var/lib/vz/template/iso/boot.img,if=none' }, 0],
+  ['fast:vm-101-disk-1', { unused0: 'fast:vm-101-disk-1', scsi1: '/dev/ssd/vm-101-disk-1' }, 0],
+  ['fast:vm-9999-pvc-1f0e', {}, 0],
+  ['fast:vm-300-disk-1', { scsi1: '/dev/ssd/vm-300-disk-10', scsi2: 'nas:300/vm-300-disk-1' }, 1],
+])('%s, beside a guest with %j, has %i proposals', async (volid, config, count) => {
+  expect(await proposed('fast', holding(volume(volid, 8)), { config })).toHaveLength(count)
+})
+
+test('of a reused VMID, only the unprotected backups of other guests are proposed, under all their names', async () => {
+  const former = (day: number, notes: string) => ({ ...listed(backup(day, { former: 'same-type' })), notes })
+  const files = [former(10, 'wiki'), former(11, 'blog')]
+  const kept = [former(12, 'web'), { ...former(13, 'blog'), protected: true }, listed(backup(14))]
+  expect((await surveyOf('nas', holding(...files, ...kept)))?.proposals).toMatchObject([
+    {
+      isOnlyCopy: true,
+      isPreselected: false,
+      title: { params: { name: 'blog, wiki (101)' } },
+      actions: files.map(({ volid }) => ({ volid })),
+    },
+  ])
+})
+
+const secondDisk = { scsi1: 'nas:101/vm-101-disk-1.raw,size=8G' }
+const mounted = (mount: string, key: string) => ({ mount, disk: key, type: 'ext4', bytes: gib, device: null })
+const grownInside = async () => [
+  { mount: '/', bytes: gib },
+  { mount: '/a', bytes: 2 * gib },
+]
+
+test.each<[string, Situation, number[]]>([
+  ['all its disks are here', {}, [3]],
+  [
+    'one is elsewhere',
+    { config: secondDisk, 'guest.fileSystems': [mounted('/', 'scsi1'), mounted('/a', 'scsi0')] },
+    [2],
+  ],
+  ['its agent does not say which', { config: secondDisk, 'guest.fileSystems': null }, []],
+  ['it is a container', { guest: { kind: 'lxc' } }, [1]],
+  ['the storage is thick', { fast: { kind: 'lvm' } }, []],
+])('the growth of a guest’s disks, if %s', async (_, change, expected) => {
+  const pve = readerFor(combine(filled(97), { 'space.usedYesterday': null }, change))
+  const report = await reportSpace(pve, { node: 'alder', storage: 'fast' }, grownInside)
+  expect(report?.growth.map(({ bytes }) => bytes / gib)).toEqual(expected)
+})

@@ -5,8 +5,9 @@ import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { addUpParts, growthOf, largestDisksOf, partsOf, restKindOf } from './breakdown.ts'
+import { readDiskGrowthLines, type GrowthInside } from './disk-growth.ts'
 import { readInventory, type Inventory } from './inventory.ts'
-import { sum } from './limits.ts'
+import { sum, sumIfKnown } from './limits.ts'
 import { notesOf } from './notes.ts'
 import type { Proposal } from './proposal.ts'
 import { proposePruning, proposeRemovedGuests } from './proposals/backups.ts'
@@ -14,6 +15,7 @@ import { proposeFiles, proposeOrphans } from './proposals/files.ts'
 import { proposeSnapshots, proposeTrim, proposeUnusedDisks } from './proposals/guests.ts'
 import { proposePoolGrowth, proposeUnreserving } from './proposals/pools.ts'
 import { surveySystem } from './proposals/root-disk.ts'
+import { findRootStorages } from './root-storages.ts'
 
 /** Among proposals without a known gain, this is also their order: the harmless first. */
 const proposers = [
@@ -30,6 +32,8 @@ const proposers = [
 
 export type Survey = {
   usage: SpaceUsage
+  /** The other datasets in the ZFS pool of a root disk, which `usage` includes. */
+  pooled: SpacePlace[]
   /** The storage, or all storages on the root disk. */
   inventories: Inventory[]
   parts: SpaceReport['parts']
@@ -43,10 +47,16 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
   const active = (await pve.storage.on(node)).filter((row) => row.active)
   // A call to a failed share would hang.
   if (storage !== undefined && !active.some((row) => row.storage === storage)) return null
-  const usage = await pve.space.usage(place)
-  if (!usage) return null
-  const names = storage === undefined ? await pve.space.directoriesOfSize(node, usage.total) : [storage]
-  const system = storage === undefined ? await surveySystem(pve, node) : null
+  const own = await pve.space.usage(place)
+  if (!own) return null
+  const onRoot = (storage === undefined ? await findRootStorages(pve, node) : []).filter(({ id }) =>
+    active.some((row) => row.storage === id),
+  )
+  const pooled = onRoot.flatMap(({ id, isDataset }) => (isDataset ? [{ node, storage: id }] : []))
+  const beside = sum(await Promise.all(pooled.map(async (one) => (await pve.space.usage(one))?.used ?? null)))
+  const usage = { ...own, used: own.used + beside, total: own.total + beside }
+  const names = storage === undefined ? onRoot.map(({ id }) => id) : [storage]
+  const system = storage === undefined ? await surveySystem(pve, node, onRoot) : null
   const inventories: Inventory[] = []
   const found: (Proposal[] | null)[] = [system?.proposals ?? []]
   for (const row of active.filter((one) => names.includes(one.storage))) {
@@ -63,6 +73,7 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
   const rank = ({ gain, isPreselected }: Proposal) => (isPreselected && gain === 0 ? Number.MAX_VALUE : (gain ?? -1))
   return {
     usage,
+    pooled,
     inventories,
     parts: addUpParts(parts, usage.used, !system && inventories[0] ? restKindOf(inventories[0]) : 'system'),
     proposals: allowed
@@ -73,6 +84,7 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
       ...(system && inventories.length > 0
         ? [say('space.note-on-root', { names: inventories.map((one) => one.storage).join(', ') })]
         : []),
+      ...(pooled.length > 0 ? [say('space.note-root-pool')] : []),
       ...(inventories.every((one) => pve.may(`/storage/${one.storage}`, 'Datastore.Allocate'))
         ? []
         : [say('space.note-hidden')]),
@@ -87,11 +99,18 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
 }
 
 /** The survey as a page shows it. */
-export async function reportSpace(pve: PveReader, place: SpacePlace): Promise<SpaceReport | null> {
+export async function reportSpace(
+  pve: PveReader,
+  place: SpacePlace,
+  growthInside: GrowthInside,
+): Promise<SpaceReport | null> {
   const survey = await surveySpace(pve, place)
   if (!survey) return null
-  const { usage, inventories, parts, proposals, notes } = survey
-  const usedYesterday = await pve.space.usedYesterday(place).catch(nullIfUnreadable)
+  const { usage, pooled, inventories, parts, proposals, notes } = survey
+  const usedYesterday = sumIfKnown(
+    await Promise.all([place, ...pooled].map((one) => pve.space.usedYesterday(one).catch(nullIfUnreadable))),
+  )
+  const grownDisks = await readDiskGrowthLines(pve, inventories, growthInside)
   const affected = inventories
     .flatMap(({ residents }) => residents)
     .filter(({ disks, state }) => disks.length > 0 && (state === 'running' || state === 'io-error'))
@@ -102,7 +121,12 @@ export async function reportSpace(pve: PveReader, place: SpacePlace): Promise<Sp
     parts,
     notes,
     proposals: proposals.map(({ actions: _actions, onlyCopyWarning: _warning, ...shown }) => shown),
-    growth: growthOf(inventories, pve.now() - 86_400, usedYesterday === null ? null : usage.used - usedYesterday),
+    growth: growthOf(
+      inventories,
+      grownDisks,
+      pve.now() - 86_400,
+      usedYesterday === null ? null : usage.used - usedYesterday,
+    ),
     largest: inventories.flatMap(largestDisksOf),
     runningGuests: [...new Set(affected.map(({ name }) => name))],
   }

@@ -1,10 +1,18 @@
-import type { SpacePlace, SpaceUsage } from '../pve-reader.ts'
+import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
 
 /** `gain`: the bytes that the plan has promised. `endsSafe`: it has promised a usage that is no problem. */
 export type UsageGoal = { before: SpaceUsage; gain: number; endsSafe: boolean }
+
+/** With `poolSize`, the usage is that of the ZFS pool whose free space the place shares. */
+type MeasuredPlace = SpacePlace & { poolSize: number | null }
+
+async function measure(pve: PveReader, { poolSize, ...place }: MeasuredPlace): Promise<SpaceUsage | null> {
+  const own = await pve.space.usage(place)
+  return own && poolSize !== null ? { used: poolSize - own.free, free: own.free, total: poolSize } : own
+}
 
 function isReached({ before, gain, endsSafe }: UsageGoal, now: SpaceUsage): boolean {
   if (endsSafe) return shareOf(now) < safeShare
@@ -13,14 +21,14 @@ function isReached({ before, gain, endsSafe }: UsageGoal, now: SpaceUsage): bool
   return shareOf(now) < fullShare && (gain < before.total / 100 || gained >= gain / 2)
 }
 
-export const usageStep = (place: SpacePlace, goal: UsageGoal): Step => ({
+export const usageStep = (place: MeasuredPlace, goal: UsageGoal): Step => ({
   id: 'usage',
   title: say('space.measure'),
   act: null,
   // ZFS and btrfs free blocks in the background.
   waitSec: 55,
   async verify(pve) {
-    const now = await pve.space.usage(place)
+    const now = await measure(pve, place)
     if (!now) return say('space.inactive')
     return isReached(goal, now) ? null : say('space.not-freed', { percent: percent(shareOf(now)) })
   },
@@ -28,7 +36,7 @@ export const usageStep = (place: SpacePlace, goal: UsageGoal): Step => ({
 })
 
 /** The rules judge by PVE's statistics, which lag. Without this wait, the result would stand beside the old problem. */
-export const statisticsStep = (place: SpacePlace, before: SpaceUsage): Step => ({
+export const statisticsStep = (place: MeasuredPlace, before: SpaceUsage): Step => ({
   id: 'statistics',
   title: say('space.statistics'),
   act: null,
@@ -41,7 +49,7 @@ export const statisticsStep = (place: SpacePlace, before: SpaceUsage): Step => (
     return now && polled <= shareOf(now) + 0.01 ? null : say('space.statistics-late')
   },
   async remark(pve) {
-    const now = await pve.space.usage(place)
+    const now = await measure(pve, place)
     if (!now) return null
     const params = {
       before: percent(shareOf(before)),

@@ -199,7 +199,7 @@ function storageAnswers(situation: Situation): Answers {
     'space.volumes': [],
     'space.thinPools': [],
     'space.oldKernels': [],
-    'space.directoriesOfSize': [],
+    'space.polledSizes': [],
     'storage.files': filesOn,
     'storage.findVolume': 'there',
     'storage.usersOf': [],

@@ -132,7 +132,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...guestUpdateHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
-    ...storageHandlers(parts),
+    ...storageHandlers({ ...parts, history }),
     causeTrouble: async ({ body }, { request }) => {
       requestAuth.require(request)
       if (!demo) throw new AppError('not-found', 'This is not a demo.')

@@ -21,11 +21,16 @@ type Names = 'readSpace' | 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
 export const storageHandlers = ({
   requestAuth,
   clock,
+  history,
   outside,
   channel,
 }: Deps & SpaceReportDeps): Pick<Handlers, Names> => ({
   readSpace: ({ params: { cluster, node }, query }, { request }) =>
-    readSpaceReport(signedInActor(requestAuth, request, cluster), { node, ...query }, { clock, outside, channel }),
+    readSpaceReport(
+      signedInActor(requestAuth, request, cluster),
+      { node, ...query },
+      { clock, history, outside, channel },
+    ),
   scanStorage({ params, body }, { request }) {
     const { cluster, auth } = requestAuth.ticket(request, params.cluster)
     return scanServer(cluster.api(auth), params.node, body)

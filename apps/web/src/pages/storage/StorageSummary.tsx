@@ -33,7 +33,8 @@ export function StorageSummary({ row, views, tabs }: Props) {
         {rest}
       </>
     )
-  const hint = row.kind === 'dir' && row.max === rootSize && (
+  // On ZFS, `local` has a size of its own, but shares the root disk's pool.
+  const hint = (storage === 'local' || ((row.kind === 'dir' || row.kind === 'btrfs') && row.max === rootSize)) && (
     <Link {...paths.node(cluster, node)} search={{ show: 'space' }} className="link tap">
       {t('space:toRoot')}
     </Link>

@@ -94,7 +94,8 @@ export async function proposePruning(pve: PveReader, inventory: Inventory): Prom
     const hasFormer = inventory.volumes.some(
       (file) => file.former === 'same-type' && !file.protected && vmids.has(file.vmid),
     )
-    if (!isAllShown || hasFormer || hasRootOnlyOption(options)) continue
+    // A job with `remove=0` ignores its retention.
+    if (!isAllShown || hasFormer || options['remove'] === '0' || hasRootOnlyOption(options)) continue
     const own = options['prune-backups']
     const tighter = tighten(
       own === undefined ? await pve.storage.keepRules({ node, storage }) : parseRetentionRules(own),
@@ -123,11 +124,19 @@ export async function proposePruning(pve: PveReader, inventory: Inventory): Prom
   ]
 }
 
-/** The backups of each VMID that no guest has. */
+/** The backups of guests that are gone, by VMID. Another guest may have that VMID now. */
 export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
   const { storage, shared, guests } = inventory
-  const vmids = new Set(guests.map(({ vmid }) => vmid))
-  const left = backupsIn(inventory).filter((file) => !file.protected && !vmids.has(file.vmid))
+  const byVmid = new Map(guests.map((guest) => [guest.vmid, guest]))
+  const left = backupsIn(inventory).filter((file) => {
+    const successor = byVmid.get(file.vmid)
+    if (file.protected) return false
+    if (!successor || file.former === 'other-type') return true
+    // Until an archive has been opened, only its age marks it, and a restored guest is younger than its own backups.
+    return (
+      file.former !== undefined && successor.values !== null && !file.notes.split(/[^\w.-]+/).includes(successor.name)
+    )
+  })
   const groups = [...Map.groupBy(left, ({ vmid }) => vmid)]
     .map(([vmid, all]) => ({ vmid, files: all.slice(-mostFilesInProposal) }))
     .map((group) => ({ ...group, gain: sumIfKnown(group.files.map(({ bytes }) => bytes)) }))
@@ -135,20 +144,31 @@ export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory)
   const proposals: Proposal[] = []
   for (const { vmid, files, gain } of groups.slice(0, mostProposalsOfKind)) {
     const [newest] = files
-    if (!newest || (await pve.guest.ownerOf(vmid)) !== null) continue
-    // By default, a backup's notes are the name of its guest.
-    const name = /^[\w.-]{1,63}$/.test(newest.notes) ? `${newest.notes} (${vmid})` : String(vmid)
+    const successor = byVmid.get(vmid)
+    if (!newest || (!successor && (await pve.guest.ownerOf(vmid)) !== null)) continue
+    // By default, a backup's notes are the name of its guest. Several guests may have had the VMID in turn.
+    const names = [...new Set(files.map(({ notes }) => notes))].filter((notes) => /^[\w.-]{1,63}$/.test(notes))
+    const name = names.length > 0 ? `${listNames(names)} (${vmid})` : String(vmid)
+    const day = timeParameter(newest.takenAt)
     proposals.push(
-      propose('removed', {
+      propose(successor ? 'former' : 'removed', {
         gain,
-        title: say('space.removed', { count: files.length, name }),
-        detail: say('space.removed-why', { day: timeParameter(newest.takenAt) }),
+        title: say(successor ? 'space.former' : 'space.removed', { count: files.length, name }),
+        detail: successor ? say('space.former-why', { day, name: successor.name }) : say('space.removed-why', { day }),
         loss: say('space.removed-loss', { name }),
         lossDetail: say(shared ? 'space.other-cluster' : 'space.protected-stay'),
         onlyCopyWarning: say('space.only-backups', { name }),
         actions: files
           .toReversed()
-          .map(({ volid, takenAt }) => ({ kind: 'delete-backup', storage, volid, takenAt, vmid, name })),
+          .map(({ volid, takenAt }) => ({
+            kind: 'delete-backup',
+            storage,
+            volid,
+            takenAt,
+            vmid,
+            name,
+            ...(successor && { isReused: true }),
+          })),
       }),
     )
   }

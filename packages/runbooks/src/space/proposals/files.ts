@@ -4,6 +4,7 @@ import { fileLocationOf } from '../../storage/files.ts'
 import { parseGuestVolume } from '../../storage/guest-volumes.ts'
 import { isGuestDisk, type Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
+import { pathUsersAmong } from '../path-users.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<Proposal, 'gain' | 'actions'> => ({
@@ -18,12 +19,19 @@ const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<
   })),
 })
 
+async function readUnused(pve: PveReader, { volumes, guests }: Inventory): Promise<ListedVolume[]> {
+  const inUse = await pve.space.usedVolumes()
+  const pathUsersOf = pathUsersAmong(guests)
+  return volumes.filter(
+    ({ volid, content }) => content !== 'backup' && !inUse.has(volid) && pathUsersOf(volid).length === 0,
+  )
+}
+
 /** Import files, ISO images and container templates that no guest uses. */
 export async function proposeFiles(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
-  const inUse = await pve.space.usedVolumes()
-  const unused = inventory.volumes.filter(({ volid }) => !inUse.has(volid) && fileLocationOf('', volid) !== null)
+  const unused = (await readUnused(pve, inventory)).filter(({ volid }) => fileLocationOf('', volid) !== null)
   // Disk images are often uploaded as ISO images, and cannot be downloaded again.
-  const isImage = ({ content, volid }: ListedVolume) => content === 'import' || volid.endsWith('.img')
+  const isImage = ({ content, volid }: ListedVolume) => content === 'import' || /\.img$/i.test(volid)
   const images = unused
     .filter(isImage)
     .slice(0, mostProposalsOfKind)
@@ -51,17 +59,20 @@ export async function proposeFiles(pve: PveReader, inventory: Inventory): Promis
   return [...images, ...installers]
 }
 
-/** Disks whose VMID no guest has. Those of templates are left alone, because linked clones may rest on them. */
+/**
+ * Linked clones may rest on a template's disk. Other names come from other programs: Kubernetes keeps its volumes under
+ * a VMID that no guest has, and only attaches them while a pod runs.
+ */
+const ordinaryDisk = /^(?:vm|subvol)-\d+-(?:disk-\d|cloudinit|state-|fleece-)/
+
+/** Disks whose VMID no guest has. */
 export async function proposeOrphans(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
   // Any guest can use a disk with another VMID.
   if (!pve.may('/vms', 'VM.Audit') || inventory.guests.some(({ values }) => values === null)) return []
-  const inUse = await pve.space.usedVolumes()
   const vmids = new Set(inventory.guests.map(({ vmid }) => vmid))
-  const candidates = inventory.volumes.filter(isGuestDisk).flatMap((volume) => {
+  const candidates = (await readUnused(pve, inventory)).filter(isGuestDisk).flatMap((volume) => {
     const disk = parseGuestVolume(volume.volid)
-    return disk && !disk.file.startsWith('base') && !vmids.has(disk.vmid) && !inUse.has(volume.volid)
-      ? [{ volume, ...disk }]
-      : []
+    return disk && ordinaryDisk.test(disk.file) && !vmids.has(disk.vmid) ? [{ volume, ...disk }] : []
   })
   const proposals: Proposal[] = []
   for (const { volume, file, vmid } of candidates.slice(0, mostProposalsOfKind))

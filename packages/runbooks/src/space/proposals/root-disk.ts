@@ -20,15 +20,18 @@ function mountPointOf({ id, settings }: StorageConfigNow): string | null {
 export async function surveySystem(
   pve: PveReader,
   node: string,
+  onRoot: readonly StorageConfigNow[],
 ): Promise<{ parts: SpaceReport['parts']; proposals: Proposal[]; isMeasured: boolean }> {
   const sizes = await measureRootDisk(pve, node)
   const isMeasured = sizes.size > 0
   const sizeOf = (path: string) => sizes.get(path) ?? (isMeasured ? 0 : null)
   const kernels = (await pve.space.oldKernels(node).catch(nullIfUnreadable)) ?? []
   const here = new Set((await pve.storage.on(node)).map(({ storage }) => storage))
+  // Nothing hides the files of a storage that works from the root disk: they are its live data.
+  const isInUse = (point: string) => onRoot.some(({ settings }) => `${settings['path']}/`.startsWith(`${point}/`))
   const mounts = [
     ...new Set((await pve.storage.configs()).flatMap((config) => (here.has(config.id) && mountPointOf(config)) || [])),
-  ]
+  ].filter((point) => !isInUse(point))
   const [journal, packages] = [sizeOf('/var/log/journal'), sizeOf('/var/cache/apt/archives')]
   const proposals = [
     propose('packages', {

@@ -50,3 +50,14 @@ export async function ticking(
   const proposals = (await surveyOf(storage, ...situations))?.proposals.flatMap(({ id }) => (ids.test(id) ? id : []))
   return combine(filled(97), ...situations, { input: { node: 'alder', storage, proposals } })
 }
+
+/** A root disk on ZFS with 7 GiB of its own. The storage `nas` is the installer's dataset beside it. */
+export function zfsRoot(freeGib: number, path = '/var/lib/vz'): Situation {
+  const usage = (used: number) => ({ used: used * gib, free: freeGib * gib, total: (used + freeGib) * gib })
+  const [root, beside] = [usage(7), usage(93 - freeGib)]
+  return {
+    'storage.configs': [{ id: 'nas', settings: { type: 'dir', path }, key: null }],
+    'space.polledSizes': [root, { storage: 'nas', ...beside }],
+    'space.usage': ({ storage }) => (storage === undefined ? root : beside),
+  }
+}

@@ -1,6 +1,8 @@
 import type { SpaceReport } from '@steward/contracts'
 import { ReadFailed, ReadRefused, reportSpace, type ExternalClient, type SpacePlace } from '@steward/runbooks'
+import type { HistoryStore } from '../../../data/store/tables/history.ts'
 import { AppError } from '../../../http/app-error.ts'
+import { readFileSystemGrowth } from '../../../pve/history/file-system-growth.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import type { Actor } from '../actor.ts'
@@ -11,6 +13,7 @@ import { wayOf } from './plans.ts'
 
 export type SpaceReportDeps = {
   clock: Clock
+  history: HistoryStore
   outside: ExternalClient
   channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
 }
@@ -19,18 +22,22 @@ export type SpaceReportDeps = {
 export async function readSpaceReport(
   actor: Actor,
   place: SpacePlace,
-  { clock, outside, channel }: SpaceReportDeps,
+  { clock, history, outside, channel }: SpaceReportDeps,
 ): Promise<SpaceReport> {
   const { cluster, user, clusterView } = actor
   // PVE would try to resolve an unknown node's name.
   if (!clusterView.poller.clusterState().nodes.has(place.node)) throw new AppError('not-found', 'Node not found.')
   const shell = shellReads({ channel, cluster: cluster.record.id, user, actor })
-  const report = await reportSpace(createPveReader({ ...wayOf(actor), clock, outside, shell }), place).catch(
-    (error: unknown) => {
-      if (!(error instanceof ReadRefused)) return throwUnavailable(error)
-      throw new AppError(error instanceof ReadFailed ? 'pve-failed' : 'pve-refused', error.message)
-    },
-  )
+  const growthInside = (vmid: number) =>
+    readFileSystemGrowth({ clock, store: history, cluster: cluster.record.id, clusterView }, vmid)
+  const report = await reportSpace(
+    createPveReader({ ...wayOf(actor), clock, outside, shell }),
+    place,
+    growthInside,
+  ).catch((error: unknown) => {
+    if (!(error instanceof ReadRefused)) return throwUnavailable(error)
+    throw new AppError(error instanceof ReadFailed ? 'pve-failed' : 'pve-refused', error.message)
+  })
   if (!report) throw new AppError('not-found', 'This node has no active storage with this ID.')
   return report
 }

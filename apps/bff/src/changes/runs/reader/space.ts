@@ -46,10 +46,14 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
       )
       return used === undefined ? null : Math.round(used)
     }),
-  directoriesOfSize: async (node, total) =>
-    [...picture().storages.values()].flatMap((row) =>
-      row.node === node && (row.kind === 'dir' || row.kind === 'btrfs') && row.max === total ? [row.storage] : [],
-    ),
+  async polledSizes(node) {
+    const { nodes, storages } = picture()
+    const { rootUsed = null, rootMax = null } = nodes.get(node) ?? {}
+    const ofStorages = [...storages.values()].flatMap(({ node: at, storage, used, max }) =>
+      at === node && used !== null && max ? [{ storage, used, total: max }] : [],
+    )
+    return rootUsed !== null && rootMax ? [{ used: rootUsed, total: rootMax }, ...ofStorages] : ofStorages
+  },
   volumes: (place) =>
     asked(async () =>
       (await api().call('storageContent', place)).data

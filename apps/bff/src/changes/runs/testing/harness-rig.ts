@@ -225,7 +225,7 @@ async function tickProposals(
   { input, withProposals }: HarnessCase,
 ): Promise<Json> {
   const pve = createPveReader({ ...own, clock, outside: createWebClient({ proxy: simulator.control }) })
-  const proposals = (await reportSpace(pve, Object(input)))?.proposals.map(({ id }) => id) ?? []
+  const proposals = (await reportSpace(pve, Object(input), async () => []))?.proposals.map(({ id }) => id) ?? []
   return { ...Object(input), proposals: proposals.filter((id) => withProposals?.test(id)) }
 }
 

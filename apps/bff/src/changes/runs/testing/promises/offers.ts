@@ -25,6 +25,8 @@ export type World = Rows & {
   /** All volume ids on storages. */
   files: readonly string[]
   pools: readonly string[]
+  /** The IDs of the proposals on the storages' pages, once `readWorldFor` has read them. */
+  space?: readonly { node: string; storage: string; proposals: readonly string[] }[]
 }
 
 export const worldOf = (rows: Rows, { guests, storages }: SimulatorState): World => ({
@@ -95,6 +97,12 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
   'guest-repair-start': (draw, world) => ({ vmid: anyGuest(draw, world), debug: draw.one([false, true]) }),
   'guest-like-template': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-cloudinit': (draw, world) => ({ vmid: anyGuest(draw, world) }),
+  'guest-grow-filesystem': (draw, world) => ({ vmid: anyGuest(draw, world) }),
+  'free-space': (draw, { space = [] }) => {
+    const { proposals, ...place } = draw.one(space.filter((page) => page.proposals.length > 0))
+    const first = draw.one(proposals)
+    return { ...place, proposals: proposals.filter((id) => id === first || draw.chance(0.5)) }
+  },
   'guest-agent': (draw, world) => ({ vmid: anyGuest(draw, world) }),
 }
 
@@ -145,10 +153,15 @@ const forms = [
 
 export const offeredRunbookIds: readonly string[] = [...Object.keys(buttons), ...forms]
 
-/** Changes to a node or to many guests. They take long, so they are only planned. */
+/** Changes to a node or to many guests, and repairs in its terminal. They take long, so they are only planned. */
 export const nodeRequests = (node: string, draw: SeededRandom, world: World): RandomRequest[] => [
   { runbook: 'node-power', input: { node, command: 'reboot' } },
   { runbook: 'node-maintenance', input: { node, on: true } },
+  { runbook: 'thin-pool-repair', input: { node, pool: 'pve/data' } },
+  ...world.guests
+    .filter((guest) => guest.node === node && guest.kind === 'lxc')
+    .slice(0, 1)
+    .map(({ vmid }) => ({ runbook: 'container-fsck', input: { vmid } })),
   ...['node-empty', 'node-update', 'cluster-update', 'save-point', 'network-bridge', 'network-vlan'].flatMap(
     (runbook) =>
       randomRequestFor(runbook, draw, { ...world, nodes: world.nodes.filter(({ name }) => name === node) }) ?? [],

@@ -1,7 +1,8 @@
-import { findRunbook, makePlan, ReadRefused, type BuiltPlan } from '@steward/runbooks'
+import { findRunbook, makePlan, nullIfUnreadable, ReadRefused, reportSpace, type BuiltPlan } from '@steward/runbooks'
 import { openCase } from '../harness-rig.ts'
+import type { SimulatorState } from './broken-promises.ts'
 import type { TestContext } from './context.ts'
-import type { RandomRequest } from './offers.ts'
+import { worldOf, type RandomRequest, type World } from './offers.ts'
 
 /** Plans a change without carrying it out; null if the user may not read what the plan needs. */
 export async function planOnly({ rig }: TestContext, wish: RandomRequest): Promise<BuiltPlan | null> {
@@ -15,6 +16,19 @@ export async function planOnly({ rig }: TestContext, wish: RandomRequest): Promi
     if (error instanceof ReadRefused) return null
     throw error
   }
+}
+
+/** The world, with what the page that offers this runbook would read first. */
+export async function readWorldFor(runbook: string, { rig, rows }: TestContext, truth: SimulatorState): Promise<World> {
+  const world = worldOf(rows, truth)
+  if (runbook !== 'free-space') return world
+  const { pve } = await openCase(rig, anyCase)
+  const space = []
+  for (const { node, storage } of new Map(rows.storages.map((row) => [row.storage, row])).values()) {
+    const report = await reportSpace(pve, { node, storage }, async () => []).catch(nullIfUnreadable)
+    space.push({ node, storage, proposals: report?.proposals.map(({ id }) => id) ?? [] })
+  }
+  return { ...world, space }
 }
 
 const anyCase = { runbook: 'guest-power', input: { vmid: 101, action: 'start' }, scenario: '' }

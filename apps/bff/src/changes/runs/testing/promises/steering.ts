@@ -2,8 +2,8 @@ import type { Simulator } from '@steward/testing/start-simulator'
 import type { SimulatorState } from './broken-promises.ts'
 import { openRandomWorld, type TestContext } from './context.ts'
 import { seededRandom, type SeededRandom } from './draw.ts'
-import { randomRequestFor, worldOf, type RandomRequest, type World } from './offers.ts'
-import { planOnly } from './planning.ts'
+import { randomRequestFor, type RandomRequest, type World } from './offers.ts'
+import { planOnly, readWorldFor } from './planning.ts'
 import { tryAndRecord, type Tally } from './trial.ts'
 import { randomWorld, type RandomWorld } from './worlds.ts'
 
@@ -36,7 +36,7 @@ export async function steerToSuccess(simulator: Simulator, runbook: string, tall
       for (const id of [preparedBy[runbook] ?? [], runbook].flat()) {
         const place = await visitor.look()
         const before = await simulator.ask<SimulatorState>('/world')
-        const wish = await drawUnblocked(id, place, worldOf(place.rows, before), draw)
+        const wish = await drawUnblocked(id, place, await readWorldFor(id, place, before), draw)
         const withoutFaults = { ...draw, chance: () => false }
         if (wish) await tryAndRecord({ ...place, before, draw: withoutFaults, tally }, wish, { seed, pve: world.pve })
       }

@@ -20,7 +20,8 @@ import { brokenPromises, type SimulatorState } from './broken-promises.ts'
 import { openRandomWorld, type TestContext } from './context.ts'
 import { seededRandom, type SeededRandom } from './draw.ts'
 import { foretold, stricterThanPve, type Exemption } from './exemptions.ts'
-import { offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest } from './offers.ts'
+import { offeredRunbookIds, randomRequestFor, type RandomRequest } from './offers.ts'
+import { readWorldFor } from './planning.ts'
 import { randomWorld } from './worlds.ts'
 
 /** A plan with another result than promised, with all data to repeat it. */
@@ -47,7 +48,7 @@ export async function tryWorld(simulator: Simulator, seed: number, changes: numb
     for (let at = 0; at < changes; at += 1) {
       const runbook = draw.one(offeredRunbookIds)
       const trial = { ...(await visitor.look()), before: await simulator.ask<SimulatorState>('/world'), draw, tally }
-      const wish = randomRequestFor(runbook, draw, worldOf(trial.rows, trial.before))
+      const wish = randomRequestFor(runbook, draw, await readWorldFor(runbook, trial, trial.before))
       if (wish) await tryAndRecord(trial, wish, { seed, pve: world.pve })
       else exempt(trial, 'the world offers no valid request')
     }
