@@ -15,6 +15,7 @@ test('a container that does not start has its cause in the headline, and runs ag
 
   await page.getByRole('link', { name: 'Details' }).first().click()
   await expect(page.getByText('TASK ERROR: Device /dev/dri/card1 does not exist')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Effects' })).not.toContainText('frigate is stopped')
   await page.getByRole('link', { name: 'Full log' }).click()
   await expect(page.getByRole('region', { name: 'Cause' })).toContainText('The GPU has a new name')
   await page.getByRole('link', { name: 'Overview', exact: true }).click()

@@ -35,6 +35,7 @@ import { FindingEvidence } from './FindingEvidence.tsx'
 import { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
 import { MarkSeenButton } from './MarkSeenButton.tsx'
 import { OtherWays } from './OtherWays.tsx'
+import { PrecedingBoot } from './PrecedingBoot.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
 import { ProblemFixButton } from './ProblemFixButton.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
@@ -113,6 +114,9 @@ function CauseHead({ row }: Pick<Props, 'row'>) {
 /** The evidence has its own link to the log. */
 const isLogLink = (repair: Repair): boolean => repair.kind === 'page' && repair.path.startsWith('activity/')
 
+const objectOf = ({ subject: { kind, id } }: FindingRow): string =>
+  `${kind} ${kind === 'storage' ? id : id.split('/')[0]}`
+
 function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Props) {
   const t = useT()
   const named = useWithGuestNames()
@@ -122,6 +126,8 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
   const changes = request?.runbook === 'guest-repair-start' ? request.input.changes : undefined
   const effects = all
     .filter(({ under, resolvedAt, severity }) => under === row.id && resolvedAt === null && severity !== 'notice')
+    // Problems of the same guest or node only restate this one.
+    .filter((effect) => objectOf(effect) !== objectOf(row))
     .map(named)
     .map((effect): ResultLine => ({
       mark: badgeKindBySeverity[effect.severity],
@@ -137,6 +143,7 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
     <ResultColumns>
       {preceding.about !== null && (
         <Section bare label={t('versions:changedBefore')}>
+          <PrecedingBoot row={row} />
           <LatestChange row={row} preceding={preceding} />
         </Section>
       )}

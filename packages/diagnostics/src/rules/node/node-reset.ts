@@ -1,5 +1,5 @@
 import { explainBootEnding } from '@steward/causes'
-import { buildRepairs, repairQuorum } from '@steward/causes/repairs'
+import { buildRepairs, showClusterLinks } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type NodeJournal } from '../../engine/rule-input.ts'
@@ -39,7 +39,7 @@ export const nodeReset = defineRule({
       if (!ending || isRepaired(journal.value, { wasFenced })) return []
       const { kind, cause, fault, lines } = ending
       const at = before.at(-1)?.at ?? bootedAt
-      const builders = [...(fault?.definition.repairs ?? []), ...(kind === 'fenced' ? [repairQuorum] : [])]
+      const builders = [...(fault?.definition.repairs ?? []), ...(kind === 'fenced' ? [showClusterLinks] : [])]
       const stillOff = guests.value.filter(
         (guest) => guest.node === node && guest.lostWithNode && guest.state === 'stopped',
       )

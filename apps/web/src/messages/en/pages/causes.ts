@@ -21,4 +21,5 @@ export const causes = {
   useBackup: 'Go back to the last backup ({{time}})',
   asNewGuest: 'As a new guest, so this one is kept',
   restore: 'Restore',
+  nodeBooted: '{{node}} has booted',
 } as const

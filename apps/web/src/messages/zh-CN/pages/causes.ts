@@ -23,4 +23,5 @@ export const causes = translationOf<typeof english>()({
   useBackup: '回到最近的备份（{{time}}）',
   asNewGuest: '还原为新客户机，当前客户机保持不变',
   restore: '还原',
+  nodeBooted: '{{node}} 已启动',
 })
