@@ -6,7 +6,7 @@ import { localize, type Translations } from './text.ts'
 
 type Message = { at: number; program: string; text: string }
 
-/** Messages that are no fault, but tell how a boot has ended. */
+/** Messages that are no fault, but show how a boot has ended. */
 const markers = [
   [
     'shutdown',
@@ -29,7 +29,7 @@ const kindOf = ({ program, text }: Message): string | undefined =>
 /** HA's watchdog expires after a minute. What happened much earlier did not end the boot. */
 const windowSec = 180
 
-/** Of the last minutes of a boot: the last message of each telling kind, and the very last one. */
+/** Of the last minutes of a boot: the last message of each known kind, and the very last one. */
 export function lastMessagesOf<Entry extends Message>(boot: readonly Entry[]): Entry[] {
   const end = boot.at(-1)
   const recent = boot.filter(({ at }) => at >= (end?.at ?? 0) - windowSec)
@@ -119,14 +119,16 @@ export function explainBootEnding(messages: readonly Message[], { wasFenced = fa
 }
 
 function timelineOf(messages: readonly Message[], fault: FoundCause | null): EvidenceLine[] {
-  const told = messages.flatMap((message) => {
+  const explained = messages.flatMap((message) => {
     const { at, program, text } = message
     const found = matchJournalMessage(program, text)
     const own = meanings[kindOf(message) ?? ''] ?? (message === messages.at(-1) ? lastLine : null)
     const meaning = found ? describeCause(found).title : own && localize(own)
     return meaning ? [{ at, text: program === '' ? text : `${program}: ${text}`, meaning }] : []
   })
-  const distinct = told.filter((line, at) => told.findIndex(({ meaning }) => meaning.en === line.meaning.en) === at)
+  const distinct = explained.filter(
+    (line, at) => explained.findIndex(({ meaning }) => meaning.en === line.meaning.en) === at,
+  )
   const first = distinct.find(({ text }) => fault && text.endsWith(fault.evidence)) ?? distinct[0]
   return distinct.filter((line, at) => line === first || at > distinct.length - linesAtMost)
 }

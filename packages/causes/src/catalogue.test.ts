@@ -2,8 +2,9 @@ import { findBannedWords } from '@steward/messages/banned-words'
 import { describe, expect, it } from 'vitest'
 import { catalogue } from './catalogue/index.ts'
 import { findCauses } from './find-causes.ts'
+import { readLog } from './log/read-log.ts'
 import { matchJournalMessage } from './match-journal.ts'
-import { requiredTexts } from './pattern-index.ts'
+import { alternativesOf, requiredTexts } from './pattern-index.ts'
 
 const ids = catalogue.map(({ id }) => id)
 const placeholdersOf = (text: string): string[] => [...new Set(text.match(/(?<=\{\{)\w+/g))].toSorted()
@@ -28,6 +29,12 @@ describe.each(catalogue)('$id', (definition) => {
       examples.filter(({ log }) => matchJournalMessage(program, log)?.definition !== definition),
     )
     expect(missed ?? []).toEqual([])
+  })
+
+  it('has an example for each alternative of its patterns', () => {
+    const lines = readLog(examples.map(({ log }) => log))
+    const alternatives = patterns.flatMap(alternativesOf).map((source) => new RegExp(source, 'i'))
+    expect(alternatives.filter((pattern) => !lines.some(({ text }) => pattern.test(text)))).toEqual([])
   })
 
   it('is complete in both languages, with a repair or the reason for having none', () => {

@@ -55,6 +55,6 @@ export type CauseDefinition = {
   repairs?: readonly RepairBuilder[]
   /** Required without `repairs`. */
   manual?: keyof typeof manualReasons
-  /** Logs for which this must be the likeliest cause. They are the entry's tests. */
+  /** Logs for which this must be the likeliest cause. Each alternative of `match` needs one; `…` marks a cut. */
   examples: readonly (string | { log: string; type?: string; known?: Knowledge })[]
 }

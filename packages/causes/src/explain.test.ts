@@ -26,6 +26,22 @@ test('an unknown cause gets the next checks, and only what was really checked co
 })
 
 test.each([
+  ['All disks exist', { scsi1: '/dev/disk/by-id/ata-X' }],
+  ['The node has enough free memory', { hugepages: '1024' }],
+  ['No lock, device, bind mount or hook script', { virtiofs0: 'photos' }],
+  ['No lock, device, bind mount or hook script', { serial0: '/dev/ttyS0' }],
+])('“%s” is not claimed of a VM with %j', (claim, settings) => {
+  const claimsFor = (more: object): string[] =>
+    failedStart('something odd failed', {
+      guest: { kind: 'qemu', config: { scsi0: 'tank:vm-101-disk-0', memory: '1024', serial0: 'socket', ...more } },
+      exists: { 'tank:vm-101-disk-0': true },
+      freeMemoryBytes: 2 ** 33,
+    }).ruledOut.map(({ en }) => en)
+  expect(claimsFor({})).toContain(claim)
+  expect(claimsFor(settings)).not.toContain(claim)
+})
+
+test.each([
   [['/dev/dri/card0', '/dev/dri/renderD128'], 'gpu-renamed'],
   [['/dev/dri/card0', '/dev/dri/card1'], 'container-device-missing'],
   [undefined, 'container-device-missing'],

@@ -26,7 +26,7 @@ export function describeCause({ definition, context }: FoundCause): Cause {
   }
 }
 
-/** The likeliest cause of a failure with its evidence and repairs, or else the telling lines and the next check. */
+/** The likeliest cause of a failure with its evidence and repairs, or else the key lines and the next check. */
 export function explain(failure: Failure, known: Knowledge = {}, source: LogSource | null = null): Explanation {
   const [found] = findCauses(failure, known)
   const context: Context = {

@@ -41,6 +41,7 @@ test.each<[string, (line: string) => string]>([
   ['an old task log', (line) => `Jan 05 02:00:01 ${line}`],
   ['a terminal', (line) => `\t\u001B[31m${line}\u001B[0m`],
   ['the API', (line) => JSON.stringify({ n: 1, t: line })],
+  ['a table of pvesh', (line) => `│ 12 │ ${line}   │\n├────┼────┤`],
   ['a web page', (line) => line.replaceAll("'", '’').replaceAll(' ', '\u00A0')],
 ])('every example keeps its cause when copied from %s', (_, paste) => {
   expect(examples.filter(({ id, log }) => idsOf(log.split('\n').map(paste).join('\n'))[0] !== id)).toEqual([])
@@ -69,6 +70,21 @@ test.each([
   'Jan 05 02:00:01 elm postfix/smtp[7]: connect to mx.example.org:25: Network is unreachable',
   'Jan 05 02:00:01 elm sshd[7]: Connection reset by 192.0.2.4 port 5000',
   'kernel: I/O error, dev sr0, sector 0',
+  "zero out finished (note: 'No space left on device' is ok here): write: No space left on device",
+  "Used shared storage 'nas' is not online on source node!",
+  'running QEMU version does not support backup fleecing - continuing without',
+  "format 'qcow2' is not supported by the target storage 'tank' - using 'raw' instead",
+  'migrating VM which uses local devices',
+  "parse error in '/etc/pve/datacenter.cfg' - 'keyboard': unknown",
+  'could not resolve 02:00:00:00:00:01 to an existing interface',
+  '/root/a.sh: line 9: syntax error: unexpected end of file',
+  "storage 'old' is not online\n2026-01-05 02:00:01 migration finished successfully (duration 00:00:09)",
+  "storage 'old' is not online\nINFO: Backup job finished successfully",
+  "│ 1 │ storage 'old' is not online │\n│ 2 │ TASK OK │",
+  'VM quit/powerdown failed - terminating now with SIGTERM',
+  "INFO: Couldn't re-use previous manifest - wrong key - manifest's key 1a:2b does not match provided key 3c:4d",
+  'INFO: tar: ./home/a: Warning: Cannot open: Permission denied',
+  'Failed to add /run/systemd/ask-password to directory watch: No space left on device',
   `Jan 05 02:00:01 elm logger[7]: kernel: ${hang}`,
   `Jan 05 02:00:01 elm root: ${hang}`,
 ])('%j has no cause', (log) => {
@@ -80,6 +96,51 @@ test.each([
   ["/sbin/zfs list -Hp' failed: got timeout", 'zfs-too-slow'],
 ])('reads %j despite its changed beginning', (log, id) => {
   expect(idsOf(log)).toEqual([id])
+})
+
+test.each([
+  [
+    'a mail',
+    '> TASK ERROR: unable to restore CT 210 - command error: backup owner\n> check failed (a@pbs != root@pam)',
+  ],
+  [
+    'a terminal',
+    'ERROR: Backup of VM 210 failed - backup connect failed: command error: backup ow\nner check failed (a@pbs != root@pam)',
+  ],
+])('reads a message that %s has wrapped', (_, log) => {
+  expect(idsOf(log)).toEqual(['pbs-owner-differs'])
+})
+
+test.each(['INFO: quorum', `quorum ${'-'.repeat(90)}`])('does not take %j for the rest of a wrapped line', (next) => {
+  expect(idsOf(`INFO: the script was asked whether to wait for the nodes, and said no\n${next}`)).toEqual([])
+})
+
+test.each([
+  ["WARN: old systemd (< v232) detected\nTASK ERROR: bridge 'vmbr4' does not exist", 'bridge-missing'],
+  [
+    "hookscript error for 210 on pre-stop: command '/h.sh' failed: exit code 1\nTASK ERROR: VM quit/powerdown failed",
+    'shutdown-ignored',
+  ],
+])('in %j, the error comes before the warning', (log, id) => {
+  expect(idsOf(log)[0]).toBe(id)
+})
+
+test('a later success does not hide a failed migration', () => {
+  const log =
+    'ERROR: migration aborted (duration 00:00:01): no quorum\nmigration finished successfully (duration 00:00:09)'
+  expect(idsOf(log)).toEqual(['no-quorum'])
+})
+
+test.each([
+  ['cannot receive incremental stream: checksum mismatch or incomplete stream', 'download-checksum-wrong'],
+  ['net0: invalid format - missing key in comma-separated list property', 'backup-key-wrong'],
+  ["cannot import 'tank': one or more devices are already in use", 'zfs-pool-faulted'],
+  ['E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?', 'apt-locked'],
+  ["modprobe: ERROR: could not insert 'nvidia': Exec format error", 'container-architecture-wrong'],
+  ['restore vma archive: vma extract /mnt/checksum-test/a.vma /mnt/corrupted', 'restore-data-damaged'],
+  ["creating vzdump archive '/mnt/pve/homestale/a.vma'", 'share-stale'],
+])('%j only resembles %s', (log, id) => {
+  expect(idsOf(log)).not.toContain(id)
 })
 
 test('each guest of a backup job has its own cause', () => {
@@ -97,7 +158,7 @@ TASK ERROR: job errors`
   expect(idsOf(log)).toEqual(['backup-storage-full', 'guest-locked'])
 })
 
-test('the telling lines are the first and last errors, or what precedes an exit code', () => {
+test('the key lines are the first and last errors, or what precedes an exit code', () => {
   const errors = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => `ERROR: ${name}`)
   expect(tellingLines({ log: ['WARN: failed', ...errors, 'cleanup'], status: 'job errors' })).toEqual(
     errors.toSpliced(3, 1),

@@ -5,6 +5,7 @@ import type { CauseDefinition, Failure } from './define-cause.ts'
 import { failedParts } from './log/failed-parts.ts'
 import { operationOf } from './log/operation.ts'
 import type { LogLine } from './log/read-log.ts'
+import { unwrappedReadings } from './log/unwrap.ts'
 import { indexPatterns } from './pattern-index.ts'
 
 export { tellingLines } from './log/telling-lines.ts'
@@ -59,8 +60,11 @@ function searchIn(lines: readonly LogLine[]): (pattern: RegExp) => RegExpExecArr
   }
 }
 
+/** The task went on after such a line, so an error is likelier to have ended it. */
+const isTaskWarning = ({ line, definition }: Match): boolean => line.isWarning && !definition.programs
+
 function causesOfPart(lines: readonly LogLine[], type: Failure['type'], known: Knowledge): FoundCause[] {
-  const matches = matchLines(lines)
+  const matches = matchLines(lines).toSorted((a, b) => Number(isTaskWarning(a)) - Number(isTaskWarning(b)))
   const operation = matches.some(({ definition }) => definition.during) ? operationOf(type, lines) : null
   const search = searchIn(lines)
   const found = matches.flatMap(({ definition, line, match }): FoundCause[] => {
@@ -71,15 +75,26 @@ function causesOfPart(lines: readonly LogLine[], type: Failure['type'], known: K
     const more = definition.refine ? definition.refine({ ...known, values }) : {}
     return more ? [{ definition, evidence: line.raw, context: { ...known, values: { ...values, ...more } } }] : []
   })
-  const sole = found.find(({ definition }) => definition.overridesAll)
+  const overriding = matches.find(({ definition, line }) => definition.overridesAll && !line.isWarning)
+  const sole = found.find(({ definition }) => definition === overriding?.definition)
   if (sole) return [sole]
   const overridden = new Set(found.flatMap(({ definition }) => definition.overrides ?? []))
   const left = found.filter(({ definition }) => !overridden.has(definition.id))
   const level = Math.min(...left.map(({ definition }) => levelOf(definition)))
   const best = left.filter(({ definition }) => levelOf(definition) === level)
-  // The first error causes the later ones. Among vague entries, the catalogue lists the more telling ones first.
+  // The first error causes the later ones. Among vague entries, the catalogue lists the more specific ones first.
   if (level === 0) return firstOfEach(best, ({ evidence }) => evidence)
   return best.toSorted((a, b) => catalogue.indexOf(a.definition) - catalogue.indexOf(b.definition)).slice(0, 1)
+}
+
+const isProven = ({ definition }: FoundCause): boolean => definition.rank === undefined
+
+/** Joining lines is a guess, so it is left for pasted logs, which have no type, in which no line proves a cause. */
+function causesDespiteWrapping(lines: readonly LogLine[], type: Failure['type'], known: Knowledge): FoundCause[] {
+  const causes = causesOfPart(lines, type, known)
+  if (type || causes.some(isProven)) return causes
+  const others = unwrappedReadings(lines).map((reading) => causesOfPart(reading, type, known))
+  return others.find((found) => found.some(isProven)) ?? causes
 }
 
 const firstOfEach = (causes: readonly FoundCause[], keyOf: (cause: FoundCause) => string): FoundCause[] =>
@@ -88,7 +103,7 @@ const firstOfEach = (causes: readonly FoundCause[], keyOf: (cause: FoundCause) =
 /** The causes of a failure, the likeliest first. In the log of a backup job, `known.vmid` selects the guest. */
 export function findCauses(failure: Failure, known: Knowledge = {}): FoundCause[] {
   const parts = failedParts(failure, known.vmid)
-  const causes = parts.flatMap((lines) => causesOfPart(lines, failure.type, known))
+  const causes = parts.flatMap((lines) => causesDespiteWrapping(lines, failure.type, known))
   return firstOfEach(causes, ({ definition }) => definition.id).toSorted(
     (a, b) => levelOf(a.definition) - levelOf(b.definition),
   )

@@ -1,15 +1,33 @@
 const gramLength = 4
 const token = /\\[pPk][{<][^}>]*[}>]|\\.|\[(?:\\.|[^\]\\])*\]|\{[\d,]+\}|./g
 
+/** Splits a pattern at each `|` that is outside of groups. */
+export function alternativesOf({ source }: RegExp): string[] {
+  const alternatives: string[] = []
+  let start = 0
+  for (const { 0: part, index } of outerTokens(`${source}|`))
+    if (part === '|') {
+      alternatives.push(source.slice(start, index))
+      start = index + 1
+    }
+  return alternatives
+}
+
+/** A group is represented by its closing bracket. */
+function* outerTokens(source: string): Generator<RegExpExecArray> {
+  let depth = 0
+  for (const match of source.matchAll(token)) {
+    if (match[0] === '(') depth++
+    else if (match[0] === ')') depth--
+    if (depth === 0) yield match
+  }
+}
+
 /** For each alternative of a pattern, the longest text that every match contains, in lower case. */
 export function requiredTexts({ source }: RegExp): string[] {
   const alternatives: string[] = []
   let runs = ''
-  let depth = 0
-  for (const [part] of `${source}|`.matchAll(token)) {
-    if (part === '(') depth++
-    else if (part === ')') depth--
-    if (depth > 0) continue
+  for (const [part] of outerTokens(`${source}|`)) {
     if (part === '|') {
       alternatives.push(runs.split('\n').toSorted((a, b) => b.length - a.length)[0] ?? '')
       runs = ''

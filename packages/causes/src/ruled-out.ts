@@ -12,6 +12,7 @@ export function ruledOutForStart(known: Knowledge): LocalizedText[] {
   if (!guest) return []
   const disks = disksOf(known)
   const volumes = disks.filter(({ storage, role }) => storage !== null && role !== 'cloudinit')
+  const drives = disks.filter(({ volume }) => volume.startsWith('/dev/'))
   const cards = cardsOf(known)
   const hasRoom = (name: string | null): boolean =>
     storages?.some(
@@ -20,15 +21,23 @@ export function ruledOutForStart(known: Knowledge): LocalizedText[] {
     ) ?? false
   const hasExtras =
     disks.some(isHostPath) ||
-    Object.keys(guest.config).some((key) => /^(?:lock|hookscript|args|lxc(?:\..*)?|(?:dev|hostpci|usb)\d+)$/.test(key))
+    Object.keys(guest.config).some((key) =>
+      /^(?:lock|hookscript|args|lxc(?:\..*)?|(?:dev|hostpci|usb|virtiofs)\d+)$/.test(key),
+    ) ||
+    Object.entries(guest.config).some(([key, value]) => /^(?:serial|parallel)\d/.test(key) && value !== 'socket')
   const checks: (readonly [boolean, Translations])[] = [
-    [volumes.length > 0 && volumes.every(({ volume }) => exists?.[volume]), ['All disks exist', '所有磁盘都存在']],
+    [
+      volumes.length > 0 && [...volumes, ...drives].every(({ volume }) => exists?.[volume]),
+      ['All disks exist', '所有磁盘都存在'],
+    ],
     [
       volumes.length > 0 && volumes.every(({ storage }) => hasRoom(storage)),
       ['The storages are available and have room', '存储可用且有剩余空间'],
     ],
     [
-      (freeMemoryBytes ?? 0) > Number(configuredMemoryMib(guest.config)) * 1024 ** 2,
+      // Free memory may be too fragmented for huge pages.
+      guest.config['hugepages'] === undefined &&
+        (freeMemoryBytes ?? 0) > Number(configuredMemoryMib(guest.config)) * 1024 ** 2,
       ['The node has enough free memory', '节点有足够的空闲内存'],
     ],
     [

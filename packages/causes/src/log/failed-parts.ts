@@ -3,14 +3,19 @@ import { type LogLine, readLog } from './read-log.ts'
 
 const success = /^(?:TASK )?(?:OK|WARNINGS: \d+)$/
 
+// In a shell or a mail, a task has no line with its status.
+const goodEnd = /^(?:TASK (?:OK|WARNINGS: \d+)$|(?:migration|Backup job) finished successfully)/
+const badEnd =
+  /^(?:migration (?:aborted|problems)|(?:migration|Backup job) finished with|Backup (?:job|of VM \d+) failed)/
+
 /** A pasted text may hold several tasks. Lines of the journal belong to none of them. */
 function withoutSuccessfulTasks(lines: readonly LogLine[]): LogLine[] {
   let isSuccessful = false
   return lines
     .toReversed()
     .filter(({ text, program, isTaskError }) => {
-      if (text.startsWith('TASK ') && success.test(text)) isSuccessful = true
-      else if (isTaskError) isSuccessful = false
+      if (goodEnd.test(text)) isSuccessful = true
+      else if (isTaskError || badEnd.test(text)) isSuccessful = false
       return !isSuccessful || program !== null
     })
     .toReversed()

@@ -25,21 +25,36 @@ const stamp = new RegExp(
   String.raw`^(?:\[?(?:${date})?${time}(?: \d{4}(?=\]))?\]?|\[ *\+?\d+\.\d+\]|\d{10}\.\d+):?\s*`,
   'u',
 )
-const decoration = /^(?:[>│|]|`+|\[code[^\]]{0,20}\]|<\d>|\d{3,9}(?:-\d+)?: |(?:INFO|ERROR|TASK ERROR):)\s*/i
+const decoration =
+  /^(?:[>│|]|\d+ │|[┌├╞└][─-╬]+$|`+|\[code[^\]]{0,20}\]|<\d>|\d{3,9}(?:-\d+)?: |(?:INFO|ERROR|TASK ERROR):)\s*/i
 /** What grep, and dmesg with -x or -H, put in front. */
 const toolPrefix = /^(?:\/var\/log\/[\w./-]+(?::(?:\d+:)?(?! )| (?=\d))|kern ?:\w+ ?: |\[\w{3} ?\d\d? \d\d:\d\d\] )/
 const remoteNode = /^\[[a-z][\w.-]*\] (?!crit:|notice:)/
 const sender = /^(?:[\w.-]+ )?(?:(kernel)|([\w./@()-]+)\[\d+\]):(?! segfault)\s*/
 const colour = /(?:\p{Cc}|\\u001b|\\x1b|\\033|#033|\^\[|␛)\[[\d;?]{0,20}[a-zA-Z]/gu
-const warning = /^(?:[\w-]+: (?:-\w+ \S+ )?)?warn(?:ing)?\b|^W: |^lxc-start \d+ [\d.]+ WARN /i
+/** Of a guest's hook script, only the phase pre-start can fail a task (`exec_hookscript` in GuestHelpers.pm). */
+const warning =
+  /^(?:[\w-]+: (?:-\w+ \S+ )?)?warn(?:ing)?\b|^W: |^lxc-start \d+ [\d.]+ WARN |^tar: .*: Warning: |^hookscript error for \d+ on (?:pre-stop|post-)/i
 
 /** Lines that repeat names, notes and options that a user has chosen. */
 const echo =
-  /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):|#(?!\d+: |#* (?:TASK )?ERROR: )|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
+  /^(?:(?:VM|CT) Name:|starting new backup job:|(?:description|name|hostname|tags|notes?|comment|notes-template):(?! invalid format - )|#(?!\d+: |#* (?:TASK )?ERROR: )|(?:<\S+> )?update (?:VM|CT) \d+:|(?:in|ex)clud(?:e disk|ing (?:\w+ )?mount point) )/i
 
-/** Complaints after which the task carries on: LXC's debug output apart from that of scripts, and notifications. */
-const routine =
-  /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*produced output)|could not notify via|^error writing '1' to '\S+\/reset'/
+/** Complaints after which the task carries on. */
+const routine = [
+  // LXC's debug output, apart from that of scripts.
+  /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*produced output)/,
+  /could not notify via/,
+  /^error writing '1' to '\S+\/reset'/,
+  /^VM quit\/powerdown failed - terminating now/,
+  // The Backup Server's client then sends everything.
+  /^(?:Couldn't (?:re-use|download)|Error downloading \S+ from) previous manifest/,
+  // LVM's option saferemove writes zeros until the volume ends.
+  /zero out finished \(note: /,
+  /^Used shared storage '[^']+' is not online on source node/,
+  // systemctl has met the limit for inotify, which the kernel reports as lack of space.
+  /^Failed to add \S+ to directory watch/,
+]
 
 const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&gt;': '>', '&lt;': '<', '&amp;': '&' }
 
@@ -54,7 +69,7 @@ const toPlainText = (text: string): string =>
     .replaceAll(/[‘’]|&#0?39;|&#x27;|&apos;/g, "'")
     .replaceAll(/[“”]/g, '"')
     .replaceAll(/&(?:quot|gt|lt|amp);/g, (entity) => entities[entity] ?? entity)
-    .replaceAll(/\p{Cf}|`{1,3}$|^\*\*|\*\*$|\[\/code\]/giu, '')
+    .replaceAll(/\p{Cf}|`{1,3}$|^\*\*|\*\*$|\[\/code\]|│$/giu, '')
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
 
@@ -117,4 +132,4 @@ export const readLog = (log: readonly string[]): LogLine[] =>
     .flatMap((line) => line.split(/\r\n?|\n/))
     .flatMap(readLine)
     .map(withContinuation)
-    .filter(({ text }) => text !== '' && !echo.test(text) && !routine.test(text))
+    .filter(({ text }) => text !== '' && !echo.test(text) && !routine.some((pattern) => pattern.test(text)))

@@ -23,6 +23,9 @@ export const backupServer: readonly CauseDefinition[] = [
     repairs: [retry, editStorage],
     examples: [
       "could not activate storage 'pbs': pbs: error fetching datastores - 500 Can't connect to 192.0.2.7:8007 (No route to host)",
+      'Error: error trying to connect: tcp connect error: No route to host (os error 113)',
+      'backup connect failed: command error: client error (Connect)',
+      'http request timed out',
     ],
   },
   {
@@ -38,7 +41,12 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['备份服务器拒绝登录', '密码或令牌错误、缺失或已过期。', '请重新填写用户（含领域）以及密码或令牌密钥。'],
     repairs: [editStorage],
-    examples: ['pbs: error fetching datastores - 401 Unauthorized'],
+    examples: [
+      'pbs: error fetching datastores - 401 Unauthorized',
+      'no password input mechanism available',
+      'backup connect failed: command error: authentication failed - invalid credentials',
+      'API token secret must be provided!',
+    ],
   },
   {
     id: 'pbs-datastore-missing',
@@ -54,7 +62,10 @@ export const backupServer: readonly CauseDefinition[] = [
       '请检查名称。除所属用户的权限外，令牌还需要单独授权。',
     ],
     repairs: [editStorage],
-    examples: ["pbs: Cannot find datastore 'main', check permissions and existence!"],
+    examples: [
+      "pbs: Cannot find datastore 'main', check permissions and existence!",
+      "Error: no such datastore 'main'",
+    ],
   },
   {
     id: 'pbs-namespace-missing',
@@ -74,12 +85,12 @@ export const backupServer: readonly CauseDefinition[] = [
     en: [
       'the guest’s backups belong to another account',
       'Only the owner of a backup group may add to it.',
-      'Change the group’s owner on the Backup Server. If two clusters share a datastore, give each a namespace.',
+      'If the group holds this guest’s backups, change its owner on the Backup Server. If they are another guest’s, use a namespace instead, or pruning will remove them.',
     ],
     zh: [
       '该客户机的备份属于其他账户',
       '只有备份组的所有者才能向其中添加备份。',
-      '请在备份服务器上更改该组的所有者。如果两个集群共用数据存储，请各自使用独立的命名空间。',
+      '如果该组保存的是此客户机的备份，请在备份服务器上更改其所有者。如果属于其他客户机，请改用命名空间，否则它们会被清理掉。',
     ],
     manual: 'remote',
     examples: ['command error: backup owner check failed (a@pbs != root@pam)'],
@@ -103,7 +114,7 @@ export const backupServer: readonly CauseDefinition[] = [
   {
     id: 'pbs-maintenance',
     match:
-      /(?:offline|read-only) maintenance mode|datastore '[^']+' is (?:not mounted|unavailable)|unable to open (?:existing )?chunk store(?!.*Permission denied)/,
+      /(?:offline|read-only) maintenance mode|datastore '[^']+' is (?:not mounted|unavailable)|unable to open (?:existing )?chunk store(?!.*Permission)/,
     en: [
       'the datastore is not available',
       'The datastore is in maintenance, or its disk is not mounted.',
@@ -111,12 +122,15 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['数据存储不可用', '数据存储处于维护模式，或其磁盘未挂载。', '请在备份服务器上挂载或结束维护，然后重试。'],
     repairs: [retry],
-    examples: ["Error: datastore 'main' is unavailable: offline maintenance mode"],
+    examples: [
+      "Error: datastore 'main' is unavailable: offline maintenance mode",
+      'unable to open chunk store \'main\' at "/a/.chunks" - No such file or directory (os error 2)',
+    ],
   },
   {
     id: 'pbs-group-busy',
     match: [
-      /unable to acquire (?:shared )?lock on (?:backup group|snapshot)|another backup is already running|while creating locked backup group.*lock/,
+      /unable to acquire (?:shared )?lock on (?:backup group|snapshot)|another backup is already running|unable to acquire (?:backup group|snapshot) lock/,
       /unable to acquire manifest lock|Start GC failed - \(already/,
     ],
     en: [
@@ -126,7 +140,12 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['另一个任务正在使用这些备份', '备份服务器上的备份、同步或校验任务持有其锁。', '请在该任务完成后重试。'],
     repairs: [retry],
-    examples: ['unable to acquire lock on backup group directory "/a/vm/210" - another backup is already running'],
+    examples: [
+      'unable to acquire lock on backup group directory "/a/vm/210" - another backup is already running',
+      'unable to acquire backup group lock "/run/a/vm-210" while creating locked backup group "/a/vm/210"',
+      'unable to acquire manifest lock "/run/a.index.json.lck" - Interrupted system call (os error 4)',
+      'Start GC failed - (already running/locked)',
+    ],
   },
   {
     id: 'pbs-time-older',
@@ -147,7 +166,7 @@ export const backupServer: readonly CauseDefinition[] = [
   {
     id: 'pbs-chunk-damaged',
     match:
-      /reading file .*\.chunks.* failed|unable to (?:load|read) chunk|missing chunk|blob too small|chunk with wrong (?:digest|length)|blob has wrong CRC|chunks could not be verified|wrong chunk size/,
+      /reading file .*\.chunks.* failed|unable to (?:load|read) chunk|blob too small|chunk with wrong (?:digest|length)|blob has wrong CRC|chunks could not be verified|wrong chunk size/,
     blames: 'backup',
     en: [
       'data of the backup is missing or damaged',
@@ -160,27 +179,41 @@ export const backupServer: readonly CauseDefinition[] = [
       '请校验数据存储并检查其磁盘。改用其他备份，并在校验后重新备份。',
     ],
     repairs: [restoreBackup],
-    examples: ['restore failed: blob too small (0 bytes).'],
+    examples: [
+      'restore failed: blob too small (0 bytes).',
+      'restore failed: reading file "/a/.chunks/1a2b/1a2b3c" failed: No such file or directory (os error 2)',
+      "store 'main', unable to load chunk '1a2b3c' - No such file or directory (os error 2)",
+      'detected chunk with wrong digest.',
+      'Data blob has wrong CRC checksum.',
+      'chunks could not be verified',
+      'wrong chunk size 4194304 != 1024',
+    ],
   },
   {
     id: 'backup-key-wrong',
     match: [
-      /(?:missing|wrong) key\b|no encryption key file found|failed to open encryption key/,
+      /(?:missing|wrong) key(?: - |$)|no encryption key file found|failed to open encryption key/,
       /missing CryptConfig|master public key configured but no key/,
     ],
     blames: 'key',
     en: [
       'the backup’s encryption key is missing or wrong',
       'The storage does not have the key that is needed.',
-      'Add the original key to the storage. Without it, encrypted backups cannot be read.',
+      'Add the original key to the storage. Without it, encrypted backups cannot be read. Keep a copy of the current key before you replace it.',
     ],
     zh: [
       '备份的加密密钥缺失或错误',
       '存储中没有所需的密钥。',
-      '请将原始密钥添加到存储。没有该密钥就无法读取加密的备份。',
+      '请将原始密钥添加到存储。没有该密钥就无法读取加密的备份。替换当前密钥之前，请先保留其副本。',
     ],
     manual: 'secret',
-    examples: ['restore failed: missing key - manifest was created with key 1a:2b'],
+    examples: [
+      'restore failed: missing key - manifest was created with key 1a:2b',
+      "encryption configured ('1a:2b') but no encryption key file found!",
+      'failed to open encryption key: /etc/pve/priv/storage/pbs.enc: Is a directory',
+      'unable to decrypt blob - missing CryptConfig',
+      'master public key configured but no key file found!',
+    ],
   },
   {
     id: 'pbs-atime-unsupported',
@@ -192,7 +225,7 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['数据存储不记录访问时间', '垃圾回收依赖访问时间。', '请更正共享的选项和权限。禁用该检查可能毁坏备份。'],
     manual: 'remote',
-    examples: ['access time safety check failed'],
+    examples: ['TASK ERROR: access time safety check failed'],
   },
   {
     id: 'pbs-datastore-unwritable',
@@ -215,6 +248,10 @@ export const backupServer: readonly CauseDefinition[] = [
     examples: [
       'update atime failed for chunk/file "/a/.chunks/b" - EPERM: Operation not permitted',
       'backup connect failed: command error: Permission denied (os error 13)',
+      'update atime failed for chunk/file "/a/.chunks/b" - EACCES: Permission denied',
+      'mkstemp "/a/vm/210/owner.tmp_XXXXXX" failed: EACCES: Permission denied',
+      'unable to open chunk store \'main\' at "/a/.chunks" - Permission denied (os error 13)',
+      'unable to open existing chunk store path "/a" - permissions or owner not correct',
     ],
   },
   {
@@ -227,7 +264,11 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['此类还原需要 Backup Server', '其他备份只能整体还原。', '请普通还原到空闲的 VMID。'],
     repairs: [restoreBackup],
-    examples: ['live-restore is only compatible'],
+    examples: [
+      'live-restore is only compatible with backup images from a Proxmox Backup Server',
+      'live restore from backup provider is not implemented',
+      'Only PBS storages supported for file-restore.',
+    ],
   },
   {
     id: 'pbs-attribute-too-large',
@@ -239,7 +280,7 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['文件的扩展属性过大，无法备份', '内核无法返回这些属性。', '请排除该行所指的文件，或缩减其属性。'],
     manual: 'shell',
-    examples: ['try --skip-e2big-xattr'],
+    examples: ['E2BIG: Argument list too long (try --skip-e2big-xattr)'],
   },
   {
     id: 'pbs-datastore-not-empty',
@@ -255,7 +296,10 @@ export const backupServer: readonly CauseDefinition[] = [
       '请复用现有数据存储，或选择空目录。删除 .chunks 会毁坏其中的全部备份。',
     ],
     manual: 'remote',
-    examples: ['datastore path not empty'],
+    examples: [
+      'datastore path not empty',
+      'unable to create chunk store \'main\' at "/a/.chunks" - EEXIST: File exists',
+    ],
   },
   {
     id: 'pbs-base-missing',

@@ -11,15 +11,20 @@ export const restore: readonly CauseDefinition[] = [
     en: [
       'the archive needs a privileged container',
       'The archive has device files or owners that an unprivileged container cannot have.',
-      'Restore it as privileged, or remove those files from the original and make a new backup.',
+      'Restore it as privileged, or remove those files from the original and make a new backup. Root in a privileged container can take over the node, so only use one for an archive that you trust.',
     ],
     zh: [
       '该归档需要特权容器',
       '归档中含有非特权容器无法拥有的设备文件或所有者。',
-      '请以特权容器还原，或从原容器中删除这些文件后重新备份。',
+      '请以特权容器还原，或从原容器中删除这些文件后重新备份。特权容器中的 root 可以控制节点，因此只应对可信的归档使用。',
     ],
     repairs: [restoreBackup],
-    examples: ['tar: ./var/spool/postfix/dev/random: Cannot mknod: Operation not permitted'],
+    examples: [
+      'tar: ./var/spool/postfix/dev/random: Cannot mknod: Operation not permitted',
+      'tar: ./home/a: Cannot change ownership to uid 200000, gid 200000: Invalid argument',
+      'failed to create device node',
+      'error at entry "a": failed to set ownership: Invalid argument (os error 22)',
+    ],
   },
   {
     id: 'archive-without-config',
@@ -40,7 +45,12 @@ export const restore: readonly CauseDefinition[] = [
       '请使用其他备份。如需使用模板，请用其创建容器。',
     ],
     repairs: [restoreBackup],
-    examples: ['unable to restore CT 210 - ERROR: archive contains no configuration file'],
+    examples: [
+      'unable to restore CT 210 - ERROR: archive contains no configuration file',
+      "ERROR: file '/srv/a.tar' does not look like a QemuServer vzdump backup",
+      "ERROR: file '/srv/a.tar' dos not lock like a QemuServer vzdump backup",
+      'ERROR: archive contaions no data',
+    ],
   },
   {
     id: 'archive-type-unsupported',
@@ -56,7 +66,11 @@ export const restore: readonly CauseDefinition[] = [
       '容器请使用完整的 .tar、.tar.gz、.tar.xz 或 .tar.zst 文件，其他格式需先转换。.vma 文件请还原为虚拟机。',
     ],
     manual: 'request',
-    examples: ['does not look like a template archive'],
+    examples: [
+      'file does not look like a template archive: /srv/a.tar',
+      'unrecognized compression format: .rar',
+      'ERROR: archive format not defined',
+    ],
   },
   {
     id: 'archive-name-unknown',
@@ -72,7 +86,10 @@ export const restore: readonly CauseDefinition[] = [
       '请恢复文件的原名，即以 vzdump-qemu 或 vzdump-lxc 开头的名称。',
     ],
     manual: 'shell',
-    examples: ["ERROR: couldn't determine archive info from '/a/web.zst'"],
+    examples: [
+      "ERROR: couldn't determine archive info from '/a/web.zst'",
+      "cannot determine backup guest type for backup archive 'nas:backup/a.tar'",
+    ],
   },
   {
     id: 'restore-write-failed',
@@ -113,6 +130,9 @@ export const restore: readonly CauseDefinition[] = [
     ],
     zh: ['该备份属于另一种客户机类型', '虚拟机的备份不能还原为容器，反之亦然。', '请按其原本的类型还原。'],
     manual: 'request',
-    examples: ["cannot restore non-LXC guest of type 'qemu'"],
+    examples: [
+      "cannot restore non-LXC guest of type 'qemu'",
+      "backup does not look like a qemu-server backup (missing 'qemu-server.conf' file)",
+    ],
   },
 ]

@@ -7,7 +7,7 @@ export const vzdump: readonly CauseDefinition[] = [
     id: 'backup-tmpdir-forbidden',
     match: [
       /tar: \S*(?:vzdump-lxc-\S+\.tmp|vzdumptmp\w+)\/?: Cannot open: Permission denied/,
-      /rsync.*(?:chown|set_acl|sys_acl_set_file|lsetxattr).*Operation not (?:permitted|supported)/,
+      /rsync: .{0,40}(?:chown|set_acl|sys_acl_set_file|lsetxattr).*Operation not (?:permitted|supported)/,
     ],
     overrides: ['container-files-unreadable'],
     en: [
@@ -21,11 +21,14 @@ export const vzdump: readonly CauseDefinition[] = [
       '请在 /etc/vzdump.conf 中添加“tmpdir: /var/tmp”。在挂起模式下，该目录需要能容纳整个容器。',
     ],
     repairs: [useLocalTmpdir],
-    examples: ['INFO: tar: /mnt/pve/nas/dump/vzdump-lxc-210-2026_01_01-01_00_00.tmp: Cannot open: Permission denied'],
+    examples: [
+      'INFO: tar: /mnt/pve/nas/dump/vzdump-lxc-210-2026_01_01-01_00_00.tmp: Cannot open: Permission denied',
+      'rsync: [receiver] chown "/mnt/pve/nas/dump/a.tmp/etc" failed: Operation not permitted (1)',
+    ],
   },
   {
     id: 'backup-tmpdir-without-acls',
-    match: /rsync.*(?:set_acl|lsetxattr).*Operation not supported/,
+    match: /rsync: .{0,40}(?:set_acl|lsetxattr).*Operation not supported/,
     overrides: ['backup-tmpdir-forbidden', 'container-files-unreadable'],
     requires: /\/var\/tmp\/vzdumptmp/,
     en: [
@@ -61,7 +64,10 @@ export const vzdump: readonly CauseDefinition[] = [
       '请在节点上更正其所有者，或排除该路径。',
     ],
     manual: 'shell',
-    examples: [{ type: 'vzdump', log: 'INFO: tar: ./home/a: Cannot open: Permission denied' }],
+    examples: [
+      { type: 'vzdump', log: 'INFO: tar: ./home/a: Cannot open: Permission denied' },
+      { type: 'vzdump', log: 'rsync: [sender] opendir "/proc/7/root/home/a" failed: Permission denied (13)' },
+    ],
   },
   {
     id: 'backup-limit-reached',
@@ -77,7 +83,10 @@ export const vzdump: readonly CauseDefinition[] = [
       '请删除旧备份或取消其保护，或调高上限。',
     ],
     repairs: [editStorage, showJobs],
-    examples: ['There is a max backup limit of 1 enforced by the target storage or the vzdump parameters.'],
+    examples: [
+      'There is a max backup limit of 1 enforced by the target storage or the vzdump parameters.',
+      "The number of protected backups per guest is limited to 3 on storage 'nas'",
+    ],
   },
   {
     id: 'backup-protected',
@@ -109,7 +118,7 @@ export const vzdump: readonly CauseDefinition[] = [
     ],
     zh: ['备份设置中的路径不存在', '节点上没有 {{path}}。', '请创建该路径，或更正作业或 /etc/vzdump.conf。'],
     manual: 'shell',
-    examples: ["tmpdir '/scratch' does not exist"],
+    examples: ["tmpdir '/scratch' does not exist", "Error: The hook script '/root/h.sh' does not exist."],
   },
   {
     id: 'backup-snapshot-left-over',
@@ -125,6 +134,9 @@ export const vzdump: readonly CauseDefinition[] = [
       '请删除残留的快照（备份留下的名为“vzdump”），然后重试。',
     ],
     repairs: [showSnapshots],
-    examples: ["zfs error: cannot create snapshot 'tank/subvol-210-disk-0@vzdump': dataset already exists"],
+    examples: [
+      "zfs error: cannot create snapshot 'tank/subvol-210-disk-0@vzdump': dataset already exists",
+      "rbd snapshot 'vm-210-disk-0' error: rbd: failed to create snapshot: (17) File exists",
+    ],
   },
 ]

@@ -19,7 +19,16 @@ export const access: readonly CauseDefinition[] = [
       '请使用 root@pam 及其密码登录，或改用资源映射、存储卷。',
     ],
     manual: 'secret',
-    examples: ["only root can set 'args' config"],
+    examples: [
+      "only root can set 'args' config",
+      'configuring device passthrough is only allowed for root@pam',
+      'Only root may use this option.',
+      'Permission check failed (user != root@pam)',
+      "restoring 'mp0' to bind mount is only possible for root",
+      'Only root may set this option.',
+      "only root@pam can set 'romfile' option",
+      "root-only command 'drive_add'",
+    ],
   },
   {
     id: 'permission-missing',
@@ -35,7 +44,11 @@ export const access: readonly CauseDefinition[] = [
       '请在该行所指的路径上授予相应权限。启用了权限分离的令牌也需要单独授权。',
     ],
     manual: 'secret',
-    examples: ['Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)'],
+    examples: [
+      'Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)',
+      'missing privileges to access nas:210/vm-210-disk-0.raw',
+      "missing permissions 'Datastore.Backup' on '/datastore/main'",
+    ],
   },
   {
     id: 'login-refused',
@@ -53,7 +66,7 @@ export const access: readonly CauseDefinition[] = [
       '请检查用户、领域和密钥，并确认各节点的时钟一致。',
     ],
     manual: 'secret',
-    examples: ['TASK ERROR: 401 authentication failure'],
+    examples: ['TASK ERROR: 401 authentication failure', '401 No ticket', '401 permission denied - invalid PVE ticket'],
   },
   {
     id: 'config-changed-meanwhile',
@@ -66,7 +79,10 @@ export const access: readonly CauseDefinition[] = [
     ],
     zh: ['配置在此期间已被更改', 'PVE 拒绝覆盖较新的版本。', '请重新加载设置，然后再次更改。'],
     manual: 'request',
-    examples: ['checksum mismatch (file change by other user?)'],
+    examples: [
+      'checksum mismatch (file change by other user?)',
+      'detected modified configuration - file changed by other user? Try again.',
+    ],
   },
   {
     id: 'ssh-key-invalid',
@@ -82,7 +98,10 @@ export const access: readonly CauseDefinition[] = [
       '请按 OpenSSH 格式每行填写一个密钥。API 客户端必须对其进行 URL 编码。',
     ],
     manual: 'request',
-    examples: ['500 SSH public key validation error'],
+    examples: [
+      '500 SSH public key validation error',
+      'sshkeys: invalid format - invalid urlencoded string: ssh-ed25519 AAAA',
+    ],
   },
   {
     id: 'parameter-invalid',
@@ -99,7 +118,24 @@ export const access: readonly CauseDefinition[] = [
     ],
     zh: ['PVE 拒绝了某个参数', '某个值无效，或此版本的 PVE 不支持该选项。', '请更正消息中指出的参数。'],
     manual: 'request',
-    examples: ['400 Parameter verification failed.'],
+    examples: [
+      '400 Parameter verification failed.',
+      'property is not defined in schema and the schema does not allow additional properties',
+      'name: invalid format - value does not look like a valid DNS name',
+      'property is missing and it is not optional',
+      "bios: value 'uefi' does not have a value in the enumeration 'seabios, ovmf'",
+      'value does not match the regex pattern',
+      "missing value for required option 'path'",
+      "cores: type check ('integer') failed - got 'two'",
+      'cores: value must have a minimum value of 1',
+      'duplicate key in comma-separated list property: file',
+      'value without key, but schema does not define a default key',
+      "lvm name 'a b' contains illegal characters",
+      "option conflicts with option 'vmid'",
+      "you can't use '-net0' and '-revert net0' at the same time",
+      'unable to parse option',
+      '400 not enough arguments',
+    ],
   },
   {
     id: 'object-missing',
@@ -113,7 +149,7 @@ export const access: readonly CauseDefinition[] = [
     ],
     zh: ['请求引用的对象不存在', '未找到该资源池、用户、组或作业。', '请更正该行中的名称，或先创建。'],
     manual: 'request',
-    examples: ["pool 'lab' does not exist"],
+    examples: ["pool 'lab' does not exist", "no such ha group 'lab'"],
   },
   {
     id: 'object-exists',
@@ -127,7 +163,7 @@ export const access: readonly CauseDefinition[] = [
     ],
     zh: ['同名条目已存在', 'PVE 不会重复创建。', '请使用或编辑现有条目，或改用其他名称。'],
     manual: 'request',
-    examples: ["pool 'lab' already exists"],
+    examples: ["pool 'lab' already exists", 'interface already exists'],
   },
   {
     id: 'object-in-use',
@@ -136,7 +172,12 @@ export const access: readonly CauseDefinition[] = [
     en: ['the entry is still in use', 'Guests or storages depend on it.', 'Assign them elsewhere first.'],
     zh: ['该条目仍在使用', '有客户机或存储依赖于此。', '请先将其分配到别处。'],
     manual: 'request',
-    examples: ["pool 'lab' is not empty (contains VM 210)"],
+    examples: [
+      "pool 'lab' is not empty (contains VM 210)",
+      "ha group is used by service 'vm:210'",
+      "can't remove storage - storage is used as base of another storage",
+      "volume group 'pve' still in use",
+    ],
   },
   {
     id: 'guest-in-pool',
@@ -148,7 +189,7 @@ export const access: readonly CauseDefinition[] = [
     ],
     zh: ['客户机或存储已在资源池中', '客户机最多属于一个资源池。', '请跳过此步骤，或使用 allow-move 移动。'],
     manual: 'request',
-    examples: ['is already a pool member'],
+    examples: ['VM 210 is already a pool member', "VM 210 belongs already to pool 'lab' and 'allow-move' is not set"],
   },
   {
     id: 'api-path-unknown',
@@ -165,6 +206,6 @@ export const access: readonly CauseDefinition[] = [
       '请检查地址、节点和 VMID，并确认客户端适用于此 PVE。',
     ],
     manual: 'request',
-    examples: ["501 Method 'GET /nodes/qemu' not implemented"],
+    examples: ["501 Method 'GET /nodes/qemu' not implemented", "No 'get' handler defined for '/nodes/elm/vms'"],
   },
 ]

@@ -13,7 +13,10 @@ export const ha: readonly CauseDefinition[] = [
     ],
     zh: ['HA 或复制仍在使用该客户机', '仍有作业引用该客户机，因此无法删除。', '请连同其作业一起删除客户机（清除）。'],
     repairs: [removeGuest],
-    examples: ['unable to remove VM 210 - used in HA resources and purge parameter not set.'],
+    examples: [
+      'unable to remove VM 210 - used in HA resources and purge parameter not set.',
+      "There is a replication job '210-0' for guest '210' - Please remove that first.",
+    ],
   },
   {
     id: 'ha-error-state',
@@ -24,15 +27,18 @@ export const ha: readonly CauseDefinition[] = [
     en: [
       'the guest is in HA’s error state',
       'HA could not start or stop it, and accepts no requests for it.',
-      'Fix the cause of the earlier failure, then clear the error by disabling the HA resource.',
+      'Fix the cause of the earlier failure, then clear the error by disabling the HA resource. That also stops the guest.',
     ],
     zh: [
       '客户机处于 HA 错误状态',
       'HA 无法启动或停止该客户机，且不再接受相关请求。',
-      '请先解决此前失败的原因，再通过禁用 HA 资源清除错误。',
+      '请先解决此前失败的原因，再通过禁用 HA 资源清除错误。这也会停止该客户机。',
     ],
     repairs: [clearHaError, clearHaErrorAndStop],
-    examples: ["service 'vm:210' in error state, must be disabled and fixed first"],
+    examples: [
+      "service 'vm:210' in error state, must be disabled and fixed first",
+      'service vm:210 is in an error state and needs manual intervention.',
+    ],
   },
   {
     id: 'ha-prevents-operation',
@@ -44,7 +50,11 @@ export const ha: readonly CauseDefinition[] = [
     ],
     zh: ['此操作不适用于 HA 客户机', '客户机的状态由 HA 控制。', '请在操作期间将其移出 HA。'],
     manual: 'request',
-    examples: ['Cannot suspend HA managed'],
+    examples: [
+      'Cannot suspend HA managed VM to disk',
+      'cannot remote-migrate CT that is configured for HA',
+      'Not applicable for HA resources.',
+    ],
   },
   {
     id: 'ha-groups-replaced',
@@ -56,7 +66,7 @@ export const ha: readonly CauseDefinition[] = [
     ],
     zh: ['HA 组已被规则取代', 'PVE 9 没有 HA 组。', '请使用节点亲和性规则，并更新发送请求的工具。'],
     manual: 'request',
-    examples: ['ha groups have been migrated to rules'],
+    examples: ["invalid parameter 'group': ha groups have been migrated to rules"],
   },
   {
     id: 'ha-rules-not-ready',
@@ -68,7 +78,7 @@ export const ha: readonly CauseDefinition[] = [
     ],
     zh: ['HA 规则尚不可用', '所有节点运行 PVE 9 后才会转换 HA 组。', '请升级所有节点，使其在线并退出维护。'],
     repairs: [updateNodes],
-    examples: ['ha groups have not been migrated yet'],
+    examples: ['cannot create ha rule: ha groups have not been migrated yet'],
   },
   {
     id: 'ha-resource-missing',
@@ -80,6 +90,10 @@ export const ha: readonly CauseDefinition[] = [
     ],
     zh: ['客户机未由 HA 管理', '该请求需要 HA 资源。', '请先将其加入 HA，或跳过此步骤。'],
     manual: 'request',
-    examples: ['not HA managed'],
+    examples: [
+      "cannot delete service 'vm:210', not HA managed!",
+      "no such resource 'vm:210'",
+      'cannot use unmanaged resource(s) vm:210.',
+    ],
   },
 ]

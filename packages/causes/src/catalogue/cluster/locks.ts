@@ -58,7 +58,10 @@ export const locks: readonly CauseDefinition[] = [
       '请在其他任务完成后重试，并减少同时运行的任务。',
     ],
     repairs: [retry],
-    examples: ["clone failed: cfs-lock 'storage-nas' error: got lock request timeout"],
+    examples: [
+      "clone failed: cfs-lock 'storage-nas' error: got lock request timeout",
+      "can't lock file '/var/lock/pve-manager/pve-storage-tank' - got timeout",
+    ],
   },
   {
     id: 'storage-too-slow',
@@ -74,7 +77,10 @@ export const locks: readonly CauseDefinition[] = [
       '请在负载较低时重试。对于较大的 qcow2 磁盘，请禁用存储的预分配或改用 raw。',
     ],
     repairs: [editStorage, retry],
-    examples: ["unable to create image: 'storage-nas'-locked command timed out - aborting"],
+    examples: [
+      "unable to create image: 'storage-nas'-locked command timed out - aborting",
+      'unable to create image: got lock timeout - aborting command',
+    ],
   },
   {
     id: 'cluster-lock-busy',
@@ -107,7 +113,10 @@ export const locks: readonly CauseDefinition[] = [
       '如果另一个备份已卡住，请将其停止；或拉开各作业的计划时间。',
     ],
     repairs: [showJobs],
-    examples: ["can't acquire lock '/var/run/vzdump.lock' - got timeout"],
+    examples: [
+      "can't acquire lock '/var/run/vzdump.lock' - got timeout",
+      "can't acquire lock '/var/run/vzdump.lock' (wait = 0)",
+    ],
   },
   {
     id: 'lock-file-busy',

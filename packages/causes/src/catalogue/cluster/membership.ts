@@ -30,7 +30,13 @@ export const membership: readonly CauseDefinition[] = [
       '加入时请指定与集群一致的链路：link0、link1 等。',
     ],
     manual: 'request',
-    examples: ['no links given but multiple'],
+    examples: [
+      'no links given but multiple links found on other nodes, fallback only supported on single-link clusters',
+      "corosync: link 1 exists in cluster config but wasn't specified for new node",
+      "corosync: link 1 specified for new node doesn't exist in cluster config",
+      'no links and no fallback ip (new_node_ip) given, cannot join cluster',
+      'cluster has 2 links, but only 1 given',
+    ],
   },
   {
     id: 'node-not-clustered',
@@ -43,7 +49,10 @@ export const membership: readonly CauseDefinition[] = [
     ],
     zh: ['节点不在集群中', '节点没有 corosync 配置。', '请先创建集群，或使用集群成员。'],
     manual: 'request',
-    examples: ['is this node part of a cluster'],
+    examples: [
+      "Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?",
+      'node is not in a cluster, no join info available!',
+    ],
   },
   {
     id: 'node-removes-itself',
@@ -55,16 +64,16 @@ export const membership: readonly CauseDefinition[] = [
     ],
     zh: ['节点无法移除自身', '必须由其他成员执行。', '请迁走客户机并关机，再从其他节点移除。'],
     manual: 'request',
-    examples: ['Cannot delete myself from cluster'],
+    examples: ['Cannot delete myself from cluster!'],
   },
   {
     id: 'node-offline',
-    match: /All nodes must be online|node '[\w.-]+' is not online|target node is not online/,
+    match: /All nodes must be online|node '[\w.-]+' is not online/,
     rank: 'symptom',
     en: ['a node is offline', 'The operation needs that node.', 'Start it or repair its cluster link, then retry.'],
     zh: ['某个节点离线', '此操作需要该节点。', '请启动该节点或修复其集群链路后重试。'],
     repairs: [repairNode],
-    examples: ['All nodes must be online'],
+    examples: ['All nodes must be online! Node elm is offline, aborting.', "node 'elm' is not online"],
   },
   {
     id: 'corosync-not-running',
@@ -93,7 +102,7 @@ export const membership: readonly CauseDefinition[] = [
       '请在所有节点在线时移除 QDevice，或加上 --force 重新配置。',
     ],
     manual: 'shell',
-    examples: ['QDevice already configured'],
+    examples: ['QDevice already configured!', 'QDevice certificate store already initialised, set force to delete!'],
   },
   {
     id: 'qdevice-odd-nodes',
@@ -105,7 +114,7 @@ export const membership: readonly CauseDefinition[] = [
     ],
     zh: ['奇数个节点不适合使用 QDevice', 'QDevice 会成为单点故障。', '请不要为此集群配置 QDevice。'],
     manual: 'request',
-    examples: ['Clusters with an odd node count'],
+    examples: ['Clusters with an odd node count are not officially supported!'],
   },
   {
     id: 'qdevice-package-missing',

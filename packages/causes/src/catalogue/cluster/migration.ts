@@ -9,12 +9,16 @@ export const migration: readonly CauseDefinition[] = [
     en: ['the CD drive holds a local image', 'The other node cannot read it.', 'Eject the image, then migrate again.'],
     zh: ['光驱中是本地镜像', '另一节点无法读取该镜像。', '请弹出镜像，然后重新迁移。'],
     repairs: [editHardware],
-    examples: ["can't migrate local disk 'local:iso/a.iso': local cdrom image"],
+    examples: [
+      "can't migrate local disk 'local:iso/a.iso': local cdrom image",
+      "can't migrate local cdrom drive",
+      'Cannot migrate VM with local CD/DVD',
+    ],
   },
   {
     id: 'migration-local-device',
     match: [
-      /which uses (?:local|(?:following )?mapped) devices|: local file\/device|migrate VM with local resources/,
+      /(?<!migrating VM )which uses (?:local|(?:following )?mapped) devices|: local file\/device|migrate VM with local resources/,
       /VM uses local resources/,
     ],
     en: [
@@ -28,7 +32,12 @@ export const migration: readonly CauseDefinition[] = [
       '请移除该设备，或使用资源映射并在关机状态下迁移。',
     ],
     repairs: [editHardware],
-    examples: ["can't migrate VM which uses local devices: usb0"],
+    examples: [
+      "can't migrate VM which uses local devices: usb0",
+      "can't migrate local disk '/dev/sdb': local file/device",
+      'Cannot migrate VM with local resources: usb0',
+      'VM uses local resources',
+    ],
   },
   {
     id: 'migration-bind-mount',
@@ -36,12 +45,12 @@ export const migration: readonly CauseDefinition[] = [
     en: [
       'the container uses a directory of its node',
       '{{key}} cannot move with the container.',
-      'If every node has this path, mark the mount point with shared=1. Otherwise remove it.',
+      'If every node has the same files at this path, mark the mount point with shared=1, which copies nothing. Otherwise remove it, and copy the files yourself.',
     ],
     zh: [
       '容器使用了所在节点的目录',
       '{{key}} 无法随容器迁移。',
-      '如果每个节点都有此路径，请为挂载点加上 shared=1；否则请将其移除。',
+      '如果每个节点在此路径下都有相同的文件，请为挂载点标记 shared=1，这不会复制任何内容。否则请移除挂载点并自行复制文件。',
     ],
     repairs: [editHardware],
     examples: ["cannot migrate local bind mount point 'mp0'"],
@@ -61,13 +70,19 @@ export const migration: readonly CauseDefinition[] = [
       '请使用这些选项重新迁移，或先关闭客户机。',
     ],
     repairs: [migrateGuest],
-    examples: ["can't migrate running VM without --online"],
+    examples: [
+      "can't migrate running VM without --online",
+      'running container can only be migrated in restart mode',
+      'lxc live migration is currently not implemented',
+      "can't live migrate attached local disks without with-local-disks option",
+      "can't migrate running container without --online or --restart",
+    ],
   },
   {
     id: 'migration-storage-types',
     match: [
       /cannot migrate from storage type|no matching import\/export format|storage type '\w+' not supported/,
-      /(?:ex|im)port format \S+ not available for|unsupported (?:ex|im)port stream format|cannot import format \w+ into|cannot be imported with|volumes together with their snapshots/,
+      /(?:ex|im)port format \S+ not available for|unsupported (?:ex|im)port stream format|cannot import format \S+ into|cannot be imported with|volumes together with their snapshots/,
     ],
     en: [
       'the disk cannot be transferred between these storage types',
@@ -80,7 +95,16 @@ export const migration: readonly CauseDefinition[] = [
       '请在虚拟机运行时迁移、选择同类型的存储，或使用备份和还原。',
     ],
     repairs: [migrateGuest, moveDisk],
-    examples: ["cannot migrate from storage type 'lvmthin' to 'zfspool'"],
+    examples: [
+      "cannot migrate from storage type 'lvmthin' to 'zfspool'",
+      "no matching import/export format found for storage 'nas'",
+      "storage type 'iscsi' not supported",
+      'volume export format zfs not available for PVE::Storage::LVMPlugin',
+      'unsupported export stream format for PVE::Storage::ZFSPoolPlugin: raw+size',
+      'cannot import format raw+size into a file of format qcow2',
+      'format qcow2+size cannot be imported without snapshots',
+      'cannot export volumes together with their snapshots in PVE::Storage::LVMPlugin',
+    ],
   },
   {
     id: 'migration-disk-dependent',
@@ -96,7 +120,11 @@ export const migration: readonly CauseDefinition[] = [
       '请先将磁盘移到其他存储以生成完整副本，再迁移。',
     ],
     repairs: [moveDisk],
-    examples: ["can't migrate 'a:base-900-disk-0/vm-210-disk-0' as it's a clone of 'base-900-disk-0'"],
+    examples: [
+      "can't migrate 'a:base-900-disk-0/vm-210-disk-0' as it's a clone of 'base-900-disk-0'",
+      "can't migrate local volume 'tank:subvol-210-disk-0': clone of 'basevol-900-disk-0'",
+      'owned by other VM (owner = VM 210)',
+    ],
   },
   {
     id: 'cpu-register-refused',
@@ -131,7 +159,12 @@ export const migration: readonly CauseDefinition[] = [
       '请选择所有节点都支持的 CPU 类型，然后重新启动虚拟机。',
     ],
     repairs: [editHardware],
-    examples: ['kvm: Putting registers after init: Failed to set special registers: Invalid argument'],
+    examples: [
+      'kvm: Putting registers after init: Failed to set special registers: Invalid argument',
+      { type: 'qmigrate', log: 'kvm: error: failed to set MSR 0xe1 to 0x0' },
+      'CPU custom-lab config mismatch for flags: local=+aes',
+      "kvm: error while loading state for instance 0x0 of device 'cpu'",
+    ],
   },
   {
     id: 'migration-network-missing',
@@ -150,7 +183,11 @@ export const migration: readonly CauseDefinition[] = [
       '请更正节点的地址，或集群选项中的迁移网络。',
     ],
     repairs: [editNetwork],
-    examples: ["could not get migration ip: no IP address configured on local node for network '192.0.2.0/24'"],
+    examples: [
+      "could not get migration ip: no IP address configured on local node for network '192.0.2.0/24'",
+      "failed to get ip for node 'elm' in network '192.0.2.0/24'",
+      "Unable to get any local IP address in network '192.0.2.0/24'",
+    ],
   },
   {
     id: 'migration-ha-rule',
@@ -162,7 +199,10 @@ export const migration: readonly CauseDefinition[] = [
     ],
     zh: ['HA 规则禁止使用目标节点', '某条亲和性规则不允许客户机在该节点上运行。', '请选择其他节点，或修改规则。'],
     repairs: [migrateGuest],
-    examples: ["- resource 'vm:210' not allowed on target node 'elm'"],
+    examples: [
+      "- resource 'vm:210' not allowed on target node 'elm'",
+      "- resource 'vm:211' on target node 'elm' in negative affinity with resource 'vm:210'",
+    ],
   },
   {
     id: 'volume-not-exportable',
@@ -178,7 +218,10 @@ export const migration: readonly CauseDefinition[] = [
       '请将磁盘移到其他存储或转为 raw、在线迁移，或使用备份和还原。',
     ],
     repairs: [moveDisk],
-    examples: ['no export formats for'],
+    examples: [
+      "no export formats for 'nas:210/vm-210-disk-0.raw' - check storage plugin support!",
+      "cannot export volume 'nas:210/vm-210-disk-0.raw'",
+    ],
   },
   {
     id: 'target-is-source',
@@ -190,7 +233,7 @@ export const migration: readonly CauseDefinition[] = [
     ],
     zh: ['客户机已在目标节点上', '源与目标相同。', '请选择其他节点，或跳过此步骤。'],
     manual: 'request',
-    examples: ['target is local node'],
+    examples: ['target is local node.', 'Source and target must not be identical', 'unable to sync to local node'],
   },
   {
     id: 'migration-mapping-needed',
@@ -202,7 +245,7 @@ export const migration: readonly CauseDefinition[] = [
     ],
     zh: ['远程迁移缺少目标存储', '存储不会按名称匹配。', '请为每个源存储指定目标存储。'],
     manual: 'request',
-    examples: ['requires explicit storage mapping'],
+    examples: ['remote migration requires explicit storage mapping!'],
   },
   {
     id: 'remote-migration-replicated',
@@ -214,7 +257,7 @@ export const migration: readonly CauseDefinition[] = [
     ],
     zh: ['已复制的客户机无法迁往其他集群', '复制仅在集群内有效。', '请先删除作业，副本也会被删除。'],
     repairs: [showReplication],
-    examples: ['cannot remote-migrate replicated'],
+    examples: ['cannot remote-migrate replicated VM'],
   },
   {
     id: 'migration-local-cloud-init',
@@ -230,6 +273,6 @@ export const migration: readonly CauseDefinition[] = [
       '请在共享存储上重建该驱动器，或关机后迁移。',
     ],
     repairs: [editHardware],
-    examples: ['VM with local cloudinit disk'],
+    examples: ["can't live migrate VM with local cloudinit disk. use a shared storage instead"],
   },
 ]

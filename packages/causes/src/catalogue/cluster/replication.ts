@@ -19,7 +19,11 @@ export const replication: readonly CauseDefinition[] = [
       '请确认源端数据是最新的，然后删除作业（副本会被删除）并重新创建。',
     ],
     repairs: [showReplication],
-    examples: ['end replication job with error: No common base snapshot on volume(s) tank:vm-210-disk-0'],
+    examples: [
+      'end replication job with error: No common base snapshot on volume(s) tank:vm-210-disk-0',
+      'cannot receive incremental stream: destination tank/vm-210-disk-0 has been modified',
+      "base snapshot 'tank/vm-210-disk-0@daily' doesn't exist",
+    ],
   },
   {
     id: 'replication-unsupported',
@@ -34,7 +38,16 @@ export const replication: readonly CauseDefinition[] = [
     ],
     zh: ['某个磁盘无法复制', '复制仅适用于 ZFS 上的卷。', '请将磁盘移到 ZFS，或将其排除在复制之外。'],
     repairs: [moveDisk, editHardware],
-    examples: ["missing replicate feature on volume 'local-lvm:vm-210-disk-0'"],
+    examples: [
+      "missing replicate feature on volume 'local-lvm:vm-210-disk-0'",
+      'No replicatable volumes found',
+      "unable to replicate local file/device '/dev/sdb'",
+      'cannot add non-replicatable volume to a replicated VM',
+      "storage 'nas' is not replicatable",
+      "unable to replicate volume 'local:iso/a.iso', type 'iso'",
+      'Cannot move disk to a replicated VM. Storage does not support replication!',
+      "Cannot move volume on storage 'nas' to a replicated container - missing replication support",
+    ],
   },
   {
     id: 'snapshot-needed-by-replication',
@@ -58,7 +71,11 @@ export const replication: readonly CauseDefinition[] = [
     ],
     zh: ['客户机的复制阻止了此次迁移', '目标上没有副本，或作业正在删除中。', '请为目标添加作业，或等待作业删除完成。'],
     repairs: [showReplication],
-    examples: ["Cannot live-migrate replicated VM to node 'elm' - not a replication target"],
+    examples: [
+      "Cannot live-migrate replicated VM to node 'elm' - not a replication target",
+      'refusing to migrate replicated VM whose replication job is marked for removal',
+      "can't live migrate VM with replicated volumes",
+    ],
   },
   {
     id: 'replication-running',
@@ -66,7 +83,7 @@ export const replication: readonly CauseDefinition[] = [
     en: ['a replication or migration is using the guest', 'The wait for its lock timed out.', 'Retry when it is done.'],
     zh: ['复制或迁移正在使用该客户机', '等待锁超时。', '请在其完成后重试。'],
     repairs: [retry],
-    examples: ['Failed to obtain guest migration lock'],
+    examples: ['Failed to obtain guest migration lock - replication running?'],
   },
   {
     id: 'replication-clock-wrong',
@@ -78,6 +95,6 @@ export const replication: readonly CauseDefinition[] = [
     ],
     zh: ['时钟早于上次复制的时间', '节点时间有误或曾经有误。', '请校正时钟后重试。'],
     manual: 'shell',
-    examples: ['start time before last sync'],
+    examples: ['start time before last sync (1767578401 <= 1767578500) - abort sync'],
   },
 ]

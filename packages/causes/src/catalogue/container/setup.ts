@@ -20,7 +20,10 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请更新节点。如果该版本超出当前 PVE 的支持范围，请升级 PVE 或使用其他模板。',
     ],
     repairs: [updateNodes],
-    examples: ["unable to create CT 210 - unsupported debian version '13.1'"],
+    examples: [
+      "unable to create CT 210 - unsupported debian version '13.1'",
+      "Container Debian version '3' is too old",
+    ],
   },
   {
     id: 'container-os-unknown',
@@ -38,7 +41,12 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请检查磁盘或模板。对于特殊系统，请将操作系统类型设为“unmanaged”。',
     ],
     repairs: [startWith(['Start as unmanaged', '以 unmanaged 类型启动'], { ostype: 'unmanaged' }), restoreBackup],
-    examples: ['unable to create CT 210 - unable to detect OS distribution'],
+    examples: [
+      'unable to create CT 210 - unable to detect OS distribution',
+      "no such OS type 'plan9'",
+      'unable to read version info',
+      'unrecognized gentoo version: 3',
+    ],
   },
   {
     id: 'container-file-immutable',
@@ -73,7 +81,11 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请使用 PVE 提供的模板，或以“unmanaged”操作系统类型创建容器。',
     ],
     manual: 'request',
-    examples: ["unable to open file '/etc/network/interfaces.tmp.7' - No such file or directory"],
+    examples: [
+      "unable to open file '/etc/network/interfaces.tmp.7' - No such file or directory",
+      "no 'sbin' directory (or link) found in archive '/srv/a.tar'",
+      "less than 10 members in archive '/srv/a.tar'",
+    ],
   },
   {
     id: 'archive-missing',
@@ -89,7 +101,11 @@ export const containerSetup: readonly CauseDefinition[] = [
     ],
     zh: ['模板或归档不存在', '节点上没有 {{file}}。', '请检查名称和存储，或将文件下载到此节点。'],
     manual: 'request',
-    examples: ["unable to create CT 210 - volume 'local:vztmpl/a.tar.zst' does not exist"],
+    examples: [
+      "unable to create CT 210 - volume 'local:vztmpl/a.tar.zst' does not exist",
+      "can't find file 'local:vztmpl/a.tar.zst'",
+      "ERROR: file '/srv/a.tar' does not exist",
+    ],
   },
   {
     id: 'container-card-not-movable',
@@ -129,7 +145,7 @@ export const containerSetup: readonly CauseDefinition[] = [
     ],
     zh: ['内核无法创建容器的网卡', '缺少 veth 模块。', '请引导已安装的 PVE 内核，或加载该模块。'],
     manual: 'shell',
-    examples: ['not supported - Failed to create veth pair'],
+    examples: ['Operation not supported - Failed to create veth pair "veth210i0" and "vethAb12Cd"'],
   },
   {
     id: 'loop-device-unavailable',
@@ -146,7 +162,7 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请检查镜像权限、loop 模块和 /dev/loop-control。',
     ],
     manual: 'shell',
-    examples: ['failed to setup loop device for /srv/a.raw'],
+    examples: ['failed to setup loop device for /srv/a.raw', 'cannot find an unused loop device'],
   },
   {
     id: 'container-size-needed',
@@ -159,7 +175,13 @@ export const containerSetup: readonly CauseDefinition[] = [
     ],
     zh: ['必须指定容器的磁盘', 'PVE 无法从归档或请求中得出。', '请指定存储和大小，例如 --rootfs local-lvm:8。'],
     manual: 'request',
-    examples: ['unable to detect disk size'],
+    examples: [
+      'unable to detect disk size - please specify mp0 (size)',
+      "mount points configured, but 'rootfs' not set - aborting",
+      'rootfs configuration could not be recovered, please check and specify manually!',
+      'restore from pipe requires rootfs parameter',
+      'restoring rootfs to bind mount is only possible by specifying -rootfs manually!',
+    ],
   },
   {
     id: 'container-option-fixed',
@@ -167,9 +189,13 @@ export const containerSetup: readonly CauseDefinition[] = [
     en: [
       'the option is fixed when the container is created',
       'The owners of its files depend on it.',
-      'Back the container up, and restore it with the other setting.',
+      'Back the container up with all its mount points, and restore it to a free VMID with the other setting. Restoring over it can lose what is not in the backup.',
     ],
-    zh: ['该选项在创建容器时即已固定', '文件的所有者取决于该选项。', '请备份容器，并以另一设置还原。'],
+    zh: [
+      '该选项在创建容器时即已固定',
+      '文件的所有者取决于该选项。',
+      '请备份容器及其所有挂载点，再以另一种设置还原到空闲的 VMID。覆盖还原可能丢失备份中没有的数据。',
+    ],
     manual: 'request',
     examples: ["unable to modify read-only option: 'unprivileged'"],
   },
@@ -183,7 +209,7 @@ export const containerSetup: readonly CauseDefinition[] = [
     ],
     zh: ['非特权容器不支持配额', '某个磁盘启用了 quota 选项。', '请禁用该选项。'],
     repairs: [editHardware],
-    examples: ['Quotas are not supported by unprivileged'],
+    examples: ['Quotas are not supported by unprivileged containers.'],
   },
   {
     id: 'lxcfs-not-running',
@@ -224,7 +250,10 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请检查节点的 /proc 和 /sys 是否带有 noatime 等挂载选项，以及自定义的 lxc.mount.auto 行。',
     ],
     manual: 'shell',
-    examples: ['lxc_setup: 3906 Failed to setup first automatic mounts'],
+    examples: [
+      'lxc_setup: 3906 Failed to setup first automatic mounts',
+      'Operation not permitted - Failed to mount "proc" onto "/usr/lib/lxc/rootfs/proc"',
+    ],
   },
   {
     id: 'container-keyring-full',
@@ -240,7 +269,7 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请在节点上调高 kernel.keys.maxkeys 和 kernel.keys.maxbytes。',
     ],
     manual: 'shell',
-    examples: ['Disk quota exceeded - Failed to create kernel keyring'],
+    examples: ['Disk quota exceeded - Failed to create kernel keyring', 'Failed to setup container keyring'],
   },
   {
     id: 'container-namespaces-refused',
@@ -257,11 +286,11 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请检查 user.max_user_namespaces 和 kernel.unprivileged_userns_clone，并使用 PVE 内核。',
     ],
     manual: 'shell',
-    examples: ['Failed to clone a new set of namespaces'],
+    examples: ['Failed to clone a new set of namespaces', 'Failed to unshare CLONE_NEWNS'],
   },
   {
     id: 'container-seccomp-failed',
-    match: /Failed (?:loading|to load) seccomp policy|Error loading the seccomp policy/,
+    match: /Failed (?:loading|to load|to read) seccomp policy|Error loading the seccomp policy/,
     en: [
       'the container’s seccomp policy cannot be loaded',
       'The profile is not valid, or the kernel refuses it.',
@@ -273,7 +302,11 @@ export const containerSetup: readonly CauseDefinition[] = [
       '请检查自定义的 lxc.seccomp 行并使用 PVE 内核。错误码为 524 时请调高 net.core.bpf_jit_limit。',
     ],
     manual: 'shell',
-    examples: ['Failed loading seccomp policy'],
+    examples: [
+      'Failed loading seccomp policy',
+      'Unknown error 524 - Error loading the seccomp policy',
+      'Failed to read seccomp policy',
+    ],
   },
   {
     id: 'container-address-mode-unsupported',
@@ -285,6 +318,9 @@ export const containerSetup: readonly CauseDefinition[] = [
     ],
     zh: ['容器无法以此方式获取地址', '应用容器没有自己的网络服务。', '请为网卡设置静态地址。'],
     repairs: [editHardware],
-    examples: ['SLAAC is not supported'],
+    examples: [
+      'net0: SLAAC is not supported for host-managed network configuration.',
+      'net0: DHCP is not supported with a custom entrypoint',
+    ],
   },
 ]

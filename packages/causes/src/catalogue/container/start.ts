@@ -69,16 +69,22 @@ export const containerStart: readonly CauseDefinition[] = [
     en: [
       'the disk’s file system is damaged',
       'The file system cannot be mounted or read, often after a power loss or a full thin pool.',
-      'Make sure that the storage has room. Copy the disk, since a repair can discard files, then check the file system. If that fails, restore a backup.',
+      'Make sure that the storage has room. Copy the disk, since a repair can discard files, then check the file system. If that fails, restore a backup. For a mount point, add --device to the command. A file system of the node needs its own tool.',
     ],
     zh: [
       '磁盘的文件系统已损坏',
       '无法挂载或读取文件系统，通常由断电或精简池已满引起。',
-      '请确认存储有空间。修复可能丢弃文件，请先复制磁盘再检查文件系统。如果失败，请从备份还原。',
+      '请确认存储有空间。修复可能丢弃文件，请先复制磁盘再检查文件系统。如果失败，请从备份还原。对于挂载点，请在命令中加上 --device。节点自身的文件系统需使用其专用工具。',
     ],
     commands: ['pct fsck {{vmid}}'],
     repairs: [checkContainerDisks, restoreBackup],
-    examples: ["mount: /var/lib/lxc/.pve-staged-mounts/rootfs: can't read superblock on /dev/loop0."],
+    examples: [
+      "mount: /var/lib/lxc/.pve-staged-mounts/rootfs: can't read superblock on /dev/loop0.",
+      'mount: /mnt/a: wrong fs type, bad option, bad superblock on /dev/loop0, missing codepage or helper program',
+      'mount: /mnt/a: mount(2) system call failed: Structure needs cleaning.',
+      '/dev/loop0: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY.',
+      "command 'e2fsck -f -y /dev/pve/vm-210-disk-0' failed: exit code 8",
+    ],
   },
   {
     id: 'container-disk-full',
@@ -114,12 +120,15 @@ export const containerStart: readonly CauseDefinition[] = [
     manual: 'shell',
     examples: [
       'lxc_map_ids: 3701 newuidmap failed to write mapping "newuidmap: uid range [1000-1001) -> [1000-1001) not allowed"',
+      'Failed to set up id mapping.',
+      "invalid map entry 'u 5 5 1': container uid 5 is also mapped by entry 'u 0 100000 65536'",
+      'Invalid argument - Failed to switch to gid 0',
     ],
   },
   {
     id: 'lxc-setting-invalid',
     match:
-      /Failed to parse config(?: file .* at line|:)|Unsupported config key "|Failed to create lxc_container|Failed to setup (?:sysctl|resource limits)|unknown capability/,
+      /Failed to parse config(?: file .* at line|:)|Unsupported config key "|Failed to create lxc_container|Failed to setup (?:sysctl|resource limits)|Invalid capability specified/,
     en: [
       'LXC rejects a custom setting',
       'A line that begins with “lxc.” in the container’s configuration is not valid.',
@@ -128,7 +137,13 @@ export const containerStart: readonly CauseDefinition[] = [
     zh: ['LXC 拒绝了自定义设置', '容器配置中某个以“lxc.”开头的行无效。', '请更正或删除该行。'],
     commands: ['grep ^lxc /etc/pve/lxc/{{vmid}}.conf'],
     manual: 'shell',
-    examples: ['Failed to parse config file "/var/lib/lxc/210/config" at line "lxc.prlimit.nofile = many"'],
+    examples: [
+      'Failed to parse config file "/var/lib/lxc/210/config" at line "lxc.prlimit.nofile = many"',
+      'Invalid argument - Unsupported config key "lxc.aa_profile"',
+      'Failed to create lxc_container',
+      'Failed to setup sysctl parameters',
+      'Invalid argument - Invalid capability specified: sys_all',
+    ],
   },
   {
     id: 'lxc-mount-entry-failed',
@@ -168,11 +183,11 @@ export const containerStart: readonly CauseDefinition[] = [
       '请检查自定义的 lxc.hook 行及其所需设备，并确认 lxcfs 正在运行。调试日志会显示其输出。',
     ],
     repairs: [startWithDebugLog],
-    examples: ['lxc_setup: 3912 Failed to run autodev hooks'],
+    examples: ['lxc_setup: 3912 Failed to run autodev hooks', 'Failed to run lxc.hook.start-host'],
   },
   {
     id: 'container-architecture-wrong',
-    match: /Exec format error/,
+    match: /^(?!.*could not insert).*Exec format error/,
     en: [
       'the program was built for another architecture',
       'The node cannot execute it. Usually the container was made from a template for ARM.',
@@ -201,7 +216,10 @@ export const containerStart: readonly CauseDefinition[] = [
       '请挂载容器磁盘并修复其 init 系统，或从备份还原。',
     ],
     repairs: [restoreBackup],
-    examples: ['start: 2197 No such file or directory - Failed to exec "/sbin/init"'],
+    examples: [
+      'start: 2197 No such file or directory - Failed to exec "/sbin/init"',
+      "open '/sbin/init' failed: No such file or directory",
+    ],
   },
   {
     id: 'container-systemd-too-old',
@@ -219,7 +237,11 @@ export const containerStart: readonly CauseDefinition[] = [
       '请升级容器中的系统，或将其服务迁入虚拟机。',
     ],
     manual: 'guest',
-    examples: ['Failed to mount cgroup at /sys/fs/cgroup/systemd: Operation not permitted'],
+    examples: [
+      'Failed to mount cgroup at /sys/fs/cgroup/systemd: Operation not permitted',
+      "WARN: old systemd (< v232) detected, container won't run in a pure cgroupv2 environment!",
+      'CT 210 does not support running in a pure cgroupv2 environment',
+    ],
   },
   {
     id: 'cgroup-setup-failed',
@@ -236,7 +258,11 @@ export const containerStart: readonly CauseDefinition[] = [
       '请检查自定义的 lxc.cgroup 行以及内核启动参数中的 cgroup 选项。',
     ],
     manual: 'shell',
-    examples: ['lxc_spawn: 1802 Failed to setup cgroup limits for container "210"'],
+    examples: [
+      'lxc_spawn: 1802 Failed to setup cgroup limits for container "210"',
+      'Failed to initialize cgroup driver',
+      'Failed creating cgroups',
+    ],
   },
   {
     id: 'apparmor-failed',
@@ -253,7 +279,11 @@ export const containerStart: readonly CauseDefinition[] = [
       '请检查自定义的 lxc.apparmor 行，并确认已使用 apparmor 软件包和 PVE 内核。',
     ],
     manual: 'shell',
-    examples: ['apparmor_prepare: 1099 Cannot use generated profile: apparmor_parser not available'],
+    examples: [
+      'apparmor_prepare: 1099 Cannot use generated profile: apparmor_parser not available',
+      'Failed to load generated AppArmor profile',
+      'Failed to initialize LSM',
+    ],
   },
   {
     id: 'not-a-device',
@@ -270,7 +300,7 @@ export const containerStart: readonly CauseDefinition[] = [
       '请确认节点有该设备及其驱动。填写当前的设备文件，或从容器中移除。',
     ],
     repairs: [startWithout, editHardware],
-    examples: ['/dev/dri is not a device'],
+    examples: ['/dev/dri is not a device', 'Could not get mode or device ID of /dev/ttyUSB0'],
   },
   {
     id: 'bind-mount-symlink',

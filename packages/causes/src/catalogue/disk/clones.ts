@@ -20,7 +20,11 @@ export const clones: readonly CauseDefinition[] = [
       '请保留模板，或将克隆的磁盘移到其他存储，使其独立。',
     ],
     manual: 'request',
-    examples: ["base volume 'local:base-900-disk-0' is still in use by linked cloned"],
+    examples: [
+      "base volume 'local:base-900-disk-0' is still in use by linked cloned",
+      'referenced by linked clone(s)',
+      "zfs error: cannot destroy 'tank/base-900-disk-0': volume has dependent clones",
+    ],
   },
   {
     id: 'clone-bind-mount',
@@ -51,7 +55,15 @@ export const clones: readonly CauseDefinition[] = [
       '请对当前状态做完整克隆，且不包含绑定挂载和直通磁盘。',
     ],
     manual: 'request',
-    examples: ["Linked clone feature is not supported for 'slow:vm-900-disk-0' (scsi0)"],
+    examples: [
+      "Linked clone feature is not supported for 'slow:vm-900-disk-0' (scsi0)",
+      "parameter 'storage' not allowed for linked clones",
+      "Template feature is not available for 'nas:210/vm-210-disk-0.raw'",
+      "can't clone images in lvm storage",
+      'clone_image only works on base images',
+      'this storage type does not support clone_image on snapshot',
+      'cannot copy volumes of type bind',
+    ],
   },
   {
     id: 'clone-needs-shared-storage',

@@ -17,7 +17,12 @@ export const imports: readonly CauseDefinition[] = [
       '请按该行要求的类型存放文件。待导入的磁盘镜像应以 .qcow2、.raw 或 .vmdk 存放在“import”下。',
     ],
     manual: 'request',
-    examples: ["local:iso/a.img has wrong type 'iso' - needs to be 'images' or 'import'"],
+    examples: [
+      "local:iso/a.img has wrong type 'iso' - needs to be 'images' or 'import'",
+      "content type needs to be 'images' or 'iso'",
+      "only files with content type 'import' can be extracted",
+      "'nas:210/vm-210-disk-0.raw' is not in the snippets directory",
+    ],
   },
   {
     id: 'ovf-disk-skipped',
@@ -46,7 +51,14 @@ export const imports: readonly CauseDefinition[] = [
       '请解包并核对 OVF 中的文件名，或用 qm disk import 导入磁盘。',
     ],
     manual: 'shell',
-    examples: ['ova archive has no .ovf file inside'],
+    examples: [
+      'ova archive has no .ovf file inside',
+      'error parsing a.vmdk, file seems not to exist at /srv/a.img',
+      "referenced path 'a.vmdk' is invalid",
+      'error parsing a.vmdk, are you using a symlink ?',
+      'a.ovf:1: parser error : Document is empty',
+      "a.ova:1: parser error : Start tag expected, '<' not found",
+    ],
   },
   {
     id: 'import-syntax-wrong',
@@ -62,7 +74,10 @@ export const imports: readonly CauseDefinition[] = [
       '请写成 STORAGE:0,import-from=SOURCE。EFI 磁盘需加 efitype，TPM 需加 version。',
     ],
     manual: 'request',
-    examples: ["'import-from' requires special syntax"],
+    examples: [
+      "'import-from' requires special syntax - use <storage ID>:0,import-from=<source>",
+      "need to specify 'version' when using 'import-from'",
+    ],
   },
   {
     id: 'esxi-unreadable',
@@ -79,6 +94,10 @@ export const imports: readonly CauseDefinition[] = [
       '请关闭源虚拟机、检查凭据并逐个导入。vSAN 磁盘需先移走。',
     ],
     manual: 'remote',
-    examples: ['failed to spawn fuse mount'],
+    examples: [
+      'failed to spawn fuse mount, process exited with status 256',
+      "command 'qemu-img convert /run/pve/import/esxi/old/mnt/a.vmdk /a.raw' failed: exit code 1",
+      '(vim.fault.HostConnectFault) {',
+    ],
   },
 ]

@@ -14,7 +14,11 @@ export const diskRequests: readonly CauseDefinition[] = [
     ],
     zh: ['客户机的此插槽没有磁盘', '磁盘在其他总线上，或从未连接。', '请使用硬件页显示的插槽，或先连接磁盘。'],
     repairs: [editHardware],
-    examples: ["disk 'scsi0' does not exist"],
+    examples: [
+      "disk 'scsi0' does not exist",
+      "volume 'mp0' for container '210' does not exist",
+      'cannot run command on non-existing mount point mp0',
+    ],
   },
   {
     id: 'disk-slot-taken',
@@ -22,7 +26,10 @@ export const diskRequests: readonly CauseDefinition[] = [
     en: ['the target slot already has a disk', 'PVE does not replace it.', 'Choose a free slot.'],
     zh: ['目标插槽已有磁盘', 'PVE 不会将其替换。', '请选择空闲插槽。'],
     repairs: [editHardware],
-    examples: ["Target disk key 'scsi1' is already in use for VM '210'"],
+    examples: [
+      "Target disk key 'scsi1' is already in use for VM '210'",
+      'cowardly refusing to overwrite existing entry: scsi1',
+    ],
   },
   {
     id: 'disk-already-there',
@@ -50,7 +57,11 @@ export const diskRequests: readonly CauseDefinition[] = [
       '请选择磁盘的插槽。cloud-init 驱动器请在其他存储上重建。',
     ],
     manual: 'request',
-    examples: ["you can't resize a cdrom"],
+    examples: [
+      "you can't resize a cdrom",
+      "CD drive contents can't be moved to another VM",
+      'cannot import from cloudinit disk',
+    ],
   },
   {
     id: 'disk-not-resizable',
@@ -62,7 +73,12 @@ export const diskRequests: readonly CauseDefinition[] = [
     ],
     zh: ['PVE 无法扩容此类磁盘', '格式或存储不支持。', '请先移动为 raw 或 qcow2。LUN 请在其服务器上扩容。'],
     repairs: [moveDisk],
-    examples: ["can't resize this image format"],
+    examples: [
+      "can't resize this image format",
+      'volume resize is not possible on pbs device',
+      "resize file/device '/dev/sdb' is not possible",
+      'cannot resize subvolume - btrfs quotas are currently not supported',
+    ],
   },
   {
     id: 'disk-format-differs',
@@ -74,7 +90,10 @@ export const diskRequests: readonly CauseDefinition[] = [
     ],
     zh: ['磁盘的格式选项与卷不符', '存储报告的是另一种格式。', '请用 qemu-img info 确认实际格式，再更正选项或扩展名。'],
     repairs: [editHardware],
-    examples: ['option different from storage format'],
+    examples: [
+      "drive 'scsi0' - volume 'tank:vm-210-disk-0' - 'format=qcow2' option different from storage format 'raw'",
+      'different storage formats (qcow2 != raw)',
+    ],
   },
   {
     id: 'disk-size-unknown',
@@ -82,17 +101,24 @@ export const diskRequests: readonly CauseDefinition[] = [
       /could not (?:get|determine) (?:file |current )?size of|volume_size_info on '\S+' failed|unable to determine (?:size|format) for volume|Could not get zfs volume size|failed to query (?:file|size) information|could not parse qemu-img info/,
     rank: 'inconclusive',
     en: [
-      'the storage cannot tell the disk’s size',
+      'the storage does not report the disk’s size',
       'The volume is missing, unreadable or still being created.',
       'Check that pvesm list shows it, and that qemu-img info can read it.',
     ],
     zh: [
-      '存储无法给出磁盘大小',
+      '存储未报告磁盘的容量',
       '卷不存在、不可读或仍在创建。',
       '请确认 pvesm list 能列出该卷，且 qemu-img info 能读取。',
     ],
     manual: 'shell',
-    examples: ["Could not determine current size of volume 'nas:210/a.raw'"],
+    examples: [
+      "Could not determine current size of volume 'nas:210/a.raw'",
+      "volume_size_info on 'nas:210/vm-210-disk-0.raw' failed - no format",
+      "unable to determine size for volume 'nas:210/vm-210-disk-0.raw'",
+      'Could not get zfs volume size',
+      'failed to query file information with qemu-img',
+      "could not parse qemu-img info command output for '/srv/a.img' - malformed JSON string",
+    ],
   },
   {
     id: 'disk-on-other-node',
@@ -104,7 +130,7 @@ export const diskRequests: readonly CauseDefinition[] = [
     ],
     zh: ['两个客户机位于不同节点', '磁盘只能在同一节点内重新分配。', '请先迁移其中一个。'],
     repairs: [migrateGuest],
-    examples: ['need to be on the same node'],
+    examples: ['Both containers need to be on the same node (elm != oak)'],
   },
   {
     id: 'disk-attached-twice',
@@ -120,7 +146,7 @@ export const diskRequests: readonly CauseDefinition[] = [
       '请从配置文件中移除重复的行。不要删除卷，两个名称对应同一份数据。',
     ],
     repairs: [editHardware],
-    examples: ['not supported aliased volumes'],
+    examples: ["detected not supported aliased volumes: 'a:vm-210-disk-0', 'b:vm-210-disk-0'"],
   },
   {
     id: 'sector-size-differs',
@@ -136,6 +162,10 @@ export const diskRequests: readonly CauseDefinition[] = [
       '请使用扇区为 512 字节的新 LUN 或其他存储。更改已用 LUN 的扇区大小会使数据无法读取。',
     ],
     manual: 'remote',
-    examples: ['iSCSI misaligned request'],
+    examples: [
+      'iSCSI misaligned request: iscsilun->block_size 4096, offset 512, bytes 512',
+      "Cannot get 'write' permission without 'resize': Image size is not a multiple of request alignment",
+      'Devices have inconsistent logical block sizes (512 and 4096).',
+    ],
   },
 ]

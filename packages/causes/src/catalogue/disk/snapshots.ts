@@ -27,7 +27,11 @@ export const snapshots: readonly CauseDefinition[] = [
     ],
     commands: ['zfs holds SNAPSHOT'],
     repairs: [showSnapshots],
-    examples: ['zfs error: cannot destroy snapshot tank/vm-210-disk-0@a: dataset is busy'],
+    examples: [
+      'zfs error: cannot destroy snapshot tank/vm-210-disk-0@a: dataset is busy',
+      "cannot destroy 'tank/a@b': snapshot has dependent clones",
+      "rbd: snapshot 'daily' is protected from removal.",
+    ],
   },
   {
     id: 'snapshot-unsupported',
@@ -47,7 +51,15 @@ export const snapshots: readonly CauseDefinition[] = [
       '请将磁盘移到 ZFS、LVM-thin 或 Ceph，或转换为 qcow2。',
     ],
     repairs: [moveDisk, backUpNow],
-    examples: ['snapshot feature is not available'],
+    examples: [
+      'snapshot feature is not available',
+      "can't snapshot this image format",
+      'volume snapshot is not possible on pbs storage',
+      "storage 'PVE::Storage::LVMPlugin' does not support snapshots",
+      "snapshot file/device '/dev/sdb' is not possible",
+      'snapshot is working with qcow2 format only',
+      'lvm snapshot is not implemented',
+    ],
   },
   {
     id: 'snapshot-name-taken',
@@ -60,7 +72,11 @@ export const snapshots: readonly CauseDefinition[] = [
     ],
     zh: ['已存在同名快照', '客户机或其存储中已有该名称的快照。', '请选择其他名称，或删除旧快照。'],
     repairs: [showSnapshots],
-    examples: ["snapshot name 'a' already used"],
+    examples: [
+      "snapshot name 'a' already used",
+      "zfs error: cannot create snapshot 'tank/vm-210-disk-0@daily': dataset already exists",
+      'Logical Volume "snap_vm-210-disk-0_daily" already exists in volume group "pve"',
+    ],
   },
   {
     id: 'snapshot-missing',
@@ -80,7 +96,14 @@ export const snapshots: readonly CauseDefinition[] = [
       '请直接在存储上列出快照。如果存在，请检查存储的连接和插件。仅在确已丢失时才删除客户机中的条目，此操作不可撤销。',
     ],
     repairs: [when(({ guest }) => guest?.config['lock'] !== undefined, unlockGuest), showSnapshots],
-    examples: ['zfs error: could not find any snapshots to destroy; check snapshot names.'],
+    examples: [
+      'zfs error: could not find any snapshots to destroy; check snapshot names.',
+      "can't rollback, snapshot 'daily' does not exist on 'vm-210-disk-0'",
+      'Failed to find logical volume "pve/snap_vm-210-disk-0_daily"',
+      "Can't find the snapshot",
+      "qemu-img: Could not delete snapshot 'daily': snapshot not found",
+      "could not find snapshot 'daily' for volume 'nas:210/vm-210-disk-0.raw'",
+    ],
   },
   {
     id: 'snapshot-not-newest',
@@ -96,7 +119,10 @@ export const snapshots: readonly CauseDefinition[] = [
       '请从备份还原。也可删除较新的快照，但其状态将丢失。',
     ],
     repairs: [showSnapshots],
-    examples: ["can't rollback, 'a' is not most recent snapshot on 'tank:vm-210-disk-0'"],
+    examples: [
+      "can't rollback, 'a' is not most recent snapshot on 'tank:vm-210-disk-0'",
+      "can't rollback, more recent snapshots exist",
+    ],
   },
   {
     id: 'snapshot-incomplete',
@@ -113,7 +139,7 @@ export const snapshots: readonly CauseDefinition[] = [
   {
     id: 'snapshots-in-the-way',
     match: [
-      /non-migratable snapshot exists|not possible if (?:non-replicated )?snapshot exists|migration with snapshots not supported|volume is still in use \(snapshot|can't move a (?:disk|volume) with snapshots|contains snapshots|resize an image which has snapshots/,
+      /non-migratable snapshot exists|not possible if (?:non-replicated )?snapshot exists|migration with snapshots not supported|volume is still in use \(snapshot|can't move a (?:disk|volume) with snapshots|contains snapshots|resize (?:an|a v2) image which has snapshots/,
       /used by a snapshot to another|unable to create base volume - found|external snapshot exists/,
       /can't resize volume: \S+ if snapshot exists/,
     ],
@@ -128,7 +154,19 @@ export const snapshots: readonly CauseDefinition[] = [
       '请改用完整克隆，或删除快照（其状态将丢失）。在 ZFS 或 qcow2 上，已停止的客户机可带快照迁移。',
     ],
     repairs: [showSnapshots],
-    examples: ["can't migrate local disk 'local-lvm:vm-210-disk-0': non-migratable snapshot exists"],
+    examples: [
+      "can't migrate local disk 'local-lvm:vm-210-disk-0': non-migratable snapshot exists",
+      'online storage migration not possible if non-replicated snapshot exists',
+      'remote migration with snapshots not supported yet',
+      "unable to delete 'nas:210/vm-210-disk-0.raw' - volume is still in use (snapshot?)",
+      "you can't move a disk with snapshots and delete the source",
+      'unable to create template, because CT contains snapshots',
+      "qemu-img: Can't resize a v2 image which has snapshots",
+      'Cannot move volume used by a snapshot to another container',
+      "unable to create base volume - found snaphost 'snap_vm-210-disk-0_daily'",
+      "can't rename volume 'vm-210-disk-0' - external snapshot exists",
+      "can't resize volume: scsi1 if snapshot exists",
+    ],
   },
   {
     id: 'state-not-saveable',
@@ -148,7 +186,16 @@ export const snapshots: readonly CauseDefinition[] = [
       '请创建不含内存的快照，或先关闭虚拟机。',
     ],
     repairs: [showSnapshots, shutDownGuest],
-    examples: ["qmp command 'savevm-start' failed - 0000:01:00.0: VFIO migration is not supported in kernel"],
+    examples: [
+      "qmp command 'savevm-start' failed - 0000:01:00.0: VFIO migration is not supported in kernel",
+      "VM 210 qmp command 'savevm-start' failed - VFIO device doesn't support migration",
+      'State blocked by non-migratable CPU device (invtsc flag)',
+      'cannot suspend VM to disk due to passed-through PCI device(s)',
+      'virgl is not yet migratable',
+      "VMs with 'clipboard' set to 'vnc' are not live migratable with QEMU/machine versions older than 10.1!",
+      'Cannot live-migrate, snapshot (with RAM), or hibernate a VM with: virtiofs',
+      'Cannot suspend VM to disk with assigned PCI devices',
+    ],
   },
   {
     id: 'snapshot-still-running',
@@ -180,6 +227,9 @@ export const snapshots: readonly CauseDefinition[] = [
       '请改用以字母开头且只含字母、数字、- 和 _ 的名称。',
     ],
     manual: 'request',
-    examples: ['unable to use snapshot name'],
+    examples: [
+      "unable to use snapshot name 'current' (reserved name)",
+      "snapname: invalid format - invalid configuration ID '1st'",
+    ],
   },
 ]

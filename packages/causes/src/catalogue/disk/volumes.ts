@@ -46,6 +46,9 @@ export const volumes: readonly CauseDefinition[] = [
     examples: [
       'no such logical volume pve/vm-210-disk-1',
       "zfs error: cannot open 'tank/subvol-210-disk-0': dataset does not exist",
+      "qemu-img: Could not open '/dev/zvol/tank/vm-210-disk-0': No such file or directory",
+      'rbd: error opening image vm-210-disk-0: (2) No such file or directory',
+      "no such volume 'nas:210/vm-210-disk-0.raw'",
     ],
   },
   {
@@ -68,6 +71,8 @@ export const volumes: readonly CauseDefinition[] = [
     repairs: [freeStorageSpace],
     examples: [
       'lvcreate \'pve/vm-210-cloudinit\' error: Logical Volume "vm-210-cloudinit" already exists in volume group "pve"',
+      "rbd create 'vm-210-disk-0' error: rbd: create error: (17) File exists",
+      "disk image '/srv/a.img' already exists",
     ],
   },
   {
@@ -91,6 +96,9 @@ export const volumes: readonly CauseDefinition[] = [
     examples: [
       'mount: /a: /dev/loop3 already mounted or mount point busy.',
       "zfs error: cannot destroy 'tank/vm-210-disk-0': dataset is busy",
+      'Logical volume pve/vm-210-disk-0 contains a filesystem in use.',
+      'kvm: -drive file=/a.qcow2: Failed to get "write" lock',
+      'umount: /mnt/vzsnap0/: target is busy.',
     ],
   },
   {
@@ -109,14 +117,18 @@ export const volumes: readonly CauseDefinition[] = [
     ],
     commands: ['qemu-img check FILE'],
     repairs: [restoreBackup],
-    examples: ['kvm: -drive file=/a.qcow2: qcow2: Image is corrupt; cannot be opened read/write'],
+    examples: [
+      'kvm: -drive file=/a.qcow2: qcow2: Image is corrupt; cannot be opened read/write',
+      'Image is not in qcow2 format',
+      'qcow2: Marking image as corrupt: Cluster allocation offset 0x1200 unaligned',
+      'Could not read qcow2 header',
+      'invalid VMDK image descriptor',
+      'Invalid footer',
+    ],
   },
   {
     id: 'disk-format-unsupported',
-    match: [
-      /unsupported format '(?<format>\w+)'/,
-      /format '(?<format>\w+)' is not supported by the target storage(?! - using)/,
-    ],
+    match: /unsupported format '(?<format>\w+)'/,
     en: [
       'the storage does not support this disk format',
       '{{format}} cannot be stored there.',
@@ -140,7 +152,7 @@ export const volumes: readonly CauseDefinition[] = [
     ],
     zh: ['磁盘无法缩小', '请求的容量小于当前容量。', '请指定不小于当前值的容量。如需缩小，请将数据复制到新磁盘。'],
     manual: 'request',
-    examples: ['shrinking disks is not supported'],
+    examples: ['shrinking disks is not supported', 'unable to shrink disk size'],
   },
   {
     id: 'volume-name-invalid',
@@ -159,7 +171,15 @@ export const volumes: readonly CauseDefinition[] = [
       '请按存储中列出的形式填写 STORAGE:NAME；新建磁盘则填写 STORAGE:SIZE（以 GiB 计，不带单位）。',
     ],
     manual: 'request',
-    examples: ["unable to parse lvm volume name '8G'"],
+    examples: [
+      "unable to parse lvm volume name '8G'",
+      "illegal name 'lab' - should be 'vm-210-*'",
+      "destination '/srv/a.raw' is not a valid volid form qemu-img convert",
+      "unable to associate path '/srv/a.iso' to any storage",
+      'no storage specified - incomplete volume ID',
+      "volume name 'vm-210-disk-0.raw' does not match requested format 'qcow2'",
+      'no storage ID specified',
+    ],
   },
   {
     id: 'disk-size-mismatch',
@@ -175,7 +195,10 @@ export const volumes: readonly CauseDefinition[] = [
       '请在虚拟机关机时移动磁盘，或先将其扩容到整数容量。',
     ],
     repairs: [shutDownGuest],
-    examples: ['drive-efidisk0: Source and target image have different sizes (io-status: ok)'],
+    examples: [
+      'drive-efidisk0: Source and target image have different sizes (io-status: ok)',
+      'qemu-img: output file is smaller than input file',
+    ],
   },
   {
     id: 'io-uring-unsuitable',
@@ -211,17 +234,25 @@ export const volumes: readonly CauseDefinition[] = [
       '请选择其他磁盘。如果不再需要其数据，请停用其上的卷并擦除。',
     ],
     repairs: [showDisks],
-    examples: ["disk/partition '/dev/sdb3' has a holder"],
+    examples: [
+      "disk/partition '/dev/sdb3' has a holder",
+      "device '/dev/sdb' is already in use",
+      'disk /dev/sdb already in use',
+    ],
   },
   {
     id: 'file-too-large',
     match: /File too large/,
     en: [
       'the file exceeds the file system’s limit',
-      'FAT32 holds files of up to 4 GiB, and ext4 of up to 16 TiB.',
+      'FAT32 holds files of up to 4 GiB, ext4 of up to 16 TiB, and /etc/pve of up to 1 MiB.',
       'Use a storage with another file system.',
     ],
-    zh: ['文件超出文件系统的上限', 'FAT32 的单个文件最大为 4 GiB，ext4 为 16 TiB。', '请使用其他文件系统的存储。'],
+    zh: [
+      '文件超出文件系统的上限',
+      'FAT32 的文件最大为 4 GiB，ext4 为 16 TiB，/etc/pve 为 1 MiB。',
+      '请使用其他文件系统的存储。',
+    ],
     manual: 'request',
     examples: ['zstd: error 70 : Write error : cannot write block : File too large'],
   },

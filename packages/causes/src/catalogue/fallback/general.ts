@@ -14,7 +14,7 @@ export const general: readonly CauseDefinition[] = [
   {
     id: 'dns-failed',
     match: [
-      /Temporary failure (?:in name resolution|resolving)|Name or service not known|Could not resolve |unable to resolve host address/,
+      /Temporary failure (?:in name resolution|resolving)|Name or service not known|Could not resolve (?:'|host|proxy|address)|unable to resolve host address/,
       /unable to resolve (?:address for server|portal address)|No address associated with hostname|failed to lookup address information/,
     ],
     rank: 'symptom',
@@ -26,7 +26,14 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['无法解析名称', '节点的 DNS 服务器无响应，或不知道该名称。', '请检查名称，以及节点的 DNS 服务器和网关。'],
     repairs: [editNetwork],
-    examples: ["Temporary failure resolving 'example.org'"],
+    examples: [
+      "Temporary failure resolving 'example.org'",
+      "500 Can't connect to example.org:443 (Name or service not known)",
+      'curl: (6) Could not resolve host: example.org',
+      "wget: unable to resolve host address 'example.org'",
+      "unable to resolve address for server 'example.org'",
+      'dns error: failed to lookup address information: No address associated with hostname',
+    ],
   },
   {
     id: 'filesystem-read-only',
@@ -56,7 +63,7 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['任务无法获得内存', '节点的空闲内存不足。', '请关闭部分客户机或限制 ZFS 缓存（ARC），然后重试。'],
     repairs: [showNodeLoad, retry],
-    examples: ['fork failed: Cannot allocate memory'],
+    examples: ['fork failed: Cannot allocate memory', 'zstd: error 11 : Allocation error : not enough memory'],
   },
   {
     id: 'too-many-files',
@@ -87,7 +94,12 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['节点上的软件包互不匹配', '更新未完成，或某个软件包的文件缺失。', '请检查软件源并完成一次完整升级。'],
     repairs: [updateNodes],
-    examples: ['kvm: error while loading shared libraries: liba.so.1'],
+    examples: [
+      'kvm: error while loading shared libraries: liba.so.1',
+      'kvm: symbol lookup error: kvm: undefined symbol: rbd_aio_write_zeroes',
+      "Can't locate PVE/Storage.pm in @INC (you may need to install the PVE::Storage module)",
+      'Undefined subroutine &PVE::Tools::run_fork called at /usr/share/perl5/PVE/Storage.pm line 20.',
+    ],
   },
   {
     id: 'host-unreachable',
@@ -103,7 +115,14 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['无法访问另一台主机', '主机已关机、其服务未运行，或网络阻断了连接。', '请检查该主机、其地址、网关和防火墙。'],
     repairs: [retry],
-    examples: ['595 No route to host'],
+    examples: [
+      '595 No route to host',
+      '595 Connection refused',
+      '595 Network is unreachable',
+      "ls: cannot access '/mnt/pve/nas': Host is down",
+      'Error: error trying to connect: the handshake failed',
+      'download failed: exit code 4',
+    ],
   },
   {
     id: 'connection-lost',
@@ -121,7 +140,12 @@ export const general: readonly CauseDefinition[] = [
       '请查看对端当时的日志，检查网络及其 MTU，然后重试。',
     ],
     repairs: [retry],
-    examples: ['HTTP/2.0 connection failed'],
+    examples: [
+      'HTTP/2.0 connection failed',
+      'Connection reset by peer',
+      'client_loop: send disconnect: Broken pipe',
+      'pipelined request failed: broken pipe',
+    ],
   },
   {
     id: 'task-interrupted',
@@ -134,7 +158,7 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['任务已被停止', '用户、其他任务或节点关机终止了该任务。', '如果仍有需要，请重试。'],
     repairs: [retry],
-    examples: ['TASK ERROR: interrupted by signal'],
+    examples: ['TASK ERROR: interrupted by signal', 'received interrupt', 'interrupted by unexpected signal'],
   },
   {
     id: 'file-access-denied',
@@ -152,7 +176,10 @@ export const general: readonly CauseDefinition[] = [
       '请检查该路径及其上级目录的权限。非特权容器以用户 100000 的身份访问。',
     ],
     manual: 'shell',
-    examples: ['tar: /var/lib/lxc/210/rootfs: Cannot open: Permission denied'],
+    examples: [
+      'tar: /var/lib/lxc/210/rootfs: Cannot open: Permission denied',
+      "chown: changing ownership of '/srv/a': Operation not permitted",
+    ],
   },
   {
     id: 'disk-not-created',
@@ -169,12 +196,17 @@ export const general: readonly CauseDefinition[] = [
       '请查看该行中存储给出的消息，检查其状态和空闲空间，或使用其他存储。',
     ],
     repairs: [showDisks],
-    examples: ["command 'mkfs.ext4 -O mmp a.raw' failed: exit code 1"],
+    examples: [
+      "command 'mkfs.ext4 -O mmp a.raw' failed: exit code 1",
+      'unable to create image: qemu-img: /srv/a.raw: Could not resize file: Invalid argument',
+      "lvcreate 'pve/vm-210-disk-0' error: Aborting. Failed to wipe start of new LV.",
+      "zfs error: cannot create 'tank/a b?': invalid character '?' in name",
+    ],
   },
   {
     id: 'restore-data-damaged',
     match:
-      /checksum|corrupt|truncated|unexpected (?:eof|end of)|unknown header|wrong (?:vma|magic|signature|digest)|vma\b.*header|(?:wrong|unexpected) (?:chunk )?size|(?:wrong|unexpected) (?:chunk )?length/i,
+      /(?<![\w/-])checksum|(?<![\w/-])corrupt|(?<![\w/-])truncated|unexpected (?:eof|end of)|unknown header|wrong (?:vma|magic|signature|digest)|vma\b.*header|(?:wrong|unexpected) (?:chunk )?size/i,
     rank: 'symptom',
     blames: 'backup',
     during: ['restore'],
@@ -196,12 +228,17 @@ export const general: readonly CauseDefinition[] = [
         log: "a.vma.zst : Restored data doesn't match checksum\nzfs error: cannot destroy 'tank/vm-210-disk-0': dataset is busy",
       },
       'vma: restore failed - wrong vma extent header chechsum',
+      { type: 'qmrestore', log: 'got timeout reading VMA header - corrupted?' },
+      { type: 'vzrestore', log: 'qemu-img: File truncated, expecting at least 4096 bytes' },
+      { type: 'vzrestore', log: 'unexpected eof while decoding pxar archive' },
+      { type: 'qmrestore', log: 'zstd: a.vma.zst: unknown header' },
+      { type: 'qmrestore', log: "wrong size for file 'drive-scsi0.img.fidx' (4096 != 1024)" },
     ],
   },
   {
     id: 'archive-damaged',
     match: [
-      /Decoding error \(|premature end|Unexpected EOF in archive|: unexpected end of (?:file|input)$|: unsupported format$|compressed data(?: is corrupt|--)|: not in \w+ format|File format not recognized|lzop: .*Checksum error/i,
+      /Decoding error \(|premature end|Unexpected EOF in archive|(?<!syntax error): unexpected end of (?:file|input)$|: unsupported format$|compressed data(?: is corrupt|--)|: not in \w+ format|File format not recognized|lzop: .*Checksum error/i,
       /short vma|missing cluster|does not look like a tar|Skipping to next header/,
     ],
     rank: 'symptom',
@@ -214,7 +251,21 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['归档已损坏或不完整', '无法解压该文件。', '请重新下载或复制，或使用其他归档。'],
     repairs: [restoreBackup],
-    examples: ['tar: Unexpected EOF in archive'],
+    examples: [
+      'tar: Unexpected EOF in archive',
+      'a.tar.zst : Decoding error (36) : Data corruption detected',
+      'a.tar.zst : Read error (39) : premature end',
+      'gzip: stdin: unexpected end of file',
+      'zstd: a.tar.zst: unsupported format',
+      'xz: (stdin): Compressed data is corrupt',
+      'gzip: stdin: not in gzip format',
+      'xz: (stdin): File format not recognized',
+      'lzop: a.tar.lzo: Checksum error',
+      'short vma extent - too many blocks',
+      'detected missing cluster 4096 for stream drive-scsi0',
+      'This does not look like a tar archive',
+      'Skipping to next header',
+    ],
   },
   {
     id: 'port-taken',
@@ -227,7 +278,11 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['网络端口已被占用', '其他进程正在使用。', '请用 ss -tlnp 查找该进程，或改用其他端口。'],
     manual: 'shell',
-    examples: ['Address already in use'],
+    examples: [
+      'unable to create socket - Address already in use',
+      'unable to find free port (5900-5999)',
+      'Failed to find an available port',
+    ],
   },
   {
     id: 'mount-disconnected',
@@ -240,7 +295,7 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['挂载已断开连接', '其背后的 FUSE 程序或服务器已停止。', '请检查该服务，然后重新挂载。'],
     manual: 'shell',
-    examples: ['Transport endpoint is not connected'],
+    examples: ["ls: cannot access '/mnt/cloud': Transport endpoint is not connected"],
   },
   {
     id: 'mount-timed-out',
@@ -254,7 +309,10 @@ export const general: readonly CauseDefinition[] = [
     ],
     zh: ['存储服务器无响应', '未能及时建立连接。', '请检查服务器、地址和防火墙。'],
     manual: 'remote',
-    examples: ["command '/bin/mount -t nfs nas:/a /mnt/pve/nas' failed: got timeout"],
+    examples: [
+      "command '/bin/mount -t nfs nas:/a /mnt/pve/nas' failed: got timeout",
+      'mount error(115): Operation now in progress',
+    ],
   },
   {
     id: 'command-not-found',
@@ -275,11 +333,14 @@ export const general: readonly CauseDefinition[] = [
     manual: 'shell',
     examples: [
       "command 'swtpm_setup --tpm2' failed: open3: exec of swtpm_setup --tpm2 failed: No such file or directory",
+      'bash: line 1: zfs: command not found',
+      'Can\'t exec "zpool": No such file or directory',
+      'sh: 1: zfs: not found',
     ],
   },
   {
     id: 'command-timed-out',
-    match: /command '(?<program>[^' ]+).*' failed: got timeout/,
+    match: /command '(?<program>[^' ]+)(?: .*)?' failed: got timeout/,
     rank: 'inconclusive',
     en: [
       'a command did not finish in time',

@@ -28,7 +28,13 @@ export const guestChecks: readonly CauseDefinition[] = [
     ],
     zh: ['无法连接客户机的网卡', '通常是其网桥不存在，或无法承载其 VLAN。', '请对照节点的网络检查网卡的网桥和 VLAN。'],
     repairs: [startWithDebugLog, editHardware, editNetwork],
-    examples: ['lxc_spawn: 1840 Failed to create the network'],
+    examples: [
+      'lxc_spawn: 1840 Failed to create the network',
+      'kvm: network script /usr/libexec/qemu-server/pve-bridge failed with status 512',
+      'Failed to setup network',
+      "can't enslave 'tap210i0' to 'vmbr0'",
+      "failed to create interface 'tap210i0'",
+    ],
   },
   {
     id: 'container-preparation-failed',
@@ -46,7 +52,10 @@ export const guestChecks: readonly CauseDefinition[] = [
     ],
     commands: ['pct start {{vmid}} --debug'],
     repairs: [startWithDebugLog],
-    examples: ['lxc_init: 845 Failed to run lxc.hook.pre-start for container "210"'],
+    examples: [
+      'lxc_init: 845 Failed to run lxc.hook.pre-start for container "210"',
+      'error in setup task PVE::LXC::Setup::pre_start_hook',
+    ],
   },
   {
     id: 'container-setup-failed',
@@ -80,7 +89,16 @@ export const guestChecks: readonly CauseDefinition[] = [
     zh: ['LXC 在启动过程中退出', '普通日志未说明原因。', '请带调试日志启动容器，并查看其中的第一个错误。'],
     commands: ['pct start {{vmid}} --debug'],
     repairs: [startWithDebugLog],
-    examples: ["TASK ERROR: startup for container '210' failed"],
+    examples: [
+      "TASK ERROR: startup for container '210' failed",
+      "command 'systemctl start pve-container@210' failed: exit code 1",
+      '__lxc_start: 2114 Failed to spawn container "210"',
+      'unable to get PID for CT 210 (not running?)',
+      'The container failed to start',
+      'sync_wait: 34 An error occurred in another process (expected sequence number 7)',
+      'No such file or directory - Failed to receive the container state',
+      '__lxc_start: 2034 Failed to initialize container "210"',
+    ],
   },
   {
     id: 'vm-start-timed-out',
@@ -107,16 +125,17 @@ export const guestChecks: readonly CauseDefinition[] = [
     en: [
       'the VM’s process does not respond',
       'QEMU is usually waiting for a slow or hanging storage.',
-      'Check the VM’s storages and running backups. If it does not recover, stop and start the VM.',
+      'Check the VM’s storages and running backups. If it does not recover, stop and start the VM. That loses unsaved data.',
     ],
     zh: [
       '虚拟机进程无响应',
       'QEMU 通常是在等待缓慢或卡住的存储。',
-      '请检查虚拟机的存储和正在运行的备份。如果无法恢复，请停止并启动虚拟机。',
+      '请检查虚拟机的存储和正在运行的备份。如果无法恢复，请停止并启动虚拟机。这会丢失未保存的数据。',
     ],
     repairs: [showJournal, forceStopAndStart],
     examples: [
       "VM 210 qmp command 'query-status' failed - unable to connect to VM 210 qmp socket - timeout after 51 retries",
+      "VM 210 qmp command 'query-status' failed - got timeout",
     ],
   },
   {
@@ -135,7 +154,14 @@ export const guestChecks: readonly CauseDefinition[] = [
       '请查看目标的任务日志，检查防火墙，并确认 root 的 Shell 登录时没有输出。',
     ],
     manual: 'remote',
-    examples: ["no tunnel IP received, got 'Welcome'"],
+    examples: [
+      "no tunnel IP received, got 'Welcome'",
+      'failed to connect to tunnel at 192.0.2.2:5900',
+      'error - tunnel command \'{"cmd":"start"}\' failed - …',
+      'mtunnel exited unexpectedly',
+      "can't open tunnel - got timeout",
+      'writing to tunnel failed: broken pipe',
+    ],
   },
   {
     id: 'migration-target-failed',
@@ -152,7 +178,11 @@ export const guestChecks: readonly CauseDefinition[] = [
       '请查看目标节点上该虚拟机的启动任务和系统日志。',
     ],
     repairs: [showGuestTasks],
-    examples: ['ERROR: online migrate failure - aborting'],
+    examples: [
+      'ERROR: online migrate failure - aborting',
+      'ERR: resume failed - VM 210 not running',
+      'migration status error: failed',
+    ],
   },
   {
     id: 'guest-not-running',
@@ -173,7 +203,13 @@ export const guestChecks: readonly CauseDefinition[] = [
       '如果客户机本应在运行，请在节点日志中查找崩溃或因内存不足被终止的记录。',
     ],
     repairs: [showJournal, startGuest],
-    examples: ['ERROR: VM 210 not running'],
+    examples: [
+      'ERROR: VM 210 not running',
+      "VM 210 qmp command 'query-backup' failed - client closed connection",
+      'can only push files to a running CT',
+      'VM 210 is not running',
+      "container '210' not running!",
+    ],
   },
   {
     id: 'qemu-drive-failed',
@@ -220,6 +256,9 @@ export const guestChecks: readonly CauseDefinition[] = [
       '请查看完整的任务日志。如果其中没有原因，请在节点日志中查找内存不足或设备错误。',
     ],
     repairs: [startWithoutSetting('args'), showJournal],
-    examples: ['TASK ERROR: start failed: QEMU exited with code 1'],
+    examples: [
+      'TASK ERROR: start failed: QEMU exited with code 1',
+      "start failed: command '/usr/bin/kvm -id 210' failed: exit code 1",
+    ],
   },
 ]

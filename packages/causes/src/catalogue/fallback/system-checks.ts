@@ -30,7 +30,14 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     commands: ['lvs -a'],
     repairs: [showDisks, showJournal],
-    examples: ["can't activate LV '/dev/pve/a': device-mapper: reload ioctl on (253:7) failed: No data available"],
+    examples: [
+      "can't activate LV '/dev/pve/a': device-mapper: reload ioctl on (253:7) failed: No data available",
+      "activating LV 'pve/data' failed",
+      "lvremove 'pve/del-lab' error",
+      "command '/sbin/vgscan --ignorelockingfailure --mknodes' failed: exit code 5",
+      'Aborting. Failed to wipe snapshot exception store.',
+      '/dev/pve/vm-210-disk-0: not found: device not cleared',
+    ],
   },
   {
     id: 'rbd-failed',
@@ -48,11 +55,11 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     commands: ['ceph -s'],
     repairs: [showJournal],
-    examples: ["can't map rbd volume vm-210-disk-0: rbd: sysfs write failed"],
+    examples: ["can't map rbd volume vm-210-disk-0: rbd: sysfs write failed", 'rbd error: got timeout'],
   },
   {
     id: 'udev-stuck',
-    match: /udevadm settle.*failed|Timed out for waiting the udev queue/,
+    match: /udevadm settle.*failed|Timed out (?:for waiting the|while waiting for) udev queue/,
     rank: 'inconclusive',
     en: [
       'udev has not finished setting up devices',
@@ -61,7 +68,7 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     zh: ['udev 未能完成设备配置', '通常是某个磁盘或 iSCSI 会话无响应。', '请在节点日志中查找 udev 和磁盘错误。'],
     repairs: [showJournal],
-    examples: ["command 'udevadm settle' failed: exit code 1"],
+    examples: ["command 'udevadm settle' failed: exit code 1", 'Timed out while waiting for udev queue to empty.'],
   },
   {
     id: 'worker-not-started',
@@ -96,7 +103,10 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     commands: ['dpkg --configure -a'],
     manual: 'shell',
-    examples: ['E: Sub-process /usr/bin/dpkg returned an error code (1)'],
+    examples: [
+      'E: Sub-process /usr/bin/dpkg returned an error code (1)',
+      'dpkg: error processing package pve-manager (--configure):',
+    ],
   },
   {
     id: 'config-line-invalid',
@@ -123,7 +133,11 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     zh: ['PVE 遇到内部错误', '这是 PVE 或插件的缺陷，或更新未完成。', '请更新节点及其存储插件，然后重试。'],
     repairs: [updateNodes],
-    examples: ['Insecure dependency in exec while running with -T switch'],
+    examples: [
+      'Insecure dependency in exec while running with -T switch',
+      "Can't use an undefined value as an ARRAY reference at /usr/share/perl5/PVE/Storage.pm line 20.",
+      'Can\'t call method "path" on an undefined value at /usr/share/perl5/PVE/Storage.pm line 20.',
+    ],
   },
   {
     id: 'zfs-failed',
@@ -136,7 +150,11 @@ export const systemChecks: readonly CauseDefinition[] = [
     ],
     zh: ['ZFS 报告了错误', '原因见第一条消息。', '请检查 zpool status 以及消息所指的数据集。'],
     repairs: [showDisks],
-    examples: ["zfs error: cannot set property for 'tank/a': invalid value"],
+    examples: [
+      "zfs error: cannot set property for 'tank/a': invalid value",
+      'cannot receive incremental stream: checksum mismatch or incomplete stream',
+      "command 'zfs send -Rpv -- tank/a@b' failed: exit code 1",
+    ],
   },
   {
     id: 'ceph-osd-not-created',
@@ -170,7 +188,7 @@ export const systemChecks: readonly CauseDefinition[] = [
       '请查看日志中的回复，并在节点上用 curl 访问其目录地址。',
     ],
     manual: 'remote',
-    examples: ['Error: GET to https://acme.example.org/directory'],
+    examples: ['Error: GET to https://acme.example.org/directory', 'urn:ietf:params:acme:error:badNonce'],
   },
   {
     id: 'storage-not-activated',

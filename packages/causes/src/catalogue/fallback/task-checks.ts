@@ -28,7 +28,13 @@ export const taskChecks: readonly CauseDefinition[] = [
     ],
     zh: ['复制磁盘失败', '无法读取源，或无法写入目标。', '请检查目标的空闲空间和节点日志，并在客户机关机时重试。'],
     repairs: [showJournal],
-    examples: ["storage migration failed: block job (mirror) error: drive-scsi0: 'mirror' has been cancelled"],
+    examples: [
+      "storage migration failed: block job (mirror) error: drive-scsi0: 'mirror' has been cancelled",
+      'mirroring error: drive-scsi0: mirroring has been cancelled',
+      "copy failed: command '/usr/bin/qemu-img convert /a.raw /b.raw' failed: exit code 1",
+      "Failed to complete storage migration: block job ('mirror') timed out",
+      'qemu-img: error while writing at byte 4096: Invalid argument',
+    ],
   },
   {
     id: 'mount-failed',
@@ -45,7 +51,10 @@ export const taskChecks: readonly CauseDefinition[] = [
       '请查看节点日志。对于共享，请检查凭据和版本；对于容器磁盘，请检查其文件系统。',
     ],
     repairs: [checkContainerDisks, showJournal],
-    examples: ['mount error: Refer to the mount.cifs(8) manual page'],
+    examples: [
+      'mount error: Refer to the mount.cifs(8) manual page',
+      "command 'mount /dev/loop0 /mnt/vzsnap0' failed: exit code 32",
+    ],
   },
   {
     id: 'file-missing',
@@ -67,7 +76,15 @@ export const taskChecks: readonly CauseDefinition[] = [
     ],
     zh: ['找不到文件或目录', '节点无法打开 {{path}}。', '请检查路径，并确认其所在磁盘或共享已挂载。'],
     repairs: [startWithout, editHardware],
-    examples: ["failed to stat '/srv/a.raw'"],
+    examples: [
+      "failed to stat '/srv/a.raw'",
+      "directory '/srv/photos' does not exist",
+      "qemu-img: Could not open '/srv/a.img': No such file or directory",
+      '/srv/a.img: non-existent or non-regular file',
+      "qemu-img: Could not open 'a.img': No such file or directory",
+      "unable to open file '/srv/a.tmp.7' - No such file or directory",
+      'Path /srv/a.img does not exist',
+    ],
   },
   {
     id: 'apt-update-failed',
@@ -134,7 +151,12 @@ export const taskChecks: readonly CauseDefinition[] = [
       '请确认客户机正在运行，然后不经代理直接在其节点上打开控制台。',
     ],
     repairs: [openGuest],
-    examples: ['TASK ERROR: Failed to run vncproxy.'],
+    examples: [
+      'TASK ERROR: Failed to run vncproxy.',
+      "Timeout while waiting for port '5900' to get ready!",
+      'failed waiting for client: timed out',
+      'LC_PVE_TICKET not set, VNC proxy without password is forbidden',
+    ],
   },
   {
     id: 'service-failed',
@@ -161,7 +183,7 @@ export const taskChecks: readonly CauseDefinition[] = [
       '请查看节点当时的日志，并检查客户机是否仍被锁定。',
     ],
     repairs: [showJournal],
-    examples: ['unexpected status'],
+    examples: ['unexpected status', 'unable to get last line from task log - …'],
   },
   {
     id: 'task-summary-only',
@@ -177,7 +199,13 @@ export const taskChecks: readonly CauseDefinition[] = [
     ],
     zh: ['任务的某个部分失败', '任务的最后一行未说明是哪个部分及其原因。', '请查看完整任务日志中的第一个错误。'],
     repairs: [showGuestTasks],
-    examples: ['TASK ERROR: job errors'],
+    examples: [
+      'TASK ERROR: job errors',
+      'migration aborted',
+      'Some guests failed to migrate',
+      'Backup job failed',
+      'Check if node may join a cluster failed!',
+    ],
   },
   {
     id: 'storage-plugin-failed',
@@ -197,6 +225,14 @@ export const taskChecks: readonly CauseDefinition[] = [
       '请查看该系统的日志，并检查插件版本是否与 PVE 匹配。',
     ],
     manual: 'remote',
-    examples: ['no reply at /usr/share/perl5/PVE/Storage/Custom/ExamplePlugin.pm line 20.'],
+    examples: [
+      'no reply at /usr/share/perl5/PVE/Storage/Custom/ExamplePlugin.pm line 20.',
+      'API Return-Code: 500. Message: Could not create resource definition vm-210-disk-0',
+      'Error loading storage plugin "PVE::Storage::Custom::ExamplePlugin": …',
+      'FreeNAS::API::freenas_api_call : error',
+      'TrueNAS [ERROR] …',
+      'Unable to connect to the FreeNAS API service at /usr/share/perl5/PVE/Storage/LunCmd/FreeNAS.pm line 380.',
+      "not implemented in storage plugin 'PVE::Storage::LVMPlugin'",
+    ],
   },
 ]

@@ -14,7 +14,7 @@ export const transferChecks: readonly CauseDefinition[] = [
     ],
     zh: ['无法删除旧备份', '新备份已在此之前完成。', '请查看之前的日志行，并检查清理权限。'],
     manual: 'remote',
-    examples: ['error pruning backups'],
+    examples: ['error pruning backups - check log'],
   },
   {
     id: 'process-killed',
@@ -36,7 +36,7 @@ export const transferChecks: readonly CauseDefinition[] = [
     ],
     zh: ['某个程序崩溃', '可能是程序缺陷、CPU 不受支持或内存故障。', '请查看之前的日志行和内核日志，并更新节点。'],
     repairs: [showJournal],
-    examples: ["command 'vma verify a' failed: got signal 11"],
+    examples: ["command 'vma verify a' failed: got signal 11", 'Segmentation fault', 'Illegal instruction'],
   },
   {
     id: 'pbs-transfer-failed',
@@ -60,6 +60,12 @@ export const transferChecks: readonly CauseDefinition[] = [
     examples: [
       'ERROR: backup write data failed: command error: protocol canceled',
       'POST /fixed_index: 400 Bad Request: EINVAL: Invalid argument',
+      "command '/usr/bin/proxmox-backup-client backup root.pxar:/mnt/vzsnap0' failed: exit code 255",
+      "command '/usr/bin/pbs-restore --repository a@pbs@192.0.2.7:main …' failed: exit code 255",
+      'pbs: error fetching datastores - 502 Bad Gateway',
+      'backup register image failed: unknown error',
+      "inserting chunk on store 'main' failed for 1a2b3c - Invalid argument (os error 22)",
+      "unable to read fixed index 'drive-scsi0.img.fidx' - got unknown magic number",
     ],
   },
   {
@@ -94,7 +100,7 @@ export const transferChecks: readonly CauseDefinition[] = [
       '请检查客户机中是否有此类挂载，或对其备份使用停止模式。',
     ],
     repairs: [showJobs],
-    examples: ["command 'lxc-freeze -n 210' failed: exit code 1"],
+    examples: ["command 'lxc-freeze -n 210' failed: exit code 1", 'lxc-freeze: 210: Failed to freeze /var/lib/lxc:210'],
   },
   {
     id: 'container-copy-failed',
@@ -112,7 +118,10 @@ export const transferChecks: readonly CauseDefinition[] = [
       '请查看此行之前 tar 或 rsync 的输出。对于备份，请检查 /etc/vzdump.conf 中的 tmpdir。',
     ],
     repairs: [showGuestTasks],
-    examples: ["command 'rsync --stats /a /b' failed: exit code 23"],
+    examples: [
+      "command 'rsync --stats /a /b' failed: exit code 23",
+      "command 'lxc-usernsexec -- tar xpf - --zstd -C /var/lib/lxc/210/rootfs' failed: exit code 2",
+    ],
   },
   {
     id: 'volume-transfer-failed',
@@ -160,7 +169,10 @@ export const transferChecks: readonly CauseDefinition[] = [
       '请查看当时的内核日志，并检查源和目标的 SMART 数据及池状态。',
     ],
     repairs: [showJournal, showDisks],
-    examples: ['ERROR: job failed with err -5 - Input/output error'],
+    examples: [
+      'ERROR: job failed with err -5 - Input/output error',
+      'ERROR: job failed with err -61 - No data available',
+    ],
   },
   {
     id: 'backup-write-failed',
@@ -211,6 +223,12 @@ export const transferChecks: readonly CauseDefinition[] = [
     ],
     commands: ['ssh -o BatchMode=yes root@ADDRESS true', 'pvecm updatecerts'],
     manual: 'shell',
-    examples: ["Can't connect to destination address using public key"],
+    examples: [
+      "Can't connect to destination address using public key",
+      "command '/usr/bin/ssh -e none root@192.0.2.2 -- pvesr prepare-local-job 210-0' failed: exit code 255",
+      "Can't connect to destination address (192.0.2.2) using public key authentication",
+      'unable to copy ssh ID',
+      "can't rsync data from host '192.0.2.2'",
+    ],
   },
 ]

@@ -8,6 +8,7 @@ export const hookScripts: readonly CauseDefinition[] = [
     id: 'hook-script-missing',
     match: /script '(?<volume>[^':]+:[^']+)' does not exist/,
     isGone: isBackOrUnused('volume'),
+    inWarnings: true,
     en: [
       'the hook script is missing',
       '{{volume}} was deleted, or is only on another node.',
@@ -20,6 +21,7 @@ export const hookScripts: readonly CauseDefinition[] = [
   {
     id: 'hook-script-not-executable',
     match: /script '(?<volume>[^']+)' is not executable/,
+    inWarnings: true,
     en: [
       'the hook script is not executable',
       '{{volume}} lacks the permission to be executed.',
@@ -34,6 +36,7 @@ export const hookScripts: readonly CauseDefinition[] = [
     match: /hookscript error for \d+ on (?<phase>pre-\w+): (?!script '|storage ')/,
     isGone: hasNo(/^hookscript$/),
     overridesAll: true,
+    inWarnings: true,
     en: [
       'the hook script has failed',
       'The guest’s hook script reported an error in the phase {{phase}}.',

@@ -17,7 +17,11 @@ export const guestState: readonly CauseDefinition[] = [
       '请从控制台关机。对于虚拟机，请确认 Guest Agent 在运行。强制停止会丢失未保存的数据。',
     ],
     repairs: [forceStop, when(({ guest }) => guest?.kind === 'qemu', setUpAgent)],
-    examples: ['TASK ERROR: VM quit/powerdown failed - got timeout'],
+    examples: [
+      'TASK ERROR: VM quit/powerdown failed - got timeout',
+      'container did not stop',
+      "command 'lxc-stop -n 210 --nokill --timeout 60' failed: exit code 1",
+    ],
   },
   {
     id: 'agent-not-running',
@@ -35,7 +39,11 @@ export const guestState: readonly CauseDefinition[] = [
       '请在客户机中安装并启动 qemu-guest-agent，启用该选项，然后停止并启动虚拟机。',
     ],
     repairs: [setUpAgent],
-    examples: ['500 QEMU guest agent is not running'],
+    examples: [
+      '500 QEMU guest agent is not running',
+      'No QEMU guest agent configured',
+      "VM 210 qmp command 'guest-ping' failed - got timeout",
+    ],
   },
   {
     id: 'freeze-failed',
@@ -52,7 +60,10 @@ export const guestState: readonly CauseDefinition[] = [
       '请更新 Agent 并检查 loop 或 FUSE 挂载，或在 Agent 选项中禁用冻结。重置卡住的客户机会丢失未保存的数据。',
     ],
     repairs: [editOptions],
-    examples: ["ERROR: VM 210 qmp command 'guest-fsfreeze-thaw' failed - got timeout"],
+    examples: [
+      "ERROR: VM 210 qmp command 'guest-fsfreeze-thaw' failed - got timeout",
+      'unable to freeze guest fs - failed to open /mnt: Permission denied',
+    ],
   },
   {
     id: 'already-running',
@@ -76,7 +87,20 @@ export const guestState: readonly CauseDefinition[] = [
     en: ['the guest is still running', 'This operation needs a stopped guest.', 'Shut the guest down, then retry.'],
     zh: ['客户机仍在运行', '此操作要求客户机已停止。', '请关闭客户机，然后重试。'],
     repairs: [shutDownGuest],
-    examples: ['VM 210 is running - destroy failed', 'cannot clone TPM state while VM is running'],
+    examples: [
+      'VM 210 is running - destroy failed',
+      'cannot clone TPM state while VM is running',
+      'unable to rollback vm 210: vm is running',
+      "can't overwrite running container",
+      'cannot move TPM state while VM is running',
+      'Full clone of a running container is only possible from a snapshot',
+      "you can't convert a CT to template if the CT is running",
+      'cannot run fsck when container is running',
+      'top-most snapshot of TPM state … cannot be removed while the VM is running.',
+      'Cannot do full clones on a running container without snapshots',
+      'cannot run fsck on active container',
+      'Cannot move volume to another container while the source is running - detach first',
+    ],
   },
   {
     id: 'guest-is-template',
@@ -91,7 +115,13 @@ export const guestState: readonly CauseDefinition[] = [
     ],
     zh: ['该客户机是模板', '模板无法启动，也不能这样修改。', '请克隆该模板并使用克隆。'],
     repairs: [openGuest],
-    examples: ["you can't start a vm if it's a template"],
+    examples: [
+      "you can't start a vm if it's a template",
+      'VM 210 is a template and cannot be resumed!',
+      "you can't convert a template to a template",
+      "Can't move volumes from or to template CT",
+      'cannot do live-restore for template',
+    ],
   },
   {
     id: 'guest-protected',
@@ -122,7 +152,17 @@ export const guestState: readonly CauseDefinition[] = [
       '请使用客户机当前所在的节点，或从作业、脚本中移除该 VMID。',
     ],
     manual: 'request',
-    examples: ["Configuration file 'nodes/elm/qemu-server/210.conf' does not exist"],
+    examples: [
+      "Configuration file 'nodes/elm/qemu-server/210.conf' does not exist",
+      "unable to find configuration file for VM 210 on node 'elm'",
+      "unable to find VM '210'",
+      'could not find VM 210',
+      "no such guest '210'",
+      "Guest '210' does not exist.",
+      "resource 'vm:210' does not exist in cluster",
+      "guest '210' is not on local node",
+      "resource 'vm:210' - guest with ID 210 is not a VM",
+    ],
   },
   {
     id: 'vmid-taken',
@@ -138,7 +178,12 @@ export const guestState: readonly CauseDefinition[] = [
     ],
     zh: ['VMID 已被占用', '另一个客户机（可能是同时创建的）正在使用此 VMID。', '请选择空闲的 VMID。'],
     manual: 'request',
-    examples: ["unable to create VM 210 - VM 210 already exists on node 'elm'"],
+    examples: [
+      "unable to create VM 210 - VM 210 already exists on node 'elm'",
+      'unable to create VM 210: config file already exists',
+      "Guest with ID '210' already exists on remote cluster",
+      'Could not reserve ID 210, already taken',
+    ],
   },
   {
     id: 'unplug-refused',
@@ -154,7 +199,11 @@ export const guestState: readonly CauseDefinition[] = [
       '请在客户机中释放该设备，或关闭虚拟机以应用更改。',
     ],
     repairs: [shutDownGuest],
-    examples: ["scsi1: hotplug problem - error on hot-unplugging device 'virtioscsi1' - still busy in guest?"],
+    examples: [
+      "scsi1: hotplug problem - error on hot-unplugging device 'virtioscsi1' - still busy in guest?",
+      "can't unplug bootdisk 'scsi1'",
+      'error unplug memory module',
+    ],
   },
   {
     id: 'guest-paused',
@@ -179,7 +228,10 @@ export const guestState: readonly CauseDefinition[] = [
       '请在客户机的 Agent 配置中允许该命令，或解冻客户机。',
     ],
     manual: 'guest',
-    examples: ['Agent error: Command guest-exec has been disabled'],
+    examples: [
+      'Agent error: Command guest-exec has been disabled',
+      'Agent error: The command guest-exec has not been found',
+    ],
   },
   {
     id: 'shutdown-without-agent',

@@ -134,7 +134,10 @@ export const journalCluster: readonly CauseDefinition[] = [
       '请检查根磁盘。先保留该文件的副本，再修复，或从备份、其他节点还原。',
     ],
     manual: 'shell',
-    examples: ["[database] crit: found entry with duplicate name 'lxc'"],
+    examples: [
+      "[database] crit: found entry with duplicate name 'lxc'",
+      "[main] crit: memdb_open failed - unable to open database '/var/lib/pve-cluster/config.db'",
+    ],
   },
   {
     id: 'pmxcfs-mount-blocked',
@@ -156,7 +159,10 @@ export const journalCluster: readonly CauseDefinition[] = [
   {
     id: 'corosync-config-invalid',
     programs: ['corosync'],
-    match: [/^ *(?:\[MAIN *\] )?parser? error/, /^ *\[CMAP *\] Received config version \(\d+\) is different/],
+    match: [
+      /^ *(?:\[MAIN *\] )?parse(?:r error| error in config)/,
+      /^ *\[CMAP *\] Received config version \(\d+\) is different/,
+    ],
     en: [
       'corosync rejects its configuration',
       'The file corosync.conf is not valid, or is older than the cluster’s.',
@@ -168,6 +174,9 @@ export const journalCluster: readonly CauseDefinition[] = [
       '请更正 /etc/corosync/corosync.conf 或从正常节点复制，然后重启 corosync。',
     ],
     manual: 'shell',
-    examples: ['[MAIN  ] parse error in config: No interfaces defined'],
+    examples: [
+      '[MAIN  ] parse error in config: No interfaces defined',
+      '[CMAP  ] Received config version (5) is different than my config version (4)! Exiting',
+    ],
   },
 ]

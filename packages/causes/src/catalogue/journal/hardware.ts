@@ -42,7 +42,12 @@ export const journalHardware: readonly CauseDefinition[] = [
       '请禁用该网卡的节能功能（ASPM、EEE），并更新其固件或内核。',
     ],
     manual: 'hardware',
-    examples: ['r8169 0000:02:00.0 enp2s0: NETDEV WATCHDOG: CPU: 1: transmit queue 0 timed out 5200 ms'],
+    examples: [
+      'r8169 0000:02:00.0 enp2s0: NETDEV WATCHDOG: CPU: 1: transmit queue 0 timed out 5200 ms',
+      'NETDEV WATCHDOG: enp2s0 (r8169): transmit queue 0 timed out',
+      'igc 0000:03:00.0 eno1: PCIe link lost, device now detached',
+      'ixgbe 0000:03:00.0 eno1: Detected Tx Unit Hang',
+    ],
   },
   {
     id: 'disk-io-error',
@@ -63,7 +68,11 @@ export const journalHardware: readonly CauseDefinition[] = [
       '请立即备份其数据。检查 SMART 数据和线缆，如有坏扇区请更换磁盘。',
     ],
     repairs: [showDisks],
-    examples: ['I/O error, dev sdb, sector 20480 op 0x0:(READ) flags 0x0'],
+    examples: [
+      'I/O error, dev sdb, sector 20480 op 0x0:(READ) flags 0x0',
+      'sd 2:0:0:0: [sdb] tag#4 Sense Key : Medium Error [current]',
+      'ata3.00: error: { UNC }',
+    ],
   },
   {
     id: 'sata-link-error',
@@ -85,7 +94,11 @@ export const journalHardware: readonly CauseDefinition[] = [
       '请更换线缆，检查供电和链路电源管理，并查看磁盘的 SMART 数据。',
     ],
     repairs: [showDisks],
-    examples: ['ata3: SError: { UnrecovData 10B8B BadCRC }'],
+    examples: [
+      'ata3: SError: { UnrecovData 10B8B BadCRC }',
+      'ata3.00: failed command: READ FPDMA QUEUED',
+      'ata3: COMRESET failed (errno=-16)',
+    ],
   },
   {
     id: 'nvme-not-responding',
@@ -205,6 +218,9 @@ export const journalHardware: readonly CauseDefinition[] = [
     ],
     zh: ['节点过热', '已达到温度上限，节点会降速或关机。', '请检查风扇、灰尘和导热硅脂。'],
     manual: 'hardware',
-    examples: ['CPU2: Package temperature above threshold, cpu clock throttled (total events = 9)'],
+    examples: [
+      'CPU2: Package temperature above threshold, cpu clock throttled (total events = 9)',
+      'thermal thermal_zone0: acpitz: critical temperature reached',
+    ],
   },
 ]

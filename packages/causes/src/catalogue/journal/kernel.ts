@@ -115,7 +115,12 @@ export const journalKernel: readonly CauseDefinition[] = [
       '请重启节点。如果故障再次出现，请换用其他内核版本并测试内存。',
     ],
     repairs: [updateNodes, rebootNode],
-    examples: ['BUG: kernel NULL pointer dereference, address: 0000000000000008'],
+    examples: [
+      'BUG: kernel NULL pointer dereference, address: 0000000000000008',
+      'Oops: 0000 [#1] PREEMPT SMP NOPTI',
+      'kernel BUG at mm/slub.c:553!',
+      'general protection fault, probably for non-canonical address 0xdead000000000108: 0000 [#1] SMP',
+    ],
   },
   {
     id: 'cpu-lockup',
@@ -135,7 +140,10 @@ export const journalKernel: readonly CauseDefinition[] = [
       '请更新内核、微码和固件。此行之后的调用栈会指出相关驱动。',
     ],
     repairs: [updateNodes],
-    examples: ['watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [kvm:4410]'],
+    examples: [
+      'watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [kvm:4410]',
+      'rcu: INFO: rcu_preempt self-detected stall on CPU',
+    ],
   },
   {
     id: 'task-hung',
@@ -208,7 +216,11 @@ export const journalKernel: readonly CauseDefinition[] = [
       '请更新内核、QEMU、微码和固件，然后启动虚拟机。如果反复出现，请换用其他 CPU 类型。',
     ],
     repairs: [updateNodes],
-    examples: ['KVM: entry failed, hardware error 0x80000021'],
+    examples: [
+      'KVM: entry failed, hardware error 0x80000021',
+      'KVM internal error: Encountered a notify exit with invalid context in guest.',
+      "kvm: ../block/io.c:1960: bdrv_co_write_req_prepare: Assertion `child->perm & BLK_PERM_WRITE' failed.",
+    ],
   },
   {
     id: 'process-crashed',
@@ -234,13 +246,13 @@ export const journalKernel: readonly CauseDefinition[] = [
     match: /^vfio-pci (?<device>[\da-f:.]+): BAR \d+: can't reserve/,
     en: [
       'the node still uses the passed-through GPU',
-      'The boot console holds the memory of {{device}}.',
-      'Add initcall_blacklist=sysfb_init to the kernel’s command line, and reboot.',
+      'The boot console or a driver holds the memory of {{device}}.',
+      'See /proc/iomem for what holds it. For BOOTFB, add initcall_blacklist=sysfb_init to the kernel’s command line and reboot; the node’s screen may then stay blank.',
     ],
     zh: [
       '节点仍在使用直通的 GPU',
-      '引导控制台占用了 {{device}} 的内存。',
-      '请在内核启动参数中加入 initcall_blacklist=sysfb_init，然后重启。',
+      '引导控制台或某个驱动占用了 {{device}} 的内存。',
+      '请在 /proc/iomem 中查看占用者。如果是 BOOTFB，请在内核参数中添加 initcall_blacklist=sysfb_init 并重启；此后节点的屏幕可能没有显示。',
     ],
     manual: 'shell',
     examples: ["vfio-pci 0000:03:00.0: BAR 1: can't reserve [mem 0xd0000000-0xdfffffff]"],

@@ -49,7 +49,10 @@ export const journalStorage: readonly CauseDefinition[] = [
     ],
     commands: ['zpool status -v {{pool}}', 'zpool clear {{pool}}'],
     repairs: [showDisks],
-    examples: ["WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended."],
+    examples: [
+      "WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.\ncannot open 'tank': pool I/O is currently suspended",
+      "WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.",
+    ],
   },
   {
     id: 'thin-pool-out-of-space',
@@ -58,12 +61,12 @@ export const journalStorage: readonly CauseDefinition[] = [
     en: [
       'a thin pool has run out of space',
       'Writes to the pool {{device}} are held or fail.',
-      'Grow the pool or remove snapshots and unused disks, then check the guests’ file systems.',
+      'Grow the pool, or remove snapshots and disks whose data you no longer need. Then check the guests’ file systems.',
     ],
     zh: [
       '精简池空间已耗尽',
       '对池 {{device}} 的写入被挂起或失败。',
-      '请扩容该池或删除快照和未使用的磁盘，然后检查客户机的文件系统。',
+      '请扩大该池，或删除不再需要其数据的快照和磁盘。然后检查客户机的文件系统。',
     ],
     repairs: [showDisks],
     examples: ['device-mapper: thin: 252:4: switching pool to out-of-data-space (queue IO) mode'],
@@ -90,7 +93,13 @@ export const journalStorage: readonly CauseDefinition[] = [
       '请先排除磁盘故障和精简池已满，然后在卸载状态下检查文件系统。',
     ],
     repairs: [showDisks],
-    examples: ['EXT4-fs error (device dm-7): ext4_lookup:1855: inode #12: comm ls: deleted inode referenced'],
+    examples: [
+      'EXT4-fs error (device dm-7): ext4_lookup:1855: inode #12: comm ls: deleted inode referenced',
+      'EXT4-fs (dm-7): Remounting filesystem read-only',
+      'XFS (sdb1): Corruption detected. Unmount and run xfs_repair',
+      'BTRFS error (device sdb1): bdev /dev/sdb1 errs: wr 0, rd 0, flush 0, corrupt 1, gen 0',
+      'Aborting journal on device dm-7-8.',
+    ],
   },
   {
     id: 'volume-write-lost',

@@ -17,7 +17,7 @@ export const bridges: readonly CauseDefinition[] = [
       '请为网桥启用 VLAN 感知、检查其端口名称，或移除网卡的标签。',
     ],
     repairs: [editNetwork, editHardware],
-    examples: ["no physical interface on bridge 'vmbr2'"],
+    examples: ["no physical interface on bridge 'vmbr2'", 'vlan aware feature need to be enabled to use trunks'],
   },
   {
     id: 'vlan-conflict',
@@ -34,7 +34,12 @@ export const bridges: readonly CauseDefinition[] = [
       '请将网卡不带标签地连接到现有 VLAN 的网桥，或更正网桥的 VLAN 设置。',
     ],
     repairs: [editHardware, editNetwork],
-    examples: ['interface eno1.20 already exist in bridge vmbr20'],
+    examples: [
+      'interface eno1.20 already exist in bridge vmbr20',
+      "can't add vlan tag 20 to interface eno1 - command '/sbin/ip link add …' failed: exit code 2",
+      "unable to add vlan 20 to interface tap210i0 - command '/sbin/bridge vlan add …' failed: exit code 255",
+      'vm vlans are not allowed on vnet lab',
+    ],
   },
   {
     id: 'bridge-unusable',
@@ -51,7 +56,11 @@ export const bridges: readonly CauseDefinition[] = [
       '请更正并应用节点的网络设置，或使用其他网桥。',
     ],
     repairs: [editNetwork, editHardware],
-    examples: ["bridge 'eno1' is neither a linux nor an OVS bridge!"],
+    examples: [
+      "bridge 'eno1' is neither a linux nor an OVS bridge!",
+      'ovs-vsctl: unix:/var/run/openvswitch/db.sock: database connection failed (No such file or directory)',
+      "can't add ovs port 'tap210i0' - command '/usr/bin/ovs-vsctl …' failed: exit code 1",
+    ],
   },
   {
     id: 'mtu-invalid',
@@ -79,7 +88,10 @@ export const bridges: readonly CauseDefinition[] = [
       '请在节点上安装 dnsmasq，然后重新应用 SDN 设置。',
     ],
     manual: 'shell',
-    examples: ['The name uk.org.thekelleys.dnsmasq.lab was not provided by any .service files'],
+    examples: [
+      'The name uk.org.thekelleys.dnsmasq.lab was not provided by any .service files',
+      "cannot reload with missing 'dnsmasq' package",
+    ],
   },
   {
     id: 'bridge-port-missing',

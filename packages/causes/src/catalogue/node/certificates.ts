@@ -7,6 +7,7 @@ export const certificates: readonly CauseDefinition[] = [
     id: 'fingerprint-mismatch',
     match: /fingerprint '[^']+' not verified|certificate fingerprint (?:does not match|was not confirmed)/i,
     inWarnings: true,
+    overrides: ['pbs-unreachable'],
     en: [
       'the server’s certificate has another fingerprint',
       'The certificate was renewed or replaced, or another server has answered.',
@@ -18,7 +19,10 @@ export const certificates: readonly CauseDefinition[] = [
       '请在服务器上核对指纹，然后填写新指纹。',
     ],
     repairs: [editStorage],
-    examples: ["pbs: error fetching datastores - fingerprint 'AA:BB' not verified, abort!"],
+    examples: [
+      "pbs: error fetching datastores - fingerprint 'AA:BB' not verified, abort!",
+      'Certificate fingerprint was not confirmed.',
+    ],
   },
   {
     id: 'certificate-untrusted',
@@ -37,7 +41,14 @@ export const certificates: readonly CauseDefinition[] = [
       '请检查时钟，使用证书中的名称连接，并续期证书或信任其签发者。如果发生在节点之间，请执行 pvecm updatecerts 并重启 pveproxy。',
     ],
     manual: 'remote',
-    examples: ["500 Can't connect to 192.0.2.2:8006 (hostname verification failed)"],
+    examples: [
+      "500 Can't connect to 192.0.2.2:8006 (hostname verification failed)",
+      "500 Can't connect to 192.0.2.2:8006 (certificate verify failed)",
+      'Certificate verification failed: The certificate is NOT trusted.',
+      "ERROR: The certificate of 'example.org' is not trusted.",
+      'x509: certificate signed by unknown authority',
+      "ERROR: cannot verify example.org's certificate, issued by 'CN=Lab':",
+    ],
   },
   {
     id: 'node-certificate-unusable',
@@ -66,7 +77,10 @@ export const certificates: readonly CauseDefinition[] = [
     ],
     zh: ['已达到证书颁发机构的频率限制', '申请或失败的次数过多。', '请等待限制解除，测试时请使用 staging 目录。'],
     manual: 'remote',
-    examples: [{ log: '"type": "urn:ietf:params:acme:error:rateLimited"' }],
+    examples: [
+      { log: '"type": "urn:ietf:params:acme:error:rateLimited"' },
+      'Error creating new order :: too many failed authorizations recently',
+    ],
   },
   {
     id: 'acme-domain-rejected',
@@ -82,11 +96,14 @@ export const certificates: readonly CauseDefinition[] = [
       '请使用自己的公共域名，并检查其 CAA 记录。',
     ],
     manual: 'remote',
-    examples: ['urn:ietf:params:acme:error:rejectedIdentifier'],
+    examples: [
+      'urn:ietf:params:acme:error:rejectedIdentifier',
+      'Cannot issue for "elm.lan": Domain name does not end with a valid public suffix (TLD)',
+    ],
   },
   {
     id: 'acme-dns-plugin-failed',
-    match: /Error add(?:ing)? txt (?:for|record to) domain|proxmox-acme setup .*failed/i,
+    match: /Error add(?:ing)? txt (?:for|record to) domain|proxmox-acme setup\b.*(?:failed|exited with error)/i,
     en: [
       'the DNS plugin could not create its record',
       'The DNS provider has refused the request, or the plugin’s script has failed.',
@@ -98,19 +115,23 @@ export const certificates: readonly CauseDefinition[] = [
       '请查看插件输出，检查凭据（不带引号）、权限和区域，并更新 libproxmox-acme-plugins。',
     ],
     manual: 'secret',
-    examples: ['Error add txt for domain:_acme-challenge.example.org'],
+    examples: [
+      'Error add txt for domain:_acme-challenge.example.org',
+      "command 'setpriv … /usr/share/proxmox-acme/proxmox-acme setup cf example.org' failed: exit code 1",
+      "'/usr/share/proxmox-acme/proxmox-acme setup' exited with error (1)",
+    ],
   },
   {
     id: 'acme-challenge-failed',
     match: /validating challenge '[^']+' failed/,
     en: [
       'the certificate authority could not validate the domain',
-      'The challenge was not found by HTTP or in DNS.',
+      'Usually the challenge was not found by HTTP or in DNS. The address in the line shows the reason.',
       'For HTTP, the name must lead to port 80 of the node from the internet. For DNS, check the zone and raise the validation delay.',
     ],
     zh: [
       '证书颁发机构无法验证域名',
-      '通过 HTTP 或 DNS 均未找到验证内容。',
+      '通常是无法通过 HTTP 或 DNS 找到质询。该行中的地址会显示原因。',
       '使用 HTTP 时，必须能从互联网通过该名称访问节点的 80 端口。使用 DNS 时，请检查区域并增加验证延迟。',
     ],
     manual: 'remote',
@@ -127,7 +148,11 @@ export const certificates: readonly CauseDefinition[] = [
     ],
     zh: ['ACME 尚未配置完整', '缺少账户、插件或域名。', '请注册账户，并为节点选择该账户和域名。'],
     manual: 'request',
-    examples: ["ACME account config file 'default' does not exist."],
+    examples: [
+      "ACME account config file 'default' does not exist.",
+      'ACME domain list in node configuration is missing!',
+      "plugin 'lab' for domain 'example.org' not found!",
+    ],
   },
   {
     id: 'acme-port-taken',
@@ -159,7 +184,7 @@ export const certificates: readonly CauseDefinition[] = [
     en: ['the certificate is not due for renewal', 'More than 30 days are left.', 'Wait, or renew with force.'],
     zh: ['证书尚无需续期', '有效期还剩 30 天以上。', '请等待，或使用 force 续期。'],
     manual: 'request',
-    examples: ['does not expire within the next'],
+    examples: ["Certificate does not expire within the next 30 days, and 'force' is not set."],
   },
   {
     id: 'certificate-upload-invalid',
@@ -172,7 +197,12 @@ export const certificates: readonly CauseDefinition[] = [
     ],
     zh: ['证书和私钥不是有效的一对', '其中之一缺失、格式不对或不匹配。', '请以 PEM 格式上传证书链及其未加密的私钥。'],
     manual: 'secret',
-    examples: ['not a valid PEM-formatted'],
+    examples: [
+      'not a valid PEM-formatted string.',
+      'Attempted to upload custom certificate without (existing) key.',
+      'key values mismatch',
+      'Failed to validate private key and certificate',
+    ],
   },
   {
     id: 'acme-account-rejected',

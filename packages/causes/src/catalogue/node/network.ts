@@ -13,7 +13,7 @@ export const nodeNetwork: readonly CauseDefinition[] = [
     ],
     zh: ['节点已有默认网关', '只能在一个接口上设置。', '请将此接口的网关留空。'],
     repairs: [editNetwork],
-    examples: ['gateway already exists on interface'],
+    examples: ["gateway: Default gateway already exists on interface 'vmbr0'."],
   },
   {
     id: 'port-already-used',
@@ -29,7 +29,10 @@ export const nodeNetwork: readonly CauseDefinition[] = [
       '请使用现有网桥、VLAN 或其他端口。移动管理端口可能使节点断网。',
     ],
     repairs: [editNetwork],
-    examples: ['is already used on interface'],
+    examples: [
+      "port 'eno1' is already used on interface 'vmbr0'",
+      "iface eno1 - ip address can't be set on interface if bridged in vmbr0",
+    ],
   },
   {
     id: 'interface-parent-wrong',
@@ -41,7 +44,11 @@ export const nodeNetwork: readonly CauseDefinition[] = [
     ],
     zh: ['绑定或 VLAN 引用了不可用的接口', '接口不存在或类型不对。', '请填写网卡当前的名称。'],
     repairs: [editNetwork],
-    examples: ["bond 'bond0' - unable to find slave 'eno2'"],
+    examples: [
+      "bond 'bond0' - unable to find slave 'eno2'",
+      "OVS bond 'bond0' - wrong interface type on slave 'vmbr0' ('bridge' != 'eth')",
+      "bond 'bond0' - bond-primary interface is not a slave",
+    ],
   },
   {
     id: 'interface-mtu-differs',
@@ -77,6 +84,6 @@ export const nodeNetwork: readonly CauseDefinition[] = [
     ],
     zh: ['SDN 子网没有空闲地址', 'DHCP 范围未设置或已用尽。', '请添加或扩大范围，并应用 SDN 设置。'],
     manual: 'request',
-    examples: ["can't find any free ip"],
+    examples: ["can't find any free ip in zone lab for IPv4"],
   },
 ]

@@ -32,6 +32,7 @@ export const packages: readonly CauseDefinition[] = [
     repairs: [useFreeRepositories, showRepositories],
     examples: [
       'E: Failed to fetch https://enterprise.proxmox.com/debian/pve/dists/trixie/InRelease  401  Unauthorized',
+      "E: The repository 'https://enterprise.proxmox.com/debian/pve trixie InRelease' is not signed.",
     ],
   },
   {
@@ -47,7 +48,15 @@ export const packages: readonly CauseDefinition[] = [
     ],
     zh: ['无法验证软件源的签名', '签名密钥缺失、已过期或不再被接受。', '请安装供应商的最新密钥，或禁用该软件源。'],
     repairs: [showRepositories],
-    examples: ['Err:4 http://example.org stable InRelease\nNO_PUBKEY 0123456789ABCDEF'],
+    examples: [
+      'Err:4 http://example.org stable InRelease\nNO_PUBKEY 0123456789ABCDEF',
+      { type: 'aptupdate', log: 'The following signatures were invalid: EXPKEYSIG 0123456789ABCDEF' },
+      {
+        type: 'aptupdate',
+        log: 'Missing key 0123456789ABCDEF0123456789ABCDEF01234567, which is needed to verify signature.',
+      },
+      'W: OpenPGP signature verification failed: http://example.org stable InRelease',
+    ],
   },
   {
     id: 'apt-repository-missing',
@@ -63,7 +72,10 @@ export const packages: readonly CauseDefinition[] = [
       '请刷新软件包列表，并更正或禁用该软件源。',
     ],
     repairs: [showRepositories],
-    examples: ["E: The repository 'http://example.org old Release' does not have a Release file."],
+    examples: [
+      "E: The repository 'http://example.org old Release' does not have a Release file.",
+      'E: Failed to fetch http://example.org/a.deb  404  Not Found',
+    ],
   },
   {
     id: 'apt-sources-invalid',
@@ -76,11 +88,15 @@ export const packages: readonly CauseDefinition[] = [
     ],
     zh: ['软件源文件无效', 'apt 无法读取其软件源列表。', '请更正或删除该行所指的条目。'],
     manual: 'shell',
-    examples: ['E: Malformed entry 1 in list file /etc/apt/sources.list.d/a.list (Component)'],
+    examples: [
+      'E: Malformed entry 1 in list file /etc/apt/sources.list.d/a.list (Component)',
+      "E: Type 'dep' is not known on line 1 in source list /etc/apt/sources.list",
+      'E: Conflicting values set for option Signed-By regarding source http://example.org/ stable',
+    ],
   },
   {
     id: 'apt-locked',
-    match: /Could not get lock \/var\/|Unable to acquire the dpkg frontend lock/,
+    match: /Could not get lock \/var\/|Unable to acquire the dpkg frontend lock \S+ is another process/,
     en: [
       'another package manager is running',
       'Only one apt or dpkg can work at a time.',
@@ -92,7 +108,10 @@ export const packages: readonly CauseDefinition[] = [
       '请等待其完成，或在已打开的 Shell 中回答其提问。不要删除锁文件。',
     ],
     repairs: [updateNodes],
-    examples: ['E: Could not get lock /var/lib/apt/lists/lock. It is held by process 77 (apt-get)'],
+    examples: [
+      'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 77 (apt-get)',
+      'E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), is another process using it?',
+    ],
   },
   {
     id: 'dpkg-interrupted',
@@ -138,7 +157,10 @@ export const packages: readonly CauseDefinition[] = [
       '请让所有软件源使用同一 Debian 版本，刷新后执行完整升级。',
     ],
     repairs: [showRepositories],
-    examples: ['The following packages have unmet dependencies:'],
+    examples: [
+      'The following packages have unmet dependencies:',
+      'Unable to correct problems, you have held broken packages.',
+    ],
   },
   {
     id: 'apt-clock-wrong',
@@ -186,7 +208,11 @@ export const packages: readonly CauseDefinition[] = [
     ],
     commands: ['dkms status'],
     manual: 'shell',
-    examples: ['Error! Bad return status for module build on kernel: 6.14.8-2-pve (x86_64)'],
+    examples: [
+      'Error! Bad return status for module build on kernel: 6.14.8-2-pve (x86_64)',
+      'Error! Your kernel headers for kernel 6.8.12-1-pve cannot be found at /lib/modules/6.8.12-1-pve/build',
+      'dkms autoinstall on 6.8.12-1-pve/x86_64 failed for nvidia(10)',
+    ],
   },
   {
     id: 'program-missing',
@@ -201,7 +227,16 @@ export const packages: readonly CauseDefinition[] = [
     ],
     zh: ['节点上未安装所需程序', '此功能需要一个可选软件包。', '请安装该行所指的软件包。'],
     manual: 'shell',
-    examples: ['binary not installed: /usr/bin/ceph-mon'],
+    examples: [
+      'binary not installed: /usr/bin/ceph-mon',
+      "unable to find command 'rsync'",
+      "executable not found '/usr/bin/proxmox-file-restore'! proxmox-file-restore not installed?",
+      "Install 'skopeo' to pull OCI images from registries.",
+      'you need ifupdown2 to reload network configuration',
+      'error: no iscsi support - please install open-iscsi',
+      'pve-esxi-import-tools package not installed, cannot proceed',
+      "need 'nbdfuse' binary from package libnbd-bin",
+    ],
   },
   {
     id: 'dpkg-file-conflict',
@@ -231,7 +266,7 @@ export const packages: readonly CauseDefinition[] = [
     ],
     zh: ['没有软件源提供该软件包', '名称有误，或缺少软件源。', '请启用节点可用的 PVE 软件源，刷新列表并核对名称。'],
     repairs: [showRepositories],
-    examples: ['Unable to locate package'],
+    examples: ['E: Unable to locate package pve-headers', "E: Package 'pve-headers' has no installation candidate"],
   },
   {
     id: 'apt-index-damaged',
@@ -247,7 +282,11 @@ export const packages: readonly CauseDefinition[] = [
       '请检查 DNS 和代理，然后刷新列表或更换镜像站。',
     ],
     manual: 'shell',
-    examples: ["Clearsigned file isn't valid"],
+    examples: [
+      "Clearsigned file isn't valid, got 'NOSPLIT' (does the network require authentication?)",
+      'E: Problem with MergeList /var/lib/apt/lists/a_Packages',
+      'File has unexpected size (100 != 200). Mirror sync in progress?',
+    ],
   },
   {
     id: 'boot-partition-full',
@@ -276,6 +315,12 @@ export const packages: readonly CauseDefinition[] = [
     ],
     zh: ['订阅密钥不适用于该节点', '密钥对应特定的产品、服务器和插槽数。', '请核对密钥，或申请重新签发。'],
     manual: 'secret',
-    examples: ['Wrong subscription key format'],
+    examples: [
+      'Wrong subscription key format',
+      'wrong number of sockets (1 < 2)',
+      "subscription key is for the 'arm64' architecture, but this host is 'amd64'",
+      'no matching server ID found',
+      'Invalid Server ID',
+    ],
   },
 ]

@@ -28,7 +28,16 @@ export const storageAvailability: readonly CauseDefinition[] = [
     ],
     zh: ['存储已禁用', '{{storage}} 在集群设置中被禁用。', '请启用该存储，或不再使用。'],
     repairs: [enableStorageAndStart, when((context) => !isStart(context), enableStorage)],
-    examples: ["storage 'nas' is disabled"],
+    examples: [
+      "storage 'nas' is disabled",
+      {
+        log: 'lxc_init: 845 Failed to run lxc.hook.pre-start',
+        known: {
+          guest: { kind: 'lxc', config: { rootfs: 'nas:210/vm-210-disk-0.raw' } },
+          storages: [{ storage: 'nas', type: 'nfs', state: 'disabled', usedPercent: null, location: null }],
+        },
+      },
+    ],
   },
   {
     id: 'storage-offline',
@@ -47,7 +56,16 @@ export const storageAvailability: readonly CauseDefinition[] = [
       '请检查其服务器是否在运行且节点可以访问。如果服务器比节点启动得慢，请延迟客户机的启动。',
     ],
     repairs: [ejectFromStorageAndStart, editStorage, retry],
-    examples: ["storage 'nas' is not online"],
+    examples: [
+      "storage 'nas' is not online",
+      {
+        log: 'lxc_init: 845 Failed to run lxc.hook.pre-start',
+        known: {
+          guest: { kind: 'lxc', config: { rootfs: 'nas:210/vm-210-disk-0.raw' } },
+          storages: [{ storage: 'nas', type: 'nfs', state: 'unavailable', usedPercent: null, location: null }],
+        },
+      },
+    ],
   },
   {
     id: 'storage-missing',
@@ -146,6 +164,12 @@ export const storageAvailability: readonly CauseDefinition[] = [
     examples: [
       "storage 'local' does not support content-type 'images'",
       "storage 'local' does not allow content type 'rootdir' (Container)",
+      "content type 'rootdir' is not available on storage 'nas'",
+      "can't use storage 'nas' for backups - wrong content type",
+      "can't upload to storage type 'lvmthin'",
+      "storage 'nas' is not configured for content-type 'vztmpl'",
+      'Storage does not support templates!',
+      "unable to create containers on storage type 'iscsi'",
     ],
   },
   {

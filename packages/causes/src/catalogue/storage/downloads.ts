@@ -5,7 +5,7 @@ export const downloads: readonly CauseDefinition[] = [
   {
     id: 'download-checksum-wrong',
     match: /checksum mismatch|Hash Sum mismatch|wrong checksum: /,
-    unless: /unable to restore|restore failed/,
+    unless: /unable to restore|restore failed|cannot receive/,
     en: [
       'the file does not have the expected checksum',
       'The file was replaced by a newer one or damaged on the way, or the checksum is for another file.',
@@ -17,7 +17,7 @@ export const downloads: readonly CauseDefinition[] = [
       '请获取最新的校验和或刷新索引，然后重新下载。',
     ],
     manual: 'request',
-    examples: ["checksum mismatch: got 'ab' != expect 'cd'"],
+    examples: ["checksum mismatch: got 'ab' != expect 'cd'", 'Hash Sum mismatch', 'wrong checksum: ab != cd'],
   },
   {
     id: 'download-file-exists',
@@ -57,7 +57,7 @@ export const downloads: readonly CauseDefinition[] = [
     ],
     zh: ['服务器未提供该文件', '地址有误或已过时，或访问被拒绝。', '请检查地址。对于容器模板，请先刷新模板列表。'],
     manual: 'request',
-    examples: ['TASK ERROR: download failed: exit code 8'],
+    examples: ['TASK ERROR: download failed: exit code 8', '2026-01-05 02:00:01 ERROR 404: Not Found.'],
   },
   {
     id: 'image-refers-to-files',
@@ -70,7 +70,12 @@ export const downloads: readonly CauseDefinition[] = [
     ],
     zh: ['镜像引用了其他文件', 'PVE 只导入独立的镜像。', '如果信任该镜像，请用 qemu-img convert 合并为单个文件。'],
     manual: 'shell',
-    examples: ['not allowed for untrusted image'],
+    examples: [
+      "backing file not allowed for untrusted image '/srv/a.img'!",
+      "/srv/a.img: 'data-file' references are not allowed!",
+      '/srv/a.img: multiple children or extents are not allowed!',
+      'importing from extracted images with backing file (/srv/a.img) not allowed',
+    ],
   },
   {
     id: 'file-type-wrong',
@@ -86,6 +91,6 @@ export const downloads: readonly CauseDefinition[] = [
       '请使用镜像的直接链接，必要时先解压，并使用与其格式相符的扩展名。',
     ],
     manual: 'request',
-    examples: ['filename: wrong file extension'],
+    examples: ['filename: wrong file extension', 'failed to verify file: …', 'invalid filename or wrong extension'],
   },
 ]

@@ -12,16 +12,19 @@ export const lvm: readonly CauseDefinition[] = [
     en: [
       'the thin pool’s metadata is damaged',
       '{{pool}} cannot be activated. This follows a power loss, full metadata or a failing disk.',
-      'Check the disk and copy it if you have no backups. Then repair the pool, which needs free space in its volume group.',
+      'Check the disk and copy it if you have no backups. Then repair the pool, which needs free space in its volume group. A repair does not correct a differing transaction_id: compare it with /etc/lvm/archive.',
     ],
     zh: [
       '精简池的元数据已损坏',
       '无法激活 {{pool}}。常见于断电、元数据已满或磁盘故障之后。',
-      '请检查磁盘，如无备份请先复制整盘。然后修复该池，这需要卷组中有空闲空间。',
+      '请检查磁盘，如无备份请先复制整盘。然后修复该池，这需要卷组中有空闲空间。修复不会纠正不一致的 transaction_id：请与 /etc/lvm/archive 比对。',
     ],
     commands: ['lvconvert --repair {{pool}}'],
     repairs: [repairNamedThinPool, showDisks],
-    examples: ["activating LV 'fast/fast' failed: Check of pool fast/fast failed (status:64). Manual repair required!"],
+    examples: [
+      "activating LV 'fast/fast' failed: Check of pool fast/fast failed (status:64). Manual repair required!",
+      'Thin pool pve-data-tpool (252:4) transaction_id is 8, while expected 9.',
+    ],
   },
   {
     id: 'thin-pool-half-active',
@@ -62,7 +65,12 @@ export const lvm: readonly CauseDefinition[] = [
       '请检查磁盘。如果该池仅存在于部分节点，请将存储限定到这些节点，并在此处选择其他存储。',
     ],
     repairs: [editStorage, showDisks],
-    examples: ['no such logical volume pve/data'],
+    examples: [
+      'no such logical volume pve/data',
+      'Volume group "slow" not found',
+      "no such volume group 'lab'",
+      'no such thin pool pve/data',
+    ],
   },
   {
     id: 'lvm-disk-missing',
@@ -78,7 +86,7 @@ export const lvm: readonly CauseDefinition[] = [
       '请重新连接磁盘或 LUN。如果磁盘已损毁，请从备份还原。',
     ],
     repairs: [showDisks],
-    examples: ['Refusing activation of partial LV slow/vm-210-disk-0.'],
+    examples: ['Refusing activation of partial LV slow/vm-210-disk-0.', 'Cannot change VG slow while PVs are missing.'],
   },
   {
     id: 'lvm-name-ambiguous',
@@ -86,15 +94,19 @@ export const lvm: readonly CauseDefinition[] = [
     en: [
       'LVM sees the volume group twice',
       'An old or cloned disk, a guest’s disk, or a second path has the same name.',
-      'Rename one group by its UUID, set up multipath, or filter the device in lvm.conf.',
+      'For a second path, set up multipath; for a guest’s disk, filter the device in lvm.conf. Only rename the group of an old disk, by its UUID: a node or guest does not boot from a renamed group.',
     ],
     zh: [
       'LVM 发现了重复的卷组',
       '旧磁盘、克隆磁盘、客户机磁盘或第二条路径使用了相同名称。',
-      '请按 UUID 重命名其中一个卷组、配置多路径，或在 lvm.conf 中过滤该设备。',
+      '如果是第二条路径，请配置多路径；如果是客户机的磁盘，请在 lvm.conf 中过滤该设备。只应按 UUID 重命名旧磁盘的卷组：节点或客户机无法从改名后的卷组引导。',
     ],
     manual: 'shell',
-    examples: ['Multiple VGs found with the same name: skipping pve'],
+    examples: [
+      'Multiple VGs found with the same name: skipping pve',
+      'Cannot activate LVs in VG san while PVs appear on duplicate devices.',
+      'Cannot update volume group san with duplicate PV devices.',
+    ],
   },
   {
     id: 'lvm-mapping-left-over',
@@ -132,11 +144,18 @@ export const lvm: readonly CauseDefinition[] = [
     en: [
       'the volume group has too many volumes',
       'The list of volumes no longer fits into LVM’s metadata area.',
-      'Remove unused disks and snapshots.',
+      'Move disks to another storage, or remove disks and snapshots whose data you no longer need.',
     ],
-    zh: ['卷组中的卷过多', '卷列表已无法放入 LVM 的元数据区。', '请删除未使用的磁盘和快照。'],
+    zh: [
+      '卷组中的卷过多',
+      '卷列表已无法放入 LVM 的元数据区。',
+      '请将磁盘移到其他存储，或删除不再需要其数据的磁盘和快照。',
+    ],
     repairs: [freeStorageSpace],
-    examples: ['VG slow 9 metadata on /dev/sdb (521537 bytes) exceeds maximum metadata size (521472 bytes)'],
+    examples: [
+      'VG slow 9 metadata on /dev/sdb (521537 bytes) exceeds maximum metadata size (521472 bytes)',
+      'VG slow 9 metadata on /dev/sdb (521537 bytes) too large for circular buffer',
+    ],
   },
   {
     id: 'lvm-group-foreign',
@@ -153,6 +172,10 @@ export const lvm: readonly CauseDefinition[] = [
       '仅在没有其他主机使用时才用 vgimport 或 vgchange 接管；同时写入会毁坏数据。',
     ],
     manual: 'shell',
-    examples: ['Cannot activate LVs in a foreign VG.'],
+    examples: [
+      'Cannot activate LVs in a foreign VG.',
+      'Cannot access VG san with system ID oak with unknown local system ID.',
+      'Volume group san is exported',
+    ],
   },
 ]

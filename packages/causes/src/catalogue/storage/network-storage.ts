@@ -28,10 +28,14 @@ export const networkStorage: readonly CauseDefinition[] = [
     match: /mount\.nfs4?: (?:access denied|Operation not permitted|mounting .*No such file)/,
     en: [
       'the NFS server refuses the mount',
-      'The path is not exported to this node’s address.',
+      'The path does not exist, or is not exported to this node’s address.',
       'Check the export’s path, and allow every node’s address on the server.',
     ],
-    zh: ['NFS 服务器拒绝挂载', '该路径未导出给此节点的地址。', '请检查导出路径，并在服务器上允许每个节点的地址。'],
+    zh: [
+      'NFS 服务器拒绝挂载',
+      '该路径不存在，或未导出给此节点的地址。',
+      '请检查导出路径，并在服务器上允许每个节点的地址。',
+    ],
     manual: 'remote',
     examples: ['mount error: mount.nfs: access denied by server while mounting 192.0.2.9:/a'],
   },
@@ -40,20 +44,20 @@ export const networkStorage: readonly CauseDefinition[] = [
     match: /mount\.nfs4?: (?:Protocol not supported|requested NFS version)|mount error\(95\)/,
     en: [
       'the server does not offer this protocol version',
-      'Node and server have no NFS or SMB version in common.',
+      'Node and server have no NFS or SMB version in common, or the server lacks a feature that a mount option needs.',
       'Choose another version for the storage, or enable a newer one on the server.',
     ],
     zh: [
       '服务器不支持该协议版本',
-      '节点与服务器没有共同的 NFS 或 SMB 版本。',
+      '节点与服务器没有共同的 NFS 或 SMB 版本，或者服务器缺少某个挂载选项所需的功能。',
       '请为存储选择其他版本，或在服务器上启用较新的版本。',
     ],
     repairs: [editStorage],
-    examples: ['mount.nfs: Protocol not supported'],
+    examples: ['mount.nfs: Protocol not supported', 'mount error(95): Operation not supported'],
   },
   {
     id: 'share-stale',
-    match: /Stale (?:NFS )?file handle|ESTALE/,
+    match: /Stale (?:NFS )?file handle|\bESTALE\b/,
     en: [
       'the share’s mount is stale',
       'The export or its files have changed on the server while it was mounted.',
@@ -66,7 +70,7 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     commands: ['umount -l /mnt/pve/{{storage}}'],
     manual: 'shell',
-    examples: ['close failed - Stale file handle'],
+    examples: ['close failed - Stale file handle', 'Error: ESTALE: Stale file handle'],
   },
   {
     id: 'smb-login-refused',
@@ -78,7 +82,7 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     zh: ['SMB 服务器拒绝登录', '用户、密码或域有误，或该用户没有访问权限。', '请重新填写凭据，并检查共享的权限。'],
     repairs: [editStorage],
-    examples: ['mount error(13): Permission denied'],
+    examples: ['mount error(13): Permission denied', 'session setup failed: NT_STATUS_LOGON_FAILURE'],
   },
   {
     id: 'smb-share-missing',
@@ -90,7 +94,7 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     zh: ['SMB 共享不存在', '服务器上没有该名称的共享或子目录。', '请在服务器上核对名称。'],
     manual: 'remote',
-    examples: ['tree connect failed: NT_STATUS_BAD_NETWORK_NAME'],
+    examples: ['tree connect failed: NT_STATUS_BAD_NETWORK_NAME', 'mount error(2): No such file or directory'],
   },
   {
     id: 'iscsi-login-failed',
@@ -103,7 +107,10 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     zh: ['节点无法登录 iSCSI 目标', '门户不可达，或拒绝了此发起端。', '请检查门户、目标的访问列表和 CHAP 凭据。'],
     manual: 'remote',
-    examples: ['iscsiadm: initiator reported error (24 - iSCSI login failed due to authorization failure)'],
+    examples: [
+      'iscsiadm: initiator reported error (24 - iSCSI login failed due to authorization failure)',
+      'kvm: iSCSI: Failed to connect to LUN : Failed to log in to target.',
+    ],
   },
   {
     id: 'ceph-metadata-server-down',
@@ -119,7 +126,7 @@ export const networkStorage: readonly CauseDefinition[] = [
       '请检查 ceph fs status、监视器地址和存储密钥。',
     ],
     manual: 'remote',
-    examples: ['no mds server is up'],
+    examples: ['mount error: no mds server is up or the cluster is laggy'],
   },
   {
     id: 'ceph-unreachable',
@@ -129,12 +136,12 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     en: [
       'the node cannot connect to Ceph',
-      'The monitors or metadata servers do not respond, or refuse the key.',
+      'The monitors do not respond or refuse the key, or Ceph’s configuration is missing.',
       'Check Ceph’s status, its network, and the storage’s keyring.',
     ],
     zh: [
       '节点无法连接到 Ceph',
-      '监视器或元数据服务器无响应，或拒绝了密钥。',
+      '监视器无响应或拒绝密钥，或者缺少 Ceph 配置。',
       '请检查 Ceph 的状态、网络以及存储的密钥环。',
     ],
     commands: ['ceph -s'],
@@ -142,6 +149,8 @@ export const networkStorage: readonly CauseDefinition[] = [
     examples: [
       'kvm: -drive file=rbd:a/b: error connecting: Connection timed out',
       "rbd error: rbd: couldn't connect to the cluster!",
+      'rados_connect failed - No such file or directory',
+      'monclient(hunting): authenticate timed out after 300',
     ],
   },
   {
@@ -159,19 +168,19 @@ export const networkStorage: readonly CauseDefinition[] = [
     ],
     commands: ['rbd status POOL/IMAGE'],
     manual: 'shell',
-    examples: ['rbd: error: image still has watchers'],
+    examples: ['rbd: error: image still has watchers', 'rbd: unmap failed: (16) Device or resource busy'],
   },
   {
     id: 'rbd-listing-failed',
     match: /listing images failed: \(2\)/,
     en: [
       'the Ceph pool lists an image that cannot be opened',
-      'An interrupted removal has left its entry.',
+      'Usually an interrupted removal has left its entry.',
       'Compare the short and the long listing of the pool. Only remove the broken image if no guest uses it: its data is lost.',
     ],
     zh: [
       'Ceph 池中列有无法打开的镜像',
-      '中断的删除操作留下了该条目。',
+      '通常是中断的删除操作留下了其条目。',
       '请比较池的简短列表和详细列表。仅在没有客户机使用时才删除损坏的镜像，其数据将丢失。',
     ],
     commands: ['rbd ls -l POOL'],

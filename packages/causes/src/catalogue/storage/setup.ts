@@ -14,7 +14,11 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['此类存储无法创建或删除磁盘', '普通 iSCSI 只提供现有的 LUN。', '请选择其他存储，例如建在空 LUN 上的 LVM。'],
     manual: 'request',
-    examples: ["can't allocate space in iscsi storage"],
+    examples: [
+      "can't allocate space in iscsi storage",
+      'creating images is not supported for PVE::Storage::LVMPlugin',
+      'volume import is not possible on iscsi storage',
+    ],
   },
   {
     id: 'storage-has-no-files',
@@ -44,7 +48,13 @@ export const storageSetup: readonly CauseDefinition[] = [
       '请在每个节点安装匹配的插件版本，并重启 PVE 服务。',
     ],
     manual: 'shell',
-    examples: ['API version too old, please update'],
+    examples: [
+      'API version too old, please update the plugin (3 < 9)',
+      'implements an API version newer than current (12 > 11)',
+      'freenas: unknown iscsi provider. Available [comstar, istgt, iet, LIO]',
+      "storage plugin doesn't implement qemu_blockdev_options() method",
+      "storage plugin for 'nas' did not return a blockdev driver",
+    ],
   },
   {
     id: 'iscsi-lun-missing',
@@ -60,7 +70,12 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['iSCSI 目标没有该磁盘的 LUN', '卷未导出，或路径不同。', '请检查服务器上的 LUN 映射，以及存储的池和目标。'],
     manual: 'remote',
-    examples: ['Could not find lu_name for'],
+    examples: [
+      'Could not find lu_name for zvol vm-210-disk-0',
+      'could not find lun_number for guid 0',
+      'iSCSI: SENSE KEY:ILLEGAL_REQUEST(5) ASCQ:LOGICAL_UNIT_NOT_SUPPORTED(0x2500)',
+      'Failed to parse URL : iscsi://192.0.2.9/iqn.2026-01.org.example:a/',
+    ],
   },
   {
     id: 'iscsi-target-missing',
@@ -74,7 +89,12 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['iSCSI 服务器未显示该目标', '存储设置与服务器不符。', '请检查提供程序、目标名称、门户组和允许的发起方。'],
     repairs: [editStorage],
-    examples: ['target portal group tpg1 not found!'],
+    examples: [
+      'target portal group tpg1 not found!',
+      'iqn.2026-01.org.example:a: Target not found',
+      'No configuration found. Install targetcli on 192.0.2.2',
+      'Unable to find the target id for iqn.2026-01.org.example:a',
+    ],
   },
   {
     id: 'pool-name-taken',
@@ -87,7 +107,12 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['节点上已有同名的池或挂载', '移除存储不会删除其池或挂载。', '请将现有的添加为存储，或改用其他名称。'],
     repairs: [showDisks],
-    examples: ["pool 'tank' already exists on node 'elm'"],
+    examples: [
+      "pool 'tank' already exists on node 'elm'",
+      'a systemd mount unit already exists: /etc/systemd/system/mnt-pve-usb.mount',
+      "the path for 'usb' is already mounted: /mnt/pve/usb (/dev/sdb1)",
+      'A volume group called slow already exists.',
+    ],
   },
   {
     id: 'disk-count-wrong',
@@ -100,12 +125,18 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['磁盘数量与 RAID 级别不符', '该行给出了所需数量。', '请选择其他磁盘或级别。'],
     manual: 'request',
-    examples: ['needs an even number of disks'],
+    examples: [
+      'raid10 needs an even number of disks',
+      'raidz needs at least 3 disks',
+      'please give only one disk for single disk mode',
+      'At least 3 disks needed for current dRAID config',
+    ],
   },
   {
     id: 'disk-has-old-data',
     match:
-      /device is partitioned|excluded by a filter|is part of (?:active|exported|potentially active) pool|contains a filesystem of type|signature detected on .*\[n\]/,
+      /device is partitioned|excluded by a filter|device is rejected by filter|is part of (?:active|exported|potentially active) pool|contains a filesystem of type|signature detected on .*\[n\]/,
+    inWarnings: true,
     en: [
       'the disk is refused, usually for the data on it',
       'Partitions or signatures protect it from being overwritten.',
@@ -117,7 +148,14 @@ export const storageSetup: readonly CauseDefinition[] = [
       '请用 lsblk -f 查看内容，并检查 LVM 过滤器。擦除会销毁这些数据。',
     ],
     repairs: [showDisks],
-    examples: ['Cannot use /dev/sdb: device is partitioned'],
+    examples: [
+      'Cannot use /dev/sdb: device is partitioned',
+      'Device /dev/sdb excluded by a filter.',
+      "/dev/sdb1 is part of exported pool 'tank'",
+      "/dev/sdb1 contains a filesystem of type 'ext4'",
+      'WARNING: ext4 signature detected on /dev/sdb at offset 1080. Wipe it? [y/n]: [n]',
+      'Cannot use /dev/sdb: device is rejected by filter config',
+    ],
   },
   {
     id: 'ceph-not-set-up',
@@ -129,7 +167,11 @@ export const storageSetup: readonly CauseDefinition[] = [
     ],
     zh: ['节点上未配置 Ceph', '缺少软件包或配置。', '请安装并初始化 Ceph，然后创建监视器。'],
     manual: 'shell',
-    examples: ['pveceph configuration not initialized'],
+    examples: [
+      'pveceph configuration not initialized',
+      "Ceph Nautilus required - please run 'pveceph install'",
+      "ceph not fully configured - missing '/etc/pve/priv/ceph.client.admin.keyring'",
+    ],
   },
   {
     id: 'ceph-pool-missing',
@@ -157,6 +199,9 @@ export const storageSetup: readonly CauseDefinition[] = [
       '请确认没有其他主机使用该文件。NFS 请启动锁服务或使用版本 4。',
     ],
     manual: 'remote',
-    examples: ['No locks available'],
+    examples: [
+      'qemu-img: /mnt/pve/nas/a.raw: Failed to lock byte 100: No locks available',
+      'Error: ENOLCK: No record locks available',
+    ],
   },
 ]

@@ -9,10 +9,10 @@ export const space: readonly CauseDefinition[] = [
   {
     id: 'thin-metadata-full',
     match:
-      /thin pool .{1,80} metadata is (?:now )?(?:100\.00% )?full|out of metadata space|free space in metadata of thin pool .* is too low/i,
+      /thin pool .{1,80} metadata is (?:now )?(?:100\.00% )?full|free space in metadata of thin pool .* is too low/i,
     inWarnings: true,
     refine: withStorage,
-    overrides: ['thin-pool-full'],
+    overrides: ['thin-pool-full', 'storage-full'],
     en: [
       'the thin pool’s metadata is full',
       'The pool cannot record new blocks, even if it has room for data.',
@@ -23,6 +23,7 @@ export const space: readonly CauseDefinition[] = [
     repairs: [freeStorageSpace],
     examples: [
       'WARNING: Remaining free space in metadata of thin pool pve/data is too low (97.10% >= 75.00%). Resize is recommended.',
+      'WARNING: Thin pool pve-data-tpool metadata is now 100.00% full.',
     ],
   },
   {
@@ -30,6 +31,7 @@ export const space: readonly CauseDefinition[] = [
     match: /free space in thin pool (?<pool>\S+) reached threshold|out of data space|Thin pool \S+ data is now 100/,
     inWarnings: true,
     refine: withStorage,
+    overrides: ['storage-full'],
     en: [
       'the thin pool is full',
       'The pool’s data or metadata has reached its limit.',
@@ -44,6 +46,8 @@ export const space: readonly CauseDefinition[] = [
     repairs: [freeStorageSpace],
     examples: [
       "lvcreate snapshot 'pve/snap_vm-210-disk-0_a' error: Cannot create new thin volume, free space in thin pool pve/data reached threshold.",
+      'WARNING: Thin pool pve/data is out of data space.',
+      'WARNING: Thin pool pve-data-tpool data is now 100.00% full.',
     ],
   },
   {
@@ -56,7 +60,11 @@ export const space: readonly CauseDefinition[] = [
     ],
     zh: ['卷组的空闲空间不足', '该卷需要一次性分配全部空间。', '请使用更小的容量或其他存储，或向卷组添加磁盘。'],
     repairs: [freeStorageSpace],
-    examples: ['Volume group "slow" has insufficient free space (10 extents): 256 required.'],
+    examples: [
+      'Volume group "slow" has insufficient free space (10 extents): 256 required.',
+      'Insufficient suitable allocatable extents for logical volume vm-210-disk-0: 256 more required',
+      'not enough free space (1024 < 4095)',
+    ],
   },
   {
     id: 'zfs-pool-full',
@@ -79,7 +87,7 @@ export const space: readonly CauseDefinition[] = [
   },
   {
     id: 'backup-tmpdir-full',
-    match: /rsync.*vzdumptmp.*No space left on device/,
+    match: /rsync: .{0,120}vzdumptmp.*No space left on device/,
     during: ['backup'],
     overrides: ['backup-storage-full', 'root-disk-full'],
     en: [
@@ -118,7 +126,11 @@ export const space: readonly CauseDefinition[] = [
     ],
     commands: ['pct restore {{vmid}} ARCHIVE --rootfs STORAGE:GIB'],
     manual: 'request',
-    examples: [{ type: 'vzrestore', log: 'tar: ./srv/a: Cannot write: No space left on device' }],
+    examples: [
+      { type: 'vzrestore', log: 'tar: ./srv/a: Cannot write: No space left on device' },
+      { type: 'vzrestore', log: 'tar: ./srv/a: Cannot write: Disk quota exceeded' },
+      { type: 'vzrestore', log: 'error extracting archive - error at entry "a": No space left on device' },
+    ],
   },
   {
     id: 'root-disk-full',
@@ -127,11 +139,18 @@ export const space: readonly CauseDefinition[] = [
     en: [
       'the node’s root disk is full',
       'The node cannot write logs or temporary files.',
-      'Remove old backups, ISO images, kernels and logs from the root disk.',
+      'Remove backups, ISO images, kernels and logs that you no longer need from the root disk. Since PVE 9, /tmp is in memory and fills up on its own.',
     ],
-    zh: ['节点的根磁盘已满', '节点无法写入日志或临时文件。', '请从根磁盘删除旧的备份、ISO 镜像、内核和日志。'],
+    zh: [
+      '节点的根磁盘已满',
+      '节点无法写入日志或临时文件。',
+      '请从根磁盘删除不再需要的备份、ISO 镜像、内核和日志。从 PVE 9 起，/tmp 位于内存中，会单独写满。',
+    ],
     repairs: [freeRootSpace],
-    examples: ["unable to create output file '/var/log/pve/tasks/1/UPID' - No space left on device"],
+    examples: [
+      "unable to create output file '/var/log/pve/tasks/1/UPID' - No space left on device",
+      "E: You don't have enough free space in /var/cache/apt/archives/.",
+    ],
   },
   {
     id: 'backup-storage-full',
@@ -159,6 +178,9 @@ export const space: readonly CauseDefinition[] = [
           storages: [{ storage: 'nas', type: 'nfs', state: 'available', usedPercent: 100, location: null }],
         },
       },
+      { type: 'vzdump', log: 'zstd: error 70 : Write error : cannot write block : Disk quota exceeded' },
+      { type: 'vzdump', log: 'mkstemp "/a/b.tmp_XXXXXX" failed: ENOSPC: No space left on device' },
+      { type: 'vzdump', log: "Not enough free space available for volume 'vm-210-disk-0/0'." },
     ],
   },
   {
@@ -173,6 +195,12 @@ export const space: readonly CauseDefinition[] = [
     ],
     zh: ['存储已满', '空间或配额已用尽，写入失败。', '请释放空间、扩容存储，或使用其他存储。'],
     repairs: [freeStorageSpace],
-    examples: ['qemu-img: error while writing at byte 4096: No space left on device'],
+    examples: [
+      'qemu-img: error while writing at byte 4096: No space left on device',
+      "unable to open file '/mnt/pve/nas/a.tmp.7' - No space left on device",
+      'qemu-img: error while writing at byte 4096: Disk quota exceeded',
+      'mkstemp "/a/b.tmp_XXXXXX" failed: ENOSPC: No space left on device',
+      "Not enough free space available for volume 'vm-210-disk-0/0'.",
+    ],
   },
 ]

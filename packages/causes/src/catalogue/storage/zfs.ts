@@ -29,27 +29,41 @@ export const zfs: readonly CauseDefinition[] = [
     match: /pool was previously in use from another system|pool can be imported, use 'zpool import -f'/,
     en: [
       'the ZFS pool was last used by another system',
-      'The pool was not exported before the move or reinstallation.',
-      'Make sure that no other system uses it, then import it by force.',
+      'The pool was not exported there, and may still be in use.',
+      'Make sure that no other system uses it, then import it by force. Two systems that import it at once destroy it.',
     ],
-    zh: ['ZFS 池上次由其他系统使用', '迁移或重装之前未导出该池。', '请确认没有其他系统在使用，然后强制导入。'],
+    zh: [
+      'ZFS 池上次由其他系统使用',
+      '该池未在那里导出，可能仍在使用。',
+      '请确认没有其他系统在使用，然后强制导入。两个系统同时导入会损毁该池。',
+    ],
     commands: ['zpool import -f POOL'],
     manual: 'shell',
-    examples: ["cannot import 'tank': pool was previously in use from another system."],
+    examples: [
+      "cannot import 'tank': pool was previously in use from another system.",
+      "The pool can be imported, use 'zpool import -f' to import the pool.",
+    ],
   },
   {
     id: 'zfs-pool-faulted',
     match:
-      /pool I\/O is currently suspended|cannot import '[^']+': (?:I\/O error|one or more devices|insufficient replicas)/,
+      /pool I\/O is currently suspended|cannot import '[^']+': (?:I\/O error|one or more devices is currently unavailable|insufficient replicas)/,
     en: [
-      'the ZFS pool has lost too many disks',
-      'The pool is suspended or cannot be imported.',
-      'Check cables, power and disks, then clear the pool’s errors or import it again.',
+      'the ZFS pool cannot use its disks',
+      'Disks are missing or failing, or the pool’s metadata is damaged.',
+      'Check cables, power and disks, then clear the pool’s errors or import it again. Copy the disks before you rewind or recreate the pool: both discard data.',
     ],
-    zh: ['ZFS 池丢失的磁盘过多', '该池已挂起或无法导入。', '请检查线缆、电源和磁盘，然后清除池的错误或重新导入。'],
+    zh: [
+      'ZFS 池无法使用其磁盘',
+      '磁盘缺失或故障，或者池的元数据已损坏。',
+      '请检查线缆、电源和磁盘，然后清除池的错误或重新导入。回退或重建池都会丢弃数据，请先复制磁盘。',
+    ],
     commands: ['zpool status -v'],
     repairs: [showDisks],
-    examples: ["cannot open 'tank': pool I/O is currently suspended"],
+    examples: [
+      "cannot open 'tank': pool I/O is currently suspended",
+      "cannot import 'tank': one or more devices is currently unavailable",
+    ],
   },
   {
     id: 'zfs-key-not-loaded',
@@ -62,7 +76,11 @@ export const zfs: readonly CauseDefinition[] = [
     zh: ['ZFS 数据集仍处于锁定状态', '引导后尚未加载加密密钥。', '请加载密钥并挂载数据集。'],
     commands: ['zfs mount -a -l'],
     manual: 'secret',
-    examples: ["cannot mount 'tank/a': encryption key not loaded"],
+    examples: [
+      "cannot mount 'tank/a': encryption key not loaded",
+      "cannot create 'tank/a': encryption root's key is not loaded or provided",
+      'Parent key must be loaded.',
+    ],
   },
   {
     id: 'zfs-encrypted-send',
@@ -92,7 +110,10 @@ export const zfs: readonly CauseDefinition[] = [
     zh: ['ZFS 数据集未挂载', '通常是因为导入池之前，其挂载点下已创建了文件。', '请移走这些文件，然后挂载数据集。'],
     commands: ['zfs mount -a'],
     manual: 'shell',
-    examples: ["cannot mount '/tank': directory is not empty"],
+    examples: [
+      "cannot mount '/tank': directory is not empty",
+      'cannot open directory //tank/subvol-210-disk-0: No such file or directory',
+    ],
   },
   {
     id: 'zvol-link-missing',
@@ -157,7 +178,10 @@ export const zfs: readonly CauseDefinition[] = [
       '请导入池或创建该数据集，或将存储限定到拥有该数据集的节点。',
     ],
     repairs: [editStorage, showDisks],
-    examples: ["zfs error: cannot open 'rpool/guests': dataset does not exist"],
+    examples: [
+      "zfs error: cannot open 'rpool/guests': dataset does not exist",
+      "zfs error: cannot create 'tank/guests/vm-210-disk-0': parent does not exist",
+    ],
   },
   {
     id: 'zfs-disks-differ',
@@ -204,28 +228,32 @@ export const zfs: readonly CauseDefinition[] = [
     match: /stream has unsupported feature|pool must be upgraded to receive|unsupported version or feature/,
     en: [
       'this ZFS lacks a feature that the data uses',
-      'The pool or stream comes from a newer version.',
+      'The node’s ZFS is older than the data, or the pool does not have the feature enabled.',
       'Update the node and boot its newest kernel. Upgrading a pool cannot be undone, and can keep GRUB from booting.',
     ],
     zh: [
       '此 ZFS 缺少数据所用的特性',
-      '池或数据流来自较新的版本。',
+      '节点的 ZFS 版本比数据旧，或者池未启用该特性。',
       '请更新节点并引导最新内核。升级池不可撤销，且可能导致 GRUB 无法引导。',
     ],
     repairs: [updateNodes],
-    examples: ['stream has unsupported feature'],
+    examples: [
+      'cannot receive: stream has unsupported feature, feature flags = 1c0004 (unknown flags = 100000)',
+      'cannot receive new filesystem stream: pool must be upgraded to receive this stream.',
+      "cannot import 'tank': unsupported version or feature",
+    ],
   },
   {
     id: 'zfs-pool-ambiguous',
     match: /more than one matching pool/,
     en: [
       'two ZFS pools have the same name',
-      'An old disk still carries one.',
+      'An old disk or a guest’s disk carries the other one.',
       'Import the right pool by its numeric ID.',
     ],
-    zh: ['两个 ZFS 池同名', '旧磁盘上仍有同名的池。', '请按数字 ID 导入正确的池。'],
+    zh: ['两个 ZFS 池同名', '另一个池位于旧磁盘或客户机的磁盘上。', '请按数字 ID 导入正确的池。'],
     manual: 'shell',
-    examples: ['more than one matching pool'],
+    examples: ["cannot import 'tank': more than one matching pool"],
   },
   {
     id: 'zfs-has-dependents',

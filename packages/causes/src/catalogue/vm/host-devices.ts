@@ -21,7 +21,12 @@ export const hostDevices: readonly CauseDefinition[] = [
     ],
     zh: ['节点上缺少资源映射', '该映射已被删除，或没有此节点的条目。', '请将节点加入映射，或从虚拟机中移除该设备。'],
     repairs: [startWithout, editHardware],
-    examples: ["USB device mapping not found for 'stick'"],
+    examples: [
+      "USB device mapping not found for 'stick'",
+      "can't migrate to 'elm': missing mapped devices hostpci0",
+      'Directory ID photos does not exist.',
+      'No directory mapping for node elm.',
+    ],
   },
   {
     id: 'mapping-outdated',
@@ -43,6 +48,7 @@ export const hostDevices: readonly CauseDefinition[] = [
     repairs: [startWithout, editHardware],
     examples: [
       "PCI device mapping invalid (hardware probably changed): 'iommugroup' does not match for 'gpu' (9 != 11)",
+      "pci device '0000:03:00.0' not found",
     ],
   },
   {
@@ -61,7 +67,11 @@ export const hostDevices: readonly CauseDefinition[] = [
       '请重新选择设备，或从虚拟机中移除。',
     ],
     repairs: [startWithout, editHardware],
-    examples: ['using usb6 is only possible with machine type >= 7.1 and ostype l26 or windows > 7'],
+    examples: [
+      'using usb6 is only possible with machine type >= 7.1 and ostype l26 or windows > 7',
+      'kvm: -device usb-host,id=usb0: failed to find host usb device 1:4',
+      'no usb id or path given',
+    ],
   },
   {
     id: 'port-missing',
@@ -77,7 +87,10 @@ export const hostDevices: readonly CauseDefinition[] = [
     ],
     zh: ['缺少串口或并口', '虚拟机使用了节点上不存在的端口。', '请插入适配器、更正其路径，或从虚拟机中移除该端口。'],
     repairs: [startWithout, editHardware],
-    examples: ['TASK ERROR: no such serial device'],
+    examples: [
+      'TASK ERROR: no such serial device',
+      "kvm: -chardev serial,id=serial0,path=/dev/ttyS4: Could not open '/dev/ttyS4': No such file or directory",
+    ],
   },
   {
     id: 'rng-source-missing',
@@ -89,7 +102,10 @@ export const hostDevices: readonly CauseDefinition[] = [
     ],
     zh: ['缺少随机数源', '节点上没有可用的硬件随机数生成器。', '请使用 /dev/urandom 作为来源。'],
     repairs: [startWith(['Use /dev/urandom and start', '改用 /dev/urandom 并启动'], { rng0: 'source=/dev/urandom' })],
-    examples: ["cannot create VirtIO RNG device: source file '/dev/hwrng' doesn't exist"],
+    examples: [
+      "cannot create VirtIO RNG device: source file '/dev/hwrng' doesn't exist",
+      "Cannot start VM with passed-through RNG device: '/dev/hwrng' exists, but …",
+    ],
   },
   {
     id: 'host-disk-missing',

@@ -29,7 +29,12 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请在固件中启用 VT-d 或 AMD-Vi；Intel 平台在 6.8 之前的内核上还需要 intel_iommu=on。也可以移除该设备。',
     ],
     repairs: [startWithoutPci, editHardware],
-    examples: ['cannot prepare PCI pass-through, IOMMU not present'],
+    examples: [
+      'cannot prepare PCI pass-through, IOMMU not present',
+      'No IOMMU detected, please activate it.',
+      'Cannot open iommu_group: No such file or directory',
+      'kvm: vfio 0000:03:00.0: no iommu_group found: No such file or directory',
+    ],
   },
   {
     id: 'pci-device-missing',
@@ -64,7 +69,15 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请关闭占用该设备的虚拟机，或从此虚拟机中移除该设备。',
     ],
     repairs: [startWithout, editHardware],
-    examples: ["PCI device '0000:03:00.0' already in use by VMID '211'"],
+    examples: [
+      "PCI device '0000:03:00.0' already in use by VMID '211'",
+      "could not find a free device for 'hostpci0'",
+      'kvm: vfio 0000:03:00.0: failed to open /dev/vfio/9: Device or resource busy',
+      "device '0000:03:00.0' assigned more than once",
+      'kvm: vfio 0000:03:00.0: device is already attached',
+      "PCI device '0000:03:00.0' is currently reserved for use by VMID '211'",
+      "PCI device '0000:03:00.0' already in use by running VMID '211'",
+    ],
   },
   {
     id: 'iommu-group-shared',
@@ -114,7 +127,11 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请查看驱动日志（NVIDIA 为 nvidia-vgpu-mgr），并检查驱动版本和 vGPU 类型。请保持显卡绑定该驱动。',
     ],
     repairs: [showJournal],
-    examples: ['kvm: vfio 00000000-0000-0000-0000-000000000210: error getting device from group 9: Input/output error'],
+    examples: [
+      'kvm: vfio 00000000-0000-0000-0000-000000000210: error getting device from group 9: Input/output error',
+      "could not set vgpu type to '560' for '0000:03:00.0'",
+      "unable to reset vgpu type for '0000:03:00.0'",
+    ],
   },
   {
     id: 'mediated-type-missing',
@@ -131,7 +148,13 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请检查驱动和虚拟功能，然后选择单个功能及其列出的类型。',
     ],
     repairs: [editHardware],
-    examples: ['does not support mediated devices'],
+    examples: [
+      "pci device '0000:03:00.0' does not support mediated devices",
+      "pci device '0000:03:00.0' has no type 'nvidia-63'",
+      "vgpu type '560' not available for '0000:03:00.0'",
+      "no nvidia sysfs api for '0000:03:00.0'",
+      'cannot use mediated device with multifunction device',
+    ],
   },
   {
     id: 'pci-bind-failed',
@@ -149,7 +172,7 @@ export const pciPassthrough: readonly CauseDefinition[] = [
     ],
     commands: ['lspci -nnk'],
     repairs: [startWithout],
-    examples: ['Cannot bind 0000:03:00.0 to vfio'],
+    examples: ['Cannot bind 0000:03:00.0 to vfio', "can't unbind/bind PCI group to VFIO '0000:03:00.0'"],
   },
   {
     id: 'pci-reset-failed',
@@ -166,7 +189,11 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请重启节点。为避免再次发生，请禁用设备的空闲节能状态，或使用针对该卡的重置补丁。',
     ],
     repairs: [startWithout, rebootNode],
-    examples: ['kvm: vfio: Unable to power on device, stuck in D3'],
+    examples: [
+      'kvm: vfio: Unable to power on device, stuck in D3',
+      "kvm: ../hw/pci/pci.c:1637: pci_irq_handler: Assertion `0 <= irq_num && irq_num < PCI_NUM_PINS' failed.",
+      "can't reset PCI device '0000:03:00.0'",
+    ],
   },
   {
     id: 'mediated-device-unavailable',
@@ -183,7 +210,10 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请检查驱动是否适用于当前内核、关闭另一台虚拟机，或选择其他类型。',
     ],
     repairs: [startWithout, editHardware],
-    examples: ["pci device '0000:00:02.0' has no available instances of 'i915-GVTg_V5_4'"],
+    examples: [
+      "pci device '0000:00:02.0' has no available instances of 'i915-GVTg_V5_4'",
+      'could not create mediated device',
+    ],
   },
   {
     id: 'rom-file-missing',
@@ -245,7 +275,10 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请将 CPU 的 guest-phys-bits 限制为 IOMMU 的宽度（常为 39），或在固件中禁用 Resizable BAR。',
     ],
     repairs: [editHardware],
-    examples: ['kvm: VFIO_MAP_DMA failed: Invalid argument'],
+    examples: [
+      'kvm: VFIO_MAP_DMA failed: Invalid argument',
+      'kvm: vfio_container_dma_map(0x55d0, 0x380000000000, 0x10000000, 0x7f00) = -22 (Invalid argument)',
+    ],
   },
   {
     id: 'pci-passthrough-failed',
@@ -266,6 +299,12 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '请在其中查找 vfio、DMAR 或 AMD-Vi，并检查设备是否已绑定到 vfio-pci。',
     ],
     repairs: [showJournal, startWithout],
-    examples: ['kvm: -device vfio-pci: vfio 0000:03:00.0: failed to open /dev/vfio/1: No such file or directory'],
+    examples: [
+      'kvm: -device vfio-pci: vfio 0000:03:00.0: failed to open /dev/vfio/1: No such file or directory',
+      'kvm: vfio_dma_map(0x55d0, 0xc0000, 0x20000, 0x7f00) = -14 (Bad address)',
+      'kvm: VFIO_MAP_DMA failed: Bad address',
+      'Verify all devices in group 9 are bound to vfio-<bus> or pci-stub and not already in use',
+      'kvm: vfio 0000:03:00.0: error getting device from group 9: No such device',
+    ],
   },
 ]

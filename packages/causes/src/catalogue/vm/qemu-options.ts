@@ -13,7 +13,10 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['节点无法使用磁盘的 I/O 模式', '内核或 QEMU 不提供 io_uring。', '请将磁盘的异步 IO 设为 threads。'],
     repairs: [editHardware],
-    examples: ['Unable to use io_uring'],
+    examples: [
+      'kvm: -drive file=/a.raw: Unable to use io_uring: failed to init linux io_uring ring',
+      'invalid aio option',
+    ],
   },
   {
     id: 'qemu-property-unknown',
@@ -50,6 +53,7 @@ export const qemuOptions: readonly CauseDefinition[] = [
     examples: [
       "'vmgenid' is not a valid device model name",
       "kvm: -device tpm-tis: 'tpm-tis' is not a valid device model name",
+      "kvm: -drive file=/a.raw,speed=1: Invalid parameter 'speed'",
     ],
   },
   {
@@ -64,12 +68,16 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机参数中的文件不存在', 'QEMU 无法在此节点上打开该文件。', '请提供该文件，或在 args 中更正路径。'],
     manual: 'shell',
-    examples: ["kvm: -acpitable file=/root/a.aml: can't open file /root/a.aml: No such file or directory"],
+    examples: [
+      "kvm: -acpitable file=/root/a.aml: can't open file /root/a.aml: No such file or directory",
+      "qemu: could not load PC BIOS 'a.bin'",
+      "qemu: could not load kernel '/root/vmlinuz': No such file or directory",
+    ],
   },
   {
     id: 'qemu-too-old',
     match: [
-      /Detected old QEMU binary|not supported by the running QEMU|running QEMU version does not support|requires QEMU (?:>=|version)/,
+      /Detected old QEMU binary|not supported by the running QEMU|requires QEMU (?:>=|version)/,
       /\(iothread=on\) can't use backup feature|detected old qemu-kvm binary/,
     ],
     en: [
@@ -79,7 +87,13 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机的 QEMU 版本过旧', '虚拟机会一直使用启动时的 QEMU。', '请更新 pve-qemu-kvm，然后关闭并启动虚拟机。'],
     repairs: [updateNodes],
-    examples: ['Detected old QEMU binary'],
+    examples: [
+      "Detected old QEMU binary ('2.1', at least 6.0 is required)",
+      'PBS backups are not supported by the running QEMU version.',
+      'cannot clone qcow2 EFI disk snapshot - requires QEMU >= 6.2',
+      "disk 'scsi0' 'tank:vm-210-disk-0' (iothread=on) can't use backup feature with running QEMU …",
+      'detected old qemu-kvm binary (2.1)',
+    ],
   },
   {
     id: 'machine-version-too-old',
@@ -91,7 +105,10 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机的机器类型版本过旧', '某个磁盘或功能需要更新的版本。', '请提高版本。Windows 随后可能识别出新设备。'],
     repairs: [editHardware],
-    examples: ['requires QEMU machine version'],
+    examples: [
+      "storage for 'san:vm-210-disk-0.qcow2' is configured … - this requires QEMU machine version >= 10.0.",
+      'scsi0: machine version 4.1~pve2 or higher is required to use more than 14 SCSI disks',
+    ],
   },
   {
     id: 'balloon-too-large',
@@ -103,7 +120,7 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['最小内存超过了虚拟机内存', 'balloon 设置是内存下限。', '请将其与内存一同调低。'],
     repairs: [editHardware],
-    examples: ['balloon value too large'],
+    examples: ['balloon value too large (must be smaller than assigned memory)'],
   },
   {
     id: 'memory-hotplug-conflict',
@@ -115,7 +132,10 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['内存热插拔与其他设置冲突', '不能与自定义 NUMA 布局或 virtiofs 同用。', '请禁用内存热插拔。'],
     repairs: [editOptions],
-    examples: ['hotplugging with custom NUMA'],
+    examples: [
+      'cannot enable memory hotplugging with custom NUMA topology',
+      'Memory hotplug does not work in combination with virtio-fs.',
+    ],
   },
   {
     id: 'hotplug-failed',
@@ -130,7 +150,13 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['无法对运行中的客户机应用更改', '热插拔失败。', '请在关机时更改，或通过 PVE 重启客户机。'],
     repairs: [rebootGuest],
-    examples: ["net0: hotplug problem - error on hotplug device 'net0'"],
+    examples: [
+      "net0: hotplug problem - error on hotplug device 'net0'",
+      "can't hotplug device 'scsi1'",
+      'error hotplugging cpu0',
+      'you cannot add more memory than max mem 4194304 MB!',
+      'unable to hotplug mp0: …',
+    ],
   },
   {
     id: 'drive-medium-missing',
@@ -143,7 +169,12 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['驱动器的介质类型有误', 'ISO 镜像和空驱动器必须是光驱。', '请使用 media=cdrom 将其连接到空闲插槽。'],
     repairs: [editHardware],
-    examples: ['Device needs media, but drive is empty'],
+    examples: [
+      'kvm: -device ide-hd,id=ide2: Device needs media, but drive is empty',
+      "explicit 'media=cdrom' is required for iso images",
+      'scsi1: explicit media parameter is required for iso images',
+      'unable to change media type',
+    ],
   },
   {
     id: 'cloud-init-drive-twice',
@@ -155,7 +186,7 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机已有 cloud-init 驱动器', '克隆会继承模板的驱动器。', '请使用现有驱动器的插槽，或先将其移除。'],
     repairs: [editHardware],
-    examples: ['cloud-init drive is already attached'],
+    examples: ["scsi1 - cloud-init drive is already attached at 'ide2'"],
   },
   {
     id: 'boot-device-unknown',
@@ -179,7 +210,11 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机没有供终端使用的串口', '终端需要 socket 类型的串口。', '请添加串口，然后关闭并启动虚拟机。'],
     repairs: [editHardware],
-    examples: ['unable to find a serial interface'],
+    examples: [
+      'unable to find a serial interface',
+      "serial interface 'serial1' is not configured",
+      "wrong serial type on interface 'serial0'",
+    ],
   },
   {
     id: 'spice-not-enabled',
@@ -199,7 +234,7 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['磁盘的 I/O 模式与缓存模式不符', 'native 模式不能使用节点缓存。', '请选择“无缓存”，或其他异步 IO 模式。'],
     repairs: [editHardware],
-    examples: ['aio=native was specified, but it requires'],
+    examples: ['aio=native was specified, but it requires cache.direct=on, which was not specified.'],
   },
   {
     id: 'tap-device-unavailable',
@@ -211,7 +246,11 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['内核无法提供虚拟机的网卡', '缺少 tun 或 vhost_net 模块。', '请加载这两个模块，或引导已安装的 PVE 内核。'],
     manual: 'shell',
-    examples: ['tap: open vhost char device failed: No such file or directory'],
+    examples: [
+      'tap: open vhost char device failed: No such file or directory',
+      'kvm: -netdev type=tap,id=net0: could not open /dev/net/tun: No such file or directory',
+      'vhost-net requested but could not be initialized',
+    ],
   },
   {
     id: 'tpm-format-wrong',
@@ -223,6 +262,9 @@ export const qemuOptions: readonly CauseDefinition[] = [
     ],
     zh: ['TPM 状态必须是 raw 卷', '此 PVE 版本不支持其他格式。', '请将 TPM 状态移动为 raw 格式。'],
     repairs: [moveDisk],
-    examples: ["swtpm currently only supports 'raw'"],
+    examples: [
+      "swtpm currently only supports 'raw' state volumes",
+      "tpmstate0: volume format is 'qcow2', only 'raw' is supported!",
+    ],
   },
 ]

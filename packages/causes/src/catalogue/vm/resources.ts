@@ -27,7 +27,7 @@ export const vmResources: readonly CauseDefinition[] = [
     ],
     zh: ['CPU 虚拟化被其他虚拟化软件占用', 'KVM 无法与其共用。', '请停止节点上的 VirtualBox 或 VMware，并卸载其模块。'],
     manual: 'shell',
-    examples: ['failed to initialize kvm: Device or resource busy'],
+    examples: ['kvm: failed to initialize kvm: Device or resource busy'],
   },
   {
     id: 'kvm-unavailable',
@@ -47,6 +47,8 @@ export const vmResources: readonly CauseDefinition[] = [
     repairs: [startEmulated],
     examples: [
       'KVM virtualisation configured, but not available. Either disable in VM configuration or enable in BIOS.',
+      'kvm: failed to initialize kvm: No such file or directory',
+      'Could not access KVM kernel module: No such file or directory',
     ],
   },
   {
@@ -78,7 +80,10 @@ export const vmResources: readonly CauseDefinition[] = [
     ],
     zh: ['虚拟机的 vCPU 数超过核心数', 'vcpus 设置超过了核心数与插槽数的乘积。', '请移除该设置，或增加核心数。'],
     repairs: [startWithoutSetting('vcpus'), editHardware],
-    examples: ['kvm: Invalid CPU topology: maxcpus must be equal to or greater than smp'],
+    examples: [
+      'kvm: Invalid CPU topology: maxcpus must be equal to or greater than smp',
+      "you can't add more vcpus than maxcpus",
+    ],
   },
   {
     id: 'not-enough-memory',
@@ -94,7 +99,10 @@ export const vmResources: readonly CauseDefinition[] = [
       '请减少虚拟机的内存、关闭其他客户机，或限制 ZFS 缓存（ARC）。',
     ],
     repairs: [startWithLessMemory, editHardware, migrateGuest],
-    examples: ["kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory"],
+    examples: [
+      "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory",
+      'kvm: os_mem_prealloc: Insufficient free host memory pages available to allocate guest RAM',
+    ],
   },
   {
     id: 'memory-beyond-address-space',
@@ -110,7 +118,10 @@ export const vmResources: readonly CauseDefinition[] = [
       '请减少虚拟机的内存，或使用 host CPU 类型。',
     ],
     repairs: [startWithLessMemory, editHardware],
-    examples: ['kvm: Address space limit 0xffffffffff < 0x1787fffffff phys-bits too low (40)'],
+    examples: [
+      'kvm: Address space limit 0xffffffffff < 0x1787fffffff phys-bits too low (40)',
+      'Total memory is bigger than 4194304MB',
+    ],
   },
   {
     id: 'hugepages-unavailable',
@@ -134,6 +145,12 @@ export const vmResources: readonly CauseDefinition[] = [
     examples: [
       'start failed: hugepage allocation failed at Memory.pm line 670.',
       'numa needs to be enabled to use hugepages',
+      "your system doesn't support hugepages",
+      'kvm: unable to map backing store for guest RAM: Cannot allocate memory',
+      'Memory size 4095 is not a multiple of the requested hugepages size 2',
+      "memory size '4095' is not a positive even integer; cannot use for hugepages",
+      "host only supports 1024 GB hugepages, but requested size '4095' is not a multiple of 1024 MB",
+      'more than 1 hostnode value in numa node is not supported when hugepages are enabled',
     ],
   },
   {
@@ -163,7 +180,11 @@ export const vmResources: readonly CauseDefinition[] = [
       ),
       editHardware,
     ],
-    examples: ['NUMA needs to be enabled for memory hotplug'],
+    examples: [
+      'NUMA needs to be enabled for memory hotplug',
+      'minimum memory must be 1024MB',
+      'memory size (4095) must be aligned to 512 for hotplugging',
+    ],
   },
   {
     id: 'numa-layout-invalid',
@@ -171,13 +192,22 @@ export const vmResources: readonly CauseDefinition[] = [
       /host NUMA node ?\d+ doesn't exist|total memory for NUMA nodes|missing NUMA node\d|define a policy for hostnode/,
     en: [
       'the VM’s NUMA layout does not fit',
-      'The NUMA settings match neither the VM’s memory nor the node.',
+      'The NUMA settings are incomplete, or do not match the VM’s memory or the node.',
       'Correct or remove the settings numa0, numa1 and so on.',
     ],
-    zh: ['虚拟机的 NUMA 布局不匹配', 'NUMA 设置与虚拟机内存或节点不符。', '请更正或移除 numa0、numa1 等设置。'],
+    zh: [
+      '虚拟机的 NUMA 布局不匹配',
+      'NUMA 设置不完整，或与虚拟机内存或节点不匹配。',
+      '请更正或移除 numa0、numa1 等设置。',
+    ],
     commands: ['qm set {{vmid}} --delete numa0'],
     manual: 'shell',
-    examples: ["host NUMA node1 doesn't exist"],
+    examples: [
+      "host NUMA node1 doesn't exist",
+      'total memory for NUMA nodes must be equal to vm static memory',
+      'missing NUMA node0 memory value',
+      'you need to define a policy for hostnode 1',
+    ],
   },
   {
     id: 'cpu-feature-missing',
@@ -193,7 +223,7 @@ export const vmResources: readonly CauseDefinition[] = [
       '请选择节点支持的 CPU 类型。如需迁移，该类型必须适用于最旧的节点。',
     ],
     repairs: [startWithNodeCpu, editHardware],
-    examples: ["kvm: Host doesn't support requested features"],
+    examples: ["kvm: Host doesn't support requested features", "kvm: CPU model 'host' requires KVM or HVF"],
   },
   {
     id: 'cpu-type-unknown',
@@ -209,7 +239,11 @@ export const vmResources: readonly CauseDefinition[] = [
     ],
     zh: ['CPU 类型未知', '节点无法识别 {{model}}。', '请选择其他 CPU 类型，或重新定义该自定义型号。'],
     repairs: [startWithNodeCpu, editHardware],
-    examples: ["Custom cputype 'lab' not found"],
+    examples: [
+      "Custom cputype 'lab' not found",
+      "kvm: unable to find CPU model 'EPYC-Turin'",
+      "custom CPU model 'lab' does not exist",
+    ],
   },
   {
     id: 'cpu-affinity-invalid',
@@ -239,7 +273,11 @@ export const vmResources: readonly CauseDefinition[] = [
       '请更新节点，或选择节点支持的版本。',
     ],
     repairs: [startWithLatestMachine, updateNodes],
-    examples: ["Installed QEMU version '8.1.5' is too old to run machine type 'pc-q35-9.0', please upgrade node 'elm'"],
+    examples: [
+      "Installed QEMU version '8.1.5' is too old to run machine type 'pc-q35-9.0', please upgrade node 'elm'",
+      'kvm: unsupported machine type: "pc-i440fx-2.3"',
+      "Installed qemu-server (max feature level for 9.2 is pve0) is too old to run machine type 'pc-q35-9.2+pve1'",
+    ],
   },
   {
     id: 'q35-required',
@@ -255,7 +293,10 @@ export const vmResources: readonly CauseDefinition[] = [
       '请禁用该选项，或将机器类型改为 q35。客户机的网卡名称可能随之改变。',
     ],
     repairs: [startWith(['Use q35 and start', '改用 q35 并启动'], { machine: 'q35' }), editHardware],
-    examples: ['q35 machine model is not enabled at PCI.pm line 500.'],
+    examples: [
+      'q35 machine model is not enabled at PCI.pm line 500.',
+      'to use Intel vIOMMU please set the machine type to q35',
+    ],
   },
   {
     id: 'vcpu-refused',
@@ -281,14 +322,18 @@ export const vmResources: readonly CauseDefinition[] = [
     en: [
       'the VM’s firmware and CPU settings do not fit together',
       'UEFI needs a 64-bit CPU type. Memory encryption needs UEFI and a CPU that supports it.',
-      'Change the CPU type or the BIOS, or disable memory encryption.',
+      'Change the CPU type or the BIOS, or disable memory encryption. An installed system may not boot with another BIOS.',
     ],
     zh: [
       '虚拟机的固件与 CPU 设置不匹配',
       'UEFI 需要 64 位 CPU 类型；内存加密需要 UEFI 以及支持该功能的 CPU。',
-      '请更改 CPU 类型或 BIOS，或禁用内存加密。',
+      '请更改 CPU 类型或 BIOS，或禁用内存加密。更换 BIOS 后，已安装的系统可能无法引导。',
     ],
     repairs: [undoChangesAndStart, editHardware],
-    examples: ['OVMF (UEFI) BIOS is not supported on 32-bit CPU types'],
+    examples: [
+      'OVMF (UEFI) BIOS is not supported on 32-bit CPU types',
+      'To use AMD SEV, you need to change the BIOS to OVMF.',
+      'Your CPU does not support AMD SEV.',
+    ],
   },
 ]

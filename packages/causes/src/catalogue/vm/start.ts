@@ -70,7 +70,11 @@ export const vmStart: readonly CauseDefinition[] = [
     ],
     commands: ['systemctl status {{vmid}}.scope'],
     repairs: [retry, rebootNode],
-    examples: ['TASK ERROR: timeout waiting on systemd'],
+    examples: [
+      'TASK ERROR: timeout waiting on systemd',
+      'start failed: org.freedesktop.systemd1.UnitExists: Unit 210.scope already exists.',
+      'QEMU storage daemon 210 already running with PID 77 (left over process?)',
+    ],
   },
   {
     id: 'tpm-failed',
@@ -87,7 +91,11 @@ export const vmStart: readonly CauseDefinition[] = [
       '请查看 swtpm 的输出，并检查状态卷的存储、/var/lib/swtpm-localca 和 AppArmor 拒绝记录。请保留 TPM 状态，其中存有客户机的密钥。',
     ],
     repairs: [editHardware],
-    examples: ["start failed: command 'swtpm_setup --tpmstate file:///dev/a' failed: exit code 1"],
+    examples: [
+      "start failed: command 'swtpm_setup --tpmstate file:///dev/a' failed: exit code 1",
+      "failed to start swtpm: pid file '/var/run/qemu-server/210.swtpm.pid' wasn't created.",
+      'kvm: tpm-emulator: TPM result for CMD_INIT: 0x9 operation failed',
+    ],
   },
   {
     id: 'firmware-missing',
@@ -103,7 +111,10 @@ export const vmStart: readonly CauseDefinition[] = [
       '请安装 pve-edk2-firmware 软件包，或对应虚拟机架构的版本。',
     ],
     manual: 'shell',
-    examples: ["EFI base image '/usr/share/pve-edk2-firmware/AAVMF_CODE.fd' not found"],
+    examples: [
+      "EFI base image '/usr/share/pve-edk2-firmware/AAVMF_CODE.fd' not found",
+      "no OVMF images known for architecture 'aarch64'",
+    ],
   },
   {
     id: 'display-unsupported',
@@ -120,7 +131,13 @@ export const vmStart: readonly CauseDefinition[] = [
       '请安装缺少的组件，或使用默认显示设备。',
     ],
     repairs: [startWithoutSetting('vga'), editHardware],
-    examples: ["no DRM render node detected (/dev/dri/renderD*), no GPU? - needed for 'virtio-gl' display"],
+    examples: [
+      "no DRM render node detected (/dev/dri/renderD*), no GPU? - needed for 'virtio-gl' display",
+      "missing libraries for 'virtio-gl' detected! Please install 'libgl1' and 'libegl1'",
+      'egl: render node init failed',
+      'vga type serial0 is not compatible with VNC clipboard',
+      "kvm: OpenGL is not supported by display backend 'none'",
+    ],
   },
   {
     id: 'audio-needs-spice',
@@ -136,7 +153,7 @@ export const vmStart: readonly CauseDefinition[] = [
       '请使用 SPICE 显示，或移除音频设备。',
     ],
     repairs: [startWithoutSetting('audio0'), editHardware],
-    examples: ["audio: Could not init `spice' audio driver"],
+    examples: ["audio: Could not init `spice' audio driver", 'kvm: Cannot use spice audio without -spice'],
   },
   {
     id: 'virtiofsd-missing',
@@ -172,6 +189,7 @@ export const vmStart: readonly CauseDefinition[] = [
     match:
       /Error -?\d+ while loading VM state|error while loading state for instance|load of migration failed|volume '[^']+-state-suspend[^']*' does not exist/,
     during: ['start', 'snapshot'],
+    overrides: ['disk-missing'],
     en: [
       'the VM’s saved memory cannot be loaded',
       'The state is missing, or no longer fits the VM’s hardware or QEMU’s version.',
@@ -183,7 +201,12 @@ export const vmStart: readonly CauseDefinition[] = [
       '请丢弃保存的状态并引导虚拟机。其中未保存的工作会丢失。',
     ],
     repairs: [discardHibernation],
-    examples: ['kvm: Error -22 while loading VM state\nTASK ERROR: start failed: QEMU exited with code 1'],
+    examples: [
+      'kvm: Error -22 while loading VM state\nTASK ERROR: start failed: QEMU exited with code 1',
+      { type: 'qmstart', log: "kvm: error while loading state for instance 0x0 of device 'ram'" },
+      { type: 'qmstart', log: 'kvm: load of migration failed: Invalid argument' },
+      { type: 'qmstart', log: "volume 'nas:210/vm-210-state-suspend-2026-01-05.raw' does not exist" },
+    ],
   },
   {
     id: 'device-bus-missing',
@@ -207,6 +230,7 @@ export const vmStart: readonly CauseDefinition[] = [
     examples: [
       "kvm: -device ide-cd,id=ide1: Can't create IDE unit 1, bus supports only 1 units",
       "kvm: -device ide-cd,bus=ide.1,id=ide2: Bus 'ide.1' not found",
+      'aarch64 cannot use IDE devices',
     ],
   },
   {
@@ -225,7 +249,11 @@ export const vmStart: readonly CauseDefinition[] = [
       '请在 args 中更改其地址，或移除另一设备。对于集成显卡，请将显示设备设为“无”。',
     ],
     repairs: [startWithoutSetting('args'), editHardware],
-    examples: ['kvm: -device vfio-pci,addr=0x02: PCI: slot 2 function 0 not available for vfio-pci, in use by VGA'],
+    examples: [
+      'kvm: -device vfio-pci,addr=0x02: PCI: slot 2 function 0 not available for vfio-pci, in use by VGA',
+      "kvm: -device usb-tablet,id=tablet: Duplicate device ID 'tablet'",
+      'kvm: -device e1000,bootindex=100: The bootindex 100 has already been used',
+    ],
   },
   {
     id: 'kernel-module-missing',
@@ -241,6 +269,12 @@ export const vmStart: readonly CauseDefinition[] = [
     ],
     zh: ['当前内核缺少某个模块', '该内核不是 PVE 的内核，或已在更新后被删除。', '请安装 PVE 的最新内核并用其引导。'],
     repairs: [updateNodes],
-    examples: ['zfs error: The ZFS modules are not loaded.'],
+    examples: [
+      'zfs error: The ZFS modules are not loaded.',
+      'modprobe: FATAL: Module vfio-pci not found in directory /lib/modules/6.8.12-1-pve',
+      'Error: Unknown device type.',
+      'Required device-mapper target(s) not detected in your kernel.',
+      'Cannot find vfio-pci module!',
+    ],
   },
 ]
