@@ -13,3 +13,9 @@ export function usageRatio(storage: Room): number | null {
 /** The space that is still available; reserved space is subtracted once it is known. */
 export const availableSpaceOf = ({ used, max, free = null }: Room): number | null =>
   free ?? (used === null || max === null ? null : Math.max(0, max - used))
+
+/**
+ * The size of a container's ext4 disk as `df` in it shows it. ext4 reserves 5 % for the node's root and 2 %, up to
+ * 16 MiB, for itself. PVE counts both as free.
+ */
+export const usableExt4Bytes = (size: number): number => size * 0.945 - Math.min(size * 0.025, 16 * 1024 ** 2)

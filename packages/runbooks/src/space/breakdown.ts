@@ -85,7 +85,7 @@ export const largestDisksOf = ({ volumes, guests }: Inventory): SpaceReport['lar
     .filter((volume) => isGuestDisk(volume) && (volume.used ?? 0) >= 16 * mebibyte)
     .slice(0, mostLines)
     .map(({ volid, vmid, used }) => ({
-      title: say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? String(vmid) }),
+      title: say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? `VMID ${vmid}` }),
       detail: say('space.names', { names: fileNameOf(volid) }),
       bytes: used ?? 0,
     }))

@@ -33,6 +33,9 @@ export async function readDiskGrowthLines(
     const grown = (await growthInside(guest.vmid)).filter(({ bytes }) => bytes >= mebibyte)
     if (grown.length > 0) growing.push({ guest, grown })
   }
+  const occupied = new Map(
+    inventories.flatMap(({ volumes }) => volumes.map(({ volid, used }) => [volid, used] as const)),
+  )
   const lines: SpaceReport['growth'] = []
   for (const { guest, grown } of growing
     .toSorted((a, b) => totalOf(b.grown) - totalOf(a.grown))
@@ -41,7 +44,8 @@ export async function readDiskGrowthLines(
       lines.push({
         title: say('space.grown-disk', { name: guest.name }),
         detail: say('space.grown-inside', { disks: listNames(disks.map(({ volume }) => fileNameOf(volume))) }),
-        bytes,
+        // Compressed or preallocated files take less than the guest reports.
+        bytes: Math.min(bytes, sum(disks.map(({ volume }) => occupied.get(volume) ?? Infinity))),
       })
   return lines
 }

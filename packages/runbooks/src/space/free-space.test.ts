@@ -72,6 +72,11 @@ testGuard('free-space', 'file-1', await ticking('fast', /^orphan/, holding(volum
 ])
 testGuard('free-space', 'backup-1', removed, [['the guest is restored', { other: {} }, 'space.vmid-taken']])
 
+testVerify('free-space', 'metadata', await ticking('fast', /^grow-data/, thinPool(90, 100)), [
+  ['only the data has room', thinPool(60, 100), 'fails'],
+  ['the metadata has room too', thinPool(60, 50), 'succeeds'],
+])
+
 const former = backup(12, { former: 'same-type' })
 testGuard(
   'free-space',

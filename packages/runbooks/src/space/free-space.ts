@@ -15,7 +15,7 @@ import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts
 import type { Proposal, SpaceAction } from './proposal.ts'
 import { surveySpace } from './survey.ts'
 import { usedShareOf } from './thin-pool.ts'
-import { statisticsStep, usageStep, type UsageGoal } from './usage-steps.ts'
+import { metadataStep, statisticsStep, usageStep, type UsageGoal } from './usage-steps.ts'
 
 const Input = z.object({
   node: nodeField(),
@@ -41,6 +41,8 @@ type Readings = {
   isDeferred: boolean
   /** `usage` is that of a root disk's whole ZFS pool. */
   isPool: boolean
+  /** The `vg/lv` of a thin pool whose metadata is full. */
+  fullMetadataOf: string | null
 }
 
 const actionsOf = ({ chosen }: Readings): SpaceAction[] => chosen.flatMap(({ actions }) => actions)
@@ -54,7 +56,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
   subject: ({ node, storage }) =>
     storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
   read,
-  stored: upgradeWithDefaults(2, { isPool: false }),
+  stored: upgradeWithDefaults(3, { isPool: false, fullMetadataOf: null }),
   title({ node, storage }, { usage, chosen }) {
     const ending = usage && goalOf(usage, chosen).endsSafe ? '-safe' : ''
     const limit = percent(safeShare)
@@ -66,12 +68,13 @@ export const freeSpace = defineRunbook<Input, Readings>({
   confirm: ({ node, storage }, readings) => (losesData(readings) ? (storage ?? node) : null),
   locks: (_, readings) => locksOf(readings),
   steps({ node, storage }, readings) {
-    const { usage, chosen, paused, isDeferred, isPool } = readings
+    const { usage, chosen, paused, isDeferred, isPool, fullMetadataOf } = readings
     const steps = stepsOfActions(node, actionsOf(readings))
     if (!usage || isDeferred) return steps
     const place = { node, storage, poolSize: isPool ? usage.total : null }
     return [
       ...steps,
+      ...(fullMetadataOf === null ? [] : [metadataStep(node, fullMetadataOf)]),
       usageStep(place, goalOf(usage, chosen)),
       ...paused.map((guest) => {
         const id = `resume-${guest.vmid}`
@@ -146,6 +149,7 @@ async function read({ node, storage, proposals }: Input, pve: PveReader): Promis
           disks.some(({ volume }) => !volume.includes('subvol-')),
       )
       .map(({ vmid, name }) => ({ vmid, name })),
+    fullMetadataOf: inventories.find(({ pool }) => pool && usedShareOf(pool.metadata) >= fullShare)?.pool?.name ?? null,
     isPool: pooled.length > 0,
     isDeferred: inventories.some(({ kind }) => kind === 'pbs'),
   }

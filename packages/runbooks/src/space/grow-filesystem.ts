@@ -132,7 +132,7 @@ function insideSteps(guest: GuestNow, before: FileSystemNow, { usesAgent }: Grow
     act: null,
     async verify(pve) {
       const now = await measure(pve)
-      return now && usedShareInside(now) >= 0.85 ? usageMessage(now) : verify(pve)
+      return (await verify(pve)) ?? (now && usedShareInside(now) >= 0.85 ? usageMessage(now) : null)
     },
     remark: (pve) => measure(pve).then((now) => (now ? usageMessage(now) : null)),
     undo: 'nothing-to-undo',

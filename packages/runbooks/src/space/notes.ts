@@ -32,6 +32,7 @@ export function notesOf(inventory: Inventory, usage: SpaceUsage): TranslatableMe
       say('space.note-unmeasured'),
     sum(volumes.map(({ used }) => used)) > usage.used * 1.05 && say('space.note-shared'),
     kind === 'zfspool' && say('space.note-zfs'),
+    kind === 'btrfs' && residents.some(({ values }) => values?.['parent'] !== undefined) && say('space.note-btrfs'),
     kind === 'pbs' && say('space.note-pbs'),
     takesTrim(inventory) &&
       untrimmed.length > 0 &&

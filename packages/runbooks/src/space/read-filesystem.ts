@@ -1,4 +1,4 @@
-import { isDataDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isDataDisk, parseDisks, usableExt4Bytes, type ConfigValues } from '@steward/pve-format'
 import type { FileSystemNow, GuestNow, PveReader } from '../pve-reader.ts'
 
 /** `system` is null where PVE cannot measure it. `siblings` are the other file systems on its disk. */
@@ -15,7 +15,10 @@ export const usedShareInside = ({ used = 0, bytes }: FileSystemNow): number => (
 export async function measureFileSystems(pve: PveReader, guest: GuestNow): Promise<readonly FileSystemNow[] | null> {
   if (guest.kind === 'qemu') return guest.status === 'running' ? pve.guest.fileSystems(guest) : null
   const root = await pve.space.containerRoot(guest)
-  return root ? [{ mount: '/', type: '', disk: 'rootfs', device: null, ...root }] : []
+  if (!root) return []
+  const hasExt4 = /[:/]vm-\d+-/.test((await pve.guest.config(guest)).values['rootfs'] ?? '')
+  const bytes = hasExt4 ? Math.max(root.used, Math.round(usableExt4Bytes(root.bytes))) : root.bytes
+  return [{ mount: '/', type: '', disk: 'rootfs', device: null, used: root.used, bytes }]
 }
 
 /** Images and discs are always full. */

@@ -82,7 +82,7 @@ testCalls('guest-grow-filesystem', container, [
   [
     'its root is full',
     { 'space.containerRoot': { bytes: 7.8 * gib, used: 7.3 * gib } },
-    ['PUT /nodes/alder/lxc/101/resize disk=rootfs size=11G digest'],
+    ['PUT /nodes/alder/lxc/101/resize disk=rootfs size=12G digest'],
   ],
   [
     'a mount point is named',

@@ -234,6 +234,7 @@ test.each<[string, Situation, number[]]>([
     [2],
   ],
   ['its agent does not say which', { config: secondDisk, 'guest.fileSystems': null }, []],
+  ['the whole disk occupies less', holding(volume(disk, 8, { used: gib })), [1]],
   ['it is a container', { guest: { kind: 'lxc' } }, [1]],
   ['the storage is thick', { fast: { kind: 'lvm' } }, []],
 ])('the growth of a guest’s disks, if %s', async (_, change, expected) => {

@@ -2,6 +2,7 @@ import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
+import { findThinPool, usedShareOf } from './thin-pool.ts'
 
 /** `gain`: the bytes that the plan has promised. `endsSafe`: it has promised a usage that is no problem. */
 export type UsageGoal = { before: SpaceUsage; gain: number; endsSafe: boolean }
@@ -31,6 +32,19 @@ export const usageStep = (place: MeasuredPlace, goal: UsageGoal): Step => ({
     const now = await measure(pve, place)
     if (!now) return say('space.inactive')
     return isReached(goal, now) ? null : say('space.not-freed', { percent: percent(shareOf(now)) })
+  },
+  undo: 'nothing-to-undo',
+})
+
+/** With full metadata a thin pool is read-only, however much space its data has. */
+export const metadataStep = (node: string, pool: string): Step => ({
+  id: 'metadata',
+  title: say('space.check-metadata', { pool }),
+  act: null,
+  async verify(pve) {
+    const now = await findThinPool(pve, node, pool)
+    if (!now?.isActive) return say('space.inactive')
+    return usedShareOf(now.metadata) < fullShare ? null : say('space.metadata-full', { pool })
   },
   undo: 'nothing-to-undo',
 })

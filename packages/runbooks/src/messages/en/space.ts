@@ -28,6 +28,8 @@ export const space = {
     'Still {{percent}} % full, with {{free}} free. Before: {{before}} %. Free up more, or move a disk elsewhere.',
   'space.not-freed':
     'Still {{percent}} % full. Snapshots or a recycle bin on the storage may hold the deleted data, or more must be freed.',
+  'space.check-metadata': 'Check that the metadata of {{pool}} has room',
+  'space.metadata-full': 'The metadata of {{pool}} is still full, so guests cannot write. Add metadata space.',
   'space.statistics': 'Wait for PVE’s statistics',
   'space.statistics-late': 'PVE’s statistics still show the former usage',
   'space.receipt': 'The last part of the command notes in the journal that it has finished',
@@ -125,10 +127,11 @@ export const space = {
   'space.note-overcommitted': 'The disks here can grow to {{size}}, which is more than the storage has.',
   'space.note-unmeasured': 'PVE does not report these sizes in detail. With SSH access, root@pam sees them.',
   'space.note-shared': 'Data here is compressed or shared, so the sizes are estimates.',
+  'space.note-btrfs': 'PVE does not measure snapshots on btrfs. They count as other files.',
   'space.note-zfs': 'The free space is shared with all other datasets of the ZFS pool.',
   'space.note-pbs':
     'A Backup Server frees space only in its garbage collection, about a day after backups were deleted.',
-  'space.note-discard': 'Deleting files frees nothing here until Discard is enabled for the disks of {{names}}.',
+  'space.note-discard': 'Files deleted inside {{names}} keep their space until Discard is enabled for the disks.',
   'space.note-unread': 'Not checked: which files here are used by {{names}}.',
   'space.note-on-root': 'Storages on this disk: {{names}}.',
   'space.note-root-pool':

@@ -1,5 +1,6 @@
 import { growDisk } from '@steward/causes/repairs'
 import type { GuestRow } from '@steward/contracts'
+import { usableExt4Bytes } from '@steward/pve-format'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../../engine/rule-input.ts'
@@ -51,12 +52,8 @@ export const containerDiskFull = defineRule({
 const hasExt4 = ({ id }: GuestRow, configs: RuleInputs['guestConfigs']): boolean =>
   !isMissingInput(configs) && /\b(vm|base)-\d+-disk/.test(configs.read.get(id)?.value.values['rootfs'] ?? '')
 
-/**
- * The usage as `df` in the container shows it. ext4 reserves 5 % for the node's root and 2 %, up to 16 MiB, for itself.
- * PVE counts both as free.
- */
 function ext4PercentOf({ diskUsed, diskMax }: GuestRow): number | null {
   if (diskMax === null) return null
-  const percent = percentOf(diskUsed, diskMax * 0.945 - Math.min(diskMax * 0.025, 16 * 1024 ** 2))
+  const percent = percentOf(diskUsed, usableExt4Bytes(diskMax))
   return percent && Math.min(100, percent)
 }
