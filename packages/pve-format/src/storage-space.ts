@@ -19,3 +19,12 @@ export const availableSpaceOf = ({ used, max, free = null }: Room): number | nul
  * 16 MiB, for itself. PVE counts both as free.
  */
 export const usableExt4Bytes = (size: number): number => size * 0.945 - Math.min(size * 0.025, 16 * 1024 ** 2)
+
+/**
+ * A thin pool that the kernel has shut down, as it may when the metadata runs out. PVE lists it as active and empty, but
+ * a working pool always uses some metadata.
+ */
+export const hasThinPoolFailed = (pool: {
+  lv_state?: string | undefined
+  metadata_used?: number | undefined
+}): boolean => pool.lv_state === 'a' && pool.metadata_used === 0

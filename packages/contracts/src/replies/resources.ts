@@ -206,7 +206,7 @@ export const StorageFault = z.object({
   reason: z
     .enum(['inactive', 'hangs', 'pool-inactive', 'pool-failed', 'data-full', 'metadata-full'])
     .describe(
-      '`inactive`: PVE cannot open it. `pool-failed` is about ZFS; the other reasons of pools are about LVM-thin.',
+      '`inactive`: PVE cannot open it. `pool-failed` is about ZFS or LVM-thin; the other reasons of pools are about LVM-thin.',
     ),
   since: z.number().describe('When Steward first saw a fault.'),
   error: z.string().nullable().describe("PVE's own message; untrusted input."),

@@ -1,3 +1,4 @@
+import { hasThinPoolFailed } from '@steward/pve-format'
 import type { Absence, ProblemSubject, RuleMatch } from '../engine/define-rule.ts'
 import { isMissingInput, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
 import { absenceAtUsage } from './usage-drop.ts'
@@ -30,7 +31,7 @@ export function storagesOnThinPool(
   return pools.length === 1 && thin.length === 1 ? thin.map(({ id }): ProblemSubject => ({ kind: 'storage', id })) : []
 }
 
-/** LVM reports an inactive pool as empty, and a pool often becomes inactive because it was full. */
+/** LVM reports an inactive or failed pool as empty, and a pool often becomes inactive because it was full. */
 export function thinPoolAbsence(
   {
     subject,
@@ -43,7 +44,17 @@ export function thinPoolAbsence(
   const pools = isMissingInput(nodeThinPools) ? undefined : nodeThinPools.read.get(node)?.value
   if (!pools) return 'unchecked'
   const pool = pools.find(({ vg, lv }) => `${vg}-${lv}` === name)
-  return !pool ? 'obsolete' : pool.lv_state === '-' ? 'unchecked' : absenceAtUsage(percentIn(pool), params)
+  return !pool
+    ? 'obsolete'
+    : pool.lv_state === '-' || hasThinPoolFailed(pool)
+      ? 'unchecked'
+      : absenceAtUsage(percentIn(pool), params)
+}
+
+/** Names the thin pool of a storage, as `vg/lv`. */
+export function thinPoolParam(name: string, { storageConfig }: Input): { pool?: string } {
+  const config = isMissingInput(storageConfig) ? undefined : storageConfig.value.find(({ storage }) => storage === name)
+  return config?.thinpool ? { pool: `${config.vgname}/${config.thinpool}` } : {}
 }
 
 /** The storages of a node on this ZFS pool: its datasets, and directories below its default mount point. */

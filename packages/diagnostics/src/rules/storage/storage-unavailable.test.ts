@@ -72,3 +72,12 @@ test('reports a shared storage that hangs once, as the cause on all its nodes', 
   expect(found).toMatchObject({ subject: { id: 'nas' }, params: { nodes: 'alder, birch' } })
   expect(found?.explains?.map(({ id }) => id)).toEqual(['alder/statistics', 'birch/statistics', 'cedar/statistics'])
 })
+
+test.each([
+  ['pool-failed', 'ssd/guests'],
+  ['inactive', undefined],
+] as const)('with the fault %s, the thin pool to repair is %s', (reason, pool) => {
+  const storageConfig = testReading([{ storage: 'tank', type: 'lvmthin', vgname: 'ssd', thinpool: 'guests' }])
+  const inputs = { ...facts({ ...dead, fault: { reason, since: 1, error: null } }), storageConfig }
+  expect(findingsOf(storageUnavailable, inputs).map(({ params }) => params['pool'])).toEqual([pool])
+})

@@ -1,4 +1,4 @@
-import { editStorage } from '@steward/causes/repairs'
+import { editStorage, repairNamedThinPool } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
 import { guestVerdict, hasStorageFailed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
@@ -10,6 +10,7 @@ import { guestSubject } from '../../helpers/guests.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
+import { thinPoolParam } from '../../helpers/pool-storages.ts'
 import {
   isStorageHanging,
   storageId,
@@ -35,7 +36,7 @@ export const storageUnavailable = defineRule({
   wants: [...knowledgeInputs, 'pvestatd', 'backupJobs', 'tasks'],
   atOnce: true,
   fix: 'find-dead-storage',
-  repairs: [editStorage],
+  repairs: [repairNamedThinPool, editStorage],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: (inputs) => {
     const { storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks } = inputs
@@ -62,6 +63,7 @@ export const storageUnavailable = defineRule({
           explanation: error ? ifConclusive(explainFailure(inputs, fault, { failure, node, storage })) : undefined,
           params: {
             ...storageParams(first),
+            ...(fault?.reason === 'pool-failed' && thinPoolParam(storage, inputs)),
             nodes: joinSorted(rows.map(({ node }) => node)),
             guests: users.length,
             ...(users.length === 0

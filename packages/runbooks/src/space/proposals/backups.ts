@@ -158,17 +158,15 @@ export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory)
         loss: say('space.removed-loss', { name }),
         lossDetail: say(shared ? 'space.other-cluster' : 'space.protected-stay'),
         onlyCopyWarning: say('space.only-backups', { name }),
-        actions: files
-          .toReversed()
-          .map(({ volid, takenAt }) => ({
-            kind: 'delete-backup',
-            storage,
-            volid,
-            takenAt,
-            vmid,
-            name,
-            ...(successor && { isReused: true }),
-          })),
+        actions: files.toReversed().map(({ volid, takenAt }) => ({
+          kind: 'delete-backup',
+          storage,
+          volid,
+          takenAt,
+          vmid,
+          name,
+          ...(successor && { isReused: true }),
+        })),
       }),
     )
   }

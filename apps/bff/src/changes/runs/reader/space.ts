@@ -1,4 +1,4 @@
-import { findOldKernels, usageRatio } from '@steward/pve-format'
+import { findOldKernels, hasThinPoolFailed, usageRatio } from '@steward/pve-format'
 import type { SpaceReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
@@ -91,7 +91,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
       const groups = (await api().call('nodeLvm', { node })).data.children
       return pools.map((pool) => ({
         name: `${pool.vg}/${pool.lv}`,
-        isActive: pool.lv_state !== '-',
+        isActive: pool.lv_state !== '-' && !hasThinPoolFailed(pool),
         data: { size: pool.lv_size ?? 0, used: pool.used ?? 0 },
         metadata: { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 },
         groupFree: groups.find(({ name }) => name === pool.vg)?.free ?? null,

@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageEvidence } from '@steward/cluster-state'
 import type { ThinPool } from '@steward/diagnostics'
-import { usageRatio } from '@steward/pve-format'
+import { hasThinPoolFailed, usageRatio } from '@steward/pve-format'
 import { clusterWideKey } from '../reading-store.ts'
 import type { RoundResults } from '../round-results.ts'
 import type { PollTarget, RoundContext } from '../scheduler/round.ts'
@@ -28,6 +28,7 @@ function poolFaultOf(row: StorageRow, { inputs, storageChecks }: RoundResults): 
   if (row.kind !== 'lvmthin') return undefined
   const pools = inputs.nodeThinPools.read.get(row.node)?.value
   const pool = pools?.find(({ vg, lv }) => vg === config?.vgname && lv === config.thinpool)
+  if (pool && hasThinPoolFailed(pool)) return 'pool-failed'
   if (pool && metadataRatio(pool) >= 1) return 'metadata-full'
   if (storageChecks.isExhausted(row.id)) return 'data-full'
   return pool?.lv_state === '-' ? 'pool-inactive' : undefined
@@ -51,14 +52,18 @@ const poolTargets =
         return { id: node, due: `fault ${Math.floor(context.nowSec() / recheckSec)}` }
       const levels = rows.flatMap((row) => {
         const percent = Math.floor((usageRatio({ ...row, free: null }) ?? 0) * 100)
-        return row.node === node ? `${row.state} ${Math.max(percent, leastReportedPercent - 1)}` : []
+        // A thin pool that has failed is listed as empty.
+        const level = row.used === 0 ? 0 : Math.max(percent, leastReportedPercent - 1)
+        return row.node === node ? `${row.state} ${level}` : []
       })
       return { id: node, due: levels.toSorted().join() }
     })
   }
 
 export const thinPoolTargets = poolTargets('lvmthin', (node, { nodeThinPools }) =>
-  nodeThinPools.read.get(node)?.value.some((pool) => metadataRatio(pool) >= criticalMetadataRatio),
+  nodeThinPools.read
+    .get(node)
+    ?.value.some((pool) => hasThinPoolFailed(pool) || metadataRatio(pool) >= criticalMetadataRatio),
 )
 export const zfsPoolTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
   nodeZfs.read.get(node)?.value.some(hasZfsFailed),

@@ -214,3 +214,15 @@ test.each([
   await pass(0)
   expect(obstacles()[2]).toBe(obstacle)
 })
+
+test('a thin pool that is suddenly active and empty has failed, until its metadata shows again', async () => {
+  const { pve, pass, storage } = await openNode()
+  await pass(60)
+  pve.listed.disk = 0
+  pve.pool.metadata_used = 0
+  await pass(60)
+  expect(storage()?.fault?.reason).toBe('pool-failed')
+  pve.pool.metadata_used = 50
+  await pass(70)
+  expect(storage()?.fault).toBeNull()
+})

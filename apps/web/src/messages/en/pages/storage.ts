@@ -17,7 +17,7 @@ export const storage = {
   'fault-inactive': 'unavailable',
   'fault-hangs': 'not responding',
   'fault-pool-inactive': 'thin pool not active',
-  'fault-pool-failed': 'ZFS pool failed',
+  'fault-pool-failed': 'pool failed',
   'fault-data-full': 'thin pool full',
   'fault-metadata-full': 'thin pool metadata full',
   'state-unavailable': 'unavailable',
