@@ -156,4 +156,5 @@ export const about = {
   newFreeSpace:
     'A storage shows what fills it, and proposes how to free up space. Install the script for SSH access again to let Steward run the new commands.',
   newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
+  newSaferProposals: 'Freeing space leaves out volumes that bind mounts use, and a failed thin pool is reported.',
 } as const

@@ -140,4 +140,5 @@ export const about = translationOf<typeof english>()({
   newFreeSpace:
     '存储页面会显示空间占用情况，并给出释放空间的建议。请重新安装 SSH 访问脚本，以便 Steward 执行新增的命令。',
   newExplainCommand: '“steward explain”命令无需集群即可从日志中找出原因',
+  newSaferProposals: '释放空间时会排除绑定挂载使用的卷，并会报告故障的精简池。',
 })
