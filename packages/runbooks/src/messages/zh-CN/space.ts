@@ -120,7 +120,7 @@ export const space = translationOf<typeof english>()({
   'space.note-discard': '为 {{names}} 的磁盘启用 Discard 之前，在其中删除文件不会释放此处的空间。',
   'space.note-unread': '未检查：{{names}} 使用了此处的哪些文件。',
   'space.note-on-root': '此磁盘上的存储：{{names}}。',
-  'space.note-root-pool': '这些数字针对整个 ZFS 存储池。系统只能使用这些存储剩下的空间。',
+  'space.note-root-pool': '这些数字针对整个 ZFS 池。系统只能使用这些存储剩下的空间。',
   'space.note-hidden': '你无权查看的备份和磁盘未单独列出。',
   'space.note-forbidden': '未显示你没有权限执行的建议。',
   'space.note-incomplete': 'PVE 拒绝了某个请求，因此可能缺少部分建议。',
