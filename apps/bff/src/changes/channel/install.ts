@@ -14,16 +14,6 @@ const guestUpdatesOption = '--guest-updates'
 export const enableGuestUpdatesCommand = `touch ${guestUpdatesFlag}`
 export const disableGuestUpdatesCommand = `rm -f ${guestUpdatesFlag}`
 
-/**
- * Steward's key has its own file. On PVE, /root/.ssh/authorized_keys is in the cluster file system, which is read-only
- * without quorum, just when SSH access is needed (pve-cluster: src/PVE/Cluster/Setup.pm). Root's own keys are not
- * touched.
- */
-const dropInText = `# Steward's key beside root's own. Removing this file and reloading ssh takes it away.
-Match User root
-    AuthorizedKeysFile .ssh/authorized_keys .ssh/authorized_keys2 ${keyFile}
-`
-
 const heredoc = (file: string, mode: string, text: string) =>
   `install -m ${mode} /dev/stdin ${file} <<'STEWARD'\n${text}STEWARD\n`
 
@@ -32,11 +22,25 @@ const reload = 'sshd -t && systemctl reload ssh'
 
 const showSettings = 'sshd -T -C user=root,host=localhost,addr=127.0.0.1'
 
+/**
+ * Steward's key has its own file. On PVE, /root/.ssh/authorized_keys is in the cluster file system, which is read-only
+ * without quorum, just when SSH access is needed (pve-cluster: src/PVE/Cluster/Setup.pm).
+ *
+ * sshd cannot append to `AuthorizedKeysFile`, so the drop-in repeats root's own files. It is emptied first, or sshd
+ * would report its earlier list. If sshd reports nothing, the drop-in sets nothing.
+ */
+const writeDropIn = `install -m 0644 /dev/null ${dropIn}
+install -m 0644 /dev/stdin ${dropIn} <<STEWARD
+# The key files of root, and that of Steward. Install SSH access again after changing AuthorizedKeysFile.
+$(${showSettings} | sed -n 's|^authorizedkeysfile \\(.*\\)|Match User root\\n    AuthorizedKeysFile \\1 ${keyFile}|p')
+STEWARD
+`
+
 const writeFiles = (publicKey: string) =>
   [
     heredoc(dispatcherPath, '0755', dispatcherScript),
     heredoc(keyFile, '0600', `restrict,command="${dispatcherPath}" ${publicKey}\n`),
-    heredoc(dropIn, '0644', dropInText),
+    writeDropIn,
   ].join('')
 
 const scriptName = 'ssh-access.sh'

@@ -43,9 +43,7 @@ describe.runIf(isSshdInstalled())('over a real sshd', () => {
   test('the shown commands install the dispatcher, a restricted key, and a drop-in that keeps root’s own keys', async () => {
     expect(sshd.installed.dispatcher).toBe(dispatcherScript)
     expect(sshd.installed.keys).toBe(`restrict,command="/usr/local/sbin/steward-dispatch" ${sshd.publicKey}\n`)
-    expect(sshd.installed.dropIn).toContain(
-      '.ssh/authorized_keys .ssh/authorized_keys2 /etc/ssh/steward_authorized_keys',
-    )
+    expect(sshd.installed.dropIn).toMatch(/ AuthorizedKeysFile \S+\/own_keys \/etc\/ssh\/steward_authorized_keys\n$/)
     const own = await runOverSsh({ ...sshd.target, privateKey: sshd.ownKey }, 'echo "I am $((40 + 2))"')
     expect(own).toMatchObject({ status: 0, output: 'I am 42' })
   })

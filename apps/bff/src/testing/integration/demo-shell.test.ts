@@ -58,7 +58,7 @@ test('the commands that set up and remove SSH access succeed, and switch the upd
     enableGuestUpdatesCommand,
     buildInstallCommand(key, 'http://steward', { guestUpdates: true }),
   ]) {
-    for (const line of `${install}${remove}`.replaceAll(/ <<'STEWARD'.*?\nSTEWARD$/gms, '').split('\n'))
+    for (const line of `${install}${remove}`.replaceAll(/ <<'?STEWARD.*?\nSTEWARD$/gms, '').split('\n'))
       expect(await run(line), line).toMatchObject({ status: 0 })
     expect(await isEnabled()).toBe(false)
     await run(enable)

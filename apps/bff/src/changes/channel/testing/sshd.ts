@@ -133,13 +133,14 @@ function newHostKey(folder: string): string {
  * Runs the shown commands with their files redirected to the test's directory, then rewrites the paths inside those
  * files too.
  */
-function install({ folder, config, user, ownKeys }: Place, node: FakeNode, publicKey: string) {
+function install({ folder, config, user }: Place, node: FakeNode, publicKey: string) {
   const shown = sshSetupCommands(publicKey).install
   const script = shown
-    .replace(/^(install -m \d+ \/dev\/stdin )/gm, `$1${folder}`)
+    .replace(/^(install -m \d+ \/dev\/\w+ )/gm, `$1${folder}`)
     .replace('sshd -t && systemctl reload ssh', `${findProgram('sshd')} -t -f ${config}`)
-    .replace('sshd -T -C user=root', `${findProgram('sshd')} -T -f ${config} -C user=root`)
-  const { status, stderr } = spawnSync('sh', ['-e'], { input: script })
+    .replaceAll('sshd -T -C user=root', `${findProgram('sshd')} -T -f ${config} -C user=root`)
+  // Twice, as after an update of the dispatcher.
+  const { status, stderr } = spawnSync('sh', ['-e'], { input: script.repeat(2) })
   if (status !== 0) throw new Error(`the shown commands failed: ${stderr.toString()}`)
   const files = {
     dispatcher: join(folder, 'usr/local/sbin/steward-dispatch'),
@@ -153,7 +154,6 @@ function install({ folder, config, user, ownKeys }: Place, node: FakeNode, publi
     files.dropIn,
     installed.dropIn
       .replace('Match User root', `Match User ${user}`)
-      .replace('.ssh/authorized_keys .ssh/authorized_keys2', ownKeys)
       .replace('/etc/ssh/steward_authorized_keys', files.keys),
   )
   return installed

@@ -19,7 +19,7 @@ export const storage = translationOf<typeof english>()({
   'fault-inactive': '不可用',
   'fault-hangs': '无响应',
   'fault-pool-inactive': '精简池未激活',
-  'fault-pool-failed': '精简池故障',
+  'fault-pool-failed': 'ZFS 池或精简池故障',
   'fault-data-full': '精简池已满',
   'fault-metadata-full': '精简池元数据已满',
   'state-unavailable': '不可用',
