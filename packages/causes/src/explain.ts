@@ -1,7 +1,7 @@
 import type { Cause, Explanation, LogSource } from '@steward/contracts'
 import type { Context, Knowledge } from './context.ts'
 import type { Failure } from './define-cause.ts'
-import { findCauses, type FoundCause, tellingLines } from './find-causes.ts'
+import { findCauses, type FoundCause, keyLines } from './find-causes.ts'
 import { buildRepairs, isStart, retry, startWithDebugLog, undoChangesAndStart } from './repairs/index.ts'
 import { ruledOutForStart } from './ruled-out.ts'
 import { fillCommand, localize } from './text.ts'
@@ -39,7 +39,7 @@ export function explain(failure: Failure, known: Knowledge = {}, source: LogSour
   if (found && cause?.isConclusive) {
     const repairs = buildRepairs(cause.isGone ? [retry] : own, context)
     // An exit code alone does not say what the program has reported.
-    const output = /exit code \d+\s*$/.test(found.evidence) ? tellingLines(failure, known.vmid) : []
+    const output = /exit code \d+\s*$/.test(found.evidence) ? keyLines(failure, known.vmid) : []
     const lines = [...new Set([...output, found.evidence])].map((text) => ({ text }))
     return { cause, lines, source, ruledOut: [], repairs }
   }
@@ -49,7 +49,7 @@ export function explain(failure: Failure, known: Knowledge = {}, source: LogSour
   )
   return {
     cause,
-    lines: tellingLines(failure, known.vmid).map((text) => ({ text })),
+    lines: keyLines(failure, known.vmid).map((text) => ({ text })),
     source,
     ruledOut: isStart(context) ? ruledOutForStart(withoutOutdated(context)) : [],
     repairs: buildRepairs(checks, context),

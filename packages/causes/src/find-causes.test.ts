@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { catalogue } from './catalogue/index.ts'
 import type { Knowledge } from './context.ts'
 import { explain } from './explain.ts'
-import { findCauses, tellingLines } from './find-causes.ts'
+import { findCauses, keyLines } from './find-causes.ts'
 import { matchJournalMessage } from './match-journal.ts'
 import { indexPatterns } from './pattern-index.ts'
 
@@ -160,11 +160,11 @@ TASK ERROR: job errors`
 
 test('the key lines are the first and last errors, or what precedes an exit code', () => {
   const errors = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => `ERROR: ${name}`)
-  expect(tellingLines({ log: ['WARN: failed', ...errors, 'cleanup'], status: 'job errors' })).toEqual(
+  expect(keyLines({ log: ['WARN: failed', ...errors, 'cleanup'], status: 'job errors' })).toEqual(
     errors.toSpliced(3, 1),
   )
   const log = ['the tape is upside down', "TASK ERROR: command 'a' failed: exit code 1"]
-  expect(tellingLines({ log })).toEqual(log)
+  expect(keyLines({ log })).toEqual(log)
 })
 
 test('a message of the journal only counts from its program, and from its start', () => {

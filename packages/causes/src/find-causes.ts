@@ -8,7 +8,7 @@ import type { LogLine } from './log/read-log.ts'
 import { unwrappedReadings } from './log/unwrap.ts'
 import { indexPatterns } from './pattern-index.ts'
 
-export { tellingLines } from './log/telling-lines.ts'
+export { keyLines } from './log/key-lines.ts'
 
 export type FoundCause = { definition: CauseDefinition; context: Context; evidence: string }
 type Match = { definition: CauseDefinition; line: LogLine; match: RegExpExecArray }

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { describeCause, findCauses, tellingLines } from '@steward/causes'
+import { describeCause, findCauses, keyLines } from '@steward/causes'
 import type { Locale } from '@steward/messages'
 
 const maxLineLength = 600
@@ -11,7 +11,7 @@ const labels = {
     remedy: 'What to do: ',
     check: 'Next check: ',
     none: 'No known cause of a failure in this log.',
-    lines: 'The most telling lines:',
+    lines: 'The most relevant lines:',
   },
   'zh-CN': {
     cause: '原因：',
@@ -65,7 +65,7 @@ export function formatText(log: readonly string[], locale: Locale): string {
     ]),
   )
   if (causes.length === 0) sections.push(label.none)
-  const lines = causes[0]?.isConclusive ? [] : tellingLines({ log }).filter((line) => line !== causes[0]?.evidence)
+  const lines = causes[0]?.isConclusive ? [] : keyLines({ log }).filter((line) => line !== causes[0]?.evidence)
   if (lines.length > 0) sections.push(section(label.lines, lines.map(forTerminal)))
   return sections.join('\n\n')
 }

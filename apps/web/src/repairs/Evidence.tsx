@@ -9,7 +9,7 @@ import { useLocale } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { sanitizeInlineName, Section, UntrustedText } from '../ui/index.ts'
 
-/** The lines that prove a cause, or the last telling ones, with a link to their log. */
+/** The lines that prove a cause, or the last relevant ones, with a link to their log. */
 export function Evidence({ lines, source }: Pick<Explanation, 'lines' | 'source'>) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()

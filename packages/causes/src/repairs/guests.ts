@@ -1,9 +1,14 @@
-import { form, page, plan } from './builders.ts'
+import { form, page, plan, valueOf } from './builders.ts'
 
 export const startGuest = plan(['Start', '启动'], 'guest-power', ({ vmid }) => ({ vmid, action: 'start' }))
 export const resumeGuest = plan(['Resume', '恢复运行'], 'guest-power', ({ vmid }) => ({ vmid, action: 'resume' }))
 export const rebootGuest = plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot' }))
 export const shutDownGuest = plan(['Shutdown', '关机'], 'guest-power', ({ vmid }) => ({ vmid, action: 'shutdown' }))
+export const ejectImage = plan(['Eject', '弹出'], 'guest-cd', (context) => ({
+  vmid: context.vmid,
+  drive: valueOf(context, 'key'),
+  media: 'none',
+}))
 export const stopGuest = plan(['Force stop', '强制停止'], 'guest-power', ({ vmid }) => ({ vmid, action: 'stop' }))
 export const forceStop = plan(['Force stop', '强制停止'], 'guest-rescue', ({ vmid }) => ({ vmid, after: 'off' }))
 export const forceStopAndStart = plan(['Stop and start', '停止并启动'], 'guest-rescue', ({ vmid }) => ({

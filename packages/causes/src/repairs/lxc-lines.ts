@@ -30,7 +30,7 @@ export const makeMountOptionalAndStart = editLineAndStart(
 export const disableLineAndStart = editLineAndStart(
   ['Disable the line and start', '停用该行并启动'],
   'disable-lxc-line',
-  ({ target, line }, values) => values['line'] === `${target} = ${line}`,
+  ({ target, line }, values) => values['key'] === target || values['line'] === `${target} = ${line}`,
 )
 
 /** Only for ranges that root may not use: overlapping ones have to be edited. */

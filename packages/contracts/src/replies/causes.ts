@@ -63,7 +63,7 @@ export const Explanation = z
     lines: z
       .array(EvidenceLine)
       .describe(
-        'The lines that prove the cause, or else the last telling ones. Empty if the user may not read the log.',
+        'The lines that prove the cause, or else the last relevant ones. Empty if the user may not read the log.',
       ),
     source: LogSource.nullable().describe('Null if there is only an error message, or the user may not read the log.'),
     ruledOut: z.array(LocalizedText).describe('For an unknown cause: what Steward has checked and found in order.'),

@@ -135,7 +135,7 @@ export type JournalEvent = JournalMessage & {
 export type NodeJournal = {
   /** Those of the last day. */
   events: readonly JournalEvent[]
-  /** The telling messages at the end of the previous boot; none if the journal lacks them. Null for an old boot. */
+  /** The relevant messages at the end of the previous boot; none if the journal lacks them. Null for an old boot. */
   lastBoot: { bootedAt: number; before: readonly JournalMessage[] } | null
   /** By network card, when a repair last turned off its offloading. */
   offloadingOffAt?: ReadonlyMap<string, number>

@@ -49,7 +49,7 @@ export function journalMatch(events: readonly JournalEvent[], { node, journal, v
   ]
 }
 
-/** One problem for each node that has logged one of these causes, which are listed with the most telling first. */
+/** One problem for each node that has logged one of these causes, which are listed with the most relevant first. */
 export const journalMatches = (
   journals: RuleInput['nodeJournals'],
   causes: readonly string[],

@@ -131,7 +131,7 @@ function failureOf({ storage }: ImportInput) {
   return ({ words }: TaskEndNow) => {
     if (['storage-full', 'volume-group-full', 'zfs-pool-full'].some((id) => hasCause(words, id)))
       return say('storage.ran-full', { storage })
-    if (hasCause(words, 'image-refers-to-files') || words.includes('multiple children')) return say('import.is-part')
+    if (hasCause(words, 'image-refers-to-files')) return say('import.is-part')
     return hasCause(words, 'vmid-taken') ? say('import.vmid-taken') : null
   }
 }

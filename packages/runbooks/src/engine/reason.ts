@@ -1,4 +1,4 @@
-import { explain, type Failure, type Knowledge, tellingLines, toParams } from '@steward/causes'
+import { explain, type Failure, type Knowledge, keyLines, toParams } from '@steward/causes'
 import type { Cause, TranslatableMessage } from '@steward/contracts'
 import { capitalize } from '@steward/messages'
 import { parseUpid } from '@steward/pve-format'
@@ -12,7 +12,7 @@ const emptyLog = 'no content'
 
 type Failed = { words: string; upid?: string | null; log?: readonly string[]; known?: Knowledge | undefined }
 
-/** Why PVE has refused a call or its task has failed: the message for the run, and PVE's most telling words. */
+/** Why PVE has refused a call or its task has failed: the message for the run, and PVE's most relevant words. */
 export function explainPveError(
   { words: status, upid, log = [], known }: Failed,
   otherwise: 'engine.task-failed' | 'engine.refused',
@@ -23,7 +23,7 @@ export function explainPveError(
     log: log.filter((line) => line !== emptyLog),
   }
   const { cause, lines } = explain(failure, known)
-  const line = cause?.isConclusive ? lines[0]?.text : saysNothing.test(status) ? tellingLines(failure)[0] : undefined
+  const line = cause?.isConclusive ? lines[0]?.text : saysNothing.test(status) ? keyLines(failure)[0] : undefined
   const isEnough = !saysNothing.test(status) && explain({ ...failure, log: [] }).cause?.isConclusive
   const words = (isEnough ? status : (line?.replace(prefix, '') ?? status)).trim()
   if (cause) return { says: causeMessage(cause), words }

@@ -48,6 +48,6 @@ export const storageMount = defineRunbook<z.infer<typeof Input>, { path: string 
       },
     ]
   },
-  impact: () => noImpact,
+  impact: () => ({ ...noImpact, says: say('storage-mount.risk') }),
   permissions: storageConfigPermissions,
 })

@@ -130,8 +130,8 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
 
 /** The catalogue's cause, in terms of this download. */
 function whyNot(words: string, { storage }: FileLocation) {
-  // wget's exit code 3 is a write error (docs/dev/pve-behaviour.md §10.2).
-  if (hasCause(words, 'storage-full') || /exit code 3\b/.test(words)) return say('storage.ran-full', { storage })
+  if (hasCause(words, 'storage-full') || hasCause(words, 'download-not-written'))
+    return say('storage.ran-full', { storage })
   if (hasCause(words, 'host-unreachable') || hasCause(words, 'download-refused')) return say('storage.download-cut')
   if (hasCause(words, 'file-type-wrong')) return say('storage.not-an-image')
   if (!hasCause(words, 'download-checksum-wrong')) return null

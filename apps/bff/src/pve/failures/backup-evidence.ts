@@ -9,11 +9,11 @@ const shortLine = 400
 /** Results are stored for weeks, so they only keep as much of the log as their cause needs. */
 export function pickBackupEvidence(log: readonly string[]): Pick<GuestBackupResult, 'line' | 'excerpt'> {
   const { cause, lines } = explainBackup(log)
-  const telling = lines.map(({ text }) => text)
-  const [line] = cause?.isConclusive ? telling : []
-  const isEnough = explainBackup(telling).cause?.id === cause?.id
+  const relevant = lines.map(({ text }) => text)
+  const [line] = cause?.isConclusive ? relevant : []
+  const isEnough = explainBackup(relevant).cause?.id === cause?.id
   if (isEnough && line !== undefined && line.length < shortLine) return { line }
-  return { ...(line !== undefined && { line }), excerpt: isEnough ? telling : excerptOf({ type: 'vzdump', log }) }
+  return { ...(line !== undefined && { line }), excerpt: isEnough ? relevant : excerptOf({ type: 'vzdump', log }) }
 }
 
 type Failed = { line?: string | null; excerpt?: readonly string[] | undefined; error?: string | null }

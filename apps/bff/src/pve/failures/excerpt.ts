@@ -1,4 +1,4 @@
-import { type Failure, findCauses, tellingLines } from '@steward/causes'
+import { type Failure, findCauses, keyLines } from '@steward/causes'
 
 const firstLines = 10
 const lastLines = 40
@@ -7,8 +7,8 @@ const lastLines = 40
 export function excerptOf(failure: Failure): string[] {
   const { log } = failure
   if (log.length <= firstLines + lastLines) return [...log]
-  const telling = new Set(
-    [...findCauses(failure).map(({ evidence }) => evidence), ...tellingLines(failure)].map((line) => line.trim()),
+  const relevant = new Set(
+    [...findCauses(failure).map(({ evidence }) => evidence), ...keyLines(failure)].map((line) => line.trim()),
   )
-  return log.filter((line, at) => telling.delete(line.trim()) || at < firstLines || at >= log.length - lastLines)
+  return log.filter((line, at) => relevant.delete(line.trim()) || at < firstLines || at >= log.length - lastLines)
 }

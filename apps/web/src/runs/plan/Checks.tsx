@@ -66,9 +66,10 @@ function Check({ line }: { line: CheckLine }) {
 
 const acts = new Map<
   string,
-  'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice' | 'change-address' | 'discard-network'
+  'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice' | 'change-address' | 'discard-network' | 'eject'
 >([
   ['guest-restore', 'restore-beside'],
+  ['guest-fix', 'eject'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],
   ['network-put-back', 'put-back'],

@@ -1,16 +1,24 @@
 import type { CauseDefinition } from '../../define-cause.ts'
-import { editHardware, editNetwork, migrateGuest, moveDisk, showReplication } from '../../repairs/index.ts'
+import { ejectImage, editHardware, editNetwork, migrateGuest, moveDisk, showReplication } from '../../repairs/index.ts'
+import { withKeyOf } from '../../settings.ts'
 
 /** Moving guests between nodes. */
 export const migration: readonly CauseDefinition[] = [
   {
     id: 'migration-local-iso',
-    match: /local cdrom image|can't migrate local cdrom|VM with local CD\/DVD/,
+    // For a running VM, PVE first misses an option, which would not help with an ISO image.
+    match: [
+      /can't migrate local disk '(?<volume>[^':]+:iso\/[^']+)'/,
+      /local cdrom image|can't migrate local cdrom|VM with local CD\/DVD/,
+    ],
+    refine: withKeyOf('volume'),
+    isGone: ({ guest, values }) => guest !== undefined && 'volume' in values && !('key' in values),
     en: ['the CD drive holds a local image', 'The other node cannot read it.', 'Eject the image, then migrate again.'],
     zh: ['光驱中是本地镜像', '另一节点无法读取该镜像。', '请弹出镜像，然后重新迁移。'],
-    repairs: [editHardware],
+    repairs: [ejectImage, editHardware],
     examples: [
       "can't migrate local disk 'local:iso/a.iso': local cdrom image",
+      "can't migrate local disk 'local:iso/a.iso': can't live migrate attached local disks without with-local-disks option",
       "can't migrate local cdrom drive",
       'Cannot migrate VM with local CD/DVD',
     ],

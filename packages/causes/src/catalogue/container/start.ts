@@ -2,6 +2,9 @@ import { isHostPath } from '@steward/pve-format'
 import type { Context, Values } from '../../context.ts'
 import type { CauseDefinition } from '../../define-cause.ts'
 import {
+  allowIdRangesAndStart,
+  disableLineAndStart,
+  makeMountOptionalAndStart,
   checkContainerDisks,
   editHardware,
   growDisk,
@@ -103,7 +106,7 @@ export const containerStart: readonly CauseDefinition[] = [
   {
     id: 'idmap-invalid',
     match: [
-      /new[ug]idmap.*(?:not allowed|failed)|Failed to set up id mapping|invalid map entry '/,
+      /new[ug]idmap.*(?:(?<refusal>not allowed)|failed)|Failed to set up id mapping|invalid map entry '/,
       /Invalid argument - Failed to switch to [ug]id/,
     ],
     en: [
@@ -117,6 +120,7 @@ export const containerStart: readonly CauseDefinition[] = [
       '请更正 lxc.idmap 行，并在这两个文件中允许节点上的各个范围。',
     ],
     commands: ['grep idmap /etc/pve/lxc/{{vmid}}.conf', 'cat /etc/subuid /etc/subgid'],
+    repairs: [allowIdRangesAndStart],
     manual: 'shell',
     examples: [
       'lxc_map_ids: 3701 newuidmap failed to write mapping "newuidmap: uid range [1000-1001) -> [1000-1001) not allowed"',
@@ -127,8 +131,10 @@ export const containerStart: readonly CauseDefinition[] = [
   },
   {
     id: 'lxc-setting-invalid',
-    match:
-      /Failed to parse config(?: file .* at line|:)|Unsupported config key "|Failed to create lxc_container|Failed to setup (?:sysctl|resource limits)|Invalid capability specified/,
+    match: [
+      /Failed to parse config(?: file .* at line "|: )(?<line>[^"]*)/,
+      /Unsupported config key "(?<key>[^"]*)|Failed to create lxc_container|Failed to setup (?:sysctl|resource limits)|Invalid capability specified/,
+    ],
     en: [
       'LXC rejects a custom setting',
       'A line that begins with “lxc.” in the container’s configuration is not valid.',
@@ -136,6 +142,7 @@ export const containerStart: readonly CauseDefinition[] = [
     ],
     zh: ['LXC 拒绝了自定义设置', '容器配置中某个以“lxc.”开头的行无效。', '请更正或删除该行。'],
     commands: ['grep ^lxc /etc/pve/lxc/{{vmid}}.conf'],
+    repairs: [disableLineAndStart],
     manual: 'shell',
     examples: [
       'Failed to parse config file "/var/lib/lxc/210/config" at line "lxc.prlimit.nofile = many"',
@@ -160,6 +167,7 @@ export const containerStart: readonly CauseDefinition[] = [
       '节点上没有 {{path}}，或无法挂载。',
       '请提供该路径，或更正 lxc.mount.entry 行。加上“optional”选项后，缺少该路径也能启动。',
     ],
+    repairs: [makeMountOptionalAndStart],
     manual: 'shell',
     examples: [
       'mount_entry: 2262 No such file or directory - Failed to mount "/dev/ttyACM0" on "/usr/lib/lxc/rootfs/dev/ttyACM0"\nlxc_setup: 3900 Failed to setup mount entries',

@@ -1,5 +1,6 @@
 import type { CauseDefinition } from '../../define-cause.ts'
 import {
+  mountStorage,
   editHardware,
   editStorage,
   ejectFromStorageAndStart,
@@ -98,7 +99,8 @@ export const storageAvailability: readonly CauseDefinition[] = [
   },
   {
     id: 'storage-not-mounted',
-    match: /expected to be a mount point but is not mounted: '(?<path>[^']+)'/,
+    match:
+      /(?:storage '(?<storage>[^']+)' - directory is )?expected to be a mount point but is not mounted: '(?<path>[^']+)'/,
     refine: withStorage,
     isGone: isStorageAvailable,
     en: [
@@ -112,7 +114,7 @@ export const storageAvailability: readonly CauseDefinition[] = [
       '请连接并挂载磁盘。如果磁盘属于其他节点，请将存储限定到该节点。',
     ],
     commands: ['mount {{path}}'],
-    repairs: [showDisks, editStorage],
+    repairs: [mountStorage, showDisks, editStorage],
     examples: [
       "unable to activate storage 'usb' - directory is expected to be a mount point but is not mounted: '/mnt/pve/usb'",
     ],

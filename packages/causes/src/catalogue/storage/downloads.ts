@@ -1,4 +1,5 @@
 import type { CauseDefinition } from '../../define-cause.ts'
+import { freeStorageSpace } from '../../repairs/index.ts'
 
 /** Downloads and uploads of images. */
 export const downloads: readonly CauseDefinition[] = [
@@ -46,6 +47,20 @@ export const downloads: readonly CauseDefinition[] = [
     ],
     manual: 'shell',
     examples: ['no such template'],
+  },
+  {
+    id: 'download-not-written',
+    // wget's code for a write error.
+    match: /download failed: .*exit code 3\b/,
+    rank: 'symptom',
+    en: [
+      'the download could not be saved',
+      'The storage is full or read-only.',
+      'Free up space, or use another storage.',
+    ],
+    zh: ['无法保存下载的文件', '存储已满或为只读。', '请释放空间，或使用其他存储。'],
+    repairs: [freeStorageSpace],
+    examples: ['TASK ERROR: download failed: exit code 3'],
   },
   {
     id: 'download-refused',

@@ -168,7 +168,10 @@ function volumeCheck(
 ): RunCheck[] {
   const { volid } = one
   if (one.cloudInit || one.memory) return []
-  if (one.cdrom) return [block(`disc-${volid}`, say('migrate.local-iso', { volid }))]
+  if (one.cdrom) {
+    const instead = { runbook: 'guest-fix', input: { vmid: guest.vmid, rule: 'iso-left-in-drive' } }
+    return [{ ...block(`disc-${volid}`, say('migrate.local-iso', { volid })), instead }]
+  }
   const kind = readings.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null
   if (/(?:^|[:/])base(?:vol)?-\d+-[^/]*\/\S/.test(volid))
     return [block(`clone-${volid}`, say('migrate.clone', { volid }))]

@@ -106,6 +106,9 @@ function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Re
     ...changes.flatMap(({ key, to }) =>
       to === null && needed.test(key) ? [warn(`without-${key}`, say('repair-start.without', { key }))] : [],
     ),
+    ...(prepared && prepared.action !== 'enable-storage'
+      ? [warn('risk', say(`repair-start.${prepared.action}-risk`))]
+      : []),
     ...detached.map(({ key }) => warn(`without-${key}`, say('repair-start.without-disk', { key }))),
   ]
 }

@@ -87,4 +87,5 @@ export const actions = {
 /** The keys of the action labels that take no parameters. */
 export type ActionName = {
   [Key in keyof typeof actions]: (typeof actions)[Key] extends `${string}{{${string}` ? never : Key
+  'eject': 'Eject',
 }[keyof typeof actions]

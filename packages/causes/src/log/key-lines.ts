@@ -19,7 +19,7 @@ function select(lines: readonly LogLine[]): LogLine[] {
 }
 
 /** Up to five lines that say most about a failure, in the order of the log: its first errors and its last. */
-export function tellingLines(failure: Failure, vmid?: number): string[] {
+export function keyLines(failure: Failure, vmid?: number): string[] {
   const byText = Map.groupBy(select(failedParts(failure, vmid).flat()), ({ text }) => text)
   const lines = [...new Set([...byText.values()].flatMap(([first]) => first?.raw ?? []))]
   return lines.length > maxLines ? [...lines.slice(0, maxLines - 2), ...lines.slice(-2)] : lines
