@@ -24,8 +24,8 @@ import {
   WithRuleStrings,
   SearchBox,
 } from '../../ui/index.ts'
-import { CausePage } from './CausePage.tsx'
-import { EvidenceExportButtons } from './FindingEvidence.tsx'
+import { CausePage } from './details/CausePage.tsx'
+import { EvidenceExportButtons } from './evidence/FindingEvidence.tsx'
 import { ProblemItem } from './ProblemItem.tsx'
 
 const severities = ['critical', 'warning', 'notice'] as const

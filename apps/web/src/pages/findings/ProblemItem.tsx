@@ -14,7 +14,7 @@ import { ProblemMenu } from './ProblemMenu.tsx'
 import { useNamedProblem } from './use-guest-names.ts'
 import { unreachableNodeOf } from './use-network-change.ts'
 
-const loadDetails = () => import('./FindingDetails.tsx')
+const loadDetails = () => import('./details/FindingDetails.tsx')
 const FindingDetails = lazy(async () => ({ default: (await loadDetails()).FindingDetails }))
 
 type Props = {

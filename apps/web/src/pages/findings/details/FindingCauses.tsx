@@ -1,8 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
-import { SavePointsOnStorage } from '../../runs/index.ts'
-import { PrecedingChanges } from '../../versions/index.ts'
-import { settingsSubjectOf } from './settings-subject.ts'
-import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
+import { SavePointsOnStorage } from '../../../runs/index.ts'
+import { PrecedingChanges } from '../../../versions/index.ts'
+import { settingsSubjectOf } from '../settings-subject.ts'
+import { unreachableNodeOf, useNetworkChange } from '../use-network-change.ts'
 
 const lacksSpace = /^storage-(filling|full-soon)$/
 

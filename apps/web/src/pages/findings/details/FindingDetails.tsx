@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { useNow } from '../../api/index.ts'
+import { useNow } from '../../../api/index.ts'
 import {
   badgeKindBySeverity,
   guideLines,
@@ -8,21 +8,21 @@ import {
   translateRuleString,
   useClusterId,
   useGuests,
-} from '../../cluster/index.ts'
-import { formatDateTime } from '../../format/index.ts'
-import { useLocale, useT } from '../../messages/index.ts'
-import { RepairButtons } from '../../repairs/index.ts'
-import { paths } from '../../routes/index.ts'
-import { runLabel, useOfferedRunbooks } from '../../runs/index.ts'
-import { ButtonLink, Card, CodeLine, Notice, StatusListItem, StatusList, UntrustedText } from '../../ui/index.ts'
+} from '../../../cluster/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
+import { RepairButtons } from '../../../repairs/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { runLabel, useOfferedRunbooks } from '../../../runs/index.ts'
+import { ButtonLink, Card, CodeLine, Notice, StatusListItem, StatusList, UntrustedText } from '../../../ui/index.ts'
 import { BackupLinks } from './BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
-import { FindingEvidence } from './FindingEvidence.tsx'
+import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
 import { ServiceLinks } from './ServiceLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
-import { useWithGuestNames } from './use-guest-names.ts'
-import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
+import { useWithGuestNames } from '../use-guest-names.ts'
+import { unreachableNodeOf, useNetworkChange } from '../use-network-change.ts'
 
 /** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {

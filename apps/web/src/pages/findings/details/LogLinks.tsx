@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useNodes } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { sanitizeInlineName } from '../../ui/index.ts'
+import { useClusterId, useNodes } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { sanitizeInlineName } from '../../../ui/index.ts'
 import { relevantLogsOf } from './relevant-logs.ts'
 
 export function LogLinks({ row }: { row: FindingRow }) {

@@ -1,5 +1,5 @@
-import { api, invalidate, useSession } from '../../api/index.ts'
-import { useClusterId } from '../../cluster/index.ts'
+import { api, invalidate, useSession } from '../../../api/index.ts'
+import { useClusterId } from '../../../cluster/index.ts'
 
 type Change = NonNullable<Parameters<typeof api.changeRules>[0]>['body']
 

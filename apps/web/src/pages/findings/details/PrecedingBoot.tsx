@@ -1,10 +1,10 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useNow } from '../../api/index.ts'
-import { useClusterId, useNodes } from '../../cluster/index.ts'
-import { formatDateTime } from '../../format/index.ts'
-import { useLocale } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
+import { useNow } from '../../../api/index.ts'
+import { useClusterId, useNodes } from '../../../cluster/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
 
 const withinSec = 86_400
 

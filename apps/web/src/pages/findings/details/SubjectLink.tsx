@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
-import { subjectNameOf, useClusterId } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { sanitizeInlineName } from '../../ui/index.ts'
+import { subjectNameOf, useClusterId } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { sanitizeInlineName } from '../../../ui/index.ts'
 
 function pageOf({ subject: { kind, id }, params: { storage, node } }: FindingRow, cluster: string): LinkOptions | null {
   const [first = '', part] = id.split('/')

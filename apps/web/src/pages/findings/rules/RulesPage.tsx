@@ -1,10 +1,10 @@
 import type { RuleRow, RulesReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { apiQuery, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, ruleInputLabel, translateRuleString, useClusterId } from '../../cluster/index.ts'
-import { formatClock } from '../../format/index.ts'
-import { useT } from '../../messages/index.ts'
+import { apiQuery, toApiError, useSubmit } from '../../../api/index.ts'
+import { ErrorNotice, FormError, ruleInputLabel, translateRuleString, useClusterId } from '../../../cluster/index.ts'
+import { formatClock } from '../../../format/index.ts'
+import { useT } from '../../../messages/index.ts'
 import {
   TextAreaField,
   Button,
@@ -17,8 +17,8 @@ import {
   Segmented,
   StatusLabel,
   saveAs,
-} from '../../ui/index.ts'
-import { areaLabel } from './FindingsPage.tsx'
+} from '../../../ui/index.ts'
+import { areaLabel } from '../FindingsPage.tsx'
 import { RuleThresholds } from './RuleThresholds.tsx'
 import { useRuleChange } from './use-rule-change.ts'
 

@@ -1,10 +1,10 @@
 import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
-import { useNow } from '../../api/index.ts'
-import { useCluster } from '../../cluster/index.ts'
-import { formatClock } from '../../format/index.ts'
-import { evidenceInChinese, loadHelpStrings, useLocale } from '../../messages/index.ts'
-import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../ui/index.ts'
+import { useNow } from '../../../api/index.ts'
+import { useCluster } from '../../../cluster/index.ts'
+import { formatClock } from '../../../format/index.ts'
+import { evidenceInChinese, loadHelpStrings, useLocale } from '../../../messages/index.ts'
+import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../../ui/index.ts'
 import { evidenceAsJson, evidenceAsText } from './evidence-export.ts'
 
 /** The exact values and calls that a finding is based on, with an export for a forum post. */

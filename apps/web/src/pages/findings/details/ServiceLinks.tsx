@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { GuestWebLink } from '../../addresses/index.ts'
-import { useClusterId, useGuests } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
+import { GuestWebLink } from '../../../addresses/index.ts'
+import { useClusterId, useGuests } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
 
 /** The two ways to look at a service that is down before rebooting its guest. */
 export function ServiceLinks({ row }: { row: FindingRow }) {

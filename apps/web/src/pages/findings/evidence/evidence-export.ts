@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
-import { guideLines, translateRuleString } from '../../cluster/index.ts'
-import type { T } from '../../messages/index.ts'
+import { guideLines, translateRuleString } from '../../../cluster/index.ts'
+import type { T } from '../../../messages/index.ts'
 import { createMask, withoutFreeText } from './mask.ts'
 
 /** Evidence for a forum post. */

@@ -1,9 +1,9 @@
 import type { RuleRow, RuleSetting } from '@steward/contracts'
 import { useState } from 'react'
-import { useSubmit } from '../../api/index.ts'
-import { FormError, thresholdLabel } from '../../cluster/index.ts'
-import { type T, useT } from '../../messages/index.ts'
-import { Button, TextField } from '../../ui/index.ts'
+import { useSubmit } from '../../../api/index.ts'
+import { FormError, thresholdLabel } from '../../../cluster/index.ts'
+import { type T, useT } from '../../../messages/index.ts'
+import { Button, TextField } from '../../../ui/index.ts'
 import { useRuleChange } from './use-rule-change.ts'
 
 /** Shows a rule's thresholds. Administrators can change and reset them. */

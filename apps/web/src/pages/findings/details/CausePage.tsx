@@ -1,7 +1,7 @@
 import { type FindingRow, type Repair, uncheckedRequest } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
-import { useNow } from '../../api/index.ts'
+import { useNow } from '../../../api/index.ts'
 import {
   badgeKindBySeverity,
   findingDisplayState,
@@ -11,10 +11,10 @@ import {
   subjectNameOf,
   translateRuleString,
   useClusterId,
-} from '../../cluster/index.ts'
-import { loadVersionStrings, useT } from '../../messages/index.ts'
-import { Evidence, Remedy, RepairButtons, RuledOut } from '../../repairs/index.ts'
-import { paths } from '../../routes/index.ts'
+} from '../../../cluster/index.ts'
+import { loadVersionStrings, useT } from '../../../messages/index.ts'
+import { Evidence, Remedy, RepairButtons, RuledOut } from '../../../repairs/index.ts'
+import { paths } from '../../../routes/index.ts'
 import {
   AwaitStrings,
   Badge,
@@ -28,19 +28,19 @@ import {
   type ResultLine,
   Section,
   WithHelpStrings,
-} from '../../ui/index.ts'
-import { ChangedLines } from '../../versions/index.ts'
+} from '../../../ui/index.ts'
+import { ChangedLines } from '../../../versions/index.ts'
 import { FindingGuide, FindingNotes } from './FindingDetails.tsx'
-import { FindingEvidence } from './FindingEvidence.tsx'
-import { LatestChange, usePrecedingChanges } from './LatestChange.tsx'
-import { MarkSeenButton } from './MarkSeenButton.tsx'
+import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
+import { LatestChange, usePrecedingChanges } from '../LatestChange.tsx'
+import { MarkSeenButton } from '../MarkSeenButton.tsx'
 import { OtherWays } from './OtherWays.tsx'
 import { PrecedingBoot } from './PrecedingBoot.tsx'
-import { ProblemAge } from './ProblemAge.tsx'
-import { ProblemFixButton } from './ProblemFixButton.tsx'
-import { ProblemMenu } from './ProblemMenu.tsx'
+import { ProblemAge } from '../ProblemAge.tsx'
+import { ProblemFixButton } from '../ProblemFixButton.tsx'
+import { ProblemMenu } from '../ProblemMenu.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
-import { useWithGuestNames } from './use-guest-names.ts'
+import { useWithGuestNames } from '../use-guest-names.ts'
 
 type Props = { row: FindingRow; explanation: NonNullable<FindingRow['explanation']>; all: readonly FindingRow[] }
 
