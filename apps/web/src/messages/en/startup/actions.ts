@@ -40,6 +40,7 @@ export const actions = {
   'remove-qdevice': 'Remove QDevice',
   'change-address': 'Change this node’s address',
   'discard-network': 'Discard network changes',
+  eject: 'Eject',
   'put-back': 'Put back',
   console: 'Console',
   shell: 'Shell',
@@ -87,5 +88,4 @@ export const actions = {
 /** The keys of the action labels that take no parameters. */
 export type ActionName = {
   [Key in keyof typeof actions]: (typeof actions)[Key] extends `${string}{{${string}` ? never : Key
-  'eject': 'Eject',
 }[keyof typeof actions]

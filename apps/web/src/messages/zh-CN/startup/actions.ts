@@ -42,6 +42,7 @@ export const actions = translationOf<typeof english>()({
   'remove-qdevice': '移除 QDevice',
   'change-address': '更改节点地址',
   'discard-network': '取消网络更改',
+  eject: '弹出',
   'put-back': '还原',
   console: '控制台',
   shell: 'Shell',
