@@ -42,8 +42,8 @@ const echo =
 
 /** Complaints after which the task carries on. */
 const routine = [
-  // LXC's debug output, apart from that of scripts.
-  /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*produced output)/,
+  // LXC's debug output, apart from that of scripts and the start of init.
+  /^(?:lxc[\w-]* (?:\d+ )?[\d.]+ )?(?:DEBUG|INFO|TRACE|NOTICE) \w+ - (?!.*(?:produced output|- Started "))/,
   /could not notify via/,
   /^error writing '1' to '\S+\/reset'/,
   /^VM quit\/powerdown failed - terminating now/,

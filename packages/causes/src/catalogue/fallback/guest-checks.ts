@@ -50,7 +50,7 @@ export const guestChecks: readonly CauseDefinition[] = [
       '无法挂载磁盘或绑定挂载，或容器中的系统对 PVE 而言过新。',
       '请带调试日志启动容器，并查看含有“produced output”的行。',
     ],
-    commands: ['pct start {{vmid}} --debug'],
+    commands: ['pct start {{vmid}} --debug', 'lxc-start -F -n {{vmid}}'],
     repairs: [startWithDebugLog],
     examples: [
       'lxc_init: 845 Failed to run lxc.hook.pre-start for container "210"',
@@ -75,6 +75,27 @@ export const guestChecks: readonly CauseDefinition[] = [
     examples: ['error in setup task PVE::LXC::Setup::post_create_hook'],
   },
   {
+    id: 'container-init-exited',
+    match: /Started "(?<path>[^"]+)" with pid/,
+    requires: /unable to get PID for CT/,
+    rank: 'inconclusive',
+    en: [
+      'the container’s first program exits at once',
+      'LXC has set up the container and started {{path}}, which has ended.',
+      'Start the container in the foreground to see the output of that program.',
+    ],
+    zh: [
+      '容器的第一个程序立即退出',
+      'LXC 已设置好容器并启动了 {{path}}，但该程序已退出。',
+      '请在前台启动容器，查看该程序的输出。',
+    ],
+    commands: ['lxc-start -F -n {{vmid}}'],
+    manual: 'guest',
+    examples: [
+      'NOTICE   start - ../src/lxc/start.c:post_start:2217 - Started "/sbin/init" with pid "3350"\nTASK ERROR: unable to get PID for CT 210 (not running?)',
+    ],
+  },
+  {
     id: 'container-start-failed',
     match: [
       /startup for container '\d+' failed|systemctl start pve-container@\d+' failed|Failed to spawn container|unable to get PID for CT|The container failed to start/,
@@ -83,10 +104,14 @@ export const guestChecks: readonly CauseDefinition[] = [
     rank: 'inconclusive',
     en: [
       'LXC has ended during the start',
-      'The ordinary log does not say why.',
-      'Start the container with a debug log, and read its first error.',
+      'The log does not say why.',
+      'Start the container with a debug log, and read its first error. If it has none, start the container in the foreground.',
     ],
-    zh: ['LXC 在启动过程中退出', '普通日志未说明原因。', '请带调试日志启动容器，并查看其中的第一个错误。'],
+    zh: [
+      'LXC 在启动过程中退出',
+      '日志未说明原因。',
+      '请带调试日志启动容器，并查看其中的第一个错误。如果没有错误，请在前台启动容器。',
+    ],
     commands: ['pct start {{vmid}} --debug'],
     repairs: [startWithDebugLog],
     examples: [
