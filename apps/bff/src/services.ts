@@ -161,6 +161,7 @@ export async function createServices(deps: AppDeps) {
     clusters: () => clusters(),
     readTiles: async () => (await storedBoards.list()).flatMap(({ tiles }) => tiles),
   })
+  const versionKeeper = createSettingsVersionRecorder({ clock, log, store: versions, clusters: () => clusters() })
   const registry = await createClusterRegistry({
     clock,
     log,
@@ -180,7 +181,10 @@ export async function createServices(deps: AppDeps) {
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
     failureSources: (cluster) => ({
       shell: (node) => (command) => channel.ask(cluster, node, command),
-      versions: (subject) => versions.latest(cluster, [{ kind: 'guest', subject }], { before: undefined, most: 10 }),
+      async versions(subject) {
+        await versionKeeper.flush()
+        return versions.latest(cluster, [{ kind: 'guest', subject }], { before: undefined, most: 10 })
+      },
     }),
     damagedBackups: (cluster) => runs.restoreTests.damagedBackups(cluster),
     onJudged: () => notifications.notifier.round(),
@@ -212,7 +216,6 @@ export async function createServices(deps: AppDeps) {
     },
   })
   const signIn = createSignInService({ clock, registry, sessions, log })
-  const versionKeeper = createSettingsVersionRecorder({ clock, log, store: versions, clusters: () => registry.all() })
   const demo: Demo | null =
     config.demoControlUrl === null
       ? null

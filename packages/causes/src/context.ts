@@ -25,6 +25,7 @@ export type Knowledge = {
   isQuorate?: boolean | undefined
   bridges?: readonly string[] | undefined
   freeMemoryBytes?: number | undefined
+  totalMemoryBytes?: number | undefined
   cpus?: number | undefined
   /** The node's devices below `/dev/dri`. */
   gpuDevices?: readonly string[] | undefined

@@ -30,3 +30,24 @@ test.each<[string, Record<string, string>, Record<string, string | null>]>([
   const changes = Object.entries(wanted).map(([key, to]) => ({ key, from: config[key] ?? null, to }))
   expect(repairs[0]).toMatchObject({ runbook: 'guest-repair-start', input: { vmid: 210, changes } })
 })
+
+const afterMemoryError = (memory: string, freeGib: number) =>
+  explain(
+    { type: 'qmstart', status: 'cannot set up guest memory', log: [] },
+    {
+      vmid: 210,
+      guest: { kind: 'qemu', config: { memory } },
+      freeMemoryBytes: freeGib * 1024 ** 3,
+      totalMemoryBytes: 24 * 1024 ** 3,
+    },
+  )
+
+test('the node is only blamed for a VM that would fit on it', () => {
+  expect(afterMemoryError('409600', 14).cause?.id).toBe('more-memory-than-node')
+  expect(afterMemoryError('20480', 14).cause?.id).toBe('not-enough-memory')
+})
+
+test('the proposed memory does not follow each change of the free memory', () => {
+  for (const freeGib of [13, 14.5])
+    expect(afterMemoryError('409600', freeGib).repairs[0]?.label.en).toBe('Use 8192 MiB and start')
+})

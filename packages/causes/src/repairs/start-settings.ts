@@ -19,13 +19,17 @@ export const startWithFewerCores = changeAndStart(
   }),
 )
 
-const memoryStepMib = 128
+/** Rounds down to a usual size (2, 3, 4, 6, 8, 12 GiB and so on), which stays the same while the free memory wavers. */
+function usualSizeMib(mib: number): number {
+  const step = Math.max(128, 2 ** Math.floor(Math.log2(mib) - 1))
+  return Math.floor(mib / step) * step
+}
 
 /** The earlier size if that fits; otherwise most of what is free, because QEMU and the node need some too. */
 function fittingMemoryMib({ guest, freeMemoryBytes = 0, changedSettings }: Context): number | undefined {
   const freeMib = freeMemoryBytes / 1024 ** 2
   const configured = Number(configuredMemoryMib(guest?.config ?? {}))
-  const sizes = [Number(changedSettings?.['memory']), Math.floor((freeMib * 0.75) / memoryStepMib) * memoryStepMib]
+  const sizes = [Number(changedSettings?.['memory']), usualSizeMib(freeMib * 0.75)]
   return sizes.find((mib) => mib > 0 && mib < freeMib && mib < configured)
 }
 

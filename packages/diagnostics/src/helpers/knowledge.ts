@@ -58,6 +58,7 @@ export function knowledgeOf(inputs: KnowledgeInputs, { failedAt = Infinity, ...p
     bridges: bridgesOn(node, inputs),
     isQuorate: quorum === 'quorate' || quorum === 'lost' ? quorum === 'quorate' : undefined,
     freeMemoryBytes: total === undefined || used === undefined ? undefined : total - used,
+    totalMemoryBytes: total,
     cpus: status?.cpuinfo?.cpus,
   }
 }

@@ -89,3 +89,15 @@ test('a plain start is the repair once the cause has gone', async () => {
   await world.run('guest-config', { vmid: 101, eject: ['ide2'] })
   expect((await problemOffering('Start')).explanation?.cause?.isGone).toBe(true)
 })
+
+test('after a typo in the memory, the first repair that is offered has the earlier size', async () => {
+  await open({ config: { memory: '640' } })
+  await world.root.call('listVersions', { params, query: { about: 'guest/101', fresh: '1' } })
+  await shell('qm set 101 --memory 4096000')
+  await start()
+  const { repairs } = await eventually(async () => {
+    const row = await waitForProblem(world, 'guest-start-failed')
+    return row.explanation?.cause?.isConclusive === true && row
+  }, 'the cause')
+  expect(repairs?.[0]?.label.en).toBe('Use 640 MiB and start')
+})

@@ -1,13 +1,13 @@
 import type { ClusterState } from '@steward/cluster-state'
 import type { TaskRow } from '@steward/contracts'
-import { isConsoleTask, isGuestTask, isStartTask } from '@steward/diagnostics'
+import { isConsoleTask, isGuestTask, isStartTask, type StartFacts } from '@steward/diagnostics'
 import { configRound } from '../readers/rounds/config-round.ts'
 import { forbiddenRetryMs } from '../readers/scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../readers/scheduler/round.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
 import { excerptOf } from './excerpt.ts'
 import { readGpuDevices } from './gpu-devices.ts'
-import { readStartFacts } from './start-facts.ts'
+import { readEarlierSettings, readStartFacts } from './start-facts.ts'
 import { readTaskLogEnds } from './task-log.ts'
 
 /** When hundreds of guests fail at once, they have the same cause. */
@@ -70,13 +70,22 @@ export const taskLogRound: PollingRound = {
     const task = lastFailures(context.clusterState).get(id)
     if (!task) return
     const log = await readTaskLogEnds(context.api, task.id, { signal: context.signal })
-    if (isStartTask(task.type)) await refreshConfig(task.subject, context)
-    const gpuDevices = await readGpuDevices(task, context)
+    const facts = isStartTask(task.type) && (await readRepairValues(task, context))
     record(context, {
-      ...(gpuDevices && { starts: new Map([[task.subject, { gpuDevices }]]) }),
+      ...(facts && { starts: new Map([[task.subject, facts]]) }),
       logs: new Map([[task.id, excerptOf({ type: task.type, log })]]),
     })
   },
+}
+
+/** These arrive together with the log, so that a repair does not change after it was offered. */
+async function readRepairValues(task: TaskRow, context: RoundContext): Promise<StartFacts> {
+  await refreshConfig(task.subject, context)
+  const gpuDevices = await readGpuDevices(task, context)
+  const changedSettings = await readEarlierSettings(task, context)
+  const held = context.gathered.failedTasks.value.starts.get(task.subject)
+  const isOfThisStart = (held?.readAt ?? 0) >= (task.endedAt ?? Infinity)
+  return { ...(isOfThisStart && held), gpuDevices: gpuDevices ?? held?.gpuDevices, changedSettings }
 }
 
 /** The repair needs the configuration that has failed, and its own round may have a queue. */

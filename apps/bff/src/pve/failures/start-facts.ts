@@ -18,9 +18,15 @@ export async function readStartFacts(task: TaskRow, context: RoundContext): Prom
     exists: { ...paths, ...(await readExistingVolumes(config, node, context)) },
     gpuDevices: await readGpuDevices(task, context),
     readAt: context.nowSec(),
-    changedSettings: earlierSettings((await sources?.versions(vmid)) ?? [], task, context.clusterState.tasks.values()),
+    changedSettings: await readEarlierSettings(task, context),
   }
 }
+
+export const readEarlierSettings = async (
+  task: TaskRow,
+  { failureSources, clusterState }: RoundContext,
+): Promise<Record<string, string | null>> =>
+  earlierSettings((await failureSources?.versions(task.subject)) ?? [], task, clusterState.tasks.values())
 
 /** An error does not prove that a volume is missing, and the task's log says so anyway. */
 async function readExistingVolumes(

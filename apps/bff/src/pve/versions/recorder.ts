@@ -16,6 +16,8 @@ export type VersionedObjectSelector = { kind: VersionKind; subject?: string }
 export type SettingsVersionRecorder = {
   /** Stores settings that have changed since the last round. */
   round(): Promise<void>
+  /** Stores all changes that have been read until now. */
+  flush(): Promise<void>
   /** Reads these settings now, unless they were read within the given time, and stores what has changed. */
   refresh(cluster: Cluster, objects: readonly VersionedObjectSelector[], withinSec: number): Promise<void>
   /** Saves when the current settings were last read: later changes were made after that. */
@@ -179,7 +181,10 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
         return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })
       await pollerOf(cluster)?.readNow(requests)
-      // A round that has already begun may have passed these settings.
+      await keeper.flush()
+    },
+    async flush() {
+      // A round that has already begun may have passed the newest readings.
       await settled()
       await keeper.round()
     },

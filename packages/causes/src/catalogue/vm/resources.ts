@@ -1,3 +1,4 @@
+import { configuredMemoryMib } from '@steward/pve-format'
 import type { CauseDefinition } from '../../define-cause.ts'
 import {
   changeAndStart,
@@ -86,6 +87,33 @@ export const vmResources: readonly CauseDefinition[] = [
     ],
   },
   {
+    id: 'more-memory-than-node',
+    match: /cannot set up guest memory/,
+    overrides: ['not-enough-memory'],
+    refine({ guest, totalMemoryBytes = Infinity }) {
+      const memory = Number(guest && configuredMemoryMib(guest.config))
+      const total = Math.floor(totalMemoryBytes / 1024 ** 2)
+      return memory > total ? { memory, total } : null
+    },
+    en: [
+      'the VM has more memory than the node',
+      'The VM is set to {{memory}} MiB, and the node has {{total}} MiB.',
+      'Give the VM less memory, or use a larger node.',
+    ],
+    zh: [
+      '虚拟机的内存超过节点',
+      '虚拟机设置为 {{memory}} MiB，而节点只有 {{total}} MiB。',
+      '请减少虚拟机的内存，或使用更大的节点。',
+    ],
+    repairs: [startWithLessMemory, editHardware],
+    examples: [
+      {
+        log: "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory",
+        known: { guest: { kind: 'qemu', config: { memory: '409600' } }, totalMemoryBytes: 16 * 1024 ** 3 },
+      },
+    ],
+  },
+  {
     id: 'not-enough-memory',
     match: /cannot set up guest memory|Insufficient free host memory|kvm: .*Cannot allocate memory/,
     en: [
@@ -130,7 +158,7 @@ export const vmResources: readonly CauseDefinition[] = [
       /cannot use for hugepages|host only supports \d+ \w+ hugepages|when hugepages are enabled/,
     ],
     isGone: hasNo(/^hugepages$/),
-    overrides: ['not-enough-memory'],
+    overrides: ['not-enough-memory', 'more-memory-than-node'],
     en: [
       'the VM cannot get its huge pages',
       'The node has too few huge pages of this size, or the VM’s NUMA and memory settings do not allow them.',

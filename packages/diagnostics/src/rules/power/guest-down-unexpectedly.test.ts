@@ -103,3 +103,11 @@ test('ignores a guest that has never run, until its node has booted without star
   expect(since(now - 60)).toEqual([])
   expect(since(1)).toEqual(['guest/101'])
 })
+
+test('a guest whose start has failed has only stopped by itself if it did so before that start', () => {
+  const tasks = [{ state: 'failed', startedAt: ago(50), endedAt: ago(45) } as const]
+  const after = (more: More) => found({ downSince: ago(45) }, { onboot: '0', tasks, ...more })
+  expect(after({ ran: false })).toEqual([])
+  expect(after({ offFor: 40 })).toEqual([])
+  expect(after({ offFor: 100 })).toEqual(['guest/101'])
+})

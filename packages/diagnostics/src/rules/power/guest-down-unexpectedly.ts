@@ -6,7 +6,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
-import { isConsoleTask, taskMayLockGuest } from '../../helpers/task-kinds.ts'
+import { isConsoleTask, isStartTask, taskMayLockGuest } from '../../helpers/task-kinds.ts'
 
 /**
  * The grace period for a guest that was not seen stopping by itself. Its node, which starts guests one after another,
@@ -40,6 +40,7 @@ export const guestDownUnexpectedly = defineRule({
       if (!config || (!startsAtBoot && (guest.downSince === null || guest.lostWithNode))) return []
       const offSince = observed.value.stateSince.get(`${guest.id}:stopped`) ?? guests.readAt
       if (hasTask(guest, { tasks, observed, offSince })) return []
+      if (!startsAtBoot && hasOnlyFailedToStart(guest, { tasks, observed, offSince })) return []
       const lastWork = lastWorkOn(guest, tasks, offSince)
       const booted = bootedAt.get(guest.node) ?? null
       // A new guest, such as a clone, is not expected to run before its node boots again.
@@ -75,6 +76,16 @@ function hasTask(guest: GuestWithoutMetrics, { tasks, observed, offSince }: Work
   if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
   if (guest.lock !== null) return true
   return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && taskMayLockGuest(task, guest))
+}
+
+/** A guest may be listed as running while its start fails, so only a stop before that start counts. */
+function hasOnlyFailedToStart({ id }: GuestWithoutMetrics, { tasks, observed, offSince }: Work): boolean {
+  const starts = tasks.value
+    .filter(({ subject, type }) => subject === id && isStartTask(type))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+  // A start also fails if the guest is running already.
+  const last = starts.find(({ exit }) => !exit?.includes('already running'))
+  return last?.state === 'failed' && !(observed.value.wentOff.has(id) && offSince < last.startedAt)
 }
 
 /** Whether the guest's newest task is a migration that failed, or whose node was lost. */
