@@ -20,19 +20,25 @@ const pagesAtMost = 6
 export const backupTasksRound: PollingRound = {
   id: 'backupRuns',
   section: null,
+  explainsFaults: true,
   everySec: { watched: 6 * 3600, idle: 6 * 3600 },
   refusedRetryMs: forbiddenRetryMs * 15,
   targets({ clusterState, gathered, nowSec }) {
     const ends = new Map<string, number>()
-    for (const { type, node, endedAt } of clusterState.tasks.values())
-      if (type === 'vzdump' && endedAt !== null) ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
+    // A later backup on such a node is as important, because it may end the problem.
+    const withFailure = new Set<string>()
+    for (const { type, node, state, endedAt } of clusterState.tasks.values()) {
+      if (type !== 'vzdump' || endedAt === null) continue
+      ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
+      if (state === 'failed') withFailure.add(node)
+    }
     const overdue = gathered.observedJobs.map(
       ({ dueTimes }) => dueTimes.findLast((time) => time + jobGraceSec <= nowSec()) ?? 0,
     )
     return [...clusterState.nodes.values()].filter(isNodeReadable).map(({ id }) => {
       // PVE's list drops a task after 25 newer ones, which is no reason to read again.
       const endedAt = ends.get(id) ?? gathered.backupRuns.read.get(id)?.value[0]?.at ?? 0
-      return { id, due: `${endedAt} ${Math.max(0, ...overdue)}` }
+      return { id, due: `${endedAt} ${Math.max(0, ...overdue)}`, ...(withFailure.has(id) && { hasFault: true }) }
     })
   },
   async read({ id: node }, { api, signal, gathered, renumbered, nowSec }) {

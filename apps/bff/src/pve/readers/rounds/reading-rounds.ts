@@ -35,7 +35,7 @@ import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
 import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
 import { readRemovedStorages, unlistedStorageTargets } from './removed-storages.ts'
 
-type Reading<Name extends ReadingName> = {
+type Reading<Name extends ReadingName> = Pick<PollingRound, 'explainsFaults'> & {
   /** Defaults to every node, guest or storage in the reading's scope. */
   targets?: (context: RoundContext) => readonly PollTarget[]
   read?: (id: string, context: RoundContext) => Promise<ReadingValues[Name]>
@@ -65,7 +65,7 @@ const readings: Readings = {
   },
   vnets: { source: () => 'GET /cluster/sdn/vnets', read: readVnets },
   nodeTime: { source: ofNode('time'), read: readNodeTime },
-  nodeServices: { targets: nodesForServices },
+  nodeServices: { targets: nodesForServices, explainsFaults: true },
   nodeReplication: { targets: nodesWithQuorum },
   pvestatd: {
     targets: stalledPvestatdTargets,
@@ -132,6 +132,7 @@ function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Nam
     ...(definition.slow && { slow: definition.slow }),
     ...(definition.urgent && { urgent: definition.urgent }),
     ...(definition.last && { last: definition.last }),
+    ...(reading.explainsFaults && { explainsFaults: true }),
     targets: (context) =>
       targets(context).map((target) => {
         const changes = definition.follows && context.gathered.readingChanges.get(`${definition.follows}/${target.id}`)
@@ -197,9 +198,11 @@ function nodesForServices(context: RoundContext): PollTarget[] {
   const members = [...context.clusterState.nodes.values()].filter(({ ghost }) => !ghost).length
   return readableNodes(context).map((node) => {
     const services = context.gathered.inputs.nodeServices.read.get(node)?.value
+    const row = context.clusterState.nodes.get(node)
+    const fault = row?.state === 'cut-off' && ({ hasFault: true } as const)
     if (services?.some((service) => stoppedServiceSeverity(service, members) !== null))
-      return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}` }
-    if (context.clusterState.nodes.get(node)?.state === 'cut-off') return { id: node, due: 'cut off' }
+      return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}`, ...fault }
+    if (fault) return { id: node, due: `cut off ${row.downSince}`, ...fault }
     const isSilent = pvestatdLastWroteAt(node, context) > 0 && pvestatdSilenceSec(node, context) >= doubtAfterSec
     return isSilent ? { id: node, due: 'silent' } : { id: node }
   })

@@ -146,3 +146,61 @@ test('when thousands of guests cannot be read, that is reported without listing 
   expect(counts.listed).toBeGreaterThan(0)
   expect(counts.listed).toBeLessThan(guests.length / 4)
 })
+
+test.each([
+  ['job errors', true, ['nodeTasks']],
+  ['job errors', false, ['nodeTasks']],
+  ['OK', false, []],
+])(
+  'while polling uses up its share, a backup ends with "%s" (a page is open: %s): reads %j',
+  async (status, isWatched, calls) => {
+    const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000 }]
+    const readings = {
+      now: 100,
+      resources,
+      status: null,
+      ha: null,
+      configNodes: null,
+      qdevice: null,
+      ...emptyRoundResults(),
+      answers: [],
+    }
+    const asked: string[] = []
+    const context = roundContext(
+      async (name: string) => {
+        asked.push(name)
+        return { data: [] }
+      },
+      { clusterState: buildClusterState({ ...readings, tasks: [] }, emptyClusterState) },
+    )
+    const budget = createRequestBudget(10)
+    const schedule = createRoundSchedule({
+      clock: { now: () => 1e9, monotonic: () => 1e9, sleep: () => new Promise(() => {}) },
+      budget,
+      watched: () => isWatched,
+      isConnected: () => true,
+      hasLists: () => true,
+      context: () => context,
+      clusterState: () => context.clusterState,
+      onRead() {},
+      onMostFailed() {},
+    })
+    await schedule.quick()
+    while (budget.hasRoom(1e9, true)) budget.note(1e9, true)
+    asked.length = 0
+    const task = {
+      upid: 'UPID:alder:1',
+      node: 'alder',
+      type: 'vzdump',
+      id: '',
+      user: 'root@pam',
+      starttime: 80,
+      endtime: 90,
+      status,
+    }
+    context.clusterState = buildClusterState({ ...readings, tasks: [task] }, context.clusterState)
+    await schedule.quick()
+    await schedule.quick()
+    expect(asked).toEqual(calls)
+  },
+)

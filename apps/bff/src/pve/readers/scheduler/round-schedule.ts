@@ -107,8 +107,12 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     if (hurried.has(kind)) return maySendAll(kind) ? readAllDue(kind) : undefined
     if (kind === 'slow' && !hasReadEarly && hurried.size === 0) return readEarly()
     const watched = deps.watched()
-    const awaited = watched ? nextAwaited(kind) : undefined
-    if (awaited) return read(awaited)
+    const awaited = nextAwaited(kind, watched)
+    if (awaited) {
+      await read(awaited)
+      if (awaited.target.hasFault) context().showNow?.()
+      return
+    }
     for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.monotonic(), watched); left -= 1) {
       const next = nextDue[kind]()
       if (!next) return
@@ -117,10 +121,13 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   }
 
   /** Only the first reading of a target: its repetitions take their turn. */
-  const nextAwaited = (kind: RoundKind): Turn | undefined =>
+  const nextAwaited = (kind: RoundKind, watched: boolean): Turn | undefined =>
     deps.budget.hasReserve(clock.monotonic())
       ? ofKind(kind)
-          .flatMap((round) => (round.usesReserve ? turnsOf(round, context()) : []))
+          .flatMap((round) => {
+            if (round.explainsFaults) return turnsOf(round, context()).filter(({ target }) => target.hasFault)
+            return watched && round.usesReserve ? turnsOf(round, context()) : []
+          })
           .find((turn) => entryOf(turn) === null)
       : undefined
 

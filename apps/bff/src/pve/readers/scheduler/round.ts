@@ -45,7 +45,12 @@ export type RoundContext = {
  * A node, guest or storage that a round reads. A `due` that differs from the last one makes the target due at once; without
  * a `due` only the interval counts.
  */
-export type PollTarget = { id: string; due?: string }
+export type PollTarget = {
+  id: string
+  due?: string
+  /** The reason for `due` is a fault, which cannot be reported without this reading. */
+  hasFault?: true
+}
 
 /** A kind of data that is polled target by target (node, guest or storage), each at its own interval. */
 export type PollingRound = {
@@ -64,6 +69,8 @@ export type PollingRound = {
   urgent?: true
   /** A user is waiting for it, so with a page open it may use the share of the budget for interactive requests. */
   usesReserve?: true
+  /** Its targets with a fault go first, and may use that share even while no page is open. */
+  explainsFaults?: true
   /** Never read at once, but in its turn, after everything else: no user waits for it. */
   last?: true
   /** Although `last`, it is read at once after the initial scan in a cluster with up to a hundred guests. */
