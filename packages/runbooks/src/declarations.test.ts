@@ -137,6 +137,17 @@ planOf('guest-disk-detach', { input: { vmid, disk: 'scsi0' } }).declares({
   calls: ['POST /nodes/alder/qemu/101/config delete=scsi0 digest'],
 })
 
+planOf('guest-disk-move', {
+  input: { vmid, disk: 'scsi0', storage: 'nas' },
+  config: { scsi0: 'nas:101/vm-101-disk-0.raw,size=8G' },
+}).declares({
+  confirm: null,
+  data: 'none',
+  needs: ['VM.Config.Disk /vms/101', 'Datastore.AllocateSpace /storage/nas'],
+  effects: ['takes-space alder/nas'],
+  calls: ['POST /nodes/alder/qemu/101/move_disk disk=scsi0 storage=nas format=qcow2 delete=1 digest'],
+})
+
 planOf('guest-disk-move', { input: { vmid, disk: 'scsi0', storage: 'nas' } }).declares({
   confirm: null,
   data: 'none',

@@ -21,10 +21,14 @@ const Input = z.object({
   disk: diskField(),
   storage: storageField({
     label: 'hardware.move-to',
-    fits: (row, { guest, config, ...about }) =>
-      row.node === guest?.node &&
-      row.content.includes(guest.kind === 'lxc' ? 'rootdir' : 'images') &&
-      row.storage !== parseDisk('scsi0', config?.[fieldValueOf({ guest, config, ...about }, 'disk')] ?? '').storage,
+    help: 'hardware.move-to-help',
+    fits(row, about) {
+      const { guest, config } = about
+      if (row.node !== guest?.node || !row.content.includes(guest.kind === 'lxc' ? 'rootdir' : 'images')) return false
+      const disk = fieldValueOf(about, 'disk')
+      const { storage, volume } = parseDisk(disk, config?.[disk] ?? '')
+      return row.storage !== storage || (guest.kind === 'qemu' && becomesQcow2(disk, formatOf(volume), row.kind))
+    },
   }),
 })
 type Wanted = z.infer<typeof Input>
@@ -43,14 +47,16 @@ type Readings = GuestReadings & {
   to: StorageNow | null
 }
 
-/** Moves a disk to another storage; a VM may be running. */
+/** Moves a disk to another storage, or converts it to qcow2 where it is; a VM may be running. */
 export const guestDiskMove = defineRunbook<Wanted, Readings>({
   id: 'guest-disk-move',
   input: Input,
   form: { title: 'hardware.move-disk' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: (_, { from, to }) =>
-    [from, to?.storage ?? null].flatMap((id) => (id === null ? [] : [{ kind: 'storage' as const, id, shared: true }])),
+    [...new Set([from, to?.storage ?? null])].flatMap((id) =>
+      id === null ? [] : [{ kind: 'storage' as const, id, shared: true }],
+    ),
   async read({ vmid, disk, storage }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings
@@ -66,14 +72,18 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
       digest,
       from,
       ...(isHostPath({ volume }) && { hostPath: volume }),
-      format: /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1] ?? null,
+      format: formatOf(volume),
       size,
       snapshots: volume === '' ? [] : await snapshotsContainingVolume(guest, volume, pve),
       to: to ? { ...to, content: [...to.content] } : null,
     }
   },
-  title: ({ vmid, disk, storage }, { guest }) =>
-    say('hardware.move-title', { ...guestTitleParams(vmid, guest), disk, storage }),
+  title: ({ vmid, disk, storage }, readings) =>
+    say(isConversion(disk, readings) ? 'hardware.convert-title' : 'hardware.move-title', {
+      ...guestTitleParams(vmid, readings.guest),
+      disk,
+      storage,
+    }),
   checks: (input, readings) => [
     guestExistsCheck(readings),
     quorateCheck(readings),
@@ -106,7 +116,9 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
     ...(readings.isShared && !to.shared
       ? [warn('shared', say('hardware.leaves-shared', { storage, node: guest.node }))]
       : []),
-    ...(from === storage ? [block('same', say('hardware.move-same', { storage }))] : []),
+    ...(from === storage && !isConversion(disk, readings)
+      ? [block('same', say('hardware.move-same', { storage }))]
+      : []),
     ...(snapshots.length > 0
       ? [block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') }))]
       : []),
@@ -115,33 +127,47 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
 
 function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
   const guest = requireGuest(readings)
-  const lies = async (pve: PveReader) => parseDisk(disk, (await pve.guest.config(guest)).values[disk] ?? '').storage
+  const converts = isConversion(disk, readings)
+  // The step is proven by what it changes: the format, or else the storage.
+  const [from, to] = converts ? [readings.format, 'qcow2'] : [readings.from, storage]
+  async function current(pve: PveReader): Promise<string | null> {
+    const now = parseDisk(disk, (await pve.guest.config(guest)).values[disk] ?? '')
+    return converts && now.storage === storage ? formatOf(now.volume) : now.storage
+  }
+  const unproven = say(converts ? 'hardware.not-converted' : 'hardware.not-moved', { disk })
   return {
     id: 'move',
-    title: say('hardware.move-step', { disk, storage }),
+    title: say(converts ? 'hardware.convert-step' : 'hardware.move-step', { disk, storage }),
     act: moveAct(guest, { disk, storage, format: formatFor(disk, readings.to?.kind ?? null), digest: readings.digest }),
     effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', readings.size), diskOf: guest }],
-    change: [{ what: disk, from: readings.from, to: storage }],
-    isAlreadyDone: async (pve) => (await lies(pve)) === storage,
+    change: [{ what: disk, from, to }],
+    isAlreadyDone: async (pve) => (await current(pve)) === to,
     guard: async (pve) => ((await pve.guest.config(guest)).digest === readings.digest ? null : say('config.changed')),
-    capture: lies,
+    capture: current,
     stopTask: (upid) => stopTaskAct(guest.node, upid),
-    isUnchanged: async (pve) => (await lies(pve)) === readings.from,
-    verify: async (pve) => ((await lies(pve)) === storage ? null : say('hardware.not-moved', { disk })),
+    isUnchanged: async (pve) => (await current(pve)) === from,
+    verify: async (pve) => ((await current(pve)) === to ? null : unproven),
     undo: {
-      says: say('hardware.move-back', { storage: readings.from ?? '' }),
+      says: converts
+        ? say('hardware.convert-back', { format: from ?? '' })
+        : say('hardware.move-back', { storage: readings.from ?? '' }),
       effects: () => [takesSpace({ node: guest.node, storage: readings.from ?? '' }, 'disk', readings.size)],
       act: (before, digest = null) =>
         typeof before === 'string'
-          ? moveAct(guest, { disk, storage: before, format: readings.format, ...(digest !== null && { digest }) })
+          ? moveAct(guest, {
+              disk,
+              storage: converts ? storage : before,
+              format: readings.format,
+              ...(digest !== null && { digest }),
+            })
           : null,
       overwrites: {
-        now: async (pve) => ({ [disk]: await lies(pve) }),
-        wrote: { [disk]: storage },
+        now: async (pve) => ({ [disk]: await current(pve) }),
+        wrote: { [disk]: to },
         back: (before) => ({ [disk]: typeof before === 'string' ? before : null }),
         digest: async (pve) => (await pve.guest.config(guest)).digest,
       },
-      verify: async (pve, before) => ((await lies(pve)) === before ? null : say('hardware.not-moved', { disk })),
+      verify: async (pve, before) => ((await current(pve)) === before ? null : unproven),
     },
   }
 }
@@ -149,6 +175,14 @@ function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
 /** By default PVE keeps the format of the source, which is raw on most storages. A TPM state is always raw. */
 const formatFor = (disk: string, kind: string | null): string | null =>
   needsQcow2(kind) && !disk.startsWith('tpmstate') ? 'qcow2' : null
+
+const formatOf = (volume: string): string | null => /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1] ?? null
+
+const becomesQcow2 = (disk: string, format: string | null, kind: string | null): boolean =>
+  format !== null && format !== 'qcow2' && formatFor(disk, kind) === 'qcow2'
+
+const isConversion = (disk: string, { guest, from, format, to }: Readings): boolean =>
+  guest?.kind === 'qemu' && to?.storage === from && becomesQcow2(disk, format, to.kind)
 
 function moveAct(
   { node, kind, vmid }: GuestNow,

@@ -82,6 +82,7 @@ export const outcomes = {
   'done.hardware.detach-title': '{{disk}} was detached from {{name}}',
   'done.hardware.attach-title': '{{disk}} was attached to {{name}}',
   'done.hardware.delete-title': 'Unused disk {{volume}} of {{name}} was deleted',
+  'done.hardware.convert-title': '{{disk}} of {{name}} was converted to qcow2',
   'done.hardware.move-title': '{{disk}} of {{name}} was moved to {{storage}}',
   'done.hardware.cd-title': 'The ISO image was inserted into {{name}}',
   'done.hardware.cd-out-title': 'The ISO image was ejected from {{name}}',

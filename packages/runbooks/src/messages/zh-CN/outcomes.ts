@@ -66,6 +66,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.hardware.detach-title': '{{disk}} 已从 {{name}} 分离',
   'done.hardware.attach-title': '{{disk}} 已挂接到 {{name}}',
   'done.hardware.delete-title': '{{name}} 的未使用磁盘 {{volume}} 已删除',
+  'done.hardware.convert-title': '{{name}} 的 {{disk}} 已转换为 qcow2',
   'done.hardware.move-title': '{{name}} 的 {{disk}} 已移动到 {{storage}}',
   'done.hardware.cd-title': 'ISO 镜像已插入 {{name}}',
   'done.hardware.cd-out-title': 'ISO 镜像已从 {{name}} 弹出',

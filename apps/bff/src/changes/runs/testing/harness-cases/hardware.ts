@@ -15,6 +15,12 @@ export const hardwareCases: readonly HarnessCase[] = [
     refusesTwice: 'config.changed',
   },
   { runbook: 'guest-disk-move', scenario: 'healthy', input: { vmid: 101, disk: 'scsi0', storage: 'local-lvm' } },
+  {
+    runbook: 'guest-disk-move',
+    scenario: 'healthy',
+    prepare: [{ type: 'guest-set', vmid: 101, config: { scsi5: 'nas:101/vm-101-disk-9.raw,size=8G' } }],
+    input: { vmid: 101, disk: 'scsi5', storage: 'nas' },
+  },
   { runbook: 'guest-disk-detach', scenario: 'healthy', input: { vmid: 101, disk: 'scsi0' } },
   {
     runbook: 'guest-disk-attach',
