@@ -36,6 +36,7 @@ export const clearHaErrorAndStop = plan(
 
 export const migrateGuest = form(['Migrate', '迁移'], 'guest-migrate', { vmid: 'vmid' })
 export const moveDisk = form(['Move disk', '移动磁盘'], 'guest-disk-move', { vmid: 'vmid' })
+export const takeSnapshot = form(['Take snapshot', '创建快照'], 'guest-snapshot', { vmid: 'vmid' })
 export const growDisk = form(['Resize disk', '扩容磁盘'], 'guest-disk-grow', { vmid: 'vmid' })
 export const editCloudInit = form(['Edit Cloud-Init', '编辑 Cloud-Init'], 'guest-cloudinit-settings', { vmid: 'vmid' })
 export const chooseBridge = form(['Choose bridge', '选择网桥'], 'guest-network', { vmid: 'vmid', nic: 'nic' })

@@ -4,7 +4,7 @@ import type { Context } from '../context.ts'
 import type { Translations } from '../text.ts'
 import { backUpNow, replicateNow } from './backups.ts'
 import { plan, type RepairBuilder, valueOf, when, withValues } from './builders.ts'
-import { migrateGuest, startGuest } from './guests.ts'
+import { migrateGuest, startGuest, takeSnapshot } from './guests.ts'
 
 type Lines = Readonly<Record<string, string | null>>
 type Preparation = NonNullable<InputOf<'guest-repair-start'>['prepare']>
@@ -57,6 +57,8 @@ const retries = new Map([
   ['qmstart', startGuest],
   ['vzstart', startGuest],
   ['hastart', startGuest],
+  ['qmsnapshot', takeSnapshot],
+  ['vzsnapshot', takeSnapshot],
   ['vzdump', backUpNow],
   ['qmigrate', migrateGuest],
   ['vzmigrate', migrateGuest],

@@ -1,3 +1,4 @@
+import type { Context, Values } from '../../context.ts'
 import type { CauseDefinition } from '../../define-cause.ts'
 import {
   backUpNow,
@@ -8,6 +9,20 @@ import {
   unlockGuest,
   when,
 } from '../../repairs/index.ts'
+import { disksOf } from '../../settings.ts'
+
+const typesWithSnapshots = new Set<string | undefined>(['zfspool', 'zfs', 'lvmthin', 'rbd', 'btrfs'])
+
+/** Adds how many disks are not known to support snapshots. A storage keeps its type, so an old reading will do. */
+function withUnsupportedDisks(context: Context): Values {
+  const disks = disksOf(context).filter(({ role }) => role !== 'cdrom' && role !== 'cloudinit')
+  const typeOf = (name: string | null) => context.storages?.find(({ storage }) => storage === name)?.type
+  const unsupported = disks.filter(
+    ({ storage, volume }) =>
+      storage === null || !(volume.endsWith('.qcow2') || typesWithSnapshots.has(typeOf(storage))),
+  )
+  return disks.length === 0 ? {} : { unsupported: unsupported.length }
+}
 
 /** Creating, removing and rolling back snapshots. */
 export const snapshots: readonly CauseDefinition[] = [
@@ -40,6 +55,9 @@ export const snapshots: readonly CauseDefinition[] = [
       /snapshot (?:\w+ )?is not possible on|storage '\S+' does not support snapshots|snapshot (?:\w+ )?file\/device|snapshot is working with qcow2/,
       /(?:lvm|drbd) snapshot (?:\w+ )?is not implemented/,
     ],
+    refine: withUnsupportedDisks,
+    isGone: ({ guest, values }) =>
+      guest !== undefined && values['unsupported'] === 0 && /^(?:qm|vz)snapshot$/.test(String(values['taskType'])),
     en: [
       'a disk of the guest does not support snapshots',
       'Raw files, plain LVM, bind mounts and passed-through disks have none. EFI and TPM disks count too.',

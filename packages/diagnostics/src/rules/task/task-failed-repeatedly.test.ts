@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
+import { config, keyedTestReadings, now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { taskFailedRepeatedly } from './task-failed-repeatedly.ts'
 
 const failed = (hoursAgo: number, more = {}) =>
@@ -39,4 +39,31 @@ test('assigns tasks without a guest to their node', () => {
 test('handles missing and unknown results', () => {
   expect(found(...[1, 2, 3].map((hours) => failed(hours, { exit: null })))).toHaveLength(1)
   expect(found(...[1, 2, 3].map((hours) => failed(hours, { state: 'unknown' })))).toEqual([])
+})
+
+test.each<[Record<string, string>, number]>([
+  [{ scsi0: 'dir:100/vm-100-disk-0.raw' }, 1],
+  [{ scsi0: 'dir:100/vm-100-disk-0.qcow2', ide2: 'dir:iso/a.iso,media=cdrom', unused0: 'dir:100/a.raw' }, 0],
+  [{ scsi0: 'btrfs:100/vm-100-disk-0.raw' }, 0],
+  [{ scsi0: 'btrfs:100/vm-100-disk-0.raw', tpmstate0: 'dir:100/vm-100-disk-1.raw' }, 1],
+  [{ scsi0: '/dev/sdb' }, 1],
+  [{ scsi0: 'unknown:vm-100-disk-0' }, 1],
+])('snapshots were not supported, and the disks are now %j: %i problems', (disks, count) => {
+  const snapshot = { type: 'qmsnapshot', exit: 'snapshot feature is not available' }
+  const subjects = subjectsOf(taskFailedRepeatedly, {
+    tasks: testReading([1, 2, 3].map((hours) => failed(hours, snapshot))),
+    guestConfigs: keyedTestReadings({ 100: config(disks) }),
+    storages: testReading([]),
+    storageConfig: { ...testReading(['dir', 'btrfs'].map((type) => ({ storage: type, type }))), readAt: 1 },
+  })
+  expect(subjects).toHaveLength(count)
+})
+
+test.each([
+  ['qmigrate', 'Migration'],
+  ['vzdelsnapshot', 'Snapshot removal'],
+  ['qmnew', undefined],
+])('calls the task %s "%s"', (type, name) => {
+  const tasks = testReading([1, 2, 3].map((hours) => failed(hours, { type })))
+  expect(paramsOf(taskFailedRepeatedly, { tasks })['operation']).toBe(name)
 })

@@ -5,6 +5,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { explainTask } from '../../helpers/explanations.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isConsoleTask, isGuestTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
+import { taskParams } from '../../helpers/task-params.ts'
 
 /** Reports a task that keeps failing, with no success since. Backups have their own rules. */
 export const taskFailedRepeatedly = defineRule({
@@ -31,15 +32,19 @@ export const taskFailedRepeatedly = defineRule({
       )
       const [last] = failures
       if (!last || failures.length < settings.failures) return []
+      const explanation = explainTask(inputs, last)
+      // Other causes, such as a lock, come and go, so only a success shows that they are over.
+      if (explanation?.cause?.isGone && explanation.cause.id === 'snapshot-unsupported') return []
+      const subject = subjectOf(last, key)
+      const params = taskParams(last)
       return [
         {
-          subject: subjectOf(last, key),
+          subject,
           began: last.endedAt ?? last.startedAt,
-          explanation: explainTask(inputs, last),
+          explanation,
           params: {
-            type: last.type,
-            about: last.subject === '' ? last.node : last.subject,
-            node: last.node,
+            ...params,
+            ...(subject.kind === 'guest' && 'operation' in params && { context: 'guest' }),
             count: failures.length,
             error: last.exit ?? '–',
           },

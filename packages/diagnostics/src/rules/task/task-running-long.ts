@@ -2,6 +2,7 @@ import { showTaskLog } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isConsoleTask } from '../../helpers/task-kinds.ts'
+import { taskParams } from '../../helpers/task-params.ts'
 
 export const taskRunningLong = defineRule({
   id: 'task-running-long',
@@ -20,9 +21,7 @@ export const taskRunningLong = defineRule({
         subject: { kind: 'task' as const, id: task.id },
         began: task.startedAt,
         params: {
-          type: task.type,
-          about: task.subject === '' ? task.node : task.subject,
-          node: task.node,
+          ...taskParams(task),
           hours: Math.floor((now - task.startedAt) / 3600),
         },
         evidence: [evidenceFrom(tasks, 'started at', task.startedAt), evidenceFrom(tasks, 'user', task.user)],

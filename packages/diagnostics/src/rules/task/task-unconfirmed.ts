@@ -1,6 +1,7 @@
 import { repairNode } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { taskParams } from '../../helpers/task-params.ts'
 
 /** A node that is off cannot report that its tasks have ended, so PVE lists them as running until it is back. */
 export const taskUnconfirmed = defineRule({
@@ -17,7 +18,7 @@ export const taskUnconfirmed = defineRule({
       .filter((task) => task.unconfirmed)
       .map((task) => ({
         subject: { kind: 'task' as const, id: task.id },
-        params: { type: task.type, about: task.subject === '' ? task.node : task.subject, node: task.node },
+        params: taskParams(task),
         evidence: [evidenceFrom(tasks, 'listed as', 'running'), evidenceFrom(tasks, 'started at', task.startedAt)],
       })),
 })
