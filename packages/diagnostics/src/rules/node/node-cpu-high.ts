@@ -8,6 +8,7 @@ export const nodeCpuHigh = defineRule({
   id: 'node-cpu-high',
   area: 'node',
   severity: 'notice',
+  effects: { optOut: { from: 'all', reason: 'a busy CPU makes a change slower, but not unsafe' } },
   needs: ['nodeUsage'],
   settings: {
     high: { unit: 'percent', home: 85, production: 85, min: 50, max: 100 },

@@ -13,7 +13,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   severity: 'warning',
   effects: {
     warns: ['installs-packages'],
-    optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
+    optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },
   },
   needs: ['nodes', 'nodeRepositories', 'nodeSubscription'],
   fix: 'set-repositories',

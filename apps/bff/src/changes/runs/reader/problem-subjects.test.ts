@@ -1,3 +1,4 @@
+import { rules } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
 import { concernsObject } from './problem-subjects.ts'
 
@@ -21,3 +22,11 @@ test.each([
 ] as const)('a problem of %s concerns %j with %j: %s', (id, object, effects, expected) => {
   expect(concernsObject({ subject: { kind: object.kind, id }, explains: [] }, effects, object)).toBe(expected)
 })
+
+test.each(['node-cpu-high', 'repository-none-enabled', 'subscription-expired'])(
+  '%s is not in every plan for its node',
+  (rule) => {
+    const effects = rules.find(({ id }) => id === rule)?.effects
+    expect(concernsObject({ subject: node, explains: [] }, effects, node)).toBe(false)
+  },
+)
