@@ -65,6 +65,8 @@ test.each([
   ['node-offline', 'online', 'gone'],
   ['node-offline', 'cut-off', 'obsolete'],
   ['node-service-down', 'offline', 'obsolete'],
+  ['node-service-down', 'cut-off', 'gone'],
+  ['node-service-down', 'unknown', 'obsolete'],
   ['default-gateway-twice', 'offline', 'unchecked'],
   ['ha-reset-node', 'online', 'obsolete'],
 ] as const)('%s is no longer found for a node that is %s: %s', (rule, state, expected) => {

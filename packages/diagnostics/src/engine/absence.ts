@@ -1,5 +1,6 @@
 import type { FindingRow, GuestWithoutMetrics, StorageRow } from '@steward/contracts'
 import { guestVerdict, storageVerdict, nodeVerdict } from '@steward/verdicts'
+import { onlineNodesOf } from '../helpers/nodes.ts'
 import { isStartTask } from '../helpers/task-kinds.ts'
 import { isPersistentProblem } from './confirmation.ts'
 import type { Absence, AnyRule } from './define-rule.ts'
@@ -79,4 +80,13 @@ export function whenStarted({
     .filter(({ subject, type }) => subject === guest.id && isStartTask(type))
     .toSorted((a, b) => b.startedAt - a.startedAt)
   return last?.state === 'ok' || last?.state === 'warnings' ? 'repaired' : 'gone'
+}
+
+/** For a rule that checks each node that responds, even while the cluster has lost it. */
+export function whenNodeResponds({
+  subject,
+  inputs: { nodes },
+}: Pick<FindingRow, 'subject'> & { inputs: RuleInputs }): Absence {
+  if (isMissingInput(nodes)) return 'unchecked'
+  return onlineNodesOf(nodes).some(({ name }) => name === subject.id.split('/')[0]) ? 'gone' : 'obsolete'
 }

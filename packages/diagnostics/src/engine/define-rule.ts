@@ -36,6 +36,8 @@ export type RuleMatch = {
   impact?: Impact
   /** True while a deciding value has been requested but has not arrived. The problem is recorded, but not reported. */
   unsure?: boolean
+  /** Another source shows the same, so the problem needs no further confirmation. */
+  isConfirmed?: boolean
   /** When the problem began (Unix seconds). Set it if the rule only reports it later, or if PVE gives the time. */
   began?: number
   /** Subjects whose problems are consequences of this one: they are grouped below it and remain visible there. */

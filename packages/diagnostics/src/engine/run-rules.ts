@@ -1,5 +1,5 @@
 import { toParams } from '@steward/causes'
-import type { Explanation } from '@steward/contracts'
+import type { Explanation, LocalizedText } from '@steward/contracts'
 import {
   subjectKey,
   type AnyRule,
@@ -43,6 +43,7 @@ export type DetectedProblem = {
   explanation?: Explanation
   /** See `RuleMatch.unsure`. */
   unsure?: boolean
+  isConfirmed?: boolean
   began?: number
 }
 
@@ -157,9 +158,14 @@ function impactOf(rule: AnyRule, { severity = rule.severity, impact = rule.impac
 
 const unknownCause = { en: 'the cause is not known', 'zh-CN': '原因未知' }
 
+function causeClause({ cause }: Explanation): LocalizedText {
+  if (!cause?.isGone) return cause?.title ?? unknownCause
+  return { en: `${cause.title.en} (no longer the case)`, 'zh-CN': `${cause.title['zh-CN']}（现已消除）` }
+}
+
 /** Every headline is built from the parameters, also in notifications and the history. */
 const withCause = (params: MessageParams, explanation: Explanation | undefined): MessageParams =>
-  explanation ? { ...toParams('because', explanation.cause?.title ?? unknownCause), ...params } : params
+  explanation ? { ...toParams('because', causeClause(explanation)), ...params } : params
 
 const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): DetectedProblem => ({
   id: `${rule.id}:${subjectKey(found.subject)}`,
@@ -173,6 +179,7 @@ const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): 
   explains: found.explains ?? [],
   ...(found.includes && { includes: found.includes }),
   ...(found.unsure ? { unsure: true } : {}),
+  ...(found.isConfirmed && { isConfirmed: true }),
   ...(found.began === undefined ? {} : { began: found.began }),
 })
 

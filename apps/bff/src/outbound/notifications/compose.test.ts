@@ -36,3 +36,10 @@ test('the end of a locked device’s problem says that it was removed', async ()
   const resolved = [finding('board-device-locked', { device: 'Phone' })]
   expect((await composeNotification({ problems: [], resolved } as never, 'en', place)).title).toBe('Phone was removed')
 })
+
+test('a cause that has gone is told without its remedy', async () => {
+  const explanation = explain({ status: 'CT is locked (backup)', log: [] }, { guest: { kind: 'lxc', config: {} } })
+  const problems = [{ ...finding('backup-failed', {}), explanation }]
+  const { lines } = await composeNotification({ problems, resolved: [], dropped: [] }, 'en', place)
+  expect(lines).toEqual(['The cause has gone, so a retry should work', 'Cluster: Home'])
+})

@@ -43,7 +43,11 @@ export async function composeNotification(
   if (shape === 'headline') return { ...(await composeNotification(due, locale, place)), lines: [] }
   const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
   const detailOf = ({ rule, params, explanation }: FindingRow) =>
-    explanation?.cause?.detail?.[locale] ?? say(`rules:${rule}.detail`, params)
+    explanation?.cause?.isGone
+      ? say('notification:causeGone')
+      : (explanation?.cause?.detail?.[locale] ?? say(`rules:${rule}.detail`, params))
+  const remedyOf = ({ fix, params, explanation }: FindingRow) =>
+    explanation?.cause?.remedy[locale] ?? say('notification:fix', { guide: say(`guides:${fix}.title`, params) })
   // A locked device cannot be unlocked: its problem only ends when it is removed.
   const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
     row.rule === 'board-device-locked'
@@ -66,8 +70,7 @@ export async function composeNotification(
       lines: [
         detailOf(first),
         ...(first.flaps > 0 ? [say('notification:again', { times: first.flaps + 1 })] : []),
-        first.explanation?.cause?.remedy[locale] ??
-          say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) }),
+        ...(first.explanation?.cause?.isGone ? [] : [remedyOf(first)]),
         cluster,
       ],
       severity: first.severity,

@@ -141,3 +141,28 @@ test.each([
   const failed = row('a', { rule: 'guest-update-failed', params: { run: 7 } })
   expect(due([{ ...failed, params: { run } }], { told: [toldOf(failed)] }).problems).toEqual(problems)
 })
+
+const starting = (service: string): Partial<FindingRow> => ({
+  repairs: [
+    { kind: 'plan', label: { en: 'Start', 'zh-CN': '启动' }, runbook: 'node-start-service', input: { service } },
+  ],
+})
+
+test('a cause that is found after its effect was sent is only news if it is worse, or has another repair', () => {
+  const effect = row('effect', { under: 'cause', ...starting('pvestatd') })
+  const dueWith = (cause: Partial<FindingRow>) =>
+    due([effect, row('cause', cause)], { told: [toldOf(effect)] }).problems
+  expect(dueWith(starting('pvestatd'))).toEqual([])
+  expect(dueWith(starting('corosync'))).toEqual(['cause'])
+  expect(dueWith({ ...starting('pvestatd'), severity: 'critical' })).toEqual(['cause'])
+})
+
+test.each<[string, Partial<FindingRow>, number, string[]]>([
+  ['a problem that was left out of its message gets time to end too', {}, 29, []],
+  ['a problem that outlasts it is sent', {}, 30, ['b']],
+  ['a later problem is sent at once', { since: noon + 90 }, 1, ['b']],
+  ['a worse problem is sent at once', { severity: 'critical' }, 1, ['b']],
+])('after the end of a problem, %s', (_, other, seconds, ids) => {
+  const ended = row('a', { state: 'resolved', resolvedAt: noon + 100 })
+  expect(due([ended, row('b', other)], { told: [toldOf(ended)], now: noon + 100 + seconds }).problems).toEqual(ids)
+})

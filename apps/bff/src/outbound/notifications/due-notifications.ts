@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import {
   isUrgentProblem,
   problemRankOf,
@@ -26,6 +27,8 @@ const happened = new Set(['pve-message-received', 'planned-change-stopped'])
 const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
 /** A critical problem that returns for this long is a new outage, even if the end of the last one was not sent yet. */
 const newOutageSec = 120
+/** Effects end a little later than their cause: a node joins the cluster some seconds after corosync has started. */
+const aftermathSec = 30
 
 export type DueQuery = {
   /** Whether the target gets this problem at all. */
@@ -89,6 +92,22 @@ export function deliveryStatusResolver({
     const cause = under === null ? undefined : rows.get(under)
     return under !== null && (!cause || concerns(cause))
   }
+  const sent = [...told.values()].flatMap(({ id, severity, at }) => {
+    const row = rows.get(id)
+    return row ? [{ row, severity, at }] : []
+  })
+  const sentByCause = Map.groupBy(sent, ({ row }) => row.under)
+  const justEnded = sent.filter(({ row }) => row.unseenSince === null && now - (row.resolvedAt ?? 0) < aftermathSec)
+  /** Two rules may find the same fault, one after the other. The second is no news if it asks for the same repair. */
+  const sentAsEffect = ({ id, severity, repairs: [repair] = [] }: FindingRow) =>
+    repair?.kind === 'plan'
+      ? sentByCause
+          .get(id)
+          ?.find((one) => weight[one.severity] <= weight[severity] && isDeepStrictEqual(one.row.repairs?.[0], repair))
+      : undefined
+  /** Whether the problem was left out of the message about one that has just ended. */
+  const mayBeAftermath = ({ since, severity }: FindingRow) =>
+    justEnded.some((one) => since <= one.at && weight[one.severity] <= weight[severity])
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
     (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||
@@ -105,11 +124,13 @@ export function deliveryStatusResolver({
     if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
     if (isIntended(row)) return { fate: 'expected', at: null }
     if (isFolded(row)) return { fate: 'folded', at: null }
+    const effect = before ? undefined : sentAsEffect(row)
+    if (effect && !isNews(row, { ...row, at: effect.at })) return { fate: 'told', at: effect.at }
     if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
     if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
     if (isQuiet && !isUrgentProblem(row)) return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
-    return { fate: 'due', at: null }
+    return { fate: !before && mayBeAftermath(row) ? 'unconfirmed' : 'due', at: null }
   }
 }
 

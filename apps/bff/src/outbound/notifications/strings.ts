@@ -14,6 +14,7 @@ const en = {
   more: '{{count}} more',
   again:
     'It has occurred {{times}} times in a short period. It counts as resolved after 30 minutes without it. Until then, only a lasting critical problem is reported again.',
+  causeGone: 'The cause has gone, so a retry should work',
   fix: 'How to fix: {{guide}}',
   cluster: 'Cluster: {{name}}',
   test: 'Test notification',
@@ -44,6 +45,7 @@ const zhCN = translationOf<typeof en>()({
   notice: '提示',
   more: '另有 {{count}} 个',
   again: '短时间内已出现 {{times}} 次。30 分钟内未再出现才算已解决。在此之前，只有持续的严重问题才会再次通知。',
+  causeGone: '原因已消除，重试应当可以成功',
   fix: '解决方法：{{guide}}',
   cluster: '集群：{{name}}',
   test: '测试通知',

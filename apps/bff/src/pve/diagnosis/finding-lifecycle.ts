@@ -117,7 +117,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
   const stands = rule?.secondReading
     ? held !== undefined && !again && newest(finding.evidence) > newest(held.evidence)
     : now - since >= waitSecOf(rule)
-  const confirmedAt = confirmed ?? (stands && !finding.unsure ? now : null)
+  const confirmedAt = confirmed ?? ((stands || finding.isConfirmed) && !finding.unsure ? now : null)
   // A finding counts as new again if it got worse, returned, or failed on a new attempt.
   const isNews =
     fresh ||

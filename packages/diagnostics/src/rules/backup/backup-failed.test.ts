@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { BackupFailure } from '../../engine/rule-input.ts'
 import { backupInputs, failedTask } from '../../testing/backups.ts'
-import { now, paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, guest, now, paramsOf, subjectsOf, testReading } from '../../testing/inputs.ts'
 import { backupFailed } from './backup-failed.ts'
 
 const old = now - 8 * 86_400
@@ -34,4 +34,14 @@ test('an aborted task of no job is a problem of its node, for a week', () => {
     subjectsOf(backupFailed, backupInputs([], { aborted: [{ ...failedTask, error: null, at }] }))
   expect(subjects(now)).toEqual(['node/alder/job/vzdump'])
   expect(subjects(old)).toEqual([])
+})
+
+test.each([
+  ['backup', 'the guest is locked', 'guest-clear-lock'],
+  [null, 'the guest is locked (no longer the case)', 'guest-backup'],
+])('a backup has failed because of a lock, which is now %s', (lock, because, runbook) => {
+  const inputs = backupInputs([{ task: { ...failedTask, line: 'CT is locked (backup)' } }])
+  expect(findingsOf(backupFailed, { ...inputs, guests: testReading([guest(101, { lock })]) })).toMatchObject([
+    { params: { because }, explanation: { repairs: [{ runbook }] } },
+  ])
 })

@@ -1,4 +1,5 @@
-import { backUpNow, showTaskLog } from '@steward/causes/repairs'
+import { backUpNow, buildRepairs, showTaskLog } from '@steward/causes/repairs'
+import type { Explanation, GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { FailedBackupTask } from '../../engine/rule-input.ts'
@@ -39,16 +40,17 @@ export const backupFailed = defineRule({
         status: line === null ? error : null,
         log: excerpt ?? (line === null ? [] : [line]),
       }
+      const explanation = explainFailure(inputs, task, {
+        failure,
+        upid,
+        node,
+        vmid,
+        failedAt,
+        storage: storage ?? undefined,
+      })
       return {
         params: { node, error: error ?? '–', about: error ?? '–', ...params },
-        explanation: explainFailure(inputs, task, {
-          failure,
-          upid,
-          node,
-          vmid,
-          failedAt,
-          storage: storage ?? undefined,
-        }),
+        explanation: withCurrentLock(explanation, rows.get(String(vmid))),
         evidence: [evidenceFrom(backupResults, upid, error)],
       }
     }
@@ -81,3 +83,11 @@ export const backupFailed = defineRule({
     return [...Map.groupBy(matches, ({ subject }) => subjectKey(subject)).values()].flatMap(([first]) => first ?? [])
   },
 })
+
+/** An unlock leaves no task, so the guest's row shows it long before its configuration is read again. */
+function withCurrentLock(explanation: Explanation, guest: GuestWithoutMetrics | undefined): Explanation {
+  const { cause } = explanation
+  if (cause?.id !== 'guest-locked' || !guest || guest.unknown !== null || guest.lock !== null) return explanation
+  const repairs = buildRepairs([backUpNow], { vmid: guest.vmid, values: {} })
+  return { ...explanation, cause: { ...cause, isGone: true }, repairs }
+}

@@ -68,3 +68,13 @@ test('waits for services that start after the guests at boot', () => {
   expect(subjectsOf(nodeServiceDown, booted(now - 900, waits))).toEqual(['node/alder/pvescheduler'])
   expect(subjectsOf(nodeServiceDown, booted(now - 60, [service('pvescheduler', 'failed')]))).toHaveLength(1)
 })
+
+test('needs no second reading for corosync on a node that the cluster has lost', () => {
+  const confirmedIf = (state: 'online' | 'cut-off') =>
+    findingsOf(nodeServiceDown, {
+      ...facts([service('corosync', 'failed'), service('pvestatd', 'failed')]),
+      nodes: testReading([node('alder', { state }), node('birch')]),
+    }).map(({ isConfirmed = false }) => isConfirmed)
+  expect(confirmedIf('cut-off')).toEqual([true, false])
+  expect(confirmedIf('online')).toEqual([false, false])
+})

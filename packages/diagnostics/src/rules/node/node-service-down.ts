@@ -1,4 +1,5 @@
 import { startNamedService } from '@steward/causes/repairs'
+import { whenNodeResponds } from '../../engine/absence.ts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -17,6 +18,7 @@ export const nodeServiceDown = defineRule({
   atOnce: true,
   fix: 'repair-service',
   repairs: [startNamedService],
+  whenAbsent: whenNodeResponds,
   check: ({ nodes, nodeServices, tasks }, { passed }) => {
     const members = nodes.value.filter(({ ghost }) => !ghost).length
     return readingsOfOnlineNodes(nodeServices, nodes).flatMap(({ node, part }) =>
@@ -29,6 +31,7 @@ export const nodeServiceDown = defineRule({
           {
             subject: nodeSubject(node.name, service.service),
             severity,
+            isConfirmed: service.service === 'corosync' && node.state === 'cut-off',
             params: { node: node.name, service: service.service, state: service.state, context: service.service },
             evidence: [
               evidenceFrom(part, `${service.service} state`, service.state),

@@ -1,5 +1,15 @@
 import { expect, test } from 'vitest'
-import { guest, now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
+import {
+  config,
+  findingsOf,
+  guest,
+  keyedTestReadings,
+  now,
+  paramsOf,
+  testReading,
+  subjectsOf,
+  task,
+} from '../../testing/inputs.ts'
 import { guestStartFailed } from './guest-start-failed.ts'
 
 const failed = task({ subject: '101', state: 'failed', exit: 'start failed: org.qemu…', startedAt: now - 600 })
@@ -45,4 +55,15 @@ test('handles a task without a final message', () => {
   expect(paramsOf(guestStartFailed, { tasks: testReading([{ ...failed, exit: null }]), guests: off })).toMatchObject({
     error: '–',
   })
+})
+
+test('includes the problem of a disabled storage only if that is the cause', () => {
+  const includedAfter = (exit: string) =>
+    findingsOf(guestStartFailed, {
+      tasks: testReading([{ ...failed, exit }]),
+      guests: off,
+      guestConfigs: keyedTestReadings({ 101: config({ scsi0: 'ssd:vm-101-disk-0' }) }),
+    })[0]?.includes
+  expect(includedAfter("storage 'ssd' is disabled")).toContain('storage-disabled-in-use:storage/ssd')
+  expect(includedAfter('VM is locked (backup)')).not.toContain('storage-disabled-in-use:storage/ssd')
 })

@@ -2,7 +2,9 @@ import { showTaskLog, startGuest } from '@steward/causes/repairs'
 import { whenStarted } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { explainTask } from '../../helpers/explanations.ts'
+import { disksOf } from '../../helpers/guest-config.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isPowerTask, isStartTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
@@ -18,6 +20,13 @@ const sameOutage = [
   'vcpus-over-node',
   'memory-over-node',
 ]
+
+function disabledStorageProblems(vmid: string, { guestConfigs }: Pick<RuleInputs, 'guestConfigs'>): string[] {
+  const config = isMissingInput(guestConfigs) ? undefined : guestConfigs.read.get(vmid)
+  return (config ? disksOf(config.value) : []).flatMap(({ storage, role }) =>
+    storage === null || role === 'unused' ? [] : [`storage-disabled-in-use:storage/${storage}`],
+  )
+}
 
 /** Reports a guest that is still off after its last start failed. It will not start by itself. */
 export const guestStartFailed = defineRule({
@@ -51,6 +60,7 @@ export const guestStartFailed = defineRule({
         now - last.startedAt > settings.within * 3600
       )
         return []
+      const explanation = explainTask(inputs, last)
       return [
         {
           subject: guestSubject(guest),
@@ -58,8 +68,9 @@ export const guestStartFailed = defineRule({
           includes: [
             ...sameOutage.map((rule) => `${rule}:guest/${guest.id}`),
             `task-failed-repeatedly:guest/${guest.id}/${last.type}`,
+            ...(explanation?.cause?.id === 'storage-disabled' ? disabledStorageProblems(guest.id, inputs) : []),
           ],
-          explanation: explainTask(inputs, last),
+          explanation,
           params: {
             ...guestParams(guest),
             error: last.exit ?? '–',

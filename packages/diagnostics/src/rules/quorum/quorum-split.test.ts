@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, isolated, now, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
+import {
+  findingsOf,
+  guest,
+  isolated,
+  node as nodeRow,
+  now,
+  quorum,
+  testReading,
+  subjectsOf,
+} from '../../testing/inputs.ts'
 import { quorumSplit } from './quorum-split.ts'
 
 const view = (node: string, quorate: boolean | null) => ({
@@ -38,4 +47,17 @@ test('announces a reset with its guests, until the watchdog has had its time', (
     })[0]?.params
   expect(paramsAfter(10)).toMatchObject({ context: 'ha', nodes: 'alder', names: 'guest-100' })
   expect(paramsAfter(80)).not.toHaveProperty('context')
+})
+
+test.each([
+  [4, 300, true],
+  [4, 1, false],
+  [15, 300, false],
+])('a node was lost %i s ago, and its services were read %i s ago: waits for them: %s', (lostSec, readSec, waits) => {
+  const [found] = findingsOf(quorumSplit, {
+    quorum: testReading(quorum({ state: 'split', views: [view('alder', false), view('birch', true)] })),
+    nodes: testReading([nodeRow('alder', { state: 'cut-off', downSince: now - lostSec })]),
+    nodeServices: { read: new Map([['alder', { ...testReading([]), readAt: now - readSec }]]), missing: new Map() },
+  })
+  expect(found?.unsure ?? false).toBe(waits)
 })

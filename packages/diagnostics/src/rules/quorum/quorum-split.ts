@@ -2,9 +2,12 @@ import { repairQuorum } from '@steward/causes/repairs'
 import { resetWithinSec } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { isMissingInput } from '../../engine/rule-input.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { nodeSubject, runningGuestNames } from '../../helpers/nodes.ts'
 import { sortByName, joinSorted } from '../../helpers/numbers.ts'
+
+/** How long a split waits for the services of a lost node, because a stopped corosync needs other advice. */
+const servicesWaitSec = 15
 
 /**
  * Reports a split in which one side has quorum and the other does not. This needs the views of all nodes, because each
@@ -16,7 +19,7 @@ export const quorumSplit = defineRule({
   severity: 'critical',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
-  wants: ['observed', 'guests'],
+  wants: ['observed', 'guests', 'nodes', 'nodeServices'],
   atOnce: true,
   // A node that has just failed may have responded a moment before. Each node is polled again within three seconds.
   confirmSec: 3,
@@ -24,7 +27,7 @@ export const quorumSplit = defineRule({
   fix: 'heal-split',
   repairs: [repairQuorum],
   alsoRepairedBy: ['cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
-  check: ({ quorum, observed, guests }, { passed }) => {
+  check: ({ quorum, observed, guests, ...inputs }, { passed }) => {
     const { state } = quorum.value
     const views = sortByName(quorum.value.views, (view) => view.node)
     if (state !== 'split') return []
@@ -37,6 +40,7 @@ export const quorumSplit = defineRule({
     return [
       {
         subject: { kind: 'cluster', id: 'quorum' },
+        unsure: reset.length === 0 && uncheckedLosses(inputs).some((since) => !passed(since, servicesWaitSec)),
         params: {
           inside: joinSorted(whole.map((view) => view.node)),
           outside: joinSorted(cut.map((view) => view.node)),
@@ -54,3 +58,12 @@ export const quorumSplit = defineRule({
     ]
   },
 })
+
+/** When the nodes were lost whose services have not been read since. */
+function uncheckedLosses({ nodes, nodeServices }: Pick<RuleInputs, 'nodes' | 'nodeServices'>): number[] {
+  if (isMissingInput(nodes) || isMissingInput(nodeServices)) return []
+  return nodes.value.flatMap(({ name, state, downSince }) => {
+    const readAt = nodeServices.read.get(name)?.readAt ?? Infinity
+    return state === 'cut-off' && downSince !== null && readAt < downSince ? [downSince] : []
+  })
+}

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { keyedTestReadings, config, guest, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
+import {
+  keyedTestReadings,
+  config,
+  guest,
+  now,
+  paramsOf,
+  storage,
+  testReading,
+  subjectsOf,
+} from '../../testing/inputs.ts'
 import { storageDisabledInUse } from './storage-disabled-in-use.ts'
 
 const facts = (disable: number | undefined, disk: string) => ({
@@ -24,4 +33,14 @@ test('reports a disabled storage with a disk', () => {
 test('reports an ISO image in a drive, which also prevents the start, and ignores empty lines', () => {
   expect(subjectsOf(storageDisabledInUse, facts(1, 'old:iso/x.iso,media=cdrom'))).toEqual(['storage/old'])
   expect(subjectsOf(storageDisabledInUse, facts(1, ''))).toEqual([])
+})
+
+test('accepts a storage that PVE has listed again since its settings were read', () => {
+  const listedAt = (readAt: number) =>
+    subjectsOf(storageDisabledInUse, {
+      ...facts(1, 'old:vm-101-disk-0'),
+      storages: { ...testReading([storage('alder', 'old')]), readAt },
+    })
+  expect(listedAt(now)).toEqual([])
+  expect(listedAt(now - 60)).toEqual(['storage/old'])
 })

@@ -1,6 +1,7 @@
 import { enableStorage } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { disksOf } from '../../helpers/guest-config.ts'
 import { guestParams } from '../../helpers/guests.ts'
 
@@ -11,12 +12,13 @@ export const storageDisabledInUse = defineRule({
   severity: 'warning',
   effects: { warns: ['starts-guest'], scope: 'storage' },
   needs: ['storageConfig', 'guests', 'guestConfigs'],
+  wants: ['storages'],
   fix: 'enable-storage',
   repairs: [enableStorage],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back', 'guest-repair-start'],
-  check: ({ storageConfig, guests, guestConfigs }) =>
+  check: ({ storageConfig, guests, guestConfigs, storages }) =>
     storageConfig.value
-      .filter((storage) => storage.disable === 1)
+      .filter(({ storage, disable }) => disable === 1 && !isListedSince(storageConfig.readAt, storage, storages))
       .flatMap((storage) => {
         const users = guests.value.filter((guest) => {
           const config = guestConfigs.read.get(guest.id)
@@ -36,3 +38,7 @@ export const storageDisabledInUse = defineRule({
         ]
       }),
 })
+
+/** The settings are read rarely, and enabling a storage leaves no task. */
+const isListedSince = (since: number, name: string, storages: RuleInputs['storages']): boolean =>
+  !isMissingInput(storages) && storages.readAt > since && storages.value.some(({ storage }) => storage === name)
