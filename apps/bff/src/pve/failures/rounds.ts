@@ -59,12 +59,14 @@ function record({ gathered, nowSec, showNow }: RoundContext, added: Partial<Valu
 export const taskLogRound: PollingRound = {
   id: 'taskLogs',
   section: null,
-  usesReserve: true,
+  explainsFaults: true,
   everySec: { watched: 300, idle: 3600 },
   refusedRetryMs: forbiddenRetryMs * 15,
   targets: ({ clusterState, gathered }) =>
     [...lastFailures(clusterState)].flatMap(([id, task]) =>
-      isReadable(clusterState, task) && !gathered.failedTasks.value.logs.has(task.id) ? [{ id, due: task.id }] : [],
+      isReadable(clusterState, task) && !gathered.failedTasks.value.logs.has(task.id)
+        ? [{ id, due: task.id, hasFault: true }]
+        : [],
     ),
   async read({ id }, context) {
     const task = lastFailures(context.clusterState).get(id)

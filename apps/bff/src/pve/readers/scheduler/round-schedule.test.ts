@@ -148,12 +148,13 @@ test('when thousands of guests cannot be read, that is reported without listing 
 })
 
 test.each([
-  ['job errors', true, ['nodeTasks']],
-  ['job errors', false, ['nodeTasks']],
-  ['OK', false, []],
+  ['vzdump', 'job errors', true, ['nodeTasks']],
+  ['vzdump', 'job errors', false, ['nodeTasks']],
+  ['vzdump', 'OK', false, []],
+  ['qmstart', 'failed', false, ['taskLog']],
 ])(
-  'while polling uses up its share, a backup ends with "%s" (a page is open: %s): reads %j',
-  async (status, isWatched, calls) => {
+  'while polling uses up its share, %s ends with "%s" (a page is open: %s): reads %j',
+  async (type, status, isWatched, calls) => {
     const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000 }]
     const readings = {
       now: 100,
@@ -189,9 +190,9 @@ test.each([
     while (budget.hasRoom(1e9, true)) budget.note(1e9, true)
     asked.length = 0
     const task = {
-      upid: 'UPID:alder:1',
+      upid: 'UPID:alder:00000001:00000001:00000050:task::root@pam:',
       node: 'alder',
-      type: 'vzdump',
+      type,
       id: '',
       user: 'root@pam',
       starttime: 80,
