@@ -3,7 +3,7 @@ import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { RoundResults } from './round-results.ts'
-import { configChangingTaskPattern, parsePendingConfig, isIncompleteConfigLock } from './rounds/config-round.ts'
+import { configChangingTaskPattern, fetchGuestConfig, isIncompleteConfigLock } from './rounds/config-round.ts'
 import type { RequestBudget } from './scheduler/budget.ts'
 import { isNodeReadable } from './sources/node-views.ts'
 
@@ -116,11 +116,9 @@ export function createFreshConfigReader({
     const question = (questions += 1)
     written.delete(id)
     try {
-      const at = { node, vmid: Number(id) }
-      const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })
+      const value = await fetchGuestConfig({ api, signal }, { kind, node, vmid: Number(id) }, lastOf(id)?.value)
       if ((answered.get(id) ?? 0) > question) return
       answered.set(id, question)
-      const value = parsePendingConfig(data)
       own.set(id, { value, readAt, call: `GET /nodes/${node}/${kind}/${id}/pending` })
       if (isIncompleteConfigLock(value.values['lock'])) written.add(id)
     } catch {

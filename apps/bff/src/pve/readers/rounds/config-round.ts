@@ -38,23 +38,29 @@ export const configRound: PollingRound = {
  * `/pending` returns both the current configuration and the changes that wait for the next start. "off on purpose"
  * needs the first, the rules need both.
  */
+export async function fetchGuestConfig(
+  { api, signal }: Pick<RoundContext, 'api' | 'signal'>,
+  { kind, node, vmid }: { kind: 'qemu' | 'lxc'; node: string; vmid: number },
+  last: GuestConfig | undefined,
+): Promise<GuestConfig> {
+  const at = { node, vmid }
+  const found = parsePendingConfig(
+    (await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data,
+  )
+  if (kind === 'qemu') return found
+  // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
+  const raw =
+    unchangedRawLines(last?.values, found.values) ??
+    groupRawLxcSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
+  return { ...found, values: { ...found.values, ...raw } }
+}
+
 async function readConfig({ id, due = '' }: PollTarget, { api, signal, clusterState, gathered, nowSec }: RoundContext) {
   const guest = clusterState.guests.get(id)
   if (!guest) return
   const readingSet = gathered.inputs.guestConfigs
-  const at = { node: guest.node, vmid: guest.vmid }
-  const read = async (): Promise<GuestConfig> => {
-    const found = parsePendingConfig(
-      (await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data,
-    )
-    if (guest.kind === 'qemu') return found
-    // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
-    const raw =
-      unchangedRawLines(readingSet.read.get(id)?.value.values, found.values) ??
-      groupRawLxcSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
-    return { ...found, values: { ...found.values, ...raw } }
-  }
-  const config = await read().catch((error: unknown) => {
+  const last = readingSet.read.get(id)?.value
+  const config = await fetchGuestConfig({ api, signal }, guest, last).catch((error: unknown) => {
     recordMissingReading(readingSet, id, error)
     throw error
   })
@@ -100,7 +106,7 @@ const unchangedRawLines = (last: ConfigValues | undefined, { digest }: ConfigVal
  * The configuration and its pending changes in the reply of `/pending`. PVE's order is random, and objects with the same
  * keys only share their structure if these come in the same order, which saves megabytes with thousands of guests.
  */
-export const parsePendingConfig = (rows: CallReply<'qemuPending'>): GuestConfig => ({
+const parsePendingConfig = (rows: CallReply<'qemuPending'>): GuestConfig => ({
   values: Object.fromEntries(
     rows
       .flatMap((row): [string, string][] => (row.value === undefined ? [] : [[row.key, row.value]]))
