@@ -2,7 +2,7 @@ import { publishNodeMetrics } from '../stats/publish.ts'
 import { UsageError } from '../usage-error.ts'
 import { makeCeph } from '../world/ceph.ts'
 import { startJobScheduler } from '../world/job-scheduler.ts'
-import { findThinPool, setPoolDamaged, storagesInPool } from '../world/space.ts'
+import { findThinPool, setPoolFault, storagesInPool } from '../world/space.ts'
 import { addUsedBytes, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import type { WorldEvent } from './event-target.ts'
@@ -34,7 +34,7 @@ function setThinPool(world: World, body: JsonFields): void {
   if (metadata !== undefined) pool.metadataUsed = Math.floor((pool.metadataSize * metadata) / 100)
   if (groupFree !== undefined) node.space.groupFree.set(pool.vg, groupFree)
   for (const storage of storagesInPool(world, node, pool)) storage.used.set(node.name, pool.used)
-  setPoolDamaged(world, node, pool, body.damaged === true)
+  setPoolFault(world, node, pool, (['damaged', 'failed'] as const).find((fault) => body[fault] === true) ?? null)
 }
 
 export const storageEvents: Readonly<Record<string, WorldEvent>> = {

@@ -1,6 +1,7 @@
 import { brokenNames } from '../guest-system/state.ts'
 import { allocatedDrives, isRunning, type Guest } from '../world/guest.ts'
 import { liveInterfaces, portsOf } from '../world/interfaces.ts'
+import { thinPoolOf } from '../world/space.ts'
 import { availableBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -27,6 +28,8 @@ const hasUnusableDisk = (world: World, guest: Guest): boolean =>
   allocatedDrives(guest).some((drive) => {
     const storage = world.storages.get(drive.storage ?? '')
     if (!storage || drive.key.startsWith('unused')) return false
+    const node = world.nodes.get(guest.node)
+    if (node && thinPoolOf(storage, node)?.fault) return true
     const isPoolFull = storage.type === 'lvmthin' && availableBytesOn(storage, guest.node) === 0
     return storage.offlineOn.has(guest.node) || (isPoolFull && guest.type === 'lxc')
   })

@@ -142,10 +142,10 @@ const thin = (call: ApiCall): Row[] =>
     lv: pool.lv,
     vg: pool.vg,
     lv_size: pool.size,
-    lv_state: pool.isDamaged ? '-' : 'a',
-    used: pool.isDamaged ? 0 : pool.used,
+    lv_state: pool.fault === 'damaged' ? '-' : 'a',
+    used: pool.fault ? 0 : pool.used,
     metadata_size: pool.metadataSize,
-    metadata_used: pool.isDamaged ? 0 : pool.metadataUsed,
+    metadata_used: pool.fault ? 0 : pool.metadataUsed,
   }))
 
 const volumeGroups = ({ node: { space } }: ApiCall): Row => ({

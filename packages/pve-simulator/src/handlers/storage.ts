@@ -4,16 +4,8 @@ import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
 import { allocatedDrives } from '../world/guest.ts'
-import { thinPoolOf } from '../world/space.ts'
-import {
-  availableBytesOn,
-  isFileBased,
-  isOnNode,
-  totalBytesOn,
-  usedBytesOn,
-  volumesOn,
-  type Storage,
-} from '../world/storage.ts'
+import { reportedUsedBytes, thinPoolOf } from '../world/space.ts'
+import { availableBytesOn, isFileBased, isOnNode, totalBytesOn, volumesOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, unknown>
 
@@ -43,7 +35,7 @@ const index = (call: ApiCall): Row[] => {
 
 function figures(call: ApiCall, storage: Storage): Row {
   const active = !storage.offlineOn.has(call.node.name) && !storage.disabled
-  const used = active ? usedBytesOn(storage, call.node.name) : 0
+  const used = active ? reportedUsedBytes(storage, call.node) : 0
   const total = active ? totalBytesOn(storage, call.node.name) : 0
   return {
     type: storage.type,
@@ -53,7 +45,7 @@ function figures(call: ApiCall, storage: Storage): Row {
     active: active ? 1 : 0,
     total,
     used,
-    avail: active ? availableBytesOn(storage, call.node.name) : 0,
+    avail: active && storage.type !== 'lvmthin' ? availableBytesOn(storage, call.node.name) : Math.max(0, total - used),
   }
 }
 
@@ -114,7 +106,7 @@ export function requireStorage(call: ApiCall): Storage {
 async function content(call: ApiCall): Promise<Row[]> {
   const storage = requireStorage(call)
   await call.storageAnswers([storage.id])
-  if (thinPoolOf(storage, call.node)?.isDamaged) {
+  if (thinPoolOf(storage, call.node)?.fault === 'damaged') {
     const pool = `${storage.config.vgname}/${storage.config.thinpool}`
     throw serverError(
       `activating LV '${pool}' failed:   Check of pool ${pool} failed (status:64). Manual repair required!`,

@@ -4,7 +4,7 @@ import type { Node } from '../world/node.ts'
 import {
   allocatedShareOf,
   findThinPool,
-  setPoolDamaged,
+  setPoolFault,
   shrinkDirectory,
   storagesInPool,
   trimGuest,
@@ -64,14 +64,18 @@ export const lvextend: Program = (world, node, [option, size = '', name]) => {
 export const lvconvert: Program = (world, node, words) => {
   const pool = findThinPool(node, words.at(-1))
   if (!pool) return noVolume(words.at(-1))
-  setPoolDamaged(world, node, pool, false)
+  if (pool.fault === 'failed') return printed(['  Active pools cannot be repaired.'], 5)
+  setPoolFault(world, node, pool, null)
   return printed([`  WARNING: LV ${words.at(-1)}_meta0 holds a backup of the unrepaired metadata.`])
 }
 
-export const lvchange: Program = (_, node, words) =>
-  words.includes('-ay') && findThinPool(node, words.at(-1))?.isDamaged
+export const lvchange: Program = (world, node, words) => {
+  const pool = findThinPool(node, words.at(-1))
+  if (words.includes('-an') && pool?.fault === 'failed') setPoolFault(world, node, pool, 'damaged')
+  return words.includes('-ay') && pool?.fault === 'damaged'
     ? printed([`  Check of pool ${words.at(-1)} failed (status:64). Manual repair required!`], 5)
     : printed([])
+}
 
 /** Snapshots and reservations take no space in the simulation. */
 export const zfsUsage: Program = (world, node) =>

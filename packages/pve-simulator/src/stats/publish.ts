@@ -8,7 +8,8 @@ import {
   type PublishedMetrics,
   type StorageMetrics,
 } from '../world/node.ts'
-import { isOnNode, totalBytesOn, usedBytesOn } from '../world/storage.ts'
+import { reportedUsedBytes } from '../world/space.ts'
+import { isOnNode, totalBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { burstFactor, guestCpu, guestMemoryShare, nodeCpuBase } from './load.ts'
 
@@ -56,7 +57,7 @@ export function publishNodeMetrics(world: World, node: Node): void {
     else
       storages.set(storage.id, {
         at: now,
-        used: usedBytesOn(storage, node.name),
+        used: reportedUsedBytes(storage, node),
         total: totalBytesOn(storage, node.name),
         active: !storage.offlineOn.has(node.name),
       })

@@ -9,7 +9,8 @@ export type ThinPool = {
   used: number
   metadataSize: number
   metadataUsed: number
-  isDamaged: boolean
+  /** `damaged`: LVM refuses to activate it. `failed`: the kernel has shut it down, but it stays active. */
+  fault: 'damaged' | 'failed' | null
 }
 
 /** What takes space on a node besides its storages' volumes. */
@@ -23,7 +24,7 @@ export interface NodeSpace {
 }
 
 export const makeNodeSpace = ({ thinPools = [], kernels = [] }: NodeDescription): NodeSpace => ({
-  thinPools: thinPools.map((pool) => ({ ...pool, isDamaged: false })),
+  thinPools: thinPools.map((pool) => ({ ...pool, fault: null })),
   // The installer leaves 16 GiB.
   groupFree: new Map(thinPools.map(({ vg }) => [vg, 16_384 * mib])),
   directories: new Map([

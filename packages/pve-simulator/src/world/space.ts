@@ -1,7 +1,7 @@
 import { allocatedDrives, type Guest } from './guest.ts'
 import type { Node } from './node.ts'
 import type { ThinPool } from './node-space.ts'
-import { addUsedBytes, isOnNode, totalBytesOn, type Storage } from './storage.ts'
+import { addUsedBytes, isOnNode, totalBytesOn, usedBytesOn, type Storage } from './storage.ts'
 import type { World } from './world.ts'
 
 export const findThinPool = (node: Node, name: string | undefined): ThinPool | undefined =>
@@ -13,10 +13,15 @@ export const thinPoolOf = ({ config }: Storage, node: Node): ThinPool | undefine
 export const storagesInPool = (world: World, node: Node, pool: ThinPool): Storage[] =>
   [...world.storages.values()].filter((storage) => isOnNode(storage, node.name) && thinPoolOf(storage, node) === pool)
 
-export function setPoolDamaged(world: World, node: Node, pool: ThinPool, isDamaged: boolean): void {
-  pool.isDamaged = isDamaged
-  for (const { offlineOn } of storagesInPool(world, node, pool)) offlineOn[isDamaged ? 'add' : 'delete'](node.name)
+export function setPoolFault(world: World, node: Node, pool: ThinPool, fault: ThinPool['fault']): void {
+  pool.fault = fault
+  for (const { offlineOn } of storagesInPool(world, node, pool))
+    offlineOn[fault === 'damaged' ? 'add' : 'delete'](node.name)
 }
+
+/** PVE shows a failed thin pool as available and empty (docs/dev/pve-behaviour.md §8.6). */
+export const reportedUsedBytes = (storage: Storage, node: Node): number =>
+  thinPoolOf(storage, node)?.fault ? 0 : usedBytesOn(storage, node.name)
 
 /** Frees space on a storage, and in the thin pool or on the root disk below it. */
 export function releaseBytes(storage: Storage, node: Node, bytes: number): void {
