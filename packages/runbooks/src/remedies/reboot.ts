@@ -10,7 +10,7 @@ export const isRunning = ({ guest }: Readings): boolean => guest?.status === 'ru
 
 /** The reboot with which a running guest takes over a change. */
 export const rebootSteps = (guest: GuestNow): Step[] =>
-  isRunning({ guest }) ? [{ ...powerStep('reboot', guest), undo: 'nothing-to-undo' }] : []
+  isRunning({ guest }) ? [{ ...powerStep('reboot', guest, { config: 'present' }), undo: 'nothing-to-undo' }] : []
 
 export const rebootPermissions = (input: { vmid: number }, readings: Readings): Permission[] =>
   isRunning(readings) ? [{ path: guestAclPath(input), privilege: 'VM.PowerMgmt' }] : []
