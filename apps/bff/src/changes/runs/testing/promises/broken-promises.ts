@@ -16,7 +16,7 @@ export type SimulatorState = {
     pendingDelete: string[]
     snapshots: string[]
   }[]
-  storages: { id: string; shared: boolean; volumes: { name: string }[] }[]
+  storages: { id: string; shared: boolean; offlineOn?: string[]; volumes: { name: string }[] }[]
 }
 
 /** A plan, with what its steps delete as a side effect. */

@@ -10,7 +10,13 @@ import {
   type RunForm,
   type FieldValue,
 } from '@steward/runbooks/forms'
-import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
+import {
+  isDataDisk,
+  lacksSecureBootCertificates,
+  parseDisks,
+  parseNetworks,
+  type ConfigValues,
+} from '@steward/pve-format'
 import type { SimulatorState } from './broken-promises.ts'
 import type { Rows } from './context.ts'
 import { NothingToChoose, type SeededRandom } from './draw.ts'
@@ -25,6 +31,7 @@ export type World = Rows & {
   /** All volume ids on storages. */
   files: readonly string[]
   pools: readonly string[]
+  offline: readonly { node: string; storage: string }[]
   /** The IDs of the proposals on the storages' pages, once `readWorldFor` has read them. */
   space?: readonly { node: string; storage: string; proposals: readonly string[] }[]
 }
@@ -46,6 +53,7 @@ export const worldOf = (rows: Rows, { guests, storages }: SimulatorState): World
       .filter(({ name }) => !name.startsWith('backup/') || rows.storages.some(({ storage }) => storage === id))
       .map(({ name }) => `${id}:${name}`),
   ),
+  offline: storages.flatMap(({ id, offlineOn = [] }) => offlineOn.map((node) => ({ node, storage: id }))),
   pools: [...new Set(rows.guests.flatMap(({ pool }) => pool ?? []))],
 })
 
@@ -104,6 +112,32 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     return { ...place, proposals: proposals.filter((id) => id === first || draw.chance(0.5)) }
   },
   'guest-agent': (draw, world) => ({ vmid: anyGuest(draw, world) }),
+  'guest-secure-boot-certificates': (draw, { guests, configs }) => ({
+    vmid: draw.one(guests.filter(({ id }) => lacksSecureBootCertificates(configs.get(id)?.['efidisk0']))).vmid,
+  }),
+  'guest-own-address': (draw, { guests, configs }) => {
+    const { id, vmid } = draw.one(guests)
+    const twins = guests.filter(
+      (other) => other.id !== id && configs.get(other.id)?.['net0'] === configs.get(id)?.['net0'],
+    )
+    return { vmid, other: draw.one(twins).vmid }
+  },
+  'container-fsck': (draw, { guests, configs }) => ({
+    vmid: draw.one(guests.filter(({ id }) => /[:/]vm-/.test(configs.get(id)?.['rootfs'] ?? ''))).vmid,
+  }),
+  'node-start-delay': (draw, { guests }) => {
+    const { node, vmid } = draw.one(guests)
+    return { node, vmids: [vmid] }
+  },
+  'backup-tmpdir': anyNode,
+  'certificate-renew': (draw, world) => ({ ...anyNode(draw, world), file: 'pve-ssl.pem' }),
+  'network-offloading-off': (draw, world) => ({ ...anyNode(draw, world), card: 'nic0' }),
+  'storage-mount': (draw, { offline }) => draw.one(offline),
+  'journal-access': () => ({}),
+}
+
+function anyNode(draw: SeededRandom, { nodes }: World) {
+  return { node: draw.one(nodes).name }
 }
 
 const anyGuest = (draw: SeededRandom, { guests }: World): number => Number(draw.one(guests).id)
@@ -158,10 +192,7 @@ export const nodeRequests = (node: string, draw: SeededRandom, world: World): Ra
   { runbook: 'node-power', input: { node, command: 'reboot' } },
   { runbook: 'node-maintenance', input: { node, on: true } },
   { runbook: 'thin-pool-repair', input: { node, pool: 'pve/data' } },
-  ...world.guests
-    .filter((guest) => guest.node === node && guest.kind === 'lxc')
-    .slice(0, 1)
-    .map(({ vmid }) => ({ runbook: 'container-fsck', input: { vmid } })),
+  { runbook: 'network-interface-up', input: { node, name: 'vmbr1' } },
   ...['node-empty', 'node-update', 'cluster-update', 'save-point', 'network-bridge', 'network-vlan'].flatMap(
     (runbook) =>
       randomRequestFor(runbook, draw, { ...world, nodes: world.nodes.filter(({ name }) => name === node) }) ?? [],

@@ -16,6 +16,19 @@ const preparedBy: Readonly<Record<string, string>> = {
   'guest-disk-delete': 'guest-disk-detach',
 }
 
+/** Repairs of faults that random worlds do not have. */
+const faults: Readonly<Record<string, (simulator: Simulator, world: RandomWorld['world']) => Promise<unknown>>> = {
+  'storage-mount': (simulator, { nodes, storages }) =>
+    simulator.event('storage-unmount', {
+      node: nodes[0]?.name,
+      storage: storages.find(({ type }) => type === 'dir')?.id,
+    }),
+  async 'guest-own-address'(simulator, { guests }) {
+    for (const { vmid } of guests.filter(({ type }) => type !== 'lxc'))
+      await simulator.event('guest-set', { vmid, config: { net0: 'virtio=BC:24:11:FF:00:00,bridge=vmbr0' } })
+  },
+}
+
 /** Drawing a world costs much less than opening it, so those that offer little are passed over. */
 const isRich = ({ world: { nodes, guests, storages } }: RandomWorld): boolean =>
   nodes.length > 1 &&
@@ -33,6 +46,7 @@ export async function steerToSuccess(simulator: Simulator, runbook: string, tall
     opened += 1
     const visitor = await openRandomWorld(simulator, { ...world, user: 'root@pam' })
     try {
+      await faults[runbook]?.(simulator, world.world)
       for (const id of [preparedBy[runbook] ?? [], runbook].flat()) {
         const place = await visitor.look()
         const before = await simulator.ask<SimulatorState>('/world')

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { TranslatableMessage } from '@steward/contracts'
 import {
   findRunbook,
@@ -87,7 +88,8 @@ async function breakOff(place: Trial, one: RandomRequest, at: number): Promise<s
     JSON.stringify(withoutVolatileValues(rig.worldBefore)),
     JSON.stringify(withoutVolatileValues(world)),
   ]
-  return before === after
+  // A setting that an undo has put back comes last in the simulator, whereas PVE sorts them.
+  return isDeepStrictEqual(JSON.parse(before), JSON.parse(after))
     ? []
     : [`write ${at} was refused: ${record.state}, and something is left: ${differenceOf(before, after)}`]
 }
