@@ -43,6 +43,10 @@ export const SpaceReport = z
     used: z.number(),
     free: z.number(),
     usedYesterday: z.number().nullable().describe('null if PVE has no history of that time.'),
+    nextBackup: z
+      .object({ name: z.string(), bytes: z.number() })
+      .nullable()
+      .describe('The guest with the largest backups here, and the estimated size of its next one.'),
     parts: z.array(z.object({ kind, bytes: z.number() })).describe('They add up to `used`.'),
     growth: lines.describe('What has changed in the last 24 hours.'),
     largest: lines.describe('The largest disks, among those whose real size is known.'),

@@ -27,6 +27,8 @@ export type PolledGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name'> & {
   values: ConfigValues | null
 }
 
+export type ConfigLine = { vmid: number; key: string; line: string }
+
 export type SpaceReader = {
   /** null if the storage is not active. */
   usage(place: SpacePlace): Promise<SpaceUsage | null>
@@ -40,8 +42,8 @@ export type SpaceReader = {
   volumes(place: { node: string; storage: string }): Promise<readonly ListedVolume[]>
   /** The guests that the user may see. */
   guests(): Promise<readonly PolledGuest[]>
-  /** The volumes in any guest's configuration, including guests that the user may not see. */
-  usedVolumes(): Promise<ReadonlySet<string>>
+  /** The current and pending lines that may name a volume or a path, also of guests that the user may not see. */
+  configLines(): Promise<readonly ConfigLine[]>
   thinPools(node: string): Promise<readonly ThinPoolNow[]>
   /** Installed kernels that the node does not need, also not as a fallback. */
   oldKernels(node: string): Promise<readonly { package: string; version: string }[]>

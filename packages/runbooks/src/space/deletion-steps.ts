@@ -7,7 +7,7 @@ import { say, timeParameter } from '../say.ts'
 import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
 import { volumeInUseMessage } from '../storage/in-use.ts'
-import { pathUsersAmong } from './path-users.ts'
+import { readConfigurations } from './inventory.ts'
 import { fileNameOf, type SpaceAction } from './proposal.ts'
 
 type Action<Kind> = Extract<SpaceAction, { kind: Kind }>
@@ -15,10 +15,10 @@ type Action<Kind> = Extract<SpaceAction, { kind: Kind }>
 const ownedMessage = async (pve: PveReader, vmid: number | null) =>
   vmid !== null && (await pve.guest.ownerOf(vmid)) ? say('space.vmid-taken', { vmid }) : null
 
-/** `owner` is the guest that lists the volume as unused. */
-async function readUsers(pve: PveReader, volid: string, owner?: number): Promise<number[]> {
-  const byId = (await pve.storage.usersOf(volid)).filter((vmid) => vmid !== owner)
-  return [...new Set([...byId, ...pathUsersAmong(await pve.space.guests())(volid)])]
+/** `unused` is the line that lists the volume as unused. */
+async function readUsers(pve: PveReader, volid: string, unused?: { vmid: number; key: string }): Promise<number[]> {
+  const uses = (await readConfigurations(pve)).usesOf(volid)
+  return [...new Set(uses.flatMap(({ vmid, key }) => (vmid === unused?.vmid && key === unused.key ? [] : vmid)))]
 }
 
 export function fileStep(node: string, { volid, bytes, takenAt, vmid }: Action<'delete-file'>): Step {
@@ -64,7 +64,7 @@ export function unusedDiskStep({ guest, key, volid }: Action<'delete-unused'>): 
     isAlreadyDone: isGone,
     async guard(pve) {
       if ((await keysOf(pve)).join() !== key) return say('config.changed')
-      return volumeInUseMessage(await readUsers(pve, volid, guest.vmid))
+      return volumeInUseMessage(await readUsers(pve, volid, { vmid: guest.vmid, key }))
     },
     verify: async (pve) => ((await isGone(pve)) ? null : say('hardware.still-there', { volume: volid })),
     undo: { notPossible: say('hardware.delete-undo') },

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
 import { noQuorum } from '../testing/rows.ts'
-import { backup, now, snapshot } from '../testing/samples.ts'
+import { backup, gib, now, snapshot } from '../testing/samples.ts'
 import { combine, readerFor } from '../testing/situation.ts'
 import { testSteps, testVerify, testWarnings } from '../testing/step-tables.ts'
 import { planIn, plannedCalls, plannedStep, testChecks, testGuard } from '../testing/tables.ts'
-import { filled, holding, listed, thinPool, ticking, volume, zfsRoot } from './testing/situations.ts'
+import { freeSpace } from './free-space.ts'
+import { filled, holding, listed, onlyBackups, thinPool, ticking, volume, zfsRoot } from './testing/situations.ts'
 
 const [laptop, iso] = [volume('nas:import/laptop.raw', 50), volume('nas:iso/a.iso', 4)]
 const image = await ticking('nas', /^image/, holding(laptop, iso))
@@ -46,6 +47,24 @@ testWarnings('free-space', combine(growth, thinPool(90, 10), { other: { kind: 'l
   ['a paused VM shows that the pool has been full', { guest: { qmp: 'io-error' } }, 'space.exposed'],
 ])
 
+testWarnings('free-space', await ticking('fast', /^grow-metadata/, thinPool(50, 90)), [
+  ['the data stays full', thinPool(100, 90), 'space.forecast-same'],
+])
+testWarnings('free-space', await ticking('fast', /^grow-data/, thinPool(85, 90)), [
+  ['the metadata stays full', thinPool(85, 100), 'space.metadata-stays'],
+])
+testWarnings('free-space', combine(isos, filled(70)), [
+  ['a backup is too large even then', holding(iso, listed(backup(19, { bytes: 47 * gib }))), 'space.backup-too-large'],
+])
+
+test('once the next backup fits, the result offers to run its job', async () => {
+  const situation = await ticking('nas', /^retention/, onlyBackups(3, 27))
+  const input = freeSpace.input.parse(situation.input)
+  const readings = await freeSpace.read(input, readerFor(situation))
+  expect(freeSpace.checks(input, readings)).toContainEqual(expect.objectContaining({ id: 'backup', level: 'ok' }))
+  expect(freeSpace.next?.(input, readings)).toMatchObject([{ runbook: 'backup-job-run', input: { id: 'nightly' } }])
+})
+
 testSteps('free-space', growth, [
   ['a VM was paused by the storage', { guest: { qmp: 'io-error' } }, 'grow-1 usage resume-101 statistics'],
   ['a VM was paused by its user', { guest: { qmp: 'paused' } }, 'grow-1 usage statistics'],
@@ -65,7 +84,7 @@ testVerify('free-space', 'usage', isos, [
 testGuard('free-space', 'file-1', isos, [
   ['the file is replaced', holding({ ...iso, takenAt: now }), 'space.replaced'],
   ['a VM gets its path', { config: { args: '-cdrom /mnt/pve/nas/template/iso/a.iso' } }, 'storage.in-use'],
-  ['the image is inserted', { 'storage.usersOf': [101] }, 'storage.in-use'],
+  ['the image is inserted', { config: { ide2: `${iso.volid},media=cdrom` } }, 'storage.in-use'],
 ])
 testGuard('free-space', 'file-1', await ticking('fast', /^orphan/, holding(volume('fast:vm-102-disk-0', 8))), [
   ['a guest takes the VMID', { other: {} }, 'space.vmid-taken'],
@@ -104,7 +123,11 @@ testGuard(
       { config: { scsi1: spare, unused0: 'fast:vm-101-disk-2' } },
       'config.changed',
     ],
-    ['another guest attaches it', { 'storage.usersOf': [101, 102] }, 'storage.in-use'],
+    [
+      'another guest attaches it',
+      { 'space.configLines': [{ vmid: 102, key: 'scsi0', line: spare }] },
+      'storage.in-use',
+    ],
     ['another setting changes', { config: { cores: '4' } }, null],
   ],
 )

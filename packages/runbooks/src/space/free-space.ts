@@ -11,9 +11,10 @@ import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { stepsOfActions } from './action-steps.ts'
+import type { NextBackup } from './backup-room.ts'
 import { formatSpace, fullShare, percent, safeShare, shareOf } from './limits.ts'
 import type { Proposal, SpaceAction } from './proposal.ts'
-import { surveySpace } from './survey.ts'
+import { surveySpace, type Survey } from './survey.ts'
 import { usedShareOf } from './thin-pool.ts'
 import { metadataStep, statisticsStep, usageStep, type UsageGoal } from './usage-steps.ts'
 
@@ -43,6 +44,9 @@ type Readings = {
   isPool: boolean
   /** The `vg/lv` of a thin pool whose metadata is full. */
   fullMetadataOf: string | null
+  /** A backup that has no room now, and the jobs that write here in that case. */
+  blockedBackup: NextBackup | null
+  blockedJobs: readonly { id: string; job: string }[]
 }
 
 const actionsOf = ({ chosen }: Readings): SpaceAction[] => chosen.flatMap(({ actions }) => actions)
@@ -56,7 +60,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
   subject: ({ node, storage }) =>
     storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
   read,
-  stored: upgradeWithDefaults(3, { isPool: false, fullMetadataOf: null }),
+  stored: upgradeWithDefaults(4, { isPool: false, fullMetadataOf: null, blockedBackup: null, blockedJobs: [] }),
   title({ node, storage }, { usage, chosen }) {
     const ending = usage && goalOf(usage, chosen).endsSafe ? '-safe' : ''
     const limit = percent(safeShare)
@@ -95,12 +99,14 @@ export const freeSpace = defineRunbook<Input, Readings>({
     losesData(readings)
       ? { downtime: 'none', data: 'lost', says: say('space.costs') }
       : { downtime: 'none', data: 'none', says: null },
-  next: (_, { exposed }) =>
-    exposed.map(({ vmid, name }) => ({
-      title: say('fsck.title', { name }),
-      runbook: 'container-fsck',
-      input: { vmid },
-    })),
+  next: (_, { exposed, blockedJobs }) => [
+    ...exposed.map(
+      ({ vmid, name }) => ({ title: say('fsck.title', { name }), runbook: 'container-fsck', input: { vmid } }) as const,
+    ),
+    ...blockedJobs.map(
+      ({ id, job }) => ({ title: say('job.run-title', { job }), runbook: 'backup-job-run', input: { id } }) as const,
+    ),
+  ],
   // LVM refuses to enlarge metadata that it has marked as damaged.
   alternatives: ({ node }, readings) =>
     actionsOf(readings).flatMap((action) =>
@@ -137,6 +143,7 @@ async function read({ node, storage, proposals }: Input, pve: PveReader): Promis
   return {
     usage,
     paused,
+    ...(await readBlockedBackups(pve, survey)),
     quorate: await pve.cluster.quorate(node),
     // In the order of the input, because gains move, and the plan must stay the same.
     chosen: [...new Set(proposals)].flatMap((id) => survey?.proposals.find((proposal) => proposal.id === id) ?? []),
@@ -155,19 +162,34 @@ async function read({ node, storage, proposals }: Input, pve: PveReader): Promis
   }
 }
 
+async function readBlockedBackups(
+  pve: PveReader,
+  survey: Survey | null,
+): Promise<Pick<Readings, 'blockedBackup' | 'blockedJobs'>> {
+  if (!survey?.nextBackup || survey.nextBackup.bytes <= survey.usage.free)
+    return { blockedBackup: null, blockedJobs: [] }
+  const jobs = pve.may('/', 'Sys.Audit') ? await pve.cluster.backupJobs() : []
+  const here = jobs.filter((job) => job.enabled && survey.inventories.some(({ storage }) => storage === job.storage))
+  const named = here.map(async ({ id }) => ({ id, job: (await pve.backup.job(id))?.options['comment'] ?? id }))
+  return { blockedBackup: survey.nextBackup, blockedJobs: await Promise.all(named) }
+}
+
 function goalOf(before: SpaceUsage, chosen: readonly Proposal[]): UsageGoal {
   const { gain, share } = forecastUsage(before, chosen)
   return { before, gain, endsSafe: shareOf(before) >= safeShare && share < safeShare - 0.02 }
 }
 
 function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
-  const { usage, chosen, paused, exposed, isDeferred } = readings
+  const { usage, chosen, paused, exposed, isDeferred, blockedBackup, fullMetadataOf: pool } = readings
   if (!usage) return [block('active', say('space.inactive'))]
   if (chosen.length < new Set(proposals).size) return [block('proposals', say('space.outdated'))]
   // A full root disk can be why the node has lost quorum, and its own files can be deleted without.
   const needsQuorum = actionsOf(readings).some((action) => 'guest' in action || 'storage' in action)
+  const growsMetadata = actionsOf(readings).some((action) => action.kind === 'grow-pool' && action.part === 'metadata')
   return [
     isDeferred ? warn('usage', say('space.note-pbs')) : forecastCheck(usage, chosen),
+    ...(blockedBackup ? [backupCheck(blockedBackup, usage.free + forecastUsage(usage, chosen).gain)] : []),
+    ...(pool === null || growsMetadata ? [] : [warn('metadata', say('space.metadata-stays', { pool }))]),
     ...chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
     ...chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
     ...(paused.length > 0 ? [ok('paused', say('space.resumes', { names: joinGuestNames(paused) }))] : []),
@@ -176,14 +198,22 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
   ]
 }
 
+function backupCheck({ name, bytes }: NextBackup, free: number): RunCheck {
+  const params = { name, size: formatSpace(bytes) }
+  return bytes <= free
+    ? ok('backup', say('space.backup-fits', params))
+    : warn('backup', say('space.backup-too-large', params))
+}
+
 function forecastCheck(usage: SpaceUsage, chosen: readonly Proposal[]): RunCheck {
   const { gain, share, isExact } = forecastUsage(usage, chosen)
   const params = { size: formatSpace(gain), before: percent(shareOf(usage)), percent: percent(share) }
+  const check = share < safeShare ? ok : warn
   if (gain === 0)
     return isExact
-      ? ok('usage', say('space.forecast-same', params))
+      ? check('usage', say('space.forecast-same', params))
       : warn('usage', say('space.forecast-unknown', params))
-  return (share < safeShare ? ok : warn)('usage', say(isExact ? 'space.forecast' : 'space.forecast-least', params))
+  return check('usage', say(isExact ? 'space.forecast' : 'space.forecast-least', params))
 }
 
 function locksOf(readings: Readings): RunLock[] {

@@ -1,11 +1,12 @@
 import type { StoredSettings } from '@steward/pve-format'
 import { nullIfUnreadable } from '../engine/ports.ts'
-import type { ListedVolume, PolledGuest, PveReader, StorageNow, ThinPoolNow } from '../pve-reader.ts'
+import type { ListedVolume, PolledGuest, PveReader, StorageConfigNow, StorageNow, ThinPoolNow } from '../pve-reader.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
 import { mostProposalsOfKind } from './limits.ts'
 import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
 import { fileNameOf } from './proposal.ts'
 import { findThinPool, thinPoolNameOf } from './thin-pool.ts'
+import { indexVolumeUses, type VolumeUses } from './volume-uses.ts'
 
 /** What is on one storage, as far as the user may see it. */
 export type Inventory = StorageNow & {
@@ -15,6 +16,7 @@ export type Inventory = StorageNow & {
   /** All guests of the cluster, and those with a disk here. */
   guests: readonly PolledGuest[]
   residents: readonly GuestOnStorage[]
+  usesOf: VolumeUses
   pool: ThinPoolNow | null
   /** By the name below the storage's own dataset; empty without SSH access. */
   datasets: ReadonlyMap<string, DatasetUsage>
@@ -22,12 +24,27 @@ export type Inventory = StorageNow & {
 
 export const isGuestDisk = ({ content }: ListedVolume): boolean => content === 'images' || content === 'rootdir'
 
+type Configurations = Pick<Inventory, 'guests' | 'usesOf'> & { storages: readonly StorageConfigNow[] }
+
+/** Each reading of the guests' configurations waits for the slowest node. Simultaneous calls share one. */
+export async function readConfigurations(pve: PveReader): Promise<Configurations> {
+  const [guests, lines, storages] = await Promise.all([
+    pve.space.guests(),
+    pve.space.configLines(),
+    pve.storage.configs(),
+  ])
+  return { guests, storages, usesOf: indexVolumeUses(lines, storages) }
+}
+
 /** The calls are sent one by one, because each keeps a worker of the node busy. */
-export async function readInventory(pve: PveReader, row: StorageNow): Promise<Inventory> {
+export async function readInventory(
+  pve: PveReader,
+  row: StorageNow,
+  { guests, storages, usesOf }: Configurations,
+): Promise<Inventory> {
   const { node, storage, kind } = row
-  const settings = (await pve.storage.configs()).find(({ id }) => id === storage)?.settings ?? {}
+  const settings = storages.find(({ id }) => id === storage)?.settings ?? {}
   const listed = await pve.space.volumes({ node, storage })
-  const guests = await pve.space.guests()
   const poolName = thinPoolNameOf(settings)
   const pool =
     poolName && pve.may('/', 'Sys.Audit') ? await findThinPool(pve, node, poolName).catch(nullIfUnreadable) : null
@@ -54,7 +71,7 @@ export async function readInventory(pve: PveReader, row: StorageNow): Promise<In
   const volumes = listed
     .map((volume) => ({ ...volume, used: usedBy(volume) }))
     .toSorted((a, b) => (b.used ?? 0) - (a.used ?? 0) || a.volid.localeCompare(b.volid))
-  return { ...row, settings, volumes, guests, residents: guestsOnStorage(guests, row), pool, datasets }
+  return { ...row, settings, volumes, guests, usesOf, residents: guestsOnStorage(guests, row), pool, datasets }
 }
 
 /** PVE reports a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */

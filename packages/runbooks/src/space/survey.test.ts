@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { backup, disk, gib, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { reportSpace } from './survey.ts'
-import { filled, holding, listed, surveyOf, thinPool, volume, zfsRoot } from './testing/situations.ts'
+import { filled, holding, listed, onlyBackups, surveyOf, thinPool, volume, zfsRoot } from './testing/situations.ts'
 
 /** Each proposal as its kind and its gain in GiB. */
 const proposed = async (storage: string | undefined, ...situations: Situation[]) =>
@@ -43,7 +43,10 @@ test('proposals are sorted by gain, and only copies are marked and not ticked', 
 test('what a hidden guest owns or uses is not proposed', async () => {
   const hidden: Situation = {
     'guest.ownerOf': { name: null },
-    'space.usedVolumes': new Set([laptop.volid, 'nas:iso/a.iso']),
+    'space.configLines': [
+      { vmid: 900, key: 'scsi0', line: '/mnt/pve/nas/import/laptop.raw' },
+      { vmid: 900, key: 'ide2', line: 'nas:iso/a.iso,media=cdrom' },
+    ],
   }
   expect(await proposed('nas', share, hidden)).toEqual(['image 4 only-copy', 'iso 3'])
 })
@@ -116,6 +119,25 @@ test.each<[string, Situation, string[]]>([
   expect(await proposed('nas', nightly, change)).toEqual(expected)
 })
 
+test.each<[number, number, string, string | undefined]>([
+  [3, 27, 'keep-all=1', 'keep-last=2'],
+  [3, 26, 'keep-daily=7', 'keep-last=2'],
+  [2, 40, 'keep-last=2', 'keep-last=1'],
+  [5, 19, 'keep-all=1', 'keep-last=4'],
+  [9, 11, 'keep-all=1', 'keep-last=3,keep-monthly=3'],
+  [3, 20, 'keep-all=1', undefined],
+  [1, 90, 'keep-all=1', undefined],
+])('with %i backups of %i GiB in 100 and %s, the job is offered %s', async (count, gibs, before, rules) => {
+  const proposals = (await surveyOf('nas', onlyBackups(count, gibs, before)))?.proposals
+  expect(proposals?.map(({ isPreselected, actions }) => [isPreselected, actions.at(-1)])).toMatchObject(
+    rules === undefined ? [] : [[false, { rules }]],
+  )
+})
+
+test('without a job, the few backups that fill a storage are pruned once', async () => {
+  expect(await proposed('nas', onlyBackups(2, 40), { 'cluster.backupJobs': [] })).toEqual(['prune 40 only-copy'])
+})
+
 const unused: Situation = { config: { unused0: 'fast:vm-101-disk-1' }, ...holding(volume('fast:vm-101-disk-1', 8)) }
 
 test.each<[string, Situation, string[]]>([
@@ -133,10 +155,20 @@ test.each<[string, Situation, string[]]>([
     ['unused 2 only-copy'],
   ],
   ['a snapshot has that disk', { ...unused, 'guest.snapshots': [snapshot('a')] }, []],
-  ['another guest has that disk', { ...unused, 'storage.usersOf': [101, 102] }, []],
+  [
+    'another guest has that disk',
+    { ...unused, 'space.configLines': [{ vmid: 102, key: 'unused0', line: 'fast:vm-101-disk-1' }] },
+    [],
+  ],
   ['its guest is locked', { ...unused, guest: { lock: 'backup' } }, []],
 ])('a thin pool, if %s', async (_, change, expected) => {
   expect(await proposed('fast', thinPool(50, 10), change)).toEqual(expected)
+})
+
+test('the configurations are read once, because each reading waits for the slowest node', async () => {
+  const read = vi.fn<() => []>(() => [])
+  await surveyOf('fast', unused, { 'space.configLines': read, 'storage.usersOf': read })
+  expect(read).toHaveBeenCalledOnce()
 })
 
 test('the nominal size of a thin disk never counts as usage', async () => {
@@ -199,10 +231,28 @@ test.each<[string, Record<string, string>, number]>([
   ['fast:vm-300-disk-0', { scsi1: '/dev/mapper/ssd-vm--300--disk--0' }, 0],
   ['fast:iso/boot.img', { args: '-drive file=/var/lib/vz/template/iso/boot.img,if=none' }, 0],
   ['fast:vm-101-disk-1', { unused0: 'fast:vm-101-disk-1', scsi1: '/dev/ssd/vm-101-disk-1' }, 0],
+  ['fast:vm-300-disk-0', { args: '-drive file=rbd:guests/vm-300-disk-0:id=admin' }, 0],
+  ['fast:iso/my disc.iso', { 'lxc.mount.entry': '/a a none bind\n/iso/my\\040disc.iso b none bind' }, 0],
+  ['fast:subvol-300-disk-0', { 'lxc.rootfs.path': 'overlay:/tank/subvol-300-disk-0:/upper' }, 0],
+  ['fast:300/vm-300-disk-0.raw', { scsi1: '/btrfs/images/300/vm-300-disk-0/disk.raw' }, 0],
   ['fast:vm-9999-pvc-1f0e', {}, 0],
   ['fast:vm-300-disk-1', { scsi1: '/dev/ssd/vm-300-disk-10', scsi2: 'nas:300/vm-300-disk-1' }, 1],
 ])('%s, beside a guest with %j, has %i proposals', async (volid, config, count) => {
   expect(await proposed('fast', holding(volume(volid, 8)), { config })).toHaveLength(count)
+})
+
+test.each([
+  ['tank', 0],
+  ['other', 1],
+])('an unused disk on tank, while its name is attached from a storage on %s, has %i proposals', async (pool, count) => {
+  const second: Situation = {
+    config: { scsi1: 'second:vm-101-disk-1' },
+    'storage.configs': [
+      { id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null },
+      { id: 'second', settings: { type: 'zfspool', pool, sparse: '1' }, key: null },
+    ],
+  }
+  expect(await proposed('fast', unused, second)).toHaveLength(count)
 })
 
 test('of a reused VMID, only the unprotected backups of other guests are proposed, under all their names', async () => {

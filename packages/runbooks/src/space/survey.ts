@@ -4,9 +4,10 @@ import { nullIfUnreadable } from '../engine/ports.ts'
 import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { permissionsOfAction } from './action-permissions.ts'
+import { largestNextBackup, type NextBackup } from './backup-room.ts'
 import { addUpParts, growthOf, largestDisksOf, partsOf, restKindOf } from './breakdown.ts'
 import { readDiskGrowthLines, type GrowthInside } from './disk-growth.ts'
-import { readInventory, type Inventory } from './inventory.ts'
+import { readConfigurations, readInventory, type Inventory } from './inventory.ts'
 import { sum, sumIfKnown } from './limits.ts'
 import { notesOf } from './notes.ts'
 import type { Proposal } from './proposal.ts'
@@ -36,6 +37,7 @@ export type Survey = {
   pooled: SpacePlace[]
   /** The storage, or all storages on the root disk. */
   inventories: Inventory[]
+  nextBackup: NextBackup | null
   parts: SpaceReport['parts']
   proposals: Proposal[]
   notes: TranslatableMessage[]
@@ -59,10 +61,11 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
   const system = storage === undefined ? await surveySystem(pve, node, onRoot) : null
   const inventories: Inventory[] = []
   const found: (Proposal[] | null)[] = [system?.proposals ?? []]
+  const configurations = await readConfigurations(pve)
   for (const row of active.filter((one) => names.includes(one.storage))) {
-    const inventory = await readInventory(pve, row)
+    const inventory = await readInventory(pve, row, configurations)
     inventories.push(inventory)
-    for (const proposer of proposers) found.push(await proposer(pve, inventory).catch(nullIfUnreadable))
+    for (const proposer of proposers) found.push(await proposer(pve, inventory, usage).catch(nullIfUnreadable))
   }
   const all = [...new Map(found.flatMap((some) => some ?? []).map((proposal) => [proposal.id, proposal])).values()]
   const may = ({ path, privilege, or = privilege }: Permission) => pve.may(path, privilege) || pve.may(path, or)
@@ -75,6 +78,7 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
     usage,
     pooled,
     inventories,
+    nextBackup: inventories.map(largestNextBackup).find((next) => next !== null) ?? null,
     parts: addUpParts(parts, usage.used, !system && inventories[0] ? restKindOf(inventories[0]) : 'system'),
     proposals: allowed
       .map((one) => (one.gain && !one.addsCapacity ? { ...one, gain: Math.floor(one.gain * scale) } : one))
@@ -118,6 +122,7 @@ export async function reportSpace(
     used: usage.used,
     free: usage.free,
     usedYesterday,
+    nextBackup: survey.nextBackup,
     parts,
     notes,
     proposals: proposals.map(({ actions: _actions, onlyCopyWarning: _warning, ...shown }) => shown),

@@ -114,7 +114,9 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'node.filedGuests': (name) => filed.filter(({ node }) => node === name),
     'backup.guests': guests.map((found) => ({ ...found, pool: null, isRunning: found.status === 'running' })),
     'space.guests': guests.map((found) => ({ ...found, state: found.qmp ?? found.status, values })),
-    'space.usedVolumes': new Set(disks.map(({ volid }) => volid)),
+    'space.configLines': guests
+      .slice(0, 1)
+      .flatMap(({ vmid }) => Object.entries(values).map(([key, line]) => ({ vmid, key, line }))),
     'space.containerRoot': null,
     'storage.backupConfig': usual,
     'safety.config': values,

@@ -7,6 +7,7 @@ import { formatPercent } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { Loading, Section, WithRunStrings } from '../../ui/index.ts'
+import { leadOf } from './lead.ts'
 import { Proposals, type SpacePlace } from './Proposals.tsx'
 import { SizeList } from './SizeList.tsx'
 import { SpaceBar } from './SpaceBar.tsx'
@@ -52,6 +53,7 @@ export function SpaceSummary({ place, hint, children }: Props) {
   return (
     <WithRunStrings fallback={waiting}>
       <Section label={label} small={percent && t('space:yesterday', { percent })}>
+        <p className="pb-3 text-lg wrap-anywhere">{leadOf(t, report)}</p>
         <SpaceBar report={report} />
         <Notes report={report} hint={hint} />
       </Section>

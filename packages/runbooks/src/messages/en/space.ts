@@ -22,10 +22,14 @@ export const space = {
   'space.forecast-least': 'Frees at least {{size}}: from {{before}} % to at most {{percent}} % full',
   'space.forecast-unknown': '{{before}} % full now. How much this frees is only known afterwards.',
   'space.forecast-same': 'The space for data stays {{before}} % full',
+  'space.backup-fits': 'Makes room for another backup of {{name}} (about {{size}})',
+  'space.backup-too-large': 'Another backup of {{name}} (about {{size}}) may still not fit',
+  'space.metadata-stays':
+    'The metadata of {{pool}} is full, and this selection adds no metadata space. Guests may still be unable to write.',
   'space.measure': 'Measure the usage',
   'space.measured': '{{percent}} % full, with {{free}} free. Before: {{before}} %.',
   'space.still-high':
-    'Still {{percent}} % full, with {{free}} free. Before: {{before}} %. Free up more, or move a disk elsewhere.',
+    'Still {{percent}} % full, with {{free}} free. Before: {{before}} %. Free up more, or use another storage.',
   'space.not-freed':
     'Still {{percent}} % full. Snapshots or a recycle bin on the storage may hold the deleted data, or more must be freed.',
   'space.check-metadata': 'Check that the metadata of {{pool}} has room',
@@ -64,6 +68,8 @@ export const space = {
   'space.keep-some': 'Keep only recent and monthly backups, {{kept}} of each',
   'space.keep-why': 'Changes the job {{job}} and prunes now',
   'space.prune': 'Delete old backups, and keep the last {{kept}} of each guest',
+  'space.prune-to-one': 'Delete old backups, and keep only the newest of each guest',
+  'space.only-newest': 'If a guest’s newest backup turns out to be unusable, there may be no older one to restore',
   'space.prune-why': 'Only this once: no job is changed',
   'space.prune-loss_one': '{{count}} backup from {{from}}',
   'space.prune-loss_other': '{{count}} backups, from {{from}} to {{to}}',

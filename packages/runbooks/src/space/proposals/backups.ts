@@ -1,29 +1,28 @@
-import { parseBackupName, parseRetentionRules, type RetentionRules } from '@steward/pve-format'
+import { parseRetentionRules, type RetentionRules } from '@steward/pve-format'
 import { groupPruned } from '../../backup-file/prune.ts'
 import { hasRootOnlyOption, selectedGuests } from '../../backup-job/job.ts'
 import { printRetention } from '../../backup-job/preview.ts'
-import type { BackupFile, ListedGuest, PveReader } from '../../pve-reader.ts'
+import type { ListedGuest, PveReader, SpaceUsage } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
+import { backupsIn, countThatFits } from '../backup-room.ts'
 import type { Inventory } from '../inventory.ts'
-import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
+import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
 import { listNames, propose, type Proposal } from '../proposal.ts'
 
 const keptRecent = 3
 /** PVE lists the whole storage for the preview of each job. */
 const mostJobs = 4
 
-/** The newest first. `bytes` is what deleting one frees. */
-const backupsIn = ({ volumes }: Inventory): (BackupFile & { notes: string })[] =>
-  volumes
-    .flatMap(({ vmid, takenAt, ...file }) =>
-      file.content === 'backup' && vmid !== null && takenAt !== null && parseBackupName(file.volid)
-        ? [{ ...file, vmid, takenAt, bytes: file.used }]
-        : [],
-    )
-    .toSorted((a, b) => b.takenAt - a.takenAt)
+type Retention = Pick<Proposal, 'title' | 'onlyCopyWarning'> & { rules: string }
+
+const keepLast = (kept: number): Retention => ({
+  rules: `keep-last=${kept}`,
+  title: kept === 1 ? say('space.prune-to-one') : say('space.prune', { kept }),
+  ...(kept === 1 && { onlyCopyWarning: say('space.only-newest') }),
+})
 
 /** Lowers the one rule that keeps the most backups; null if all are low already. */
-function tighten(rules: RetentionRules): { rules: string; title: Proposal['title'] } | null {
+function tighten(rules: RetentionRules): Retention | null {
   if (Object.keys(rules).length === 0)
     return {
       rules: printRetention({ 'keep-last': keptRecent, 'keep-monthly': keptRecent }),
@@ -38,12 +37,24 @@ function tighten(rules: RetentionRules): { rules: string; title: Proposal['title
     : null
 }
 
+/** The retentions to try in turn. Rules that the user has chosen are only replaced if lowering one frees nothing. */
+function retentionsAfter(rules: RetentionRules, fitting: number | null): Retention[] {
+  const most = sum(Object.values(rules)) || Infinity
+  const fitted = fitting !== null && fitting < most ? keepLast(fitting) : null
+  return (most === Infinity ? [fitted, tighten(rules)] : [tighten(rules), fitted]).filter((one) => one !== null)
+}
+
 /** What these rules would delete of these guests' backups; null if nothing. */
-async function previewPruning(pve: PveReader, inventory: Inventory, guests: readonly ListedGuest[], rules: string) {
+async function previewPruning(
+  pve: PveReader,
+  inventory: Inventory,
+  guests: readonly ListedGuest[],
+  { rules, ...texts }: Retention,
+) {
   const { node, storage } = inventory
   const names = new Map(guests.map(({ vmid, name }) => [vmid, name]))
   const files = backupsIn(inventory).filter(({ vmid, former }) => !former && names.has(vmid))
-  if (files.length <= keptRecent) return null
+  if (new Set(files.map(({ vmid }) => vmid)).size === files.length) return null
   const marked = new Set(await pve.backup.toPrune({ node, storage }, rules))
   const { guests: all, left } = groupPruned(files, marked, names)
   const pruned = all.filter(({ keepsOnlyDamaged }) => !keepsOnlyDamaged)
@@ -51,8 +62,10 @@ async function previewPruning(pve: PveReader, inventory: Inventory, guests: read
   if (deleted.length === 0) return null
   const times = deleted.map(({ takenAt }) => takenAt)
   return {
+    rules,
     isComplete: left === 0 && pruned.length === all.length,
     draft: {
+      ...texts,
       gain: sumIfKnown(deleted.map(({ bytes }) => bytes)),
       loss: say('space.prune-loss', {
         count: deleted.length,
@@ -77,7 +90,7 @@ async function readJobs(pve: PveReader, { storage }: Inventory, guests: readonly
 }
 
 /** Fewer backups of each guest. Their job is changed too where possible, or the storage would fill up again. */
-export async function proposePruning(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
+export async function proposePruning(pve: PveReader, inventory: Inventory, usage: SpaceUsage): Promise<Proposal[]> {
   const { node, storage, shared } = inventory
   if (!inventory.content.includes('backup')) return []
   const guests = await pve.backup.guests()
@@ -97,31 +110,26 @@ export async function proposePruning(pve: PveReader, inventory: Inventory): Prom
     // A job with `remove=0` ignores its retention.
     if (!isAllShown || hasFormer || options['remove'] === '0' || hasRootOnlyOption(options)) continue
     const own = options['prune-backups']
-    const tighter = tighten(
-      own === undefined ? await pve.storage.keepRules({ node, storage }) : parseRetentionRules(own),
-    )
-    const preview = tighter && (await previewPruning(pve, inventory, selected, tighter.rules))
-    if (!tighter || !preview?.isComplete) continue
+    const before = own === undefined ? await pve.storage.keepRules({ node, storage }) : parseRetentionRules(own)
+    const fitting = countThatFits(inventory, usage, { guests: selected, usual: 2 * keptRecent, isLasting: true })
+    let preview = null
+    for (const retention of retentionsAfter(before, fitting))
+      preview ??= await previewPruning(pve, inventory, selected, retention)
+    if (!preview?.isComplete) continue
     for (const guest of selected) rest.delete(guest)
     proposals.push(
       propose('retention', {
         ...preview.draft,
-        title: tighter.title,
         detail: say('space.keep-why', { job: options['comment'] ?? id }),
-        actions: [...preview.draft.actions, { kind: 'set-retention', job: id, options, rules: tighter.rules }],
+        actions: [...preview.draft.actions, { kind: 'set-retention', job: id, options, rules: preview.rules }],
       }),
     )
   }
-  const once = await previewPruning(pve, inventory, [...rest], `keep-last=${keptRecent}`)
-  if (!once) return proposals
-  return [
-    ...proposals,
-    propose('prune', {
-      ...once.draft,
-      title: say('space.prune', { kept: keptRecent }),
-      detail: say('space.prune-why'),
-    }),
-  ]
+  const fitting = countThatFits(inventory, usage, { guests: [...rest], usual: keptRecent, isLasting: false })
+  const once =
+    (await previewPruning(pve, inventory, [...rest], keepLast(keptRecent))) ??
+    (fitting === null ? null : await previewPruning(pve, inventory, [...rest], keepLast(fitting)))
+  return once ? [...proposals, propose('prune', { ...once.draft, detail: say('space.prune-why') })] : proposals
 }
 
 /** The backups of guests that are gone, by VMID. Another guest may have that VMID now. */

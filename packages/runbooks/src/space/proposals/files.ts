@@ -4,7 +4,6 @@ import { fileLocationOf } from '../../storage/files.ts'
 import { parseGuestVolume } from '../../storage/guest-volumes.ts'
 import { isGuestDisk, type Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
-import { pathUsersAmong } from '../path-users.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<Proposal, 'gain' | 'actions'> => ({
@@ -19,17 +18,12 @@ const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<
   })),
 })
 
-async function readUnused(pve: PveReader, { volumes, guests }: Inventory): Promise<ListedVolume[]> {
-  const inUse = await pve.space.usedVolumes()
-  const pathUsersOf = pathUsersAmong(guests)
-  return volumes.filter(
-    ({ volid, content }) => content !== 'backup' && !inUse.has(volid) && pathUsersOf(volid).length === 0,
-  )
-}
+const unusedIn = ({ volumes, usesOf }: Inventory): ListedVolume[] =>
+  volumes.filter(({ volid, content }) => content !== 'backup' && usesOf(volid).length === 0)
 
 /** Import files, ISO images and container templates that no guest uses. */
-export async function proposeFiles(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
-  const unused = (await readUnused(pve, inventory)).filter(({ volid }) => fileLocationOf('', volid) !== null)
+export async function proposeFiles(_: PveReader, inventory: Inventory): Promise<Proposal[]> {
+  const unused = unusedIn(inventory).filter(({ volid }) => fileLocationOf('', volid) !== null)
   // Disk images are often uploaded as ISO images, and cannot be downloaded again.
   const isImage = ({ content, volid }: ListedVolume) => content === 'import' || /\.img$/i.test(volid)
   const images = unused
@@ -70,10 +64,12 @@ export async function proposeOrphans(pve: PveReader, inventory: Inventory): Prom
   // Any guest can use a disk with another VMID.
   if (!pve.may('/vms', 'VM.Audit') || inventory.guests.some(({ values }) => values === null)) return []
   const vmids = new Set(inventory.guests.map(({ vmid }) => vmid))
-  const candidates = (await readUnused(pve, inventory)).filter(isGuestDisk).flatMap((volume) => {
-    const disk = parseGuestVolume(volume.volid)
-    return disk && ordinaryDisk.test(disk.file) && !vmids.has(disk.vmid) ? [{ volume, ...disk }] : []
-  })
+  const candidates = unusedIn(inventory)
+    .filter(isGuestDisk)
+    .flatMap((volume) => {
+      const disk = parseGuestVolume(volume.volid)
+      return disk && ordinaryDisk.test(disk.file) && !vmids.has(disk.vmid) ? [{ volume, ...disk }] : []
+    })
   const proposals: Proposal[] = []
   for (const { volume, file, vmid } of candidates.slice(0, mostProposalsOfKind))
     if ((await pve.guest.ownerOf(vmid)) === null)

@@ -5,7 +5,6 @@ import { say, timeParameter } from '../../say.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
 import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
-import { pathUsersAmong } from '../path-users.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const oldAfterSec = 7 * 86_400
@@ -30,16 +29,15 @@ async function readChangeable(pve: PveReader, residents: readonly GuestOnStorage
 
 export async function proposeUnusedDisks(
   pve: PveReader,
-  { storage, residents, volumes, guests }: Inventory,
+  { storage, residents, volumes, usesOf }: Inventory,
 ): Promise<Proposal[]> {
   const owners = residents.filter(({ unused, values }) => unused.length > 0 && !isPveTrue(values?.['protection']))
-  const pathUsersOf = pathUsersAmong(guests)
   const proposals: Proposal[] = []
   for (const { guest, unused } of await readChangeable(pve, owners))
     for (const { key, volume: volid } of unused) {
       const volume = volumes.find((one) => one.volid === volid)
-      if (!volume || ownerOfVolume(volid) !== guest.vmid || pathUsersOf(volid).length > 0) continue
-      if ((await pve.storage.usersOf(volid)).some((vmid) => vmid !== guest.vmid)) continue
+      if (!volume || ownerOfVolume(volid) !== guest.vmid) continue
+      if (usesOf(volid).some((use) => use.vmid !== guest.vmid || use.key !== key)) continue
       if ((await snapshotsContainingVolume(guest, volid, pve)).length > 0) continue
       proposals.push(
         propose('unused', {

@@ -21,6 +21,18 @@ export const holding = (...volumes: ListedVolume[]): Situation => ({
   'storage.files': volumes,
 })
 
+/** `nas` holds nothing but daily backups of this size, which the job `nightly` writes with these rules. */
+export function onlyBackups(count: number, gibs: number, rules = 'keep-all=1'): Situation {
+  const files = Array.from({ length: count }, (_, age) => backup(19 - age, { bytes: gibs * gib }))
+  return {
+    ...filled(count * gibs),
+    ...holding(...files.map(listed)),
+    'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: 'nas', schedule: '02:30', all: true, vmids: [] }],
+    'backup.job': { options: { all: '1', storage: 'nas', 'prune-backups': rules }, lists: [] },
+    'backup.toPrune': (_, asked) => files.slice(Number(/\d+/.exec(asked)?.[0])).map(({ volid }) => volid),
+  }
+}
+
 /** The storage `fast` is the thin pool ssd/guests, with this usage in percent. */
 export const thinPool = (data: number, metadata: number, changes: Partial<ThinPoolNow> = {}): Situation => ({
   ...filled(data),

@@ -3,7 +3,7 @@ import type { SpaceReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext } from './reader-context.ts'
-import { toFile, volumesIn } from './storage.ts'
+import { toFile } from './storage.ts'
 
 const hour = 3600
 
@@ -83,8 +83,13 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
         values: configs.get(id)?.value.values ?? null,
       }))
   },
-  usedVolumes: async () =>
-    new Set([...(await readCurrentConfigs(clusterView())).values()].flatMap(({ value }) => volumesIn(value))),
+  configLines: async () =>
+    [...(await readCurrentConfigs(clusterView()))].flatMap(([id, { value }]) =>
+      [
+        ...Object.entries(value.values),
+        ...value.pending.map(({ key, pending }) => [key, pending ?? ''] as const),
+      ].flatMap(([key, line]) => (key !== 'description' && /[:/]/.test(line) ? { vmid: Number(id), key, line } : [])),
+    ),
   thinPools: (node) =>
     asked(async () => {
       const pools = (await api().call('nodeLvmThin', { node })).data

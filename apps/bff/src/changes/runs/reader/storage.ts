@@ -110,7 +110,7 @@ export const toFile = (file: StorageVolume, view: ReaderView): FileNow => ({
 type PolledConfig = { values: ConfigValues; pending: readonly { pending?: string | null | undefined }[] }
 
 /** The volumes that a configuration names, now or at the next start, among other first values. */
-export const volumesIn = ({ values, pending }: PolledConfig): string[] =>
+const volumesIn = ({ values, pending }: PolledConfig): string[] =>
   [...Object.values(values), ...pending.map((change) => change.pending ?? '')].map((line) => parseDisk('', line).volume)
 
 const guestsWith = async (view: ReaderView, matches: (volid: string) => boolean): Promise<number[]> =>

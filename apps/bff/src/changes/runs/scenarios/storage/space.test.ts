@@ -31,14 +31,8 @@ const description = {
   ],
 }
 
-/** Ticks every proposal, and sends each manual command to the node's terminal. Returns these commands. */
-async function freeAll(query: { storage?: string }): Promise<string[]> {
-  const { proposals } = await world.root.call('readSpace', { params: { cluster, node }, query })
-  const { id } = await world.start(
-    'free-space',
-    { node, ...query, proposals: proposals.map((one) => one.id) },
-    { confirm: node },
-  )
+/** Sends each manual command of a run to the node's terminal. */
+async function finishByHand(id: number) {
   const typed: string[] = []
   const ended = await eventually(async () => {
     await passTime(world, 3)
@@ -50,6 +44,18 @@ async function freeAll(query: { storage?: string }): Promise<string[]> {
     }
     return run.state !== 'running' && run.state !== 'paused' && run
   }, 'the end of the run')
+  return { ended, typed }
+}
+
+/** Ticks every proposal, and returns the commands that had to be typed. */
+async function freeAll(query: { storage?: string }): Promise<string[]> {
+  const { proposals } = await world.root.call('readSpace', { params: { cluster, node }, query })
+  const { id } = await world.start(
+    'free-space',
+    { node, ...query, proposals: proposals.map((one) => one.id) },
+    { confirm: node },
+  )
+  const { ended, typed } = await finishByHand(id)
   expect([
     ended.state,
     ended.steps.flatMap(({ problem }) => (problem && problem.key !== 'space.resumed' ? problem.key : [])),
@@ -102,4 +108,39 @@ test('a user sees only their own guests, and cannot use the proposals of an admi
     blocked: true,
     steps: [],
   })
+})
+
+test('a file that a raw line of a container mounts is not proposed', async () => {
+  const volumes = ['mounted', 'spare'].map((name) => ({
+    name: `iso/${name}.img`,
+    content: 'iso',
+    format: 'iso',
+    size: gib,
+  }))
+  const lxc = 'lxc.mount.entry: /mnt/pve/nas/template/iso/mounted.img srv/a none bind,create=file'
+  world = await openWorldOf({
+    nodes: [{ name: node }],
+    storages: [thin, { ...nas, content: 'iso', volumes }],
+    guests: [{ vmid: 101, type: 'lxc', node, config: { rootfs: 'local-lvm:vm-101-disk-0,size=1G', lxc } }],
+  })
+  const { proposals } = await world.root.call('readSpace', { params: { cluster, node }, query: { storage: 'nas' } })
+  expect(proposals.map(({ title }) => title.params)).toEqual([{ file: 'spare.img' }])
+})
+
+test('a failed thin pool, which PVE lists as active and empty, is repaired from its problem', async () => {
+  world = await openWorldOf({ ...description, guests: description.guests.slice(1) })
+  await world.simulator.event('thin-pool-set', { node, pool: 'ssd/guests', data: 60, failed: true })
+  const input = { node, pool: 'ssd/guests' }
+  const { repairs } = await waitForProblem(world, 'storage-unavailable')
+  expect(repairs?.[0]).toMatchObject({ runbook: 'thin-pool-repair', input })
+  const { checks } = await world.plan('thin-pool-repair', input)
+  expect(checks.flatMap(({ level, says }) => (level === 'block' ? says.key : []))).toEqual(['pool-repair.in-use'])
+  await world.simulator.event('guest-set', { vmid: 101, state: 'stopped' })
+  const { id } = await world.start('thin-pool-repair', input, { confirm: input.pool })
+  expect((await finishByHand(id)).ended.state).toBe('succeeded')
+  await eventually(async () => {
+    await passTime(world, 5)
+    const { rows } = await world.root.call('listFindings', { params })
+    return !rows.some(({ rule, state }) => rule === 'storage-unavailable' && state === 'open')
+  }, 'the problem to end')
 })
