@@ -59,6 +59,8 @@ export function countThatFits(
     fits(gain) && shareOf({ used: usage.used - gain, free: usage.free + gain }) < safeShare
   if (isSafe(0)) return null
   const counts = Array.from({ length: usual }, (_, fewer) => usual - fewer)
-  const count = counts.find((kept) => isSafe(gainAt(kept))) ?? counts.find((kept) => fits(gainAt(kept))) ?? 1
+  // A lower usage alone is not worth being left with a single backup.
+  const count =
+    counts.find((kept) => kept > 1 && isSafe(gainAt(kept))) ?? counts.find((kept) => fits(gainAt(kept))) ?? 1
   return count < usual ? count : null
 }

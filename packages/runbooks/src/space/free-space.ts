@@ -192,6 +192,9 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
     ...(pool === null || growsMetadata ? [] : [warn('metadata', say('space.metadata-stays', { pool }))]),
     ...chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
     ...chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
+    ...chosen.flatMap(({ id, detail, actions }) =>
+      actions.some(({ kind }) => kind === 'set-retention') ? [ok(`job-${id}`, detail)] : [],
+    ),
     ...(paused.length > 0 ? [ok('paused', say('space.resumes', { names: joinGuestNames(paused) }))] : []),
     ...(exposed.length > 0 ? [warn('containers', say('space.exposed', { names: joinGuestNames(exposed) }))] : []),
     ...(needsQuorum ? [quorateCheck(readings)] : []),

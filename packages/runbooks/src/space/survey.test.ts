@@ -134,6 +134,10 @@ test.each<[number, number, string, string | undefined]>([
   )
 })
 
+test('a single backup is not proposed just to get below 80 %', async () => {
+  expect(await proposed('nas', onlyBackups(3, 5), filled(88))).toEqual([])
+})
+
 test('without a job, the few backups that fill a storage are pruned once', async () => {
   expect(await proposed('nas', onlyBackups(2, 40), { 'cluster.backupJobs': [] })).toEqual(['prune 40 only-copy'])
 })

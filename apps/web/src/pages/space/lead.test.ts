@@ -23,7 +23,8 @@ test.each<[Partial<SpaceReport>, string]>([
   [{}, 'space:leadPart'],
   [{ usedYesterday: null }, 'space:leadPart'],
   [{ free: 19 }, 'space:leadBackup'],
-  [grownBy('space.grown-file'), 'space:leadCause'],
+  [{ ...grownBy('space.grown-count'), free: 0 }, 'space:leadBackup'],
+  [{ ...grownBy('space.grown-file'), free: 0 }, 'space:leadCause'],
   [grownBy('space.grown-rest-why'), 'space:leadGrowth'],
   [{ used: 0, parts: [] }, 'space:leadEmpty'],
 ])('a report with %j leads with %s', (change, key) => {
