@@ -115,8 +115,21 @@ const parsePendingConfig = (rows: CallReply<'qemuPending'>): GuestConfig => ({
   pending: rows.filter((row) => row.pending !== undefined || row.delete !== undefined),
 })
 
+/** If a boot has left a guest off, `onboot` was probably turned off since the last reading. */
+function noteSkippedAtBoot({ tasks, guests }: ClusterState, { guestConfigs, changedAt }: RoundResults): void {
+  for (const { id, node, state, lostWithNode } of guests.values()) {
+    const config = lostWithNode && state === 'stopped' ? guestConfigs.get(id) : undefined
+    if (!config?.startsAtBoot) continue
+    for (const task of tasks.values())
+      if (task.type === 'startall' && task.node === node && task.endedAt !== null && task.endedAt > config.readAt)
+        changedAt.set(id, Math.max(task.endedAt, changedAt.get(id) ?? 0))
+  }
+}
+
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: RoundResults): PollTarget[] {
+function configTargets(clusterState: ClusterState, gathered: RoundResults): PollTarget[] {
+  const { outdatedAt, changedAt } = gathered
+  noteSkippedAtBoot(clusterState, gathered)
   for (const { type, subject, endedAt, state } of clusterState.tasks.values())
     // A start often fails because of a change that had no task.
     if (
