@@ -97,6 +97,7 @@ test.each([
     {},
     { backups: [backup('nas', at(20, 2), 'failed')], failures: [failure('damaged')] },
   ],
+  ['The last backup of guest102 failed', {}, { failures: [{ ...failure('failed'), job: null }] }],
   ['The backup of 1 guest did not run', {}, { failures: [failure('missing')] }],
   ['All backup jobs are paused', { isEnabled: false }, {}],
 ])('the headline is “%s”', async (title, more, second) => {

@@ -63,7 +63,8 @@ function resultOf(t: T, { jobs, rows, tooOld, now }: Facts): [string, ...string[
     if (failed.every(({ failure }) => failure?.cause === 'missing'))
       return [t('backups:missed', { count }), rowFailureText(t, first), ...others]
     if (count > 1) return [t('backups:manyFailed', { count }), ...others]
-    const key = first.failure.at > now - lastNightSec ? 'backups:failedLastNight' : 'backups:oneFailed'
+    const { job, at } = first.failure
+    const key = job !== null && at > now - lastNightSec ? 'backups:failedLastNight' : 'backups:oneFailed'
     return [t(key, { name: guestNameOf(first) }), sanitizeInlineName(rowFailureText(t, first), 90), ...others]
   }
   if (jobs?.length === 0) return [t('backups:noJobs'), t('backups:noJobsWhy')]
