@@ -63,7 +63,9 @@ test('once the next backup fits, the result offers to run its job', async () => 
   const readings = await freeSpace.read(input, readerFor(situation))
   expect(freeSpace.checks(input, readings)).toContainEqual(expect.objectContaining({ id: 'backup', level: 'ok' }))
   expect(freeSpace.checks(input, readings).map(({ says }) => says.key)).toContain('space.keep-why')
-  expect(freeSpace.next?.(input, readings)).toMatchObject([{ runbook: 'backup-job-run', input: { id: 'nightly' } }])
+  expect(freeSpace.next?.(input, readings, new Set())).toMatchObject([
+    { runbook: 'backup-job-run', input: { id: 'nightly' } },
+  ])
 })
 
 testSteps('free-space', growth, [

@@ -53,7 +53,7 @@ export function SpaceSummary({ place, hint, children }: Props) {
   return (
     <WithRunStrings fallback={waiting}>
       <Section label={label} small={percent && t('space:yesterday', { percent })}>
-        <p className="pb-3 text-lg wrap-anywhere">{leadOf(t, report)}</p>
+        <Lead report={report} />
         <SpaceBar report={report} />
         <Notes report={report} hint={hint} />
       </Section>
@@ -76,6 +76,12 @@ export function SpaceSummary({ place, hint, children }: Props) {
 
 const yesterdayOf = ({ used, free, usedYesterday }: SpaceReport): string | null =>
   usedYesterday === null ? null : formatPercent(Math.min(1, usedYesterday / (used + free)))
+
+/** A component of its own, so that it is translated after the strings of runs have loaded. */
+function Lead({ report }: { report: SpaceReport }) {
+  const t = useT()
+  return <p className="pb-3 text-lg wrap-anywhere">{leadOf(t, report)}</p>
+}
 
 function Notes({ report: { notes, runningGuests }, hint }: { report: SpaceReport; hint: ReactNode }) {
   const t = useT()
