@@ -161,6 +161,7 @@ export type ObservedSince = {
   silentSince?: ReadonlyMap<string, number>
   /**
    * Keyed by `vmid:state`. The key `vmid:new` gives the time at which a guest appeared, as long as it has never run.
+   * `vmid:memory-raised` gives the time of the last change of its memory, if that was an increase.
    */
   stateSince: ReadonlyMap<string, number>
   /**

@@ -53,11 +53,17 @@ function observeGuests(before: Guests, guests: Seen['guests'], now: number, gues
     const isNew = guestsBefore?.has(guest.id) === false
     const newSince = isNew ? now : before.stateSince.get(`${guest.id}:new`)
     if (newSince !== undefined && guest.state !== 'running') stateSince.set(`${guest.id}:new`, newSince)
+    const change = memoryChangeOf(guest, guestsBefore?.get(guest.id))
+    const raisedAt = change > 0 ? now : before.stateSince.get(`${guest.id}:memory-raised`)
+    if (raisedAt !== undefined && change >= 0) stateSince.set(`${guest.id}:memory-raised`, raisedAt)
     const ranBefore = before.wentOff.has(guest.id) || before.stateSince.has(`${guest.id}:running`)
     if (guest.state === 'stopped' && ranBefore) wentOff.add(guest.id)
   }
   return { lockSince, stateSince, wentOff }
 }
+
+const memoryChangeOf = ({ memoryMax }: GuestWithoutMetrics, before: GuestWithoutMetrics | undefined): number =>
+  memoryMax && before?.memoryMax ? memoryMax - before.memoryMax : 0
 
 const silentNodes = ({ quorum }: Seen) =>
   quorum.views.filter(({ notAsked }) => notAsked === 'silent').map(({ node }) => node)

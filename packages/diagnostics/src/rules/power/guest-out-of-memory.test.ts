@@ -18,3 +18,15 @@ test('a killed VM is reported, and explains why it is off', () => {
 test('a node cannot report a guest of another node', () => {
   expect(findingsOf(guestOutOfMemory, inputs({ node: 'birch' }))).toEqual([])
 })
+
+test('more memory ends the problem of a container, until the next kill', () => {
+  const kill = journalEvent('oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),oom_memcg=/lxc/101,task=java,pid=7')
+  const raisedAt = (at: number) =>
+    findingsOf(guestOutOfMemory, {
+      ...inputs({ kind: 'lxc' }),
+      ...journalInputs([kill]),
+      observed: testReading({ stateSince: new Map([['101:memory-raised', at]]) } as never),
+    })
+  expect(raisedAt(kill.at + 1)).toEqual([])
+  expect(raisedAt(kill.at - 1)).toHaveLength(1)
+})
