@@ -157,4 +157,6 @@ export const about = {
     'A storage shows what fills it, and proposes how to free up space. Install the script for SSH access again to let Steward run the new commands.',
   newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
   newSaferProposals: 'Freeing space leaves out volumes that bind mounts use, and a failed thin pool is reported.',
+  newMoreRepairs: 'One-step repairs for unmounted disks, lxc.* lines, and ISO images that block a migration',
+  newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile. If you have one, install SSH access again.',
 } as const
