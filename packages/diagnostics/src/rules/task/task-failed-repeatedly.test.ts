@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { config, keyedTestReadings, now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
+import {
+  config,
+  findingsOf,
+  keyedTestReadings,
+  now,
+  paramsOf,
+  testReading,
+  subjectsOf,
+  task,
+} from '../../testing/inputs.ts'
 import { taskFailedRepeatedly } from './task-failed-repeatedly.ts'
 
 const failed = (hoursAgo: number, more = {}) =>
@@ -66,4 +75,16 @@ test.each([
 ])('calls the task %s "%s"', (type, name) => {
   const tasks = testReading([1, 2, 3].map((hours) => failed(hours, { type })))
   expect(paramsOf(taskFailedRepeatedly, { tasks })['operation']).toBe(name)
+})
+
+test('a problem that a disk move has ended does not return while the configuration is read again', () => {
+  const tasks = testReading(
+    [1, 2, 3].map((hours) => failed(hours, { type: 'qmsnapshot', exit: 'snapshot feature is not available' })),
+  )
+  const isUnsure = (guestConfigs: Record<string, ReturnType<typeof config>>) =>
+    findingsOf(taskFailedRepeatedly, { tasks, guestConfigs: keyedTestReadings(guestConfigs) }).map(
+      ({ unsure = false }) => unsure,
+    )
+  expect(isUnsure({})).toEqual([true])
+  expect(isUnsure({ 100: config({ scsi0: '/dev/sdb' }) })).toEqual([false])
 })

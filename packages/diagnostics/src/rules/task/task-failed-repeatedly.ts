@@ -2,6 +2,7 @@ import { showTaskLog } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { explainTask } from '../../helpers/explanations.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isConsoleTask, isGuestTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
@@ -34,7 +35,9 @@ export const taskFailedRepeatedly = defineRule({
       if (!last || failures.length < settings.failures) return []
       const explanation = explainTask(inputs, last)
       // Other causes, such as a lock, come and go, so only a success shows that they are over.
-      if (explanation?.cause?.isGone && explanation.cause.id === 'snapshot-unsupported') return []
+      const dependsOnDisks = explanation?.cause?.id === 'snapshot-unsupported'
+      if (dependsOnDisks && explanation.cause?.isGone) return []
+      const hasConfig = !isMissingInput(inputs.guestConfigs) && inputs.guestConfigs.read.has(last.subject)
       const subject = subjectOf(last, key)
       const params = taskParams(last)
       return [
@@ -42,6 +45,7 @@ export const taskFailedRepeatedly = defineRule({
           subject,
           began: last.endedAt ?? last.startedAt,
           explanation,
+          unsure: dependsOnDisks && !hasConfig,
           params: {
             ...params,
             ...(subject.kind === 'guest' && 'operation' in params && { context: 'guest' }),
