@@ -116,6 +116,7 @@ test('only services that PVE needs are read again and again while they are down'
     return round('nodeServices')?.targets(context)
   }
   expect(duesWith('pvescheduler')).toEqual([{ id: 'alder', due: 'down 500' }])
+  expect(duesWith('pvedaemon')).toEqual([{ id: 'alder', due: 'down 500', hasFault: true }])
   // A standalone node has corosync installed, but never runs it.
   expect(duesWith('corosync')).toEqual([{ id: 'alder' }])
   expect(duesWith('ksmtuned')).toEqual([{ id: 'alder' }])

@@ -199,10 +199,10 @@ function nodesForServices(context: RoundContext): PollTarget[] {
   return readableNodes(context).map((node) => {
     const services = context.gathered.inputs.nodeServices.read.get(node)?.value
     const row = context.clusterState.nodes.get(node)
-    const fault = row?.state === 'cut-off' && ({ hasFault: true } as const)
-    if (services?.some((service) => stoppedServiceSeverity(service, members) !== null))
-      return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}`, ...fault }
-    if (fault) return { id: node, due: `cut off ${row.downSince}`, ...fault }
+    const stopped = services?.flatMap((service) => stoppedServiceSeverity(service, members) ?? []) ?? []
+    const fault = (row?.state === 'cut-off' || stopped.includes('critical')) && ({ hasFault: true } as const)
+    if (stopped.length > 0) return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}`, ...fault }
+    if (row?.state === 'cut-off') return { id: node, due: `cut off ${row.downSince}`, ...fault }
     const isSilent = pvestatdLastWroteAt(node, context) > 0 && pvestatdSilenceSec(node, context) >= doubtAfterSec
     return isSilent ? { id: node, due: 'silent' } : { id: node }
   })
