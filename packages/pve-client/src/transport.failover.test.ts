@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createApi } from './api.ts'
 import { connect, failure, version } from './testing/connect.ts'
 import { respondOk, respondWithError, startServer } from './testing/server.ts'
@@ -57,6 +57,17 @@ describe('fail-over', () => {
     // Only an endpoint that has answered before is preferred.
     await api.callRaw({ method: 'GET', path: '/version' }, { via: 'pve2' })
     expect((await api.callRaw({ method: 'POST', path: '/nodes/pve2/lxc/102/status/stop' })).via).toBe(via)
+  })
+
+  it('stays with its endpoint after it has probed another node', async () => {
+    const servers = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk([]))]
+    const { api, records } = connect(servers)
+    await api.callRaw({ method: 'GET', path: '/version' }, { via: 'pve2' })
+    const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000)
+    onTestFinished(() => later.mockRestore())
+    await api.call('storageContent', { node: 'pve2', storage: 'local' })
+    expect(records).toContainEqual(expect.objectContaining({ via: 'pve2', call: 'knock' }))
+    expect((await api.callRaw({ method: 'GET', path: '/version' })).via).toBe('pve1')
   })
 
   it('may move a write if nothing was sent', async () => {

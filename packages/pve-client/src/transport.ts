@@ -180,7 +180,7 @@ export function createTransport(options: TransportOptions): PveTransport {
       const ms = record(reply.status, null)
       visit.end(classifyNodeResponse(reply))
       breaker.succeeded()
-      // Asking one node for its own view does not change where other requests go.
+      // Asking one node for its own view, or probing it, does not change where other requests go.
       if (request.via === undefined && request.node === null) preferred = member.key
       member.lastAnswerAt = now()
       member.roundTripMs = ms
@@ -254,7 +254,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     const nodes = [name, ...(isLong && isProxied ? [request.node] : [])]
     for (const node of nodes)
       if (node !== null && gate.isStale(node))
-        await attempt(member, buildProbeRequest(request, node === name ? null : node), limits)
+        await attempt(member, { ...buildProbeRequest(request, node === name ? null : node), via: name }, limits)
   }
 
   /** Makes all attempts on one endpoint. A read is retried after a lost connection. */

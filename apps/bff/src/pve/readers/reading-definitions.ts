@@ -74,7 +74,7 @@ export const readingDefinitions = {
   nodeServices: { per: 'node', everySec: 600, slow: true, call: 'nodeServices' },
   pvestatd: { per: 'cluster', everySec: 10, urgent: true },
   nodeReplication: { per: 'node', everySec: 300, call: 'nodeReplication' },
-  nodeJournals: { per: 'node', everySec: 180, calmSec: 300 },
+  nodeJournals: { per: 'node', everySec: 120, calmSec: 300 },
   nodeThinPools: { per: 'node', everySec: 900, slow: true, call: 'nodeLvmThin' },
   nodeZfs: { per: 'node', everySec: 900, slow: true },
   nodeNetwork: { per: 'node', everySec: 1800 },

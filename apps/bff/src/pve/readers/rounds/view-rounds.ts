@@ -60,7 +60,7 @@ function viewTargets(context: RoundContext, isUrgent: boolean): PollTarget[] {
 export const nodeViewRound: PollingRound = {
   id: 'views',
   section: 'views',
-  everySec: { watched: 10, watchedCalm: 56, idle: 30, calm: 56 },
+  everySec: { watched: 10, watchedCalm: 30, idle: 30, calm: 56 },
   refusedRetryMs: forbiddenRetryMs,
   targets: (context) => viewTargets(context, false),
   read: ({ id }, context) => readView(id, false, context),
