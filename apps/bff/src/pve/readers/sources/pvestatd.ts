@@ -5,6 +5,7 @@ import { clusterWideKey, recordReading } from '../reading-store.ts'
 import type { RoundResults } from '../round-results.ts'
 import { CallPausedError } from '../scheduler/hang-guard.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
+import { probeStorage } from '../storages/probe.ts'
 import { isNodeReadable } from './node-views.ts'
 
 export const readableNodes = (context: RoundContext) =>
@@ -88,10 +89,28 @@ const answers = (node: string, { api, signal }: RoundContext) =>
 /** Checks one node each time, however many are silent. Earlier results for the others stay while they are silent. */
 export async function readPvestatd(_: string, context: RoundContext): Promise<readonly PvestatdStatus[]> {
   const silent = silentNodes(context)
-  const known = knownOf(context).filter(({ node }) => silent.includes(node))
+  const known: PvestatdStatus[] = []
+  for (const status of knownOf(context))
+    if (silent.includes(status.node) || (await stillHangs(status, context))) known.push(status)
   const next = silent.find((node) => !known.some((one) => one.node === node))
   const found = next === undefined ? null : await whySilent(next, context)
   return found ? [...known, found] : known
+}
+
+/**
+ * pvestatd also goes on when it has given up on a storage, which PVE then lists as available for five more minutes. So
+ * a probe decides whether the storage is back, offline, or still silent.
+ */
+async function stillHangs({ node, waitsFor: [storage] }: PvestatdStatus, context: RoundContext): Promise<boolean> {
+  const { api, signal, gathered } = context
+  if (storage === undefined || !readableNodes(context).includes(node)) return false
+  try {
+    gathered.storageChecks.noteProbe(`${node}/${storage}`, await probeStorage(api, { node, storage }, { signal }))
+    return false
+  } catch (error) {
+    if (error instanceof CallPausedError) return error.storage === storage
+    return error instanceof PveError && error.kind === 'timeout'
+  }
 }
 
 /**

@@ -226,3 +226,14 @@ test('a thin pool that is suddenly active and empty has failed, until its metada
   await pass(70)
   expect(storage()?.fault).toBeNull()
 })
+
+test.each([
+  [100, 'inactive'],
+  [0, undefined],
+])('when pvestatd stops waiting for a storage and %i probes fail, its fault is %s', async (failingProbes, reason) => {
+  const { pve, pass, record, storage } = await openNode()
+  record('pvestatd', '*', [{ node, runs: true, waitsFor: ['fast'] }])
+  pve.failingProbes = failingProbes
+  await pass(10)
+  expect(storage()?.fault?.reason).toBe(reason)
+})
