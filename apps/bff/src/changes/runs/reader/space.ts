@@ -4,6 +4,7 @@ import { unixSeconds } from '../../../runtime/clock.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext } from './reader-context.ts'
 import { toFile } from './storage.ts'
+import { readConfigLines } from './volume-users.ts'
 
 const hour = 3600
 
@@ -83,13 +84,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
         values: configs.get(id)?.value.values ?? null,
       }))
   },
-  configLines: async () =>
-    [...(await readCurrentConfigs(clusterView()))].flatMap(([id, { value }]) =>
-      [
-        ...Object.entries(value.values),
-        ...value.pending.map(({ key, pending }) => [key, pending ?? ''] as const),
-      ].flatMap(([key, line]) => (key !== 'description' && /[:/]/.test(line) ? { vmid: Number(id), key, line } : [])),
-    ),
+  configLines: () => readConfigLines(clusterView()),
   thinPools: (node) =>
     asked(async () => {
       const pools = (await api().call('nodeLvmThin', { node })).data

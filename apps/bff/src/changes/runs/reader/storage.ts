@@ -14,6 +14,7 @@ import type { StartReads } from './guest/start-reads.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
 import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readStoragesNow } from './storages-now.ts'
+import { readVolumeUsers } from './volume-users.ts'
 
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
@@ -88,7 +89,7 @@ export const storageReader = (
       const { data } = await api().call('storageVolume', { node, storage, volume: volid })
       return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
     }).catch(nullIfUnreadable),
-  usersOf: (volid) => guestsWith(clusterView(), (one) => one === volid),
+  usersOf: (volid) => readVolumeUsers(clusterView(), volid),
   appliance: ({ node, storage, volid }) =>
     asked(async () =>
       parseAppliance(

@@ -68,10 +68,13 @@ test('a removal names disks that no backup has, and keeps a file that another gu
       },
       { vmid: 102, name: 'owner', node: 'pve', run: 'stopped', config: file },
       { vmid: 103, name: 'user', node: 'pve', config: file },
+      { vmid: 104, name: 'data', node: 'pve', run: 'stopped', config: { scsi1: 'local-lvm:vm-104-disk-1,size=1G' } },
+      { vmid: 105, name: 'by-path', node: 'pve', run: 'stopped', config: { scsi1: '/dev/pve/vm-104-disk-1' } },
     ],
   })
   await world.run('guest-backup', { vmid: 101, storage: 'nas' })
   const plan = await world.plan('guest-delete', { vmid: 101 })
   expect(failedChecksOf(plan), checkOf(plan, 'safety.problem')?.id).toEqual(['warning backup.left-out'])
-  expect(failedChecksOf(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
+  for (const vmid of [102, 104])
+    expect(failedChecksOf(await world.plan('guest-delete', { vmid }))).toContain('block delete.disk-used')
 })
