@@ -2,13 +2,12 @@ import type { FindingRow, ObjectVersion } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { apiQuery, useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
-import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import {
   ChangedLines,
   changesBefore,
-  changeTimeOf,
+  describeChangeTime,
   RevertButton,
   useFreshVersionsQuery,
   useVersionedObjectLabels,
@@ -60,7 +59,7 @@ function Change({ version }: { version: ObjectVersion }) {
   const { t, locale } = useLocale()
   const now = useNow()
   const { nameOf, pageOf } = useVersionedObjectLabels()
-  const time = formatDateTime(changeTimeOf(version), locale, now)
+  const time = describeChangeTime(version, { t, locale, now })
   return (
     <div className="flex flex-wrap items-start justify-between gap-x-4">
       <div className="min-w-0 flex-[1_1_12rem]">

@@ -169,7 +169,7 @@ function volumeCheck(
   const { volid } = one
   if (one.cloudInit || one.memory) return []
   if (one.cdrom) {
-    const instead = { runbook: 'guest-fix', input: { vmid: guest.vmid, rule: 'iso-left-in-drive' } }
+    const instead = { runbook: 'guest-fix', input: { vmid: guest.vmid, rule: 'iso-left-in-drive' } } as const
     return [{ ...block(`disc-${volid}`, say('migrate.local-iso', { volid })), instead }]
   }
   const kind = readings.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null

@@ -85,5 +85,4 @@ export const actions = translationOf<typeof english>()({
   schedule: '创建计划任务',
   'first-backup': '设置备份',
   'storage-upload': '上传文件',
-  eject: '弹出',
 })
