@@ -88,3 +88,11 @@ test('a problem that a disk move has ended does not return while the configurati
   expect(isUnsure({})).toEqual([true])
   expect(isUnsure({ 100: config({ scsi0: '/dev/sdb' }) })).toEqual([false])
 })
+
+test.each([
+  ['qmsnapshot', []],
+  ['qmrestore', ['guest/100/qmrestore']],
+])('failures of %s for a guest that does not exist give %j', (type, subjects) => {
+  const tasks = testReading([1, 2, 3].map((hoursAgo) => failed(hoursAgo, { type })))
+  expect(subjectsOf(taskFailedRepeatedly, { tasks, guests: testReading([]) })).toEqual(subjects)
+})

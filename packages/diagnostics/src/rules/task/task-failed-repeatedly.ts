@@ -2,7 +2,7 @@ import { showTaskLog } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { isMissingInput } from '../../engine/rule-input.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { explainTask } from '../../helpers/explanations.ts'
 import { knowledgeInputs } from '../../helpers/knowledge.ts'
 import { isConsoleTask, isGuestTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
@@ -14,7 +14,7 @@ export const taskFailedRepeatedly = defineRule({
   area: 'task',
   severity: 'warning',
   needs: ['tasks'],
-  wants: knowledgeInputs,
+  wants: [...knowledgeInputs, 'guests'],
   settings: {
     failures: { unit: 'count', home: 3, production: 3, min: 2, max: 20 },
     within: { unit: 'hours', home: 24, production: 24, min: 1, max: 168 },
@@ -32,7 +32,7 @@ export const taskFailedRepeatedly = defineRule({
           task.state === 'failed' && !wasTaskInterrupted(task.exit) && now - task.startedAt <= settings.within * 3600,
       )
       const [last] = failures
-      if (!last || failures.length < settings.failures) return []
+      if (!last || failures.length < settings.failures || isOfRemovedGuest(last, inputs.guests)) return []
       const explanation = explainTask(inputs, last)
       // Other causes, such as a lock, come and go, so only a success shows that they are over.
       const dependsOnDisks = explanation?.cause?.id === 'snapshot-unsupported'
@@ -57,6 +57,13 @@ export const taskFailedRepeatedly = defineRule({
       ]
     }),
 })
+
+/** A creation or restore that fails leaves no guest either. */
+const isOfRemovedGuest = ({ type, subject }: TaskRow, guests: RuleInputs['guests']): boolean =>
+  isGuestTask(type, subject) &&
+  !/(?:create|restore)$/.test(type) &&
+  !isMissingInput(guests) &&
+  !guests.value.some(({ id }) => id === subject)
 
 function grouped(tasks: readonly TaskRow[]): Map<string, TaskRow[]> {
   const groups = new Map<string, TaskRow[]>()
