@@ -100,7 +100,7 @@ export const RunCheck = z.object({
   instead: z
     .object({ runbook: RunbookName, input: z.unknown() })
     .exactOptional()
-    .describe('An alternative run that achieves the same result.'),
+    .describe('An alternative run that achieves the same result, or one that removes the block.'),
   passes: z
     .literal(true)
     .exactOptional()
