@@ -20,6 +20,7 @@ async function openNode({ isPaused = false, kind = 'lvmthin' } = {}) {
     now: 1_000_000,
     isPaused,
     failingProbes: 0,
+    probeError: { reason: brokenPool },
     listed: { status: 'available', disk: 10e9 },
     pool: { vg: 'fast', lv: 'fast', lv_state: 'a', metadata_used: 1, metadata_size: 100 },
     stoppedConfig: {},
@@ -33,7 +34,7 @@ async function openNode({ isPaused = false, kind = 'lvmthin' } = {}) {
     if (pve.isPaused) throw new CallPausedError({ node, about: 'node', at: 0, tries: 1, movedAt: null })
     pve.sent.push(name)
     if (name === 'storageContent' && pve.failingProbes-- > 0)
-      throw Object.assign(Object.create(PveError.prototype), { reason: brokenPool })
+      throw Object.assign(Object.create(PveError.prototype), pve.probeError)
     return { data: name === 'nodeLvmThin' ? [{ ...pve.pool }] : [] }
   }
   const record = (name: keyof typeof gathered.inputs, id: string, value: unknown) =>
@@ -236,4 +237,12 @@ test.each([
   pve.failingProbes = failingProbes
   await pass(10)
   expect(storage()?.fault?.reason).toBe(reason)
+})
+
+test('a storage whose probe times out still hangs, although pvestatd has gone on', async () => {
+  const { pve, pass, record, storage } = await openNode()
+  record('pvestatd', '*', [{ node, runs: true, waitsFor: ['fast'] }])
+  Object.assign(pve, { failingProbes: 100, probeError: { kind: 'timeout', reason: 'no answer' } })
+  await pass(10)
+  expect(storage()?.fault?.reason).toBe('hangs')
 })
