@@ -30,9 +30,15 @@ export async function advanceClocks(ms: number, simulatorsAdvanced: Promise<unkn
   wakeSleepers()
 }
 
-/** The time at which a new clock or simulator begins: that of the running ones, or else the current whole second. */
+/**
+ * A fixed hour, so that no test depends on whether a nightly job falls into it. It is yesterday's, so that a test which
+ * mixes it with the real time fails at any time of day.
+ */
+const yesterdayMorningMs = new Date(Date.now() - 86_400_000).setHours(9, 10, 0, 0)
+
+/** The time at which a new clock or simulator begins: that of the running ones, if there are any. */
 export function startTimeMs(): number {
-  if (!isAnythingRunning()) originMs = Math.floor(Date.now() / 1000) * 1000 - elapsedMs
+  if (!isAnythingRunning()) originMs = yesterdayMorningMs - elapsedMs
   return originMs + elapsedMs
 }
 

@@ -70,6 +70,7 @@ const Mappings = z.record(
 export type MappingsDescription = ReadonlyInferred<typeof Mappings>
 
 const Volume = z.strictObject({
+  /** In the name of a backup, `{time}` stands for when it was created. */
   name: z.string(),
   node: z.string().exactOptional(),
   content: z.string(),

@@ -52,12 +52,19 @@ export function makeStorage(given: StorageDescription, now: number): Storage {
     used,
     offlineOn: new Set(given.offlineOn),
     foreignSnapshotsEvery: given.foreignSnapshotsEvery,
-    volumes: (given.volumes ?? []).map((volume) => ({
-      ...volume,
-      ctime: Math.floor(now / 1000) - (volume.age ?? 86400),
-    })),
+    volumes: (given.volumes ?? []).map((volume) => {
+      const ctime = Math.floor(now / 1000) - (volume.age ?? 86400)
+      return { ...volume, name: withBackupTime(volume.name, ctime), ctime }
+    }),
   }
 }
+
+/** A description cannot know when its world begins. */
+const withBackupTime = (name: string, ctime: number): string =>
+  name.replace('{time}', () => {
+    const time = new Date(ctime * 1000).toISOString().slice(0, 19)
+    return name.includes('vzdump-') ? time.replaceAll(/[-:]/g, '_').replace('T', '-') : `${time}Z`
+  })
 
 export const isOnNode = (storage: Storage, node: string): boolean => storage.nodes?.includes(node) ?? true
 

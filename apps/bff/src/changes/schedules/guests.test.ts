@@ -48,7 +48,7 @@ const decide = (run: number | undefined, what: 'start-now' | 'cancel') =>
 
 async function restartAfter(seconds: number) {
   const clock = testClock()
-  clock.jump(nowOf(world) + seconds - Date.now() / 1000)
+  clock.jump(nowOf(world) + seconds - clock.now() / 1000)
   await world.steward.end(true)
   await world.simulator.advance(seconds)
   await world.restart(clock)

@@ -47,7 +47,7 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
   // One task for both guests: only its log names them.
   await callAsRoot(world.simulator, night(one.node, `${one.vmid},${two.vmid}`))
   const at = await until('works true', lastNight)
-  expect(Math.abs(Number(at) - Math.floor(Date.now() / 1000))).toBeLessThan(day)
+  expect(Math.abs(Number(at) - world.steward.clock.now() / 1000)).toBeLessThan(day)
 
   await world.simulator.event('guest-set', { vmid: two.vmid, lock: 'migrate' })
   await callAsRoot(world.simulator, night(two.node, `${two.vmid}`))

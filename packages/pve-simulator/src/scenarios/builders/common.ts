@@ -223,13 +223,7 @@ export function backupVolume(
   age: number,
 ): NonNullable<StorageDescription['volumes']>[number] {
   const type = guest.type ?? 'qemu'
-  const stamp = new Date(Date.now() - age * 1000)
-    .toISOString()
-    .slice(0, 19)
-    .replace('T', '-')
-    .replaceAll('-', '_')
-    .replaceAll(':', '_')
-  const name = `backup/vzdump-${type}-${guest.vmid}-${stamp.slice(0, 10)}-${stamp.slice(11)}.${type === 'lxc' ? 'tar.zst' : 'vma.zst'}`
+  const name = `backup/vzdump-${type}-${guest.vmid}-{time}.${type === 'lxc' ? 'tar.zst' : 'vma.zst'}`
   return {
     name,
     content: 'backup',
@@ -246,9 +240,8 @@ export function verifiedBackup(
   vmid: number,
   { age, state }: { age: number; state: 'ok' | 'failed' },
 ): VolumeDescription {
-  const stamp = new Date(Date.now() - age * 1000).toISOString().slice(0, 19)
   return {
-    name: `backup/vm/${vmid}/${stamp}Z`,
+    name: `backup/vm/${vmid}/{time}`,
     content: 'backup',
     format: 'pbs-vm',
     size: 6144 * mib,

@@ -20,7 +20,7 @@ const putBackups = (id: string, volumes: readonly Volume[], config: Record<strin
         total: 1e12,
         config,
         volumes: volumes.map(({ vmid, age, archived }) => ({
-          name: `backup/vzdump-qemu-${vmid}-${stampOf(age)}.vma.zst`,
+          name: `backup/vzdump-qemu-${vmid}-{time}.vma.zst`,
           content: 'backup',
           format: 'vma.zst',
           size: 1e9,
@@ -31,12 +31,6 @@ const putBackups = (id: string, volumes: readonly Volume[], config: Record<strin
       },
     ],
   })
-const stampOf = (age: number) =>
-  new Date(Date.now() - age * 1000)
-    .toISOString()
-    .replace(/\..*/, '')
-    .replace('T', '-')
-    .replaceAll(/-(?=\d\d-)|:/g, '_')
 const day = 86_400
 const levels = (checks: readonly { id: string; level: string }[]) =>
   Object.fromEntries(checks.map(({ id, level }) => [id, level]))

@@ -5,8 +5,7 @@ const ageOf = (night: number) => night * 86_400 + 7200
 
 function archive(vmid: number, night: number) {
   const [type, format] = vmid === 102 ? ['lxc', 'tar.zst'] : ['qemu', 'vma.zst']
-  const time = new Date(Date.now() - ageOf(night) * 1000).toISOString().slice(0, 19)
-  const name = `backup/vzdump-${type}-${vmid}-${time.replaceAll(/[-:]/g, '_').replace('T', '-')}.${format}`
+  const name = `backup/vzdump-${type}-${vmid}-{time}.${format}`
   return { name, content: 'backup', format, size: gib, vmid, age: ageOf(night) }
 }
 
