@@ -1,5 +1,5 @@
 import type { Severity } from '../engine/define-rule.ts'
-import type { Service } from '../engine/rule-input.ts'
+import { isMissingInput, type RuleInputs, type Service } from '../engine/rule-input.ts'
 
 /**
  * Whether a systemd service is down unexpectedly. A unit that is not installed, masked or disabled is off on purpose,
@@ -34,3 +34,7 @@ export function stoppedServiceSeverity(service: Service, members: number): Sever
   if (!isServiceDown(service) || (service.service === 'corosync' && members < 2)) return null
   return weights[service.service] ?? null
 }
+
+/** A pvestatd that has stopped harms no guest, unlike the storage for which a running one waits. */
+export const hasPvestatdStopped = (node: string, pvestatd: RuleInputs['pvestatd']): boolean =>
+  !isMissingInput(pvestatd) && pvestatd.value.some((status) => status.node === node && !status.runs)

@@ -11,6 +11,7 @@ export const lock = {
   'guest-half-made.cost': 'The guest cannot be used. Remove it and create it again.',
   'lock-held-long.title': 'Guest locked for a long time',
   'lock-held-long.says': '{{name}}: locked for {{hours}} h by {{type}}',
+  'lock-held-long.says_named': '{{operation}} has locked {{name}} for {{hours}} h',
   'lock-held-long.detail': '{{name}} on {{node}} has been locked ({{lock}}) by a running {{type}} for {{hours}} h',
   'lock-held-long.cost': 'The guest cannot be changed, migrated or backed up until the task ends',
   'lock-owner-unseen.title': 'Lock with unknown owner',

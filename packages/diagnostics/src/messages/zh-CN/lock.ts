@@ -9,6 +9,7 @@ export const lock = {
   'guest-half-made.cost': '该客户机无法使用，请删除后重新创建。',
   'lock-held-long.title': '客户机长时间锁定',
   'lock-held-long.says': '{{name}} 被 {{type}} 锁定 {{hours}} 小时',
+  'lock-held-long.says_named': '{{name}} 因{{operation}}被锁定 {{hours}} 小时',
   'lock-held-long.detail': '{{node}} 上的 {{name}} 已被运行中的 {{type}} 锁定（{{lock}}）{{hours}} 小时',
   'lock-held-long.cost': '任务结束前，客户机无法修改、迁移或备份',
   'lock-owner-unseen.title': '锁的持有者未知',

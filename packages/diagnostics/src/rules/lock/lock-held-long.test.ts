@@ -15,6 +15,8 @@ test('reports a lock after six hours', () => {
     hours: 6,
     type: 'vzdump',
     lock: 'backup',
+    context: 'named',
+    operation: 'Backup',
   })
 })
 

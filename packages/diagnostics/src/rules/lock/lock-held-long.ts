@@ -3,6 +3,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
+import { taskParams } from '../../helpers/task-params.ts'
 
 /**
  * Reports a lock whose task is still running. The lock is valid, but the guest cannot be changed, moved or backed up
@@ -23,7 +24,12 @@ export const lockHeldLong = defineRule({
         {
           subject: guestSubject(guest, 'lock'),
           began: since,
-          params: { ...guestParams(guest), lock: lock.word, hours: Math.floor((now - since) / 3600), type: owner.type },
+          params: {
+            ...taskParams(owner),
+            ...guestParams(guest),
+            lock: lock.word,
+            hours: Math.floor((now - since) / 3600),
+          },
           evidence: [
             evidenceFrom(facts.guests, 'lock', lock.word),
             evidenceFrom(facts.tasks, 'running task', owner.id),

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { findingsOf, guest, node, now, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { nodeStatisticsStalled } from './node-statistics-stalled.ts'
+import { nodeStatisticsUnknown } from './node-statistics-unknown.ts'
 
 const facts = (values: Parameters<typeof node>[1]) => ({
   nodes: testReading([node('alder', values)]),
@@ -51,4 +52,15 @@ test('reports a stopped service without waiting', () => {
       pvestatd: testReading([{ node: 'alder', runs: true, waitsFor: [] }]),
     }),
   ).toEqual([])
+})
+
+test('a stopped service does not explain the problems of guests, also once PVE has dropped the metrics', () => {
+  const dropped = facts({ state: 'unknown', unknown: 'statistics-stalled', stalledSince: now - 310 })
+  for (const rule of [nodeStatisticsStalled, nodeStatisticsUnknown]) {
+    const explainsGuests = (runs: boolean) =>
+      findingsOf(rule, { ...dropped, pvestatd: testReading([{ node: 'alder', runs, waitsFor: [] }]) }).map(
+        ({ explains }) => explains.some(({ kind }) => kind === 'guest'),
+      )
+    expect([explainsGuests(true), explainsGuests(false)]).toEqual([[true], [false]])
+  }
 })

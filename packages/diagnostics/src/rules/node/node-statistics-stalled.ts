@@ -2,6 +2,7 @@ import { page, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
+import { hasPvestatdStopped } from '../../helpers/node-services.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 import { isStorageHanging } from '../../helpers/storages.ts'
 
@@ -35,7 +36,7 @@ export const nodeStatisticsStalled = defineRule({
     nodes.value.flatMap(({ name, state, stalledSince }) => {
       const standing = stalledSince === null ? 0 : now - stalledSince
       const isLong = stalledSince !== null && passed(stalledSince, settings.standing)
-      const hasStopped = !isMissingInput(pvestatd) && pvestatd.value.some((one) => one.node === name && !one.runs)
+      const hasStopped = hasPvestatdStopped(name, pvestatd)
       const isDropped = state === 'unknown' && stalledSince !== null && !passed(stalledSince, handoverSec)
       if ((state !== 'online' && !isDropped) || (!isLong && !hasStopped)) return []
       // If the node's API does not respond either, the cause is pmxcfs rather than a storage (see node-api-silent).
@@ -54,7 +55,7 @@ export const nodeStatisticsStalled = defineRule({
           },
           evidence: [evidenceFrom(nodes, 'figures stand still since', stalledSince)],
           explains: [
-            ...guestSubjectsOnNode(name, guests),
+            ...(hasStopped ? [] : guestSubjectsOnNode(name, guests)),
             // A storage that is known to hang is the cause.
             ...storageSubjectsOnNode(name, {
               ...storages,

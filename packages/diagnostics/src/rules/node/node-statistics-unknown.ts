@@ -1,6 +1,7 @@
 import { page, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { hasPvestatdStopped } from '../../helpers/node-services.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
@@ -15,18 +16,23 @@ export const nodeStatisticsUnknown = defineRule({
     optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },
   },
   needs: ['nodes', 'guests', 'storages'],
+  wants: ['pvestatd'],
   // After a node has created or joined a cluster or was started, its data is unknown until the first update.
   confirmSec: 30,
   fix: 'find-dead-storage',
   repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
-  check: ({ nodes, guests, storages }) =>
+  check: ({ nodes, guests, storages, pvestatd }) =>
     nodes.value
       .filter((node) => node.state === 'unknown' && node.unknown === 'statistics-stalled')
       .map(({ name, state }) => ({
         subject: nodeSubject(name, 'statistics'),
         params: { node: name },
         evidence: [evidenceFrom(nodes, 'state of the node', state)],
-        explains: [nodeSubject(name), ...guestSubjectsOnNode(name, guests), ...storageSubjectsOnNode(name, storages)],
+        explains: [
+          nodeSubject(name),
+          ...(hasPvestatdStopped(name, pvestatd) ? [] : guestSubjectsOnNode(name, guests)),
+          ...storageSubjectsOnNode(name, storages),
+        ],
       })),
 })
