@@ -9,6 +9,8 @@ import type { RunningSteward } from './steward-process.ts'
 /** `failAfterNextCheck` resolves with the VMID whose page answers 502 from that moment on. */
 export type ServedPages = { failAfterNextCheck(): Promise<string>; close(): void }
 
+const isLocked = ({ checks }: RunPlan): boolean => checks.some(({ id, level }) => id === 'lock' && level === 'block')
+
 /** Gives ten running guests a confirmed and approved web page, served by this process. */
 export async function serveTenWebPages(steward: RunningSteward): Promise<ServedPages> {
   let failing: string | undefined
@@ -22,7 +24,14 @@ export async function serveTenWebPages(steward: RunningSteward): Promise<ServedP
   for (const { vmid } of guests) {
     const url = `http://127.0.0.1:${port}/${vmid}`
     const request = { runbook: 'guest-web-page', input: { vmid, url } }
-    const { hash } = await ask<RunPlan>('/runs/plan', request)
+    let plan = await ask<RunPlan>('/runs/plan', request)
+    // The scenario's first backup begins after 20 s, and locks some of these guests.
+    for (let waited = 0; waited < 300 && isLocked(plan); waited += 1) {
+      await wait(1000)
+      plan = await ask<RunPlan>('/runs/plan', request)
+    }
+    const { hash, blocked, checks } = plan
+    if (blocked) throw new Error(`the plan for ${vmid} is blocked: ${JSON.stringify(checks)}`)
     await ask('/runs', { ...request, hash, key: randomUUID() })
     for (let tries = 0; tries < 120 && !(await readGuests()).some(({ webPage }) => webPage === url); tries += 1)
       await wait(500)
