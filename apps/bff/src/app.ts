@@ -13,6 +13,7 @@ import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-
 
 export type Steward = {
   app: FastifyInstance
+  registry: Services['registry']
   door: SetupGate
   terminal: ReadOnlyAccessCode
   /** Runs once a minute: renews tickets, refreshes permissions and expires sessions. */
@@ -43,6 +44,7 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
   })
   return {
     app,
+    registry,
     door: services.door,
     terminal: services.terminal,
     keepAlive: () => signIn.keepAlive(),

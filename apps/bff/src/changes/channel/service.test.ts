@@ -11,7 +11,7 @@ import { fingerprintOf } from './ssh.ts'
 
 const keys = makeKeyPair('test')
 const hostKey = fingerprintOf(Buffer.from(keys.publicKey.split(' ')[1] ?? '', 'base64'))
-const cluster = { record: { id: 'lab' }, terminalView: () => null } as never
+const cluster = { record: { id: 'lab' }, anyPoller: () => null } as never
 const admin = { user: 'root@pam', address: '' }
 const status = { name: 'pvecm-status' } as const
 const commands: ShellCommand[] = [status, { name: 'dispatcher-digest' }, { name: 'service-state', service: 'pveproxy' }]

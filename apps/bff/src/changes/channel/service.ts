@@ -254,7 +254,7 @@ const fresh = (cluster: string, node: string, { host, port }: SshAddress): Store
 })
 
 function nodesOf(cluster: Cluster): string[] {
-  const clusterState = cluster.terminalView()?.poller.clusterState()
+  const clusterState = cluster.anyPoller()?.clusterState()
   return [...(clusterState?.nodes.keys() ?? [])]
 }
 

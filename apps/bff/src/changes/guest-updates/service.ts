@@ -115,7 +115,7 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
     },
     check() {
       for (const cluster of clusters()) {
-        const poller = cluster.terminalView()?.poller
+        const poller = cluster.anyPoller()
         if (!poller) continue
         const backupsOn = (storage: string) =>
           [...poller.gathered().backups.listings().values()].filter(([first]) => first?.storage === storage).flat()

@@ -255,7 +255,7 @@ export async function createRuns(deps: Deps) {
       clock,
       store,
       settings: clusterStore(database),
-      pictureOf: (cluster) => findCluster(cluster)?.terminalView()?.poller.clusterState() ?? null,
+      pictureOf: (cluster) => findCluster(cluster)?.anyPoller()?.clusterState() ?? null,
     }),
     async forget(cluster: string) {
       await scheduler.forget(cluster)

@@ -18,7 +18,11 @@ export type BackupResults = Pick<JudgedBackups, 'jobs'> & {
 }
 
 type State = Pick<ClusterState, 'guests' | 'nodes'>
-type Cached = State & { version: number; places: string; results: BackupResults }
+type Cached = State & {
+  version: number
+  origins: readonly { id: string; since: number; ownSince: number }[]
+  results: BackupResults
+}
 
 const cache = new WeakMap<RoundResults, Cached>()
 
@@ -33,21 +37,36 @@ export function backupResultsOf(gathered: RoundResults, { guests, nodes }: State
     inputs.newestBackups.version
   const last = cache.get(gathered)
   if (last?.version === version && last.guests === guests && last.nodes === nodes) return last.results
-  const places = [
-    ...[...guests.values()].map(
-      ({ id, vmid, node, pool }) => `${id} ${node} ${pool} ${gathered.guestSince(id)} ${backups.ownSince(vmid)}`,
-    ),
-    ...[...nodes.values()].filter(isNodeReadable).map(({ id }) => id),
-  ]
-    .toSorted()
-    .join()
-  const results =
-    last?.version === version && last.places === places
-      ? last.results
-      : judge(gathered, { guests, nodes }, last?.results)
-  cache.set(gathered, { guests, nodes, version, places, results })
+  const isUnchanged = last?.version === version && isSamePlacement(last, { guests, nodes }, gathered)
+  const results = isUnchanged ? last.results : judge(gathered, { guests, nodes }, last?.results)
+  const origins = isUnchanged
+    ? last.origins
+    : [...guests.values()].map(({ id, vmid }) => ({
+        id,
+        since: gathered.guestSince(id),
+        ownSince: backups.ownSince(vmid),
+      }))
+  cache.set(gathered, { guests, nodes, version, origins, results })
   return results
 }
+
+/** Runs at every poll, so it compares in place instead of building a key. */
+function isSamePlacement(last: Cached, { guests, nodes }: State, { guestSince, backups }: RoundResults): boolean {
+  if (last.guests.size !== guests.size || readableNodes(last.nodes) !== readableNodes(nodes)) return false
+  return last.origins.every(({ id, since, ownSince }) => {
+    const guest = guests.get(id)
+    const before = last.guests.get(id)
+    if (!guest || guest.node !== before?.node || guest.pool !== before.pool) return false
+    return guestSince(id) === since && backups.ownSince(guest.vmid) === ownSince
+  })
+}
+
+const readableNodes = (nodes: State['nodes']): string =>
+  [...nodes.values()]
+    .filter(isNodeReadable)
+    .map(({ id }) => id)
+    .toSorted()
+    .join()
 
 function judge(gathered: RoundResults, state: State, before: BackupResults | undefined): BackupResults {
   const guests = [...state.guests.values()]

@@ -48,6 +48,8 @@ export type Cluster = {
   showNewObjects(upTo: number): void
   /** The poller that the reading token fills; null in sign-in mode. */
   sharedPoller(): ClusterPoller | null
+  /** The shared poller, or else a user's. For background work: unlike a view, it does not count as a waiting client. */
+  anyPoller(): ClusterPoller | null
   /** The problems that the token's readings show; null in sign-in mode, where nothing is read while no page is open. */
   sharedFindings(): ReadonlyMap<string, FindingRow> | null
   /** Sends the messages about the cluster's existing problems now. */

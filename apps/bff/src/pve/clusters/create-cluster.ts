@@ -227,6 +227,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     attend: (user) => pollers.attend(user),
     dismiss: (user) => pollers.dismiss(user),
     sharedPoller: () => pollers.shared(),
+    anyPoller: () => pollers.any(),
     sharedFindings() {
       const shared = pollers.shared()
       return shared && pollers.diagnosisOf(shared).findings()

@@ -61,12 +61,9 @@ const whyUnread = (node: NodeRow | undefined): MissingInput =>
 /** Whether a reading set is empty because there is nothing to read. */
 export function isNothingToRead(name: ReadingName, gathered: RoundResults, clusterState: ClusterState): boolean {
   if (name === 'qemuAnswers') return possiblyFrozenVms(clusterState).length === 0
-  if (
-    findUnreadTargets(readingDefinitions[name].per === 'some-guests' ? 'guestConfigs' : name, gathered, clusterState)
-      .size > 0
-  )
-    return false
-  if (name === 'agents') return gathered.agentEnabled.size === 0
+  if (name === 'agents' && gathered.agentEnabled.size > 0) return false
+  const deciding = readingDefinitions[name].per === 'some-guests' ? 'guestConfigs' : name
+  if (findUnreadTargets(deciding, gathered, clusterState).size > 0) return false
   return name !== 'cloudInit' || !hasCloudInit(gathered)
 }
 

@@ -58,6 +58,8 @@ const earlyMs = { awaited: 250, idle: 1000 }
 const membersEveryMs = 2500
 /** While no page is open, a list that is due this soon is read together with another one. */
 const togetherMs = 4000
+/** A list that is due before the next reading of the resources joins this one. Each separate reading costs a rebuild. */
+const withResourcesMs = 10_000
 /** While no page is open, guest metrics in the cluster state are updated only this often. */
 const metricsEverySec = 42
 /**
@@ -226,7 +228,11 @@ export function createClusterListReader(
     const isNeeded = (reader: SectionReader) =>
       isDue(reader) || needsRefresh(reader.section) || (reader.section === 'status' && awaitsLoss())
     if (deps.awaited() || !sectionReaders.some(isNeeded)) return sectionReaders.filter(isNeeded)
-    return sectionReaders.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
+    const areResourcesDue = sectionReaders.some((reader) => reader.section === 'resources' && isDue(reader))
+    return sectionReaders.filter((reader) => {
+      const joinsResources = areResourcesDue && sections.of(reader.section).error === null
+      return isNeeded(reader) || isDueIn(joinsResources ? withResourcesMs : togetherMs)(reader)
+    })
   }
 
   /** Whether a section must be refreshed because a problem is about to be confirmed. */

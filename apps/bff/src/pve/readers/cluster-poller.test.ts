@@ -200,6 +200,21 @@ describe('while no page is open', () => {
     await poller.stop()
   })
 
+  test('the lists are read together again after some were read out of turn', async () => {
+    const { poller, readIn, rebuildsIn, want, nowSec } = await setUp({ watched: false })
+    await readIn(60)
+    const usual = await rebuildsIn(130)
+    for (let second = 1; second <= 14; second += 1) {
+      want(nowSec() + second)
+      await readIn(second + 1)
+      want(Infinity)
+      await readIn(60)
+      expect(await rebuildsIn(130)).toBe(usual)
+    }
+    expect(usual).toBe(10)
+    await poller.stop()
+  })
+
   test('guest metrics are updated every 42 s, and at each reading while a program asks for them', async () => {
     const { poller, said, readIn, ask } = await setUp({ watched: false })
     said.guest = 'running'

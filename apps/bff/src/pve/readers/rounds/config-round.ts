@@ -126,9 +126,8 @@ function noteSkippedAtBoot({ tasks, guests }: ClusterState, { guestConfigs, chan
   }
 }
 
-/** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(clusterState: ClusterState, gathered: RoundResults): PollTarget[] {
-  const { outdatedAt, changedAt } = gathered
+function noteChanges(clusterState: ClusterState, gathered: RoundResults): void {
+  const { changedAt } = gathered
   noteSkippedAtBoot(clusterState, gathered)
   for (const { type, subject, endedAt, state } of clusterState.tasks.values())
     // A start often fails because of a change that had no task.
@@ -137,6 +136,17 @@ function configTargets(clusterState: ClusterState, gathered: RoundResults): Poll
       (configChangingTaskPattern.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type)))
     )
       changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
+}
+
+/** Changes whenever there is a new reason to read the configuration; empty if there has been none. */
+function dueOf(id: string, { changedAt, outdatedAt }: RoundResults): string {
+  if (!changedAt.has(id) && !outdatedAt.has(id)) return ''
+  return [changedAt.get(id), outdatedAt.get(id)].filter((at) => at !== undefined).join(' ')
+}
+
+/** Stopped guests first: only their lists show a value from the configuration. */
+function configTargets(clusterState: ClusterState, gathered: RoundResults): PollTarget[] {
+  noteChanges(clusterState, gathered)
   const readable = [...clusterState.guests.values()].filter(
     (guest) => !isIncompleteConfigLock(guest.lock) && isNodeReadable(clusterState.nodes.get(guest.node)),
   )
@@ -144,8 +154,8 @@ function configTargets(clusterState: ClusterState, gathered: RoundResults): Poll
     ...readable.filter((guest) => guest.state === 'stopped'),
     ...readable.filter((guest) => guest.state !== 'stopped'),
   ].map(({ id }) => {
-    const times = [changedAt.get(id), outdatedAt.get(id)].filter((at) => at !== undefined)
-    return times.length === 0 ? { id } : { id, due: times.join(' ') }
+    const due = dueOf(id, gathered)
+    return due === '' ? { id } : { id, due }
   })
 }
 
@@ -158,17 +168,16 @@ export const isIncompleteConfigLock = (lock: string | null | undefined) =>
 
 /** Guests whose last configuration no longer counts: they are being made, or were changed since it was read. */
 export function outdatedConfigs(clusterState: ClusterState, gathered: RoundResults): Set<string> {
-  const dues = new Map(configTargets(clusterState, gathered).map(({ id, due = '' }) => [id, due]))
-  const isOld = (id: string) => {
-    const [now, then] = [dues.get(id), gathered.configReadAs.get(id)]
-    return now !== undefined && then !== undefined && now !== then
+  noteChanges(clusterState, gathered)
+  const outdated = new Set<string>()
+  for (const { id, node, lock } of clusterState.guests.values()) {
+    const readAs = gathered.configReadAs.get(id)
+    const hasChanged = readAs !== undefined && readAs !== dueOf(id, gathered)
+    if (isIncompleteConfigLock(lock) || (hasChanged && isNodeReadable(clusterState.nodes.get(node)))) outdated.add(id)
   }
-  return new Set(
-    [...clusterState.guests.values()]
-      .filter(({ id, lock }) => isIncompleteConfigLock(lock) || isOld(id))
-      .map(({ id }) => id),
-  )
+  return outdated
 }
+
 /** After one of these tasks a configuration is read at once. */
 export const configChangingTaskPattern =
   /^(qmconfig|resize|move_volume|qmmove|qmtemplate|(qm|vz)(create|restore|rollback))$/
