@@ -22,7 +22,9 @@ function guest(index: number): GuestDescription {
   const name = `${roles[index % roles.length] ?? 'app'}-${String(Math.floor(index / roles.length)).padStart(3, '0')}`
   const run = noise(7, index) < 0.12 ? 'stopped' : 'running'
   const tags = `${roles[index % roles.length] ?? 'app'};rack${(index % 4) + 1}`
-  const more = { run, config: { tags, onboot: run === 'running' ? 1 : 0 } } as const
+  // The default addresses repeat after 200 guests.
+  const addresses = [`10.30.${Math.floor(index / 250)}.${(index % 250) + 1}`]
+  const more = { run, addresses, config: { tags, onboot: run === 'running' ? 1 : 0 } } as const
   return index % 5 < 2
     ? describeContainer([vmid, name, node], { memory: 1024 }, more)
     : describeVm([vmid, name, node], { memory: 4096, storage: 'nas' }, more)
