@@ -59,7 +59,7 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
   const records: UpdateRecords = {
     guest(cluster, vmid) {
       const guest = guests.get(keyIn(cluster, vmid))
-      return guest?.guestSince === sinceOf(cluster, vmid) ? guest : null
+      return guest && guest.guestSince === sinceOf(cluster, vmid) ? guest : null
     },
     reports: (cluster, vmid) =>
       (reports.get(keyIn(cluster, vmid)) ?? []).filter(({ at }) => at >= sinceOf(cluster, vmid)),

@@ -20,7 +20,7 @@ export type BackupResults = Pick<JudgedBackups, 'jobs'> & {
 type State = Pick<ClusterState, 'guests' | 'nodes'>
 type Cached = State & {
   version: number
-  origins: readonly { id: string; since: number; ownSince: number }[]
+  origins: readonly { id: string; since: number; ownSince: number | null }[]
   results: BackupResults
 }
 
@@ -44,7 +44,9 @@ export function backupResultsOf(gathered: RoundResults, { guests, nodes }: State
     : [...guests.values()].map(({ id, vmid }) => ({
         id,
         since: gathered.guestSince(id),
-        ownSince: backups.ownSince(vmid),
+        // It only decides which results count, and is costly to look up.
+        ownSince:
+          results.tasks.byGuest.has(id) || backups.decidingArchives(vmid).length > 0 ? backups.ownSince(vmid) : null,
       }))
   cache.set(gathered, { guests, nodes, version, origins, results })
   return results
@@ -57,7 +59,7 @@ function isSamePlacement(last: Cached, { guests, nodes }: State, { guestSince, b
     const guest = guests.get(id)
     const before = last.guests.get(id)
     if (!guest || guest.node !== before?.node || guest.pool !== before.pool) return false
-    return guestSince(id) === since && backups.ownSince(guest.vmid) === ownSince
+    return guestSince(id) === since && (ownSince === null || backups.ownSince(guest.vmid) === ownSince)
   })
 }
 
