@@ -158,5 +158,6 @@ export const about = {
   newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
   newSaferProposals: 'Freeing space leaves out volumes that bind mounts use, and a failed thin pool is reported.',
   newMoreRepairs: 'One-step repairs for unmounted disks, lxc.* lines, and ISO images that block a migration',
+  newLessIdleCpu: 'Steward uses less CPU time with large clusters while no page is open.',
   newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile. If you have one, install SSH access again.',
 } as const

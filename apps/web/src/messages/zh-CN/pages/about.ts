@@ -142,5 +142,6 @@ export const about = translationOf<typeof english>()({
   newExplainCommand: '“steward explain”命令无需集群即可从日志中找出原因',
   newSaferProposals: '释放空间时会排除绑定挂载使用的卷，并会报告故障的精简池。',
   newMoreRepairs: '可一步修复未挂载的磁盘、lxc.* 配置行以及阻止迁移的 ISO 镜像',
+  newLessIdleCpu: '没有页面打开时，Steward 在大型集群上占用的 CPU 时间更少。',
   newOwnKeyFiles: 'SSH 访问会保留 root 自定义的 AuthorizedKeysFile。如有此设置，请重新安装 SSH 访问。',
 })
