@@ -2,6 +2,7 @@ import type { ObjectHistory } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
+import { passTime } from '../../testing/time.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -15,7 +16,7 @@ const changes = () => world.root.call('listEvents', { params, query: { days: 1 }
 const until = (what: string, id: string, fits: (found: ObjectHistory) => boolean) =>
   eventually(async () => {
     // PVE is read every ten seconds.
-    world.steward.clock.jump(2)
+    await passTime(world, 2)
     const found = await past(id)
     return found && fits(found) ? found : null
   }, what)
@@ -33,7 +34,7 @@ test('records a guest that is stopped and one that is removed', async () => {
 
   await callAsRoot(world.simulator, { method: 'DELETE', path: '/nodes/birch/qemu/110' })
   const gone = await eventually(async () => {
-    world.steward.clock.jump(30)
+    await passTime(world, 30)
     const found = await past('110')
     return found?.goneAt ? found : null
   }, 'the guest to be gone')
@@ -43,7 +44,7 @@ test('records a guest that is stopped and one that is removed', async () => {
 
 test('the history is kept across a restart', async () => {
   const before = await past('101')
-  await world.restart()
+  await world.restart(world.steward.clock)
   await world.root.signIn(cluster)
   const after = await until('the same guest', '101', ({ states }) => states.length > 0)
   expect(after.since).toBe(before?.since)
@@ -59,7 +60,7 @@ test('records how full storages and file systems are, and the temperature of dis
   const container = await until('the container’s disk', '102', ({ series }) => series.length > 0)
   expect(container.series).toMatchObject([{ unit: 'used', name: '/' }])
   const node = await eventually(async () => {
-    world.steward.clock.jump(30)
+    await passTime(world, 30)
     const found = await past('alder', 'node')
     return found && found.series.length > 0 ? found : null
   }, 'the disks of a node')
@@ -88,7 +89,7 @@ test('the past usage of a migrated guest stays with its former node, and only vi
     path: '/nodes/cedar/qemu/105/migrate',
     args: { target: 'alder', online: 1 },
   })
-  await until('the migration', '105', ({ states }) => states[0]?.node === 'alder')
+  await until('the migration', '105', ({ states }) => states[0]?.node === 'alder' && states[0].state === 'running')
   expect(await firstOf('cedar')).toBeGreaterThan(2 ** 30)
   expect(await firstOf('alder')).toBeNull()
 
