@@ -84,6 +84,7 @@ export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook'
     'network-interface-up': ['nodeNetwork'],
     'certificate-renew': ['nodeCertificates'],
     'thin-pool-repair': ['nodeThinPools'],
+    'guest-agent': ['agents'],
     'guest-grow-filesystem': ['agents'],
   }
   return (rounds[runbook] ?? []).map((round) => ({ round, target: node ?? String(vmid), withinMs: 0 }))

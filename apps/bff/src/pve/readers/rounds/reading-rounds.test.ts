@@ -1,6 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { RetrySoonError } from '../reading-store.ts'
 import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readingRounds } from './reading-rounds.ts'
@@ -41,9 +42,9 @@ function setUp(configs: Record<string, Record<string, string>>, answers: Record<
     gathered.inputs.guestConfigs.read.set(id, { value: { values, pending: [] }, readAt: 1, call: 'x' })
   const call = async (name: string) => {
     asked.push(name)
-    const answer = answers[name]
+    const answer = typeof answers[name] === 'function' ? answers[name]() : answers[name]
     if (answer instanceof Error) throw answer
-    return { data: answer }
+    return { data: answer, ms: 3000 }
   }
   const context = roundContext(call, { clusterState, gathered })
   const round = (id: string) => readingRounds.find((one) => one.id === id)
@@ -90,6 +91,46 @@ test('an agent that answers without reporting its kernel is not called silent', 
     await round('agents')?.read({ id: '100' }, context)
     expect(valueOf('agents')).toMatchObject({ answers: true, kernel: null })
   }
+})
+
+describe('a failed ping', () => {
+  const reason = 'QEMU guest agent is not running'
+  const agentPing = new PveError({ kind: 'failed', reason, call: 'agentPing', path: '/x', retryable: false })
+  const running = { status: 'running', qmpstatus: 'running', 'running-qemu': '10.0.2' }
+
+  test.each([
+    ['paused', { ...running, qmpstatus: 'paused' }],
+    ['halted by a full storage', { ...running, qmpstatus: 'io-error' }],
+    ['stopped', { status: 'stopped', qmpstatus: 'stopped' }],
+    ['frozen', { status: 'running', qmpstatus: 'running' }],
+  ])('is not recorded for a VM that is listed as running but is %s', async (_, qemuStatus) => {
+    const { context, round, valueOf } = setUp({ 100: {} }, { agentPing, qemuStatus })
+    await expect(round('agents')?.read({ id: '100' }, context)).rejects.toBeInstanceOf(RetrySoonError)
+    expect(valueOf('agents')).toBeUndefined()
+  })
+
+  test('is not recorded if the VM was resumed meanwhile', async () => {
+    const pings = [agentPing, {}]
+    const answers = { agentPing: () => pings.shift(), qemuStatus: running, agentFsinfo: { result: [] } }
+    const { context, round, valueOf } = setUp({ 100: {} }, answers)
+    context.gathered.agentFailedAt.set('100', 9999)
+    await round('agents')?.read({ id: '100' }, context)
+    expect(valueOf('agents')).toMatchObject({ answers: true })
+    expect(context.gathered.agentFailedAt.has('100')).toBe(false)
+  })
+
+  test('of a running VM is recorded, and repeated after 2 and 15 minutes', async () => {
+    const { asked, context, round, valueOf } = setUp({ 100: {} }, { agentPing, qemuStatus: running })
+    context.gathered.agentEnabled.add('100')
+    await round('agents')?.read({ id: '100' }, context)
+    expect(valueOf('agents')).toEqual({ answers: false, message: reason, since: 10_000 })
+    const dueAfter = (sec: number) => round('agents')?.targets({ ...context, nowSec: () => 10_000 + sec })[0]?.due
+    expect([120, 121, 900, 3600].filter((sec) => dueAfter(sec) !== dueAfter(sec - 1))).toEqual([120, 900])
+    expect(dueAfter(0)).toBeUndefined()
+    asked.length = 0
+    await round('agents')?.read({ id: '100' }, context)
+    expect(asked).toEqual(['agentPing'])
+  })
 })
 
 test('a removed node is asked as soon as it is on, and not before', async () => {

@@ -16,7 +16,7 @@ import {
 import { recordMissingReading, recordReading, clusterWideKey } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
-import { readAgent } from '../sources/agent.ts'
+import { readAgent, reasonToAskAgain } from '../sources/agent.ts'
 import { readCeph, cephPollTargets } from '../sources/ceph.ts'
 import { smartPollTargets, readDisks } from '../sources/disks.ts'
 import { readNodeTime } from '../sources/node-time.ts'
@@ -238,16 +238,16 @@ function whileRemoved({ removed, nowSec }: RoundContext): PollTarget[] {
 function agentsToAsk(context: RoundContext): PollTarget[] {
   const { gathered, nowSec } = context
   return guestsOn(context)
-    .filter(({ id, kind, state, startedAt }) => {
+    .filter(({ id, kind, state, startedAt, frozen, unknown }) => {
       const uptime = nowSec() - (startedAt ?? nowSec())
-      return kind === 'qemu' && state === 'running' && gathered.agentEnabled.has(id) && uptime > 300
+      const isRunning = state === 'running' && !frozen && unknown === null
+      return kind === 'qemu' && isRunning && gathered.agentEnabled.has(id) && uptime > 300
     })
-    .map(({ id }) => (isFilling(context, id) ? { id, due: `filling ${Math.floor(nowSec() / 3600)}` } : { id }))
+    .map(({ id }) => {
+      const due = reasonToAskAgain(gathered.inputs.agents.read.get(id)?.value, nowSec())
+      return due === null ? { id } : { id, due }
+    })
 }
-
-/** File systems with little free space are read again every hour, because they may fill up or be cleaned up. */
-const isFilling = ({ gathered }: RoundContext, id: string) =>
-  gathered.inputs.agents.read.get(id)?.value.fileSystems?.some(({ used, max }) => used / max >= 0.85) ?? false
 
 const guestsOn = ({ clusterState }: Pick<RoundContext, 'clusterState'>) =>
   [...clusterState.guests.values()].filter((guest) => isNodeReadable(clusterState.nodes.get(guest.node)))

@@ -1,24 +1,28 @@
 import { passthroughDevicesOf, type GuestAgentStatus, type FileSystem, type GuestConfig } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
+import { interpretGuestStatus } from '../guest-status.ts'
+import { RetrySoonError } from '../reading-store.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 
 type Place = { node: string; vmid: number }
 
 /** Checks whether a guest's agent responds, and if so reads the data that only the agent has. */
 export async function readAgent(id: string, context: RoundContext): Promise<GuestAgentStatus> {
-  const { api, signal, clusterState, gathered, nowSec } = context
+  const { clusterState, gathered, nowSec } = context
   const guest = clusterState.guests.get(id)
   if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
   const before = gathered.inputs.agents.read.get(id)?.value
   const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())
   const place = { node: guest.node, vmid: guest.vmid }
-  try {
-    await api.call('agentPing', place, { signal })
-  } catch (error) {
-    if (error instanceof PveError && error.kind === 'failed')
-      return { answers: false, message: error.reason, since: since(false) }
-    throw error
+  let failure = await ping(place, context)
+  if (failure !== null && before?.answers !== false) {
+    // PVE lists a VM as running for some seconds after it was paused, and its agent then looks like a missing one.
+    if (!(await isExecuting(place, context))) throw new RetrySoonError(`${id} is not running`)
+    // It may also have been resumed since the ping.
+    failure = await ping(place, context)
   }
+  if (failure !== null) return { answers: false, message: failure, since: since(false) }
+  gathered.agentFailedAt.delete(id)
   const config = gathered.inputs.guestConfigs.read.get(id)?.value ?? null
   return {
     answers: true,
@@ -27,6 +31,36 @@ export async function readAgent(id: string, context: RoundContext): Promise<Gues
     kernel: await readKernel(place, config, context),
     fileSystems: await readFileSystems(place, context),
   }
+}
+
+/** An agent is also silent while it is upgraded or its guest reboots from inside, which PVE does not report. */
+const retryAfterSec = [120, 900]
+
+/** Each new value makes the agent due before its interval has passed. */
+export function reasonToAskAgain(last: GuestAgentStatus | undefined, now: number): string | null {
+  if (last?.answers === false) {
+    const passed = retryAfterSec.findLast((sec) => now - last.since >= sec)
+    return passed === undefined ? null : `silent ${last.since + passed}`
+  }
+  // File systems with little free space are read every hour, because they may fill up or be cleaned up.
+  return last?.fileSystems?.some(({ used, max }) => used / max >= 0.85) ? `filling ${Math.floor(now / 3600)}` : null
+}
+
+/** Returns PVE's error message, or null if the agent responds. */
+async function ping(place: Place, { api, signal }: RoundContext): Promise<string | null> {
+  try {
+    await api.call('agentPing', place, { signal })
+    return null
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'failed') return error.reason
+    throw error
+  }
+}
+
+async function isExecuting(place: Place, { api, signal }: RoundContext): Promise<boolean> {
+  const { data, ms } = await api.call('qemuStatus', place, { signal })
+  const { status, qmpstatus, qemuAnswers } = interpretGuestStatus(data, ms)
+  return (qmpstatus ?? status) === 'running' && qemuAnswers
 }
 
 /**
