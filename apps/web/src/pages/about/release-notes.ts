@@ -1,6 +1,9 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
-  { version: '0.10.1', keys: ['newOwnKeyFiles', 'newMoreRepairs', 'newSaferProposals', 'newLessIdleCpu'] },
+  {
+    version: '0.10.1',
+    keys: ['newOwnKeyFiles', 'newMoreRepairs', 'newSaferProposals', 'newLessIdleCpu', 'newPausedAgent'],
+  },
   { version: '0.10.0', keys: ['newCauses', 'newStartRepairs', 'newJournalRules', 'newFreeSpace', 'newExplainCommand'] },
   {
     version: '0.9.1',

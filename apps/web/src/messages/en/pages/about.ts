@@ -160,4 +160,5 @@ export const about = {
   newMoreRepairs: 'One-step repairs for unmounted disks, lxc.* lines, and ISO images that block a migration',
   newLessIdleCpu: 'Steward uses less CPU time with large clusters while no page is open.',
   newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile. If you have one, install SSH access again.',
+  newPausedAgent: 'A VM that was paused is no longer reported as having no guest agent.',
 } as const

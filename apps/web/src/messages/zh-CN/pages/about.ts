@@ -144,4 +144,5 @@ export const about = translationOf<typeof english>()({
   newMoreRepairs: '可一步修复未挂载的磁盘、lxc.* 配置行以及阻止迁移的 ISO 镜像',
   newLessIdleCpu: '没有页面打开时，Steward 在大型集群上占用的 CPU 时间更少。',
   newOwnKeyFiles: 'SSH 访问会保留 root 自定义的 AuthorizedKeysFile。如有此设置，请重新安装 SSH 访问。',
+  newPausedAgent: '曾被暂停的虚拟机不再被误报为 Guest Agent 未运行。',
 })
