@@ -3,6 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { startTimeMs } from '../../testing/clock.ts'
 import { createRootCertificate } from './authority.ts'
 import { openOwnCertificate, serve, connectTrustingRoot } from './testing/helpers.ts'
 
@@ -10,7 +11,7 @@ const dayMs = 86_400_000
 
 /** Creates a data directory as a release without a certificate authority left it. */
 async function withoutRoot(dataDir: string): Promise<string> {
-  const { cert, key } = await createRootCertificate('nas', ['nas.lan'], Date.now())
+  const { cert, key } = await createRootCertificate('nas', ['nas.lan'], startTimeMs())
   writeFileSync(join(dataDir, 'steward-cert.pem'), cert)
   writeFileSync(join(dataDir, 'steward-key.pem'), key)
   return cert
