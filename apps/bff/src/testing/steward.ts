@@ -18,7 +18,7 @@ import { testClock, type TestClock } from './clock.ts'
 import { runningTestServers } from './idle.ts'
 
 export { testClock, type TestClock } from './clock.ts'
-export { eventually, waitUntilIdle, passTime, pollInRealTime } from './time.ts'
+export { eventually, waitUntilIdle, passTime, pauseWhen, pollInRealTime } from './time.ts'
 
 export type TestBrowser = {
   /** Calls a route as a browser would; throws with the error's body if it is refused. */

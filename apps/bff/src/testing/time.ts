@@ -73,6 +73,16 @@ export async function eventually<T>(check: Check<T>, what: string, { withinSec =
 }
 
 /**
+ * Like `eventually`, but checks while all work waits for the clock. So it does not miss a task that lasts a single tick,
+ * and the test can interfere before the run continues.
+ */
+export const pauseWhen = <T>(check: Check<T>, what: string): Promise<T> =>
+  eventually(async () => {
+    await finishWork()
+    return check()
+  }, what)
+
+/**
  * Resolves when every loop has run and a further turn of all of them has sent nothing. After it, "nothing was sent" means
  * that the code has decided so, not that it has yet to run.
  */
@@ -94,10 +104,7 @@ export async function passTime(world: { simulator: Simulator; steward: { clock: 
   await waitUntilIdle()
 }
 
-/**
- * Polls in real time: for another program, whose clock cannot be advanced, or for a state that passes while the server
- * is busy, which `eventually` would miss.
- */
+/** Polls in real time, for another program, whose clock cannot be advanced, or a server that is never idle. */
 export async function pollInRealTime<T>(check: Check<T>, what: string): Promise<T> {
   for (const untilMs = performance.now() + 120_000; performance.now() < untilMs; await delay(stepMs)) {
     const found = await check()

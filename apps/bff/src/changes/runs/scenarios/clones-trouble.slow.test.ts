@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { callAsRoot, eventually, pollInRealTime } from '../../../testing/steward.ts'
+import { callAsRoot, eventually, pauseWhen } from '../../../testing/steward.ts'
 import { openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
@@ -10,14 +10,13 @@ afterAll(() => world.end())
 
 type Guest = { vmid: number; node: string; config: Record<string, unknown> }
 const guests = async () => (await world.simulator.ask<{ guests: Guest[] }>('/world')).guests
+const isBeingCopied = async (vmid: number) =>
+  (await guests()).some((guest) => guest.vmid === vmid && guest.config['lock'] === 'clone')
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
 
 test('a clone that is removed in PVE while the run waits for its address is noticed at once', async () => {
   const { id } = await world.start('guest-clones', { vmid: 900, name: 'gone', first: 400, keys: [key] })
-  await pollInRealTime(async () => {
-    world.steward.clock.jump(1)
-    return (await guests()).some(({ vmid }) => vmid === 400)
-  }, 'it to be there')
+  await pauseWhen(() => isBeingCopied(400), 'its copy to be in progress')
   await world.simulator.event('guest-set', { vmid: 400, agent: 'dead' })
   await eventually(async () => {
     world.steward.clock.jump(1)
@@ -44,7 +43,7 @@ test('a bridge that is missing when a clone starts is named, and the clone conti
   const line = String(source?.config['net0'])
   const bridge = (name: string) => line.replace(/bridge=[^,]+/, `bridge=${name}`)
   const { id } = await world.start('guest-clones', { vmid: 900, name: 'bridged', first: 410, keys: [key] })
-  await pollInRealTime(async () => (await guests()).some(({ vmid }) => vmid === 410), 'it to be there')
+  await pauseWhen(() => isBeingCopied(410), 'its copy to be in progress')
   await world.simulator.event('guest-set', { vmid: 410, config: { net0: bridge('vmbr7') } })
   const { runs } = await world.settled(id)
   const child = await world.read(runs[0]?.id ?? 0)
@@ -62,7 +61,7 @@ test('cancelling finishes the clones that have begun, and creates no more', asyn
   const input = { vmid: 900, name: 'few', count: 8, first: 440, copy: 'full', keys: [key], ip: '192.168.1.60/24' }
   const { id } = await world.start('guest-clones', input)
   const made = async () => (await guests()).filter(({ vmid }) => vmid >= 440 && vmid < 448)
-  await pollInRealTime(
+  await pauseWhen(
     async () => (await made()).some(({ config }) => config['lock'] === 'clone'),
     'a copy to be in progress',
   )
@@ -81,7 +80,7 @@ test('cancelling finishes the clones that have begun, and creates no more', asyn
 test('a clone that a user stops before it is configured is named, and can be finished or removed', async () => {
   const input = { vmid: 900, name: 'half', count: 2, first: 450, copy: 'full', keys: [key], start: false }
   const { id } = await world.start('guest-clones', { ...input, user: 'lena' })
-  const children = await pollInRealTime(async () => {
+  const children = await pauseWhen(async () => {
     const { runs } = await world.read(id)
     return runs.length === 2 && (await guests()).some(({ vmid }) => vmid === 451) ? runs : null
   }, 'both copies to be in progress')
@@ -110,16 +109,10 @@ test('if a node fails during many copies, the rest waits, and interrupted copies
   const copies = async () => (await guests()).filter(({ vmid }) => vmid >= 420 && vmid < 430)
   const atWork = async () => (await copies()).filter(({ config }) => config['lock'] === 'clone').map(({ vmid }) => vmid)
   const [source] = (await guests()).filter(({ vmid }) => vmid === 900)
-  const halfMade = await pollInRealTime(async () => {
-    world.steward.clock.jump(1)
-    if ((await atWork()).length === 0) return null
-    await world.simulator.event('node-power-off', { node: source?.node })
-    const broken = await atWork()
-    if (broken.length > 0) return broken
-    // The copy ended between the check and the failure, so the next one is used.
-    await world.simulator.event('node-power-on', { node: source?.node })
-    return null
-  }, 'a copy to be in progress')
+  await pauseWhen(async () => (await atWork()).length > 0, 'a copy to be in progress')
+  await world.simulator.event('node-power-off', { node: source?.node })
+  const halfMade = await atWork()
+  expect(halfMade).not.toEqual([])
   await eventually(async () => {
     world.steward.clock.jump(1)
     const { state, pausedFor } = await world.read(id)
