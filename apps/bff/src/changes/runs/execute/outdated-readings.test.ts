@@ -1,6 +1,6 @@
 import { newStepRecord, type Act, type PveAct } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { readingsOutdatedBy } from './outdated-readings.ts'
+import { readingsOutdatedBy, readingsRepairedBy } from './outdated-readings.ts'
 
 const call = (path: string, method: PveAct['method'] = 'PUT', parameters: PveAct['parameters'] = {}): Act => ({
   kind: 'pve',
@@ -58,4 +58,10 @@ test('a migration outdates the replication of both nodes', () => {
 test('replacing APT sources outdates the repositories', () => {
   const command = { name: 'apt-sources-replace', file: '/etc/apt/sources.list', digest: 'none', content: '' } as const
   expect(after({ kind: 'shell', node: 'ash', command })).toContain('nodeRepositories ash')
+})
+
+test('a guest agent is pinged again after it was set up', () => {
+  expect(readingsRepairedBy({ runbook: 'guest-agent', input: { vmid: 105 } })).toEqual([
+    { round: 'agents', target: '105', withinMs: 0 },
+  ])
 })

@@ -93,6 +93,13 @@ test('an agent that answers without reporting its kernel is not called silent', 
   }
 })
 
+test.each([{ frozen: true }, { unknown: 'node-silent' }] as const)('a VM with %o is not pinged', (change) => {
+  const { context, round } = setUp({}, {})
+  context.gathered.agentEnabled.add('100').add('101')
+  const guests = new Map([...clusterState.guests].map(([id, row]) => [id, id === '100' ? { ...row, ...change } : row]))
+  expect(round('agents')?.targets({ ...context, clusterState: { ...clusterState, guests } })).toEqual([{ id: '101' }])
+})
+
 describe('a failed ping', () => {
   const reason = 'QEMU guest agent is not running'
   const agentPing = new PveError({ kind: 'failed', reason, call: 'agentPing', path: '/x', retryable: false })
