@@ -762,9 +762,6 @@ importers:
       acorn-walk:
         specifier: ^8.3.5
         version: 8.3.5
-      ajv:
-        specifier: 'catalog:'
-        version: 8.20.0
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0

@@ -1,46 +1,69 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import * as z from 'zod'
 
 const root = join(import.meta.dirname, '../..')
 const read = (file: string) => readFileSync(join(root, file), 'utf8')
 const { version }: { version: string } = JSON.parse(read('package.json'))
 
-/** Validates a file against a JSON schema, and returns the errors. */
-function check(file: string, schemaFile: string): unknown[] {
-  // Python uses a different syntax for named groups.
-  const schema = JSON.parse(read(`deploy/schemas/${schemaFile}`).replaceAll('(?P<', '(?<'))
-  delete schema.$schema
-  const ajv = new Ajv({ strict: false, validateFormats: false, allErrors: true })
-  const validate = ajv.compile(schema)
-  validate(parse(read(file)))
-  return (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`)
-}
+const listOf = (pattern: RegExp) => z.array(z.string().regex(pattern))
 
-test.each(['docker-compose.yml', 'deploy/truenas/steward.yaml'])('%s is a valid compose file', (file) => {
-  expect(check(file, 'compose-spec/compose-spec.json')).toEqual([])
+/** Only the keys that Steward uses, so that a misspelt one fails. Check a new one with `docker compose config`. */
+const ComposeService = z.strictObject({
+  image: z.string(),
+  build: z.literal('.').optional(),
+  profiles: listOf(/^\w+$/).optional(),
+  command: z.array(z.string()).optional(),
+  environment: z.record(z.string().startsWith('STEWARD_'), z.string()).optional(),
+  restart: z.literal('unless-stopped').optional(),
+  user: z
+    .string()
+    .regex(/^\d+:\d+$/)
+    .optional(),
+  ports: listOf(/^\d+:8088$/).optional(),
+  network_mode: z.literal('host').optional(),
+  volumes: listOf(/^[\w/-]+:\/data$/).optional(),
+  healthcheck: z.strictObject({ test: z.tuple([z.literal('CMD')], z.string()) }).optional(),
+  read_only: z.literal(true),
+  tmpfs: listOf(/^\/tmp(:exec)?$/),
+  cap_drop: z.tuple([z.literal('ALL')]),
+  security_opt: z.tuple([z.literal('no-new-privileges:true')]),
+  mem_limit: z.string().regex(/^\d+m$/),
 })
+const ComposeFile = z.strictObject({
+  services: z.record(z.string(), ComposeService),
+  volumes: z.record(z.string(), z.null()).default({}),
+})
+
+test.each(['docker-compose.yml', 'deploy/truenas/steward.yaml'])(
+  '%s confines its services and declares its volumes',
+  (file) => {
+    const { services, volumes } = ComposeFile.parse(parse(read(file)))
+    const mounts = Object.values(services).flatMap((service) => service.volumes ?? [])
+    expect(mounts.filter((mount) => !mount.startsWith('/'))).toEqual(
+      Object.keys(volumes).map((name) => `${name}:/data`),
+    )
+  },
+)
 
 describe('the app for Home Assistant', () => {
   const folder = 'deploy/home-assistant/steward'
   const config: Record<string, unknown> = parse(read(`${folder}/config.yaml`))
 
-  test('has a valid configuration, without values that are the default', () => {
-    const schemaFile = 'home-assistant-app/config.schema.json'
-    expect(check(`${folder}/config.yaml`, schemaFile)).toEqual([])
-    const { properties }: { properties: Record<string, { default?: unknown }> } = JSON.parse(
-      read(`deploy/schemas/${schemaFile}`),
-    )
-    expect(Object.keys(config).filter((name) => properties[name]?.default === config[name])).toEqual([])
-  })
-
-  test('has all that Home Assistant requires, and an address that it can open', () => {
-    for (const name of ['name', 'version', 'slug', 'description', 'arch']) expect(config).toHaveProperty(name)
-    expect(config['version']).toBe(version)
-    const port = /^https:\/\/\[HOST\]:\[PORT:(\d+)\]$/.exec(String(config['webui']))?.[1]
-    expect(config['ports']).toEqual({ [`${port}/tcp`]: Number(port) })
+  test('has all that Home Assistant requires, an address that it can open, and no privileges', () => {
+    expect(config).toEqual({
+      name: 'Steward',
+      version,
+      slug: 'steward',
+      description: expect.any(String),
+      arch: ['amd64', 'aarch64'],
+      ports: { '8088/tcp': 8088 },
+      ports_description: { '8088/tcp': expect.any(String) },
+      webui: 'https://[HOST]:[PORT:8088]',
+      backup: 'cold',
+    })
     expect(parse(read('deploy/home-assistant/repository.yaml'))).toHaveProperty('name')
   })
 
