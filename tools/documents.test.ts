@@ -84,3 +84,23 @@ test('every document and section that a comment cites exists', () => {
   })
   expect(cited).toEqual([])
 })
+
+const figureIn = (row: string) => Number.parseFloat(row.split('|')[2] ?? '')
+
+test.each([
+  ['README.md', 'Performance'],
+  ['README.zh-CN.md', '性能'],
+])('%s has the figures of docs/performance.md', (file, heading) => {
+  const measured = read('docs/performance.md').split('\n')
+  const figure = (name: string) =>
+    figureIn(measured.find((row) => row.startsWith('|') && row.includes(`\`${name}\``)) ?? '')
+  const section =
+    read(file)
+      .split('\n## ')
+      .find((text) => text.startsWith(heading)) ?? ''
+  expect(section.split('\n').map(figureIn).filter(Number.isFinite)).toEqual([
+    figure('memory.small-mib'),
+    Math.round(figure('pve.requests-per-minute')),
+    figure('first-look.seconds-15'),
+  ])
+})

@@ -26,7 +26,7 @@ keepNewestStatus(queryClient)
 
 const keyOf = (name: ReadName, args: unknown) => [name, args ?? {}] as const
 
-/** Query options for a reading route: `useQuery(q('listGuests', { params: { cluster } }))`. */
+/** Query options for a reading route: `useQuery(apiQuery('listGuests', { params: { cluster } }))`. */
 export function apiQuery<N extends ReadName>(name: N, ...[args]: Args<N>) {
   return queryOptions({
     queryKey: keyOf(name, args),
