@@ -1,6 +1,6 @@
 import { imageCatalog, findImage, prebuiltSystems } from '@steward/images'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createWebClient } from '../apps/bff/src/outbound/internet/web-client.ts'
+import { createWebClient } from '../apps/bff/src/runtime/web-client.ts'
 import { checkImageAvailability, checkSystemAvailability } from './check-catalog.ts'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 

@@ -10,7 +10,7 @@ import {
   type PrebuiltSystem,
 } from '@steward/images'
 import type { ExternalClient } from '@steward/runbooks'
-import { createWebClient } from '../apps/bff/src/outbound/internet/web-client.ts'
+import { createWebClient } from '../apps/bff/src/runtime/web-client.ts'
 
 /** Checks that a catalog image is still available from its vendor and mirrors. */
 export async function checkImageAvailability(image: CloudImage, outside: ExternalClient): Promise<string[]> {

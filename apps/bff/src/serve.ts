@@ -69,7 +69,7 @@ async function start(config: Config, onMissingKey: (notice: MissingKeyNotice) =>
 
   const missingKey = findKeyProblem(config, sqliteConnectionOf(database))
   if (missingKey) {
-    const { buildKeyRecoveryServer: buildKeyRecovery } = await import('./data/own-data/key-recovery.ts')
+    const { buildKeyRecoveryServer: buildKeyRecovery } = await import('./key-recovery.ts')
     const recovery = await buildKeyRecovery(createDeps())
     onMissingKey({ ...missingKey, code: recovery.code, url: await listen(recovery.app, () => database.destroy()) })
     await recovery.resolved()

@@ -4,7 +4,9 @@ import { createSshAccessService, type SshAccessService } from './changes/channel
 import { createRuns, type Runs } from './changes/runs/area.ts'
 import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
-import { readRenumberedGuests } from './changes/runs/renumbered.ts'
+import { trustCommand } from './http/certificate/trust-command.ts'
+import { findOwnContainer, rollbackEvidence } from './pve/clusters/own-location.ts'
+import { readRenumberedGuests } from './pve/clusters/renumbered.ts'
 import type { Config } from './config.ts'
 import { createOwnDataServices, type OwnDataServices } from './data/own-data/services.ts'
 import { createBackupDownloads } from './data/store/backup/backup-downloads.ts'
@@ -33,7 +35,7 @@ import { cookies } from './http/plugins/cookies.ts'
 import type { WebFiles } from './http/plugins/web-files.ts'
 import { createRequestAuth } from './http/routes/auth.ts'
 import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
-import { createWebClient } from './outbound/internet/web-client.ts'
+import { createWebClient } from './runtime/web-client.ts'
 import { createNotificationServices, type NotificationServices } from './outbound/notifications/services.ts'
 import { createBackupRecorder } from './pve/backup-history/recorder.ts'
 import type { Cluster } from './pve/clusters/cluster.ts'
@@ -45,7 +47,7 @@ import { emptyInternalInput } from './pve/diagnosis/rule-inputs.ts'
 import { createHistoryRecorder } from './pve/history/recorder.ts'
 import { createEventStreamHub } from './pve/live/hub.ts'
 import { createConsoleProxy } from './pve/pass-through/consoles.ts'
-import { createUploadService } from './pve/pass-through/uploads.ts'
+import { createUploadService } from './changes/uploads/uploads.ts'
 import { createVersionQueries } from './pve/versions/queries.ts'
 import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/recorder.ts'
 import { settingsChangedByRun } from './pve/versions/related.ts'
@@ -54,7 +56,7 @@ import { type Clock } from './runtime/clock.ts'
 import type { Log } from './runtime/log.ts'
 import { createPermissionRefresher } from './users/access/permission-refresher.ts'
 import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
-import { createBoardServices } from './users/boards/services.ts'
+import { createBoardServices } from './changes/boards/services.ts'
 import { createBoardTokens } from './users/boards/tokens.ts'
 import { createScriptTokens } from './users/sessions/script-tokens.ts'
 import { createSessions } from './users/sessions/sessions.ts'
@@ -129,7 +131,8 @@ export async function createServices(deps: AppDeps) {
     note,
     unpairDevices: () => devices.unpairAll(),
     renumberSchedules: () => runs.renumberSchedules(),
-    clusters: () => registry.all(),
+    ownContainer: () => findOwnContainer(registry.all()),
+    clusterTasks: () => registry.all().map(rollbackEvidence),
   })
   const channel = createSshAccessService({
     clock,
@@ -144,7 +147,11 @@ export async function createServices(deps: AppDeps) {
     sessions,
     channel,
     outside,
-    pveMessages: notifications.pveMessages,
+    keyOf: (cluster) => notifications.pveMessages.keyOf(cluster),
+    trustFor(url) {
+      const root = deps.certificate?.isFor(URL.parse(url)?.hostname ?? '') ? deps.certificate.root() : null
+      return root && trustCommand(root)
+    },
     registry: () => registry,
     boardTokens: () => boardTokens,
     checkRollback: () => ownData.checkRollback(),

@@ -2,6 +2,7 @@ import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRun
 import { commandRisk } from './channel/command-risk.ts'
 import { commandText } from './channel/command-text.ts'
 import type { ShellCommand } from './channel/commands.ts'
+// oxlint-disable-next-line steward/layers -- so that a call without declared effects does not compile
 import type { KnownWrite } from './effects/calls/pve-calls.ts'
 import type { Secret } from './form/fields.ts'
 import { parameterPairs } from './list-parameters.ts'

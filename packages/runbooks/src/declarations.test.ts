@@ -1,7 +1,7 @@
 import type { RunbookId } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { backedUp, label, saved, update, working } from './guest-update/testing/situations.ts'
-import { savePointDescription, savePointNameAt } from './save-point/naming.ts'
+import { savePointDescription, savePointNameAt } from './shared/save-point-name.ts'
 import {
   archive,
   backup,

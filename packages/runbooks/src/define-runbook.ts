@@ -8,7 +8,7 @@ import type {
   TranslatableMessage,
 } from '@steward/contracts'
 import type * as z from 'zod'
-import type { Effect } from './effects/effect.ts'
+import type { Effect } from './effect.ts'
 import type { SourceGuest, FieldValue } from './form/fields.ts'
 import type { PveReader } from './pve-reader.ts'
 import type { RunMessageKey } from './say.ts'

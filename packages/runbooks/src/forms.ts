@@ -7,7 +7,7 @@ import { findRunbook } from './registry.ts'
 export type { FormContext, Choice, DiskImageDetails, FieldValue, UploadPlace } from './form/fields.ts'
 export { isPublicKey } from './form/fields.ts'
 export { correctionsFor } from './form/normalize.ts'
-export { whyNotAPort } from './network/readings.ts'
+export { whyNotAPort } from './shared/node/network.ts'
 export {
   fieldsOf,
   parseForm,

@@ -47,21 +47,13 @@ export {
 export type { Json } from './text.ts'
 export type { Step } from './step.ts'
 export { advanceRun, effectOfCancelling } from './engine/advance.ts'
-export {
-  ReadFailed,
-  ReadRefused,
-  RunReplaced,
-  nullIfUnreadable,
-  PveUnreachable,
-  TicketExpired,
-  type LogLine,
-  type EnginePorts,
-  type WriteResult,
-} from './engine/ports.ts'
+export { ReadFailed, ReadRefused, PveUnreachable } from './reader/errors.ts'
+export { RunReplaced, TicketExpired, type LogLine, type EnginePorts, type WriteResult } from './engine/ports.ts'
+export { nullIfUnreadable } from './reader/errors.ts'
 export { isRunbookOffered, permissionsForPlan } from './permissions.ts'
 export type * from './pve-reader.ts'
 export { batchRunbookId } from './ad-hoc-batch.ts'
-export { unrestoredGuestsOf, type UnrestoredGuest } from './unrestored-guests.ts'
+export { unrestoredGuestsOf, type UnrestoredGuest } from './engine/unrestored-guests.ts'
 export {
   ExternalError,
   externalErrorMessage,
@@ -70,10 +62,10 @@ export {
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
 export { replaceLineCommand } from './guest/power/lxc-line-commands.ts'
-export { readPathExistence } from './guest/shared/host-paths.ts'
+export { readPathExistence } from './shared/guest/host-paths.ts'
 export { execPrivilege, missingAgentReason, unsupportedReason } from './guest-update/access.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'
-export type { PageState } from './guest-update/health.ts'
+export type { PageState } from './reader/guest-update.ts'
 export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
 export {
   brokenBy,
@@ -87,12 +79,13 @@ export {
   needsUser,
   resultOfUpdate,
   wouldRepeat,
-  type UpdateReport,
 } from './guest-update/report.ts'
+export { type UpdateReport } from './reader/guest-update.ts'
 export { snapshotNameOf } from './guest-update/save-steps.ts'
-export { emptyBridgePath, emptyMapping, isTestCopy, isTestVmid, testPool } from './restore-test/copy.ts'
+export { emptyBridgePath, emptyMapping, testPool } from './restore-test/copy.ts'
+export { isTestCopy, isTestVmid } from './shared/guest/test-copy.ts'
 export { blamesBackup, outcomeOfTest } from './restore-test/outcome.ts'
-export { savePointOf, type SavePoint } from './save-point/naming.ts'
+export { savePointOf, type SavePoint } from './shared/save-point-name.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'
@@ -146,7 +139,7 @@ export { transition, type RunEvent } from './engine/transition.ts'
 export { readingsVersionOf, upgradeReadings } from './stored-readings.ts'
 export { upgradeRun, type StoredRecord } from './upgrade-run.ts'
 export { advisoryCheck } from './effects/check.ts'
-export { outcomeOf } from './outcome.ts'
+export { outcomeOf } from './engine/outcome.ts'
 export { isPublicKey } from './form/fields.ts'
 export { describeManualAct } from './channel/manual-step.ts'
 export { indexVolumeUses } from './space/volume-uses.ts'

@@ -1,6 +1,6 @@
 import type { TranslatableMessage, ConsoleRecoveryCommands } from '@steward/contracts'
 import type { Act } from './acts.ts'
-import type { Effect } from './effects/effect.ts'
+import type { Effect } from './effect.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
 import type { Json, Output, OutputName, Outputs, StepOutputs, ActText } from './text.ts'
 

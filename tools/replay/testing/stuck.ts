@@ -1,6 +1,6 @@
 import type { StuckReply } from '@steward/contracts'
 import { readStuckDiagnosis, type StuckView } from '../../../apps/bff/src/pve/diagnosis/stuck.ts'
-import { fullAccess } from '../../../apps/bff/src/users/access/visibility.ts'
+import { fullAccess } from '../../../apps/bff/src/pve/permissions/visibility.ts'
 import type { CallName, PveApi } from '@steward/pve-client'
 import { pveCalls, PveError } from '@steward/pve-client'
 import type { ClusterObservation } from './world.ts'

@@ -3,7 +3,7 @@ import type { TokenPlan } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
 import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
-import type { RolePrivileges } from '../users/access/grants.ts'
+import type { RolePrivileges } from '../pve/permissions/grants.ts'
 
 /** `propagate`: the grant also covers everything below the path. */
 export type Grant = { path: string; role: string; propagate: boolean }

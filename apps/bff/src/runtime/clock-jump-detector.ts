@@ -1,4 +1,3 @@
-import type { Cluster } from '../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from './clock.ts'
 
 /** NTP corrects smaller differences, and no reading depends on them. */
@@ -30,8 +29,3 @@ export function createClockJumpDetector(clock: Clock, nodeOffsets: () => readonl
       unixSeconds(clock) + Math.min(0, Math.round((startOffset - offsetNow()) / 1000), ...nodeOffsets()),
   }
 }
-
-export const nodeClockOffsets = (cluster: Cluster): number[] =>
-  [...(cluster.sharedPoller()?.gathered().inputs.nodeTime.read.values() ?? [])].map(
-    ({ value }) => value.time - value.askedAt,
-  )

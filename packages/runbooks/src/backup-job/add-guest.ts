@@ -3,7 +3,7 @@ import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
-import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
+import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-volumes.ts'
 import type { ListedGuest } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import {

@@ -3,9 +3,9 @@ import { backupJobSelection, guestsOfBackupJob, parseProperty } from '@steward/p
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
 import { block, type Permission } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 
 export type Options = JobOptions['options']

@@ -1,8 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { backupsToPrune, localBackupTime, parseRetentionRules, suggestCalendarEvent } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { ReadRefused } from '../engine/ports.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
+import { ReadRefused } from '../reader/errors.ts'
 import { say, timeParameter } from '../say.ts'
 import { readDefaults, withDefaults, type Options } from './job.ts'
 

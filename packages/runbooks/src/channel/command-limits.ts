@@ -1,5 +1,7 @@
-import { guestReportMaxBytes } from '../guest-update/script/frame.ts'
 import type { ShellCommand } from './commands.ts'
+
+/** The most that the script prints, and that the dispatcher passes on. */
+export const guestReportMaxBytes = 512 * 1024
 
 const slow: Partial<Record<ShellCommand['name'], number>> = {
   'container-unmount': 80,

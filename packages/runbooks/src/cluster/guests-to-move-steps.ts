@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { isSameGuest } from '@steward/pve-format'
 import type { CallTarget } from '../acts.ts'
-import { takesSpace } from '../effects/effect.ts'
+import { takesSpace } from '../effect.ts'
 import { backupAct, newBackupVerification, newestBackup } from '../guest/backup/backup.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
 import { destroyStep } from '../guest/delete.ts'

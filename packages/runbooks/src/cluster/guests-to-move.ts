@@ -1,15 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, type ConfigValues, guestIdentitySettings, isDataDisk, parseDisks } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import {
-  diskContentType,
-  isExcludedFromBackup,
-  restoreStorageParameters,
-  diskStoragesOf,
-} from '../guest/backup/backup-contents.ts'
+import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 import type { WithOptional } from '../stored-readings.ts'
 
 /** A guest of a node that joins: PVE accepts only a node without guests, so each is backed up, removed and restored. */

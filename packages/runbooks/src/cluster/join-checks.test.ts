@@ -1,6 +1,6 @@
+import { ReadRefused } from '../reader/errors.ts'
 import { archive, backup, disk, now, otherIdentity, password, stopped, task, vmConfig } from '../testing/samples.ts'
 import { expect, test } from 'vitest'
-import { ReadRefused } from '../engine/ports.ts'
 import type { MemberNow } from '../pve-reader.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'

@@ -1,5 +1,5 @@
-import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
-import { addressesInHostsFile } from '../network/hosts-file.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
+import { addressesInHostsFile } from '../shared/node/hosts-file.ts'
 import type {
   AddressNow,
   MemberNow,

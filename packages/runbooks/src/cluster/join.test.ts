@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PveUnreachable } from '../engine/ports.ts'
+import { PveUnreachable } from '../reader/errors.ts'
 import { readerFor } from '../testing/situation.ts'
 import type { Json } from '../text.ts'
 import { clusterJoin } from './join.ts'

@@ -11,7 +11,7 @@ import {
 import { noChange, type ConfigChange, type ChangeReadings } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { applyGuestOptions } from '../guest/config/config-options.ts'
-import { isCdrom, driveOptionOf } from '../guest/config/drive-line.ts'
+import { isCdrom, driveOptionOf } from '../shared/guest/drive-line.ts'
 import { say } from '../say.ts'
 import type { DesiredGuest, DesiredDisk, DesiredNetwork } from './schema.ts'
 import { diskOptions, networkOptions, guestDocumentOf } from './state.ts'

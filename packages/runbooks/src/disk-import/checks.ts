@@ -1,17 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { takesSpace, type TakesSpace } from '../effects/effect.ts'
+import { takesSpace, type TakesSpace } from '../effect.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
-import { kvmChecks } from '../guest/config/kvm.ts'
-import {
-  guestExistsCheck,
-  notTemplateChecks,
-  quorateCheck,
-  qemuRespondsChecks,
-  unlockedChecks,
-} from '../guest/shared/checks.ts'
+import { kvmChecks } from '../shared/guest/kvm.ts'
+import { guestExistsCheck, notTemplateChecks, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { supportsOvaImport, supportsImageImport } from '../storage/versions.ts'
 import { isDownloadedImage } from '../template/image-source.ts'
 import { firmwareFor } from './firmware.ts'

@@ -1,10 +1,10 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
 import { ok, warn } from '../define-runbook.ts'
-import { diskName, isExcludedFromBackup } from '../guest/backup/backup-contents.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { EffectGuest, ReliesOnBackup } from './effect.ts'
+import type { EffectGuest, ReliesOnBackup } from '../effect.ts'
+import { diskName, isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 /** A backup counts as recent for this many days, which allows for a weekly job. */

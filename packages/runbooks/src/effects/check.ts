@@ -4,7 +4,7 @@ import type { EffectTarget, ProblemNow, PveReader, TouchedObject } from '../pve-
 import { say } from '../say.ts'
 import { checkBackup } from './backups.ts'
 import { checkDiskDeletion } from './disks.ts'
-import type { Effect, TakesSpace } from './effect.ts'
+import type { Effect, TakesSpace } from '../effect.ts'
 import { checkGuestStart, checkGuestStop } from './guest-power.ts'
 import { checkNodeStop, checkPackages, checkVoteRisk } from './nodes.ts'
 import { createSafetyContext, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'

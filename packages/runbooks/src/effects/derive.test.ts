@@ -11,7 +11,7 @@ import { readerFor, type Situation } from '../testing/situation.ts'
 import { planIn } from '../testing/tables.ts'
 import { checkEffects } from './check.ts'
 import { readOtherEffects } from './derive.ts'
-import { withSafetyChecks } from './guards.ts'
+import { withSafetyChecks } from '../engine/safety-guards.ts'
 
 const says = say('delete.step')
 const stepOf = (act: Act, more: Partial<Step> = {}): Step => ({

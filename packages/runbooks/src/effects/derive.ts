@@ -3,7 +3,7 @@ import { callTargetOf, type Act } from '../acts.ts'
 import type { PveReader, TouchedObject } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
 import { consequencesOf } from './calls/lookup.ts'
-import { toPlannedEffect, type Effect } from './effect.ts'
+import { toPlannedEffect, type Effect } from '../effect.ts'
 
 /** Whether a runbook's effect is the same as that of a call, with more detail. */
 function refines(detail: Effect, derived: Effect): boolean {

@@ -3,9 +3,9 @@ import { ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
 import { block, ok } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { volumeInUseMessage } from '../storage/in-use.ts'
+import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 import { lastBackupChecks } from './backups.ts'
-import type { DeletesDisks } from './effect.ts'
+import type { DeletesDisks } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 
 export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyContext): Promise<EffectResult> {

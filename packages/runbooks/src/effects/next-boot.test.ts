@@ -1,4 +1,4 @@
-import { ReadRefused } from '../engine/ports.ts'
+import { ReadRefused } from '../reader/errors.ts'
 import { nic } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testWarnings } from '../testing/step-tables.ts'

@@ -5,7 +5,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { timeParameter, say } from '../say.ts'
 import { optionWords, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
-import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from './effect.ts'
+import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from '../effect.ts'
 
 type EffectSource = Pick<Step, 'act' | 'effects'>
 type Planned = {

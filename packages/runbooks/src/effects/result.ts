@@ -1,7 +1,7 @@
 import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
-import type { Effect } from './effect.ts'
+import type { Effect } from '../effect.ts'
 
 /**
  * A check of an effect. `rules` are the diagnostic rules that report the same fault; the check links to the first with

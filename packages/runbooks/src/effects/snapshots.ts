@@ -1,7 +1,7 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { takesSpace, type DeletesSnapshot, type EffectGuest, type TakesSnapshot, type TakesSpace } from './effect.ts'
+import { takesSpace, type DeletesSnapshot, type EffectGuest, type TakesSnapshot, type TakesSpace } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 import {
   usesVolumeChain,

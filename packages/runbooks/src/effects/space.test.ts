@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readerWith } from '../reader/testing.ts'
 import { checkEffects } from './check.ts'
-import { takesSpace, type SpaceUse } from './effect.ts'
+import { takesSpace, type SpaceUse } from '../effect.ts'
 
 const gib = 1024 ** 3
 const place = { node: 'pve', storage: 'store' }

@@ -3,7 +3,7 @@ import { formatDisplaySize } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { SpaceUse, TakesSpace } from './effect.ts'
+import type { SpaceUse, TakesSpace } from '../effect.ts'
 import { overridableBlock, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
 import { newDiskChecks } from './stored-disks.ts'
 

@@ -3,7 +3,7 @@ import { isVersionAtLeast, isDataDisk, parseDisks, type ConfigValues, type Disk 
 import { block, warn } from '../define-runbook.ts'
 import type { StorageTraits } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { TakesSpace } from './effect.ts'
+import type { TakesSpace } from '../effect.ts'
 import type { SafetyContext } from './result.ts'
 
 export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undefined }

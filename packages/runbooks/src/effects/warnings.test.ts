@@ -5,7 +5,7 @@ import { rawAct } from '../testing/raw-act.ts'
 import { archive, backup, disk, gib, managed, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
 import { checkEffects } from './check.ts'
-import { takesSpace, type Effect } from './effect.ts'
+import { takesSpace, type Effect } from '../effect.ts'
 import { ownGuestChecks } from './own-guest.ts'
 
 /** Each row has all warnings and blocks that the effect gets. Blocks are marked with `!`. */

@@ -1,12 +1,13 @@
 import type { CancelOutcome } from '@steward/contracts'
 import type { AutomaticRollback, Runbook } from '../define-runbook.ts'
-import { withSafetyChecks } from '../effects/guards.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
+import { withSafetyChecks } from './safety-guards.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { recordAffectedGuests } from './affected-guests.ts'
 import { isCleanedUp, runAlwaysSteps } from './always.ts'
 import { stopIfOffline } from './node-offline.ts'
-import { ReadRefused, RunReplaced, PveUnreachable, TicketExpired, type EnginePorts } from './ports.ts'
+import { RunReplaced, TicketExpired, type EnginePorts } from './ports.ts'
 import {
   isStepFinished,
   hasRunEnded,

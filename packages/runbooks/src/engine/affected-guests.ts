@@ -1,7 +1,8 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { InterimState, Step } from '../step.ts'
-import { PveUnreachable, ReadRefused, TicketExpired, type EnginePorts } from './ports.ts'
+import { TicketExpired, type EnginePorts } from './ports.ts'
 import { hasRunEnded, mayHaveChanged, type RunRecord } from './record.ts'
 import { stepRecordOf } from './states.ts'
 

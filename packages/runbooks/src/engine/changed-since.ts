@@ -1,6 +1,7 @@
 import type { ChangedSince } from '@steward/contracts'
+import { ReadRefused } from '../reader/errors.ts'
 import type { Step, Undo } from '../step.ts'
-import { ReadRefused, type EnginePorts } from './ports.ts'
+import type { EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
 import { stepRecordOf } from './states.ts'
 

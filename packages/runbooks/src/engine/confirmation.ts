@@ -1,5 +1,5 @@
+import { PveUnreachable } from '../reader/errors.ts'
 import type { Confirmation } from '../step.ts'
-import { PveUnreachable } from './ports.ts'
 import { isCancelled, type RunRecord } from './record.ts'
 import { type StepContext, failStep, type StepResult } from './step-end.ts'
 

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import { PveUnreachable, ReadFailed, ReadRefused } from '../reader/errors.ts'
 import type { Step } from '../step.ts'
 import { rawAct } from '../testing/raw-act.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
-import { PveUnreachable, TicketExpired, ReadFailed, ReadRefused } from './ports.ts'
+import { TicketExpired } from './ports.ts'
 import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 

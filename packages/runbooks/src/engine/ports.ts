@@ -1,6 +1,7 @@
 import type { PausedFor } from '@steward/contracts'
 import type { Act, CallTarget } from '../acts.ts'
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import type { WriteIntent, RunRecord } from './record.ts'
 
 /** The result of a write. */
@@ -15,27 +16,10 @@ export type WriteResult =
   /** Only the user can do the write, with the command that the plan shows. */
   | { kind: 'by-hand' }
 
-/** Thrown by a reader, `send` and `waitTask` while PVE cannot be reached; the run waits and tries again. */
-export class PveUnreachable extends Error {
-  override readonly name = 'PveUnreachable'
-  /** The node that could not be reached, if the call was about one. */
-  readonly node: string | null
-  constructor(message: string, { node = null, ...options }: ErrorOptions & { node?: string | null } = {}) {
-    super(message, options)
-    this.node = node
-  }
-}
 /** Thrown when the user's ticket has expired: the run waits for the next sign-in. */
 export class TicketExpired extends Error {
   override readonly name = 'TicketExpired'
 }
-/** Thrown by a reader when PVE refuses a read permanently; the message is PVE's. */
-export class ReadRefused extends Error {
-  override readonly name = 'LookRefused'
-}
-
-/** PVE has accepted a read and failed at it. Unlike a missing permission, that may pass by itself. */
-export class ReadFailed extends ReadRefused {}
 
 /** Thrown when another run has replaced this one: it has already ended, and must do nothing more. */
 export class RunReplaced extends Error {
@@ -78,10 +62,4 @@ export type EnginePorts = {
   /** Finds the task that the intent would have started, running or ended; null if there is none. */
   findTask(intent: WriteIntent): Promise<string | null>
   waitTask(upid: string, cancelled: () => boolean, at: CallTarget | null): Promise<TaskEndNow | 'cancelled'>
-}
-
-/** Turns the error of a read into null, for a reading that is useful but not required. */
-export function nullIfUnreadable(error: unknown): null {
-  if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
-  throw error
 }

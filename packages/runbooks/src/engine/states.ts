@@ -1,5 +1,6 @@
 import type { PausedFor } from '@steward/contracts'
-import { ReadRefused, type EnginePorts } from './ports.ts'
+import { ReadRefused } from '../reader/errors.ts'
+import type { EnginePorts } from './ports.ts'
 import { wasSent, type RunRecord, type StepRecord, type StopState } from './record.ts'
 import { transition, type RunEvent } from './transition.ts'
 

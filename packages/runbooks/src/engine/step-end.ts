@@ -1,9 +1,10 @@
 import type { PausedFor, TranslatableMessage } from '@steward/contracts'
 import type { TaskEndNow } from '../pve-reader.ts'
+import { ReadFailed, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
-import { type EnginePorts, ReadFailed, ReadRefused } from './ports.ts'
+import type { EnginePorts } from './ports.ts'
 import { updateStep, type RunRecord, type StepRecord } from './record.ts'
 import { resumeRun } from './states.ts'
 

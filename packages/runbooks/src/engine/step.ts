@@ -1,18 +1,11 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { type Act, isRiskyAct, callTargetOf } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { awaitConfirmation } from './confirmation.ts'
 import { assertShellNodeOnline } from './node-offline.ts'
-import {
-  RunReplaced,
-  type EnginePorts,
-  PveUnreachable,
-  ReadRefused,
-  type WriteResult,
-  taskAppearsMs,
-  wasNeverSent,
-} from './ports.ts'
+import { RunReplaced, taskAppearsMs, wasNeverSent, type EnginePorts, type WriteResult } from './ports.ts'
 import { explainPveError } from './reason.ts'
 import { updateStep, isCancelled, isCancelling, newIntent, wasSent, type RunRecord, type StepRecord } from './record.ts'
 import { resumeRun } from './states.ts'

@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import { ReadRefused } from '../reader/errors.ts'
 import type { TargetState, Step } from '../step.ts'
-import { ReadRefused, type EnginePorts } from './ports.ts'
+import type { EnginePorts } from './ports.ts'
 import type { StepRecord } from './record.ts'
 
 type Of = { step: Step; record: StepRecord; ports: Pick<EnginePorts, 'proof'> }

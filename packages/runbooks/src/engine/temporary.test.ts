@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { PveUnreachable } from '../reader/errors.ts'
 import type { Step } from '../step.ts'
-import { PveUnreachable } from './ports.ts'
 import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 

@@ -9,7 +9,7 @@ import {
   parseSize,
   type ConfigValues,
 } from '@steward/pve-format'
-import { isCloudInitDrive } from '../guest/config/drive-line.ts'
+import { isCloudInitDrive } from '../shared/guest/drive-line.ts'
 import {
   identifierOf,
   keysIn,

@@ -1,6 +1,6 @@
 import type { PlannedStep } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { identifyingLines } from '../guest/shared/identity.ts'
+import { identifyingLines } from '../shared/guest/identity.ts'
 import { shellWord } from '../shell-words.ts'
 import { isPveAct, formatPlannedText, type ExportInput, type ExpectedConfig, type ExportedStep } from './common.ts'
 /**

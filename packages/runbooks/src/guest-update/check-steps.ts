@@ -1,10 +1,11 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import type { Verdict, CheckId, UpdateReport } from '../reader/guest-update.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { baselineOf, hasGivenUp, hasOnlyWebErrors, isEmptyBaseline, type Sample, type Verdict } from './health.ts'
+import { baselineOf, hasGivenUp, hasOnlyWebErrors, isEmptyBaseline, type Sample } from './health.ts'
 import { followGuest, nodeOutput, waitingForNode } from './interruptions.ts'
 import { holdSec } from './order.ts'
-import { hasWork, joinSome, type CheckId, type UpdateReport } from './report.ts'
+import { hasWork, joinSome } from './report.ts'
 import { judgeSample, takeSample } from './sample.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 

@@ -3,7 +3,7 @@ import { attributeStep } from '../backup-file/attributes.ts'
 import { backupPermissions, deleteBackupStep, locate } from '../backup-file/backup-file.ts'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
-import { guestTitleParams, requireGuest } from '../guest/shared/read-guest.ts'
+import { guestTitleParams, requireGuest } from '../shared/guest/read-guest.ts'
 import {
   deleteSnapshotChecks,
   deleteStep,

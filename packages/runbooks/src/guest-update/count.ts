@@ -5,7 +5,7 @@ import { accessObstacle } from './access.ts'
 import { isEmptyBaseline } from './health.ts'
 import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
 import { judgeSample, takeSample } from './sample.ts'
-import type { UpdateCount } from './script/reports.ts'
+import type { UpdateCount } from '../reader/guest-reports.ts'
 
 export type CountResult = { count: StoredCount } | { obstacle: TranslatableMessage }
 

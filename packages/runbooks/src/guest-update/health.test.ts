@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import type { Verdict } from '../reader/guest-update.ts'
 import { judge } from './check-steps.ts'
-import { baselineOf, compareWithBaseline, type Sample, type Verdict } from './health.ts'
-import type { GuestHealth } from './script/reports.ts'
+import { baselineOf, compareWithBaseline, type Sample } from './health.ts'
+import type { GuestHealth } from '../reader/guest-reports.ts'
 
 const page = 'http://web.home.arpa/'
 const working: GuestHealth = {

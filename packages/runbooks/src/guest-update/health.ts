@@ -1,30 +1,8 @@
-import type { GuestHealth, GuestNetwork, WebPort } from './script/reports.ts'
-
-/** What worked before an update. Only this has to work afterwards. An optional list is missing if it was not read. */
-export type Baseline = {
-  units: string[]
-  ports: number[]
-  containers: { name: string; isHealthy: boolean }[]
-  webPage: string | null
-  network?: GuestNetwork
-  webPorts?: WebPort[]
-  /** The services and containers that a boot does not start. */
-  startedByHand?: string[]
-}
-
-/** `unreachable`: the cause may lie outside the guest, in DNS, the network or a reverse proxy. */
-export type PageState = 'up' | 'error' | 'unreachable'
+import type { GuestHealth, GuestNetwork, WebPort } from '../reader/guest-reports.ts'
+import type { PageState, Baseline, Verdict } from '../reader/guest-update.ts'
 
 /** One look at a guest. `health` is null if the guest did not answer. */
 export type Sample = { health: GuestHealth | null; page: { url: string; state: PageState } | null }
-
-/** All names read the same in every language. */
-export type Verdict =
-  | { kind: 'works' | 'nothing-recorded' }
-  /** `undecided`: not as before, but possibly for another reason than the update. */
-  | { kind: 'unknown'; undecided?: string[] }
-  /** `error`: from the log of what is lost. */
-  | { kind: 'broken'; lost: string[]; error?: string }
 
 /** What worked in both samples, so that a short-lived process is not missed later. */
 export function baselineOf(first: Sample, second: Sample): Baseline {

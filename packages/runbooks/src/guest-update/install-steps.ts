@@ -11,7 +11,7 @@ import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newRepor
 import { findInheritedDamage, wasReverted } from './review.ts'
 import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
-import type { InstallState } from './script/reports.ts'
+import type { InstallState } from '../reader/guest-reports.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
 const digest = output('count', 'digest')

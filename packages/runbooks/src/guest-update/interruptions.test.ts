@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { PveUnreachable } from '../engine/ports.ts'
 import { guest as runningVm } from '../guest/testing/guest.ts'
+import { PveUnreachable } from '../reader/errors.ts'
 import { now, stopped } from '../testing/samples.ts'
 import { readerFor } from '../testing/situation.ts'
 import { plannedStep } from '../testing/tables.ts'

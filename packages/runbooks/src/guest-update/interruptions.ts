@@ -1,10 +1,9 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import type { NodeTask } from '../reader/guest-update.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
+import type { NodeTask, Interruption, UpdateReport } from '../reader/guest-update.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Interruption, UpdateReport } from './report.ts'
 import { addToReport, reportOf, type Update } from './update-context.ts'
 
 /** The update locks its guest, so it must not wait for ever for a node that may never return. */

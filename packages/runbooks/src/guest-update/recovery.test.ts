@@ -1,9 +1,8 @@
 import { expect, test, vi } from 'vitest'
+import type { Verdict, UpdateReport } from '../reader/guest-update.ts'
 import { archive, backup, managed, now, snapshot, stopped, task } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, plannedCalls, plannedStep, plannedSteps } from '../testing/tables.ts'
-import type { Verdict } from './health.ts'
-import type { UpdateReport } from './report.ts'
 import {
   backedUp,
   broken,

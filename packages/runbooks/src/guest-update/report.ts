@@ -1,54 +1,8 @@
 import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
+import type { UpdateReport } from '../reader/guest-update.ts'
 import { say, type RunMessageKey } from '../say.ts'
-import { describeBaseline, type Baseline, type Verdict } from './health.ts'
-import type { GuestPackage, InstallState } from './script/reports.ts'
-
-export type CheckId = 'check' | 'check-restart' | 'check-rollback'
-
-/** `node`: the one that has rebooted, or to which the guest has moved. */
-export type Interruption = { kind: 'reboot' | 'migration'; node: string; at: number }
-
-/** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */
-export type UpdateReport = {
-  /** The time of the update's plan, as `YYYYMMDD-HHMMSS` in UTC. */
-  label: string
-  packages: GuestPackage[]
-  digest: string
-  /** The last update went wrong, and only a user may try again. */
-  isHeldBack: boolean
-  /** A user has started this single update, and gets its result on the screen. */
-  isAttended?: boolean
-  before: Baseline | null
-  /** When the snapshot or backup was begun. A rollback loses everything since. */
-  savedAt: number | null
-  /** The backup made instead of a snapshot, and the node that made it. */
-  backup: { node: string; volid: string } | null
-  /** The last state that was seen; null until the installation may have been started. */
-  install: InstallState | null
-  /** A reboot was requested, whatever became of it. */
-  hasTriedBoot: boolean
-  wasRebooted: boolean
-  wasRestarted: boolean
-  rollback: 'begun' | 'done' | null
-  /** Settings that were edited after the snapshot, as read before the rollback. */
-  editedSettings?: string[]
-  verdicts: { [Id in CheckId]?: Verdict }
-  /** A later check has seen everything work again. */
-  isResolved: boolean
-  /** What the previous update broke, and this one has not repaired. */
-  stillLost?: string[]
-  /** Something else has taken the guest back to its old packages. */
-  wasReverted?: true
-  interruption?: Interruption
-  /** The installation was interrupted, and started a second time. */
-  wasResumed?: true
-  /** When the guest was last seen being stopped, started or moved by something else than this update. */
-  disturbedAt?: number
-  /** Since when the guest's node has not answered. */
-  awaySince?: number | null
-  /** The check in progress, so that a restart of Steward does not begin its wait again. */
-  watch?: { check: CheckId; since: number } | null
-}
+import { describeBaseline } from './health.ts'
+import type { GuestPackage } from '../reader/guest-reports.ts'
 
 export const newReport = (found: Pick<UpdateReport, 'label' | 'packages' | 'digest' | 'isHeldBack'>): UpdateReport => ({
   ...found,

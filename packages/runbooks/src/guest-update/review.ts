@@ -1,7 +1,8 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import { brokenBy, lastInstalling, mayHaveDamaged, needsUser, resultOfUpdate, type UpdateReport } from './report.ts'
+import type { UpdateReport } from '../reader/guest-update.ts'
+import { brokenBy, lastInstalling, mayHaveDamaged, needsUser, resultOfUpdate } from './report.ts'
 import { judgeSample, takeSample } from './sample.ts'
-import type { GuestPackage } from './script/reports.ts'
+import type { GuestPackage } from '../reader/guest-reports.ts'
 
 /** Whether everything that an update has installed is waiting again, as after a rollback or restore in PVE. */
 export const wasReverted = ({ packages, install, rollback }: UpdateReport, waiting: readonly GuestPackage[]): boolean =>

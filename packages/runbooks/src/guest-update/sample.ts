@@ -1,5 +1,6 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import { compareWithBaseline, type Baseline, type Sample, type Verdict } from './health.ts'
+import type { Baseline, Verdict } from '../reader/guest-update.ts'
+import { compareWithBaseline, type Sample } from './health.ts'
 
 export async function takeSample(guest: GuestNow, url: string | null, pve: PveReader): Promise<Sample> {
   const [health, page] = await Promise.all([

@@ -1,8 +1,8 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import type { UpdateReport } from '../reader/guest-update.ts'
 import type { Step } from '../step.ts'
 import type { UpdateInput, UpdateReadings } from './readings.ts'
-import type { UpdateReport } from './report.ts'
 
 /** What the steps of one update share. */
 export type Update = { input: UpdateInput; readings: UpdateReadings; guest: GuestNow; label: string }

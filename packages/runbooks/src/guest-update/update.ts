@@ -1,6 +1,6 @@
 import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
 import { defineRunbook, type NextRun } from '../define-runbook.ts'
-import { displayName, guestTitleParams, requireGuest } from '../guest/shared/read-guest.ts'
+import { displayName, guestTitleParams, requireGuest } from '../shared/guest/read-guest.ts'
 import { guestSubject } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { withSafetyChecks } from '../effects/guards.ts'
+import { withSafetyChecks } from '../engine/safety-guards.ts'
 import { outputLookupFor } from '../engine/record.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
@@ -8,7 +8,7 @@ import { restoreStep } from './backup/restore.ts'
 import { guestDelete } from './delete.ts'
 import { guestForceStop } from './power/force-stop.ts'
 import { powerStep } from './power/step.ts'
-import { guestExistsCheck } from './shared/checks.ts'
+import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { guest } from './testing/guest.ts'
 
 const waiting: LiveTask = { upid: 'UPID:one', type: 'qmshutdown', id: '101', user: 'lena@pve', startedAt: 1 }

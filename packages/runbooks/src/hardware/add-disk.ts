@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { takesSpace, type EffectGuest, type TakesSpace } from '../effects/effect.ts'
+import { takesSpace, type EffectGuest, type TakesSpace } from '../effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../form/fields.ts'
 import { bestStorage } from '../form/suggest.ts'
 import { attachStep } from '../guest/config/attach.ts'
@@ -17,15 +17,15 @@ import {
 import {
   guestExistsCheck,
   notTemplateChecks,
-  quorateCheck,
   qemuRespondsChecks,
   unlockedChecks,
   unprotectedChecks,
-} from '../guest/shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+} from '../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),

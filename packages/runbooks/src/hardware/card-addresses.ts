@@ -2,7 +2,7 @@ import { parseNetwork, normalizeAddress } from '@steward/pve-format'
 import { address, choice, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
-import { isContainer, type NewLines } from '../settings/lines.ts'
+import { isContainer, type NewLines } from '../guest/config/lines.ts'
 
 /** The current settings of the card in the form; null for a new one. */
 export function formCardSettings(about: FormContext) {

@@ -14,7 +14,7 @@ import {
 } from '../guest/config/config.ts'
 import { configChangeStep, noChange } from '../guest/config/config-change.ts'
 import { freeSlots } from '../guest/config/slots.ts'
-import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
+import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 

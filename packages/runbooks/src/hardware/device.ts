@@ -12,7 +12,7 @@ import {
 } from '../guest/config/config.ts'
 import { configChangeStep, noChange, asRootStep } from '../guest/config/config-change.ts'
 import { freeDeviceSlot } from '../guest/config/slots.ts'
-import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
+import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'

@@ -20,9 +20,9 @@ import {
 } from '../guest/config/config.ts'
 import { noChange } from '../guest/config/config-change.ts'
 import { freeNetworkSlot, isWindows } from '../guest/config/slots.ts'
-import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
-import { numberAsOption, withProperties } from '../settings/lines.ts'
+import { numberAsOption, withProperties } from '../guest/config/lines.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { cardAddressOptions, cardAddressShape, formCardSettings, hasRequiredAddresses } from './card-addresses.ts'
 

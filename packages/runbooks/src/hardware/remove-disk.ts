@@ -10,9 +10,9 @@ import {
   type ConfigReadings,
 } from '../guest/config/config.ts'
 import { noChange, writeConfigAct } from '../guest/config/config-change.ts'
-import { becomesUnused } from '../guest/config/drive-line.ts'
+import { becomesUnused } from '../shared/guest/drive-line.ts'
 import { bootBusOf, freeSlots, defaultDiskOptions } from '../guest/config/slots.ts'
-import { guestExistsCheck, quorateCheck, unlockedChecks, unprotectedChecks } from '../guest/shared/checks.ts'
+import { guestExistsCheck, unlockedChecks, unprotectedChecks } from '../shared/guest/checks.ts'
 import {
   displayName,
   requireGuest,
@@ -20,10 +20,11 @@ import {
   guestTitleParams,
   Vmid,
   type GuestReadings,
-} from '../guest/shared/read-guest.ts'
+} from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 

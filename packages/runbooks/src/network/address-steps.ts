@@ -12,7 +12,7 @@ import {
   saveInterfaceStep,
   type InterfaceSettings,
   type InterfaceWrite,
-} from './readings.ts'
+} from '../shared/node/network.ts'
 
 export type HostsFile = { node: string; text: string; digest: string }
 

@@ -8,7 +8,7 @@ import { networkInterface, node as nodeField } from '../form/fields.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { addressSteps, replaceHostsAddress, type AddressMove, type HostsFile } from './address-steps.ts'
-import { addressOf, isHostName } from './corosync-addresses.ts'
+import { addressOf, isHostName } from '../shared/node/corosync-addresses.ts'
 import { chosenNode, cidr, gateway } from './inputs.ts'
 import {
   findInterface,
@@ -18,7 +18,7 @@ import {
   readNetwork,
   suggestNetworkApply,
   type NetworkReadings,
-} from './readings.ts'
+} from '../shared/node/network.ts'
 
 const Input = z.object({
   node: nodeField({ given: true }),

@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { abbreviateNames } from './change.ts'
-import { pendingAddressChecks } from './corosync-addresses.ts'
+import { pendingAddressChecks } from '../shared/node/corosync-addresses.ts'
 import {
   findInterface,
   networkPermission,
@@ -18,7 +18,7 @@ import {
   reloadNetwork,
   connectionInterfaces,
   type NetworkReadings,
-} from './readings.ts'
+} from '../shared/node/network.ts'
 import { revertCommands } from './revert-commands.ts'
 import {
   rollbackAfterSec,

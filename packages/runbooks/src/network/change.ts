@@ -5,7 +5,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type FormContext } from '../form/fields.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { corosyncAddressChecks } from './corosync-addresses.ts'
+import { corosyncAddressChecks } from '../shared/node/corosync-addresses.ts'
 import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
 import {
   suggestNetworkApply,
@@ -20,7 +20,7 @@ import {
   writeInterface,
   type NetworkReadings,
   type InterfaceSettings,
-} from './readings.ts'
+} from '../shared/node/network.ts'
 
 /** The form has the interface's settings under their API names, together with its `type`. */
 const is =

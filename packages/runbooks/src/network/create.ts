@@ -13,7 +13,7 @@ import {
   interfaceSettingsChecks,
   type NetworkReadings,
   type InterfaceSettings,
-} from './readings.ts'
+} from '../shared/node/network.ts'
 
 /** The name of a new interface, and its settings. */
 type NewInterface = { name: string; type: string; to: InterfaceSettings }

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { choice, number, text, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
-import type { InterfaceSettings } from './readings.ts'
+import type { InterfaceSettings } from '../shared/node/network.ts'
 
 type Ask = NonNullable<Parameters<typeof text>[0]>
 export const chosenNode = (about: FormContext): string | null => fieldValueOf(about, 'node') || null

@@ -2,10 +2,10 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { defineRunbook } from '../define-runbook.ts'
 import type { NetworkNow } from '../pve-reader.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { networkPermission, nodeOnlineCheck, readNetwork, type NetworkReadings } from './readings.ts'
+import { networkPermission, nodeOnlineCheck, readNetwork, type NetworkReadings } from '../shared/node/network.ts'
 
 const Input = z.object({ node: nodeName })
 

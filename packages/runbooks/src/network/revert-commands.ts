@@ -2,7 +2,7 @@ import { parseNetworkDiff, type InterfaceChange } from '@steward/pve-format'
 import { requireResolvedText } from '../acts.ts'
 import type { NetworkNow } from '../pve-reader.ts'
 import { shellText, type ActText } from '../text.ts'
-import { findInterface, removeInterface, writeInterface, type InterfaceSettings } from './readings.ts'
+import { findInterface, removeInterface, writeInterface, type InterfaceSettings } from '../shared/node/network.ts'
 
 /** Options of /etc/network/interfaces and their API names. */
 const settingOf: Readonly<Record<string, string>> = {

@@ -1,10 +1,10 @@
 import type { RunCheck, GuestKind } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
-import { takesSpace, type TakesSpace } from '../effects/effect.ts'
+import { takesSpace, type TakesSpace } from '../effect.ts'
 import { readVmid, vmidChecks, type VmidReadings } from '../guest/clone/vmid.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 /** The current state of the node and storage for a new guest. */
 export type PlacementReadings = {

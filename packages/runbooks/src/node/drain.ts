@@ -1,11 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Batch, warn } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
-import { Vmid } from '../guest/shared/read-guest.ts'
+import { Vmid } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import {
   findHaMoves,
   findMoves,

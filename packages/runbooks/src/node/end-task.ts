@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
-import { stopTaskAct, Upid } from '../guest/power/end-task.ts'
+import { Upid } from '../guest/power/end-task.ts'
 import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 
 const Input = z.object({ upid: Upid })

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { warn, type ChildRun } from '../define-runbook.ts'
 import { guestMigrate } from '../guest/migrate/migrate.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 
 /** The migration targets that an earlier plan has shown, by VMID. They are kept while they are possible. */

@@ -2,10 +2,10 @@ import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { defineRunbook, ok } from '../define-runbook.ts'
 import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { type Json } from '../text.ts'
 
 const Input = z.object({

@@ -2,14 +2,14 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { joinGuestNames } from '../guest/shared/read-guest.ts'
+import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
-import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from '../updates/ceph.ts'
+import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),

@@ -1,8 +1,76 @@
 import type { GuestUpdateSettings, TranslatableMessage } from '@steward/contracts'
-import type { PageState } from '../guest-update/health.ts'
-import type { UpdateReport } from '../guest-update/report.ts'
-import type { GuestHealth, InstallState, UpdateCount } from '../guest-update/script/reports.ts'
+import type { GuestHealth, InstallState, UpdateCount, GuestPackage, GuestNetwork, WebPort } from './guest-reports.ts'
 import type { GuestLocation } from './guest.ts'
+
+export type CheckId = 'check' | 'check-restart' | 'check-rollback'
+
+/** `node`: the one that has rebooted, or to which the guest has moved. */
+export type Interruption = { kind: 'reboot' | 'migration'; node: string; at: number }
+
+/** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */
+export type UpdateReport = {
+  /** The time of the update's plan, as `YYYYMMDD-HHMMSS` in UTC. */
+  label: string
+  packages: GuestPackage[]
+  digest: string
+  /** The last update went wrong, and only a user may try again. */
+  isHeldBack: boolean
+  /** A user has started this single update, and gets its result on the screen. */
+  isAttended?: boolean
+  before: Baseline | null
+  /** When the snapshot or backup was begun. A rollback loses everything since. */
+  savedAt: number | null
+  /** The backup made instead of a snapshot, and the node that made it. */
+  backup: { node: string; volid: string } | null
+  /** The last state that was seen; null until the installation may have been started. */
+  install: InstallState | null
+  /** A reboot was requested, whatever became of it. */
+  hasTriedBoot: boolean
+  wasRebooted: boolean
+  wasRestarted: boolean
+  rollback: 'begun' | 'done' | null
+  /** Settings that were edited after the snapshot, as read before the rollback. */
+  editedSettings?: string[]
+  verdicts: { [Id in CheckId]?: Verdict }
+  /** A later check has seen everything work again. */
+  isResolved: boolean
+  /** What the previous update broke, and this one has not repaired. */
+  stillLost?: string[]
+  /** Something else has taken the guest back to its old packages. */
+  wasReverted?: true
+  interruption?: Interruption
+  /** The installation was interrupted, and started a second time. */
+  wasResumed?: true
+  /** When the guest was last seen being stopped, started or moved by something else than this update. */
+  disturbedAt?: number
+  /** Since when the guest's node has not answered. */
+  awaySince?: number | null
+  /** The check in progress, so that a restart of Steward does not begin its wait again. */
+  watch?: { check: CheckId; since: number } | null
+}
+
+/** What worked before an update. Only this has to work afterwards. An optional list is missing if it was not read. */
+export type Baseline = {
+  units: string[]
+  ports: number[]
+  containers: { name: string; isHealthy: boolean }[]
+  webPage: string | null
+  network?: GuestNetwork
+  webPorts?: WebPort[]
+  /** The services and containers that a boot does not start. */
+  startedByHand?: string[]
+}
+
+/** `unreachable`: the cause may lie outside the guest, in DNS, the network or a reverse proxy. */
+export type PageState = 'up' | 'error' | 'unreachable'
+
+/** All names read the same in every language. */
+export type Verdict =
+  | { kind: 'works' | 'nothing-recorded' }
+  /** `undecided`: not as before, but possibly for another reason than the update. */
+  | { kind: 'unknown'; undecided?: string[] }
+  /** `error`: from the log of what is lost. */
+  | { kind: 'broken'; lost: string[]; error?: string }
 
 /** A successful check for updates. `securitySince`: the first of an unbroken series of checks that found such fixes. */
 export type StoredCount = Extract<UpdateCount, { kind: 'counted' }> & { at: number; securitySince: number | null }

@@ -3,11 +3,11 @@ import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { block, defineRunbook } from '../define-runbook.ts'
 import { noImpact } from '../guest/power/actions.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 
 const Input = z.object({ node: nodeName, file: z.enum(['pve-ssl.pem', 'pveproxy-ssl.pem']) })

@@ -8,9 +8,9 @@ import {
   nodeOnlineCheck,
   readNetwork,
   type NetworkReadings,
-} from '../network/readings.ts'
+} from '../shared/node/network.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 
 const Input = z.object({

@@ -8,9 +8,9 @@ import {
   nodeOnlineCheck,
   readNetwork,
   type NetworkReadings,
-} from '../network/readings.ts'
+} from '../shared/node/network.ts'
 import { nodeAclPath } from '../permissions.ts'
-import { nodeName } from '../repair/node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import { printCommand, receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'

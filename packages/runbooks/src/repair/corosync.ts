@@ -4,13 +4,13 @@ import { onNodes } from '../channel/manual-step.ts'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { nullIfUnreadable } from '../engine/ports.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { nodeName } from './node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>

@@ -6,7 +6,7 @@ import type { ClusterPartition, ConfiguredGuest, NodeLiveness, PveReader } from 
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from '../shared/node/node-off.ts'
 
 const Input = z.object({
   /** Any of the remaining nodes: corosync informs the others that it reaches. */

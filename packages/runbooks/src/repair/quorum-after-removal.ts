@@ -4,7 +4,7 @@ import type { ClusterPartition, NodeLiveness, PveReader } from '../pve-reader.ts
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { expectedStep, missingFrom, votesOf, votesOfDevice } from './expected-votes.ts'
-import { nodeOffCheck } from './node-off.ts'
+import { nodeOffCheck } from '../shared/node/node-off.ts'
 
 /** The nodes that remain online after a removal, if their votes are no majority. */
 export type Minority = {

@@ -5,11 +5,11 @@ import { commandText } from '../channel/command-text.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { ConfiguredGuest, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
-import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
+import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck, nodeBackReason } from '../shared/node/node-off.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })

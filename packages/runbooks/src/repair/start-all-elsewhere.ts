@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { formatGuestList } from '../cluster/guests-to-move.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { Vmid } from '../guest/shared/read-guest.ts'
+import { Vmid } from '../shared/guest/read-guest.ts'
 import type { ConfiguredGuest, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck } from './node-off.ts'
+import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck } from '../shared/node/node-off.ts'
 
 const Input = z.object({
   node: nodeName,

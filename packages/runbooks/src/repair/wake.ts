@@ -4,7 +4,7 @@ import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { nodeName } from './node-off.ts'
+import { nodeName } from '../shared/node/node-off.ts'
 
 const Input = z.object({ node: nodeName })
 

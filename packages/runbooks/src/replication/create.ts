@@ -4,9 +4,9 @@ import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, node as nodeField } from '../form/fields.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import {
   commentField,
   defaultSchedule,

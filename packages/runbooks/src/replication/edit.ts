@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { defineRunbook, warn } from '../define-runbook.ts'
 import { toggle } from '../form/fields.ts'
 import { say } from '../say.ts'
-import { editEntryStep, effectiveEdits } from '../settings/list-entry.ts'
+import { editEntryStep, effectiveEdits } from '../shared/list-entry.ts'
 import {
   commentField,
   defaultSchedule,

@@ -2,9 +2,9 @@ import type { RunCheck, RunSubject } from '@steward/contracts'
 import { suggestCalendarEvent } from '@steward/pve-format'
 import { block, type PermissionRule, type Permission } from '../define-runbook.ts'
 import { number, text, type FieldOptions } from '../form/fields.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { ConfiguredGuest, PveReader, ReplicationJobNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 /** pve-guest-common: src/PVE/ReplicationConfig.pm, parse_replication_job_id */
 export const jobIdField = () =>

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { testPool, testVmids } from './copy.ts'
+import { testVmids } from '../shared/guest/test-copy.ts'
+import { testPool } from './copy.ts'
 import { noQuorum } from '../testing/rows.ts'
 import { archive, backup, disk, gib, managed, now, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'

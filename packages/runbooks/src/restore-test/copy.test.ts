@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { irremovableSettings, isTestCopy, replacedSettings, settingsToDelete, unsafeSettings } from './copy.ts'
+import { isTestCopy } from '../shared/guest/test-copy.ts'
+import { irremovableSettings, replacedSettings, settingsToDelete, unsafeSettings } from './copy.ts'
 
 const vmid = 999_000_001
 

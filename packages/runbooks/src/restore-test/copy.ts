@@ -1,19 +1,9 @@
 import { parseDisks, printProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
-import { isExcludedFromBackup } from '../guest/backup/backup-contents.ts'
+import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 
 /** The only pool in which the token of restore tests may create and remove guests. */
 export const testPool = 'steward-restore-tests'
-
-/** Far above the VMIDs that PVE suggests, so that a copy never takes one that a user is about to use. */
-export const testVmids = { first: 999_000_001, last: 999_000_099 }
-export const isTestVmid = (vmid: number): boolean => vmid >= testVmids.first && vmid <= testVmids.last
-
-export const copyName = (original: number): string => `restore-test-${original}`
-
-/** Whether a guest is a test's copy. While PVE restores one, it has no name or PVE's default one. */
-export const isTestCopy = ({ vmid, name }: { vmid: number; name?: string | undefined }): boolean =>
-  isTestVmid(vmid) && (name === undefined || /^(?:restore-test-|VM |CT)\d+$/.test(name))
 
 /**
  * A resource mapping that does not exist. A restore can replace a line but not delete it, and only root may restore

@@ -2,11 +2,11 @@ import { parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
-import { changedAgainChecks, revertInputShape, unrevertableChecks } from './revert-input.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks } from '../shared/revert-input.ts'
 
 const Input = z.object({
   path: z.string().regex(/^\/[\w./-]{0,200}$/),

@@ -14,7 +14,7 @@ import {
   saveInterfaceStep,
   interfaceSettingsChecks,
   type NetworkReadings,
-} from '../network/readings.ts'
+} from '../shared/node/network.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import {
@@ -23,7 +23,7 @@ import {
   unrevertableChecks,
   applySettingLines,
   type SettingLines,
-} from './revert-input.ts'
+} from '../shared/revert-input.ts'
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */
 const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })

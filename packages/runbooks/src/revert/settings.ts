@@ -3,15 +3,19 @@ import { canRevert, inOneSpelling, parseExcludedPaths, type StoredSettings } fro
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { uncheckedJobChecks } from '../storage/config/users.ts'
 import { settingsLists, type SettingsList } from './lists.ts'
-import { shorterRetention } from './retention.ts'
-import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './revert-input.ts'
-import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './storage-users.ts'
+import { shorterRetention } from '../shared/retention.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from '../shared/revert-input.ts'
+import {
+  findExcludedStorageUsers,
+  storageUserKinds,
+  type ExcludedStorageUsers,
+} from '../storage/config/excluded-users.ts'
 
 const Input = z.object({
   kind: z.enum(['storage', 'ha', 'job']),

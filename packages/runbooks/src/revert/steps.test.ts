@@ -3,7 +3,7 @@ import { planIn, testChecks } from '../testing/tables.ts'
 import { testSteps, testWarnings } from '../testing/step-tables.ts'
 import type { Situation } from '../testing/situation.ts'
 import { expect, test } from 'vitest'
-import { grantsNodeAccess } from './guest-permissions.ts'
+import { grantsNodeAccess } from '../guest/config/revert-permissions.ts'
 
 const stored =
   (entry: string) =>

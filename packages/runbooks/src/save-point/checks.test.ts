@@ -1,6 +1,6 @@
 import { testLocks } from '../testing/step-tables.ts'
 import { expect, test } from 'vitest'
-import { savePointDescription, savePointNameAt } from './naming.ts'
+import { savePointDescription, savePointNameAt } from '../shared/save-point-name.ts'
 import { guestRows, locked, noQuorum } from '../testing/rows.ts'
 import { now, snapshot } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'

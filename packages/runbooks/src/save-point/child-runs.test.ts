@@ -1,6 +1,6 @@
 import { now, snapshot, stopped } from '../testing/samples.ts'
 import { testChildRuns } from '../testing/step-tables.ts'
-import { savePointDescription, savePointNameAt } from './naming.ts'
+import { savePointDescription, savePointNameAt } from '../shared/save-point-name.ts'
 
 const point = (ageSec: number, parent: string | null) =>
   snapshot(savePointNameAt(now - ageSec), {

@@ -1,8 +1,8 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import pMap from 'p-map'
 import { block, warn } from '../define-runbook.ts'
-import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 
 /** This many guests are read at the same time; each needs several requests. */

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import { warn, type NextRun } from '../define-runbook.ts'
-import { readNetwork } from '../network/readings.ts'
+import { readNetwork } from '../shared/node/network.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { interfaceNamesIn, isAddressMethodKey, linesOfNetwork } from '../revert/network.ts'
-import type { SettingLines } from '../revert/revert-input.ts'
+import type { SettingLines } from '../shared/revert-input.ts'
 import { say } from '../say.ts'
 
 /** The settings of each node's network. */

@@ -5,7 +5,7 @@ import { deleteSnapshotChecks, readSnapshots } from '../guest/snapshot/snapshot.
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { checkEachGuest, skippedGuestsOf, skippedGuestChecks, type SkippedGuest } from './each-guest.ts'
-import { timeInSavePointName, savePointOf } from './naming.ts'
+import { timeInSavePointName, savePointOf } from '../shared/save-point-name.ts'
 import { maxSavePointGuests } from './take.ts'
 
 /** A save point and the guests that have it. */

@@ -23,7 +23,7 @@ import {
   type SkippedGuest,
   type StoredCheck,
 } from './each-guest.ts'
-import { savePointOf } from './naming.ts'
+import { savePointOf } from '../shared/save-point-name.ts'
 import { changedNetworks, changedNetworkCheck, suggestNetworkRevert, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
 

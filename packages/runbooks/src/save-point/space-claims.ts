@@ -1,4 +1,4 @@
-import { takesSpace, type Effect, type SpaceUse, type TakesSpace } from '../effects/effect.ts'
+import { takesSpace, type Effect, type SpaceUse, type TakesSpace } from '../effect.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { WithOptional } from '../stored-readings.ts'
 

@@ -23,7 +23,13 @@ import {
   type SkippedGuest,
   type StoredCheck,
 } from './each-guest.ts'
-import { daySec, savePointDescription, timeInSavePointName, savePointNameAt, type SavePoint } from './naming.ts'
+import {
+  daySec,
+  savePointDescription,
+  timeInSavePointName,
+  savePointNameAt,
+  type SavePoint,
+} from '../shared/save-point-name.ts'
 import { recordNetworks, type NetworksByNode } from './networks.ts'
 import { spaceClaimsOf, spaceEffectsOf, upgradeSpaceClaim, type SpaceClaim } from './space-claims.ts'
 

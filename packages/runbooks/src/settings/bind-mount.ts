@@ -6,13 +6,13 @@ import { choice, guest as guestField, number, text, toggle, type FormContext } f
 import { fieldValueOf } from '../form/suggest.ts'
 import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
 import { freeMountSlot } from '../guest/config/slots.ts'
-import { unprotectedChecks } from '../guest/shared/checks.ts'
-import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { unprotectedChecks } from '../shared/guest/checks.ts'
+import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
-import { formatPropertyLine, onOrAbsent, withProperties } from './lines.ts'
+import { formatPropertyLine, onOrAbsent, withProperties } from '../guest/config/lines.ts'
 
 /**
  * An absolute path with no comma or semicolon, which would end the value in its line, and no "." or "..", which PVE

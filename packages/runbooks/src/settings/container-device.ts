@@ -4,11 +4,11 @@ import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
-import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
-import { formatPropertyLine, onOrAbsent, numberAsOption, withProperties } from './lines.ts'
+import { formatPropertyLine, onOrAbsent, numberAsOption, withProperties } from '../guest/config/lines.ts'
 
 const usualPaths: Readonly<Record<string, string>> = {
   gpu: '/dev/dri/renderD128',

@@ -2,12 +2,12 @@ import { isPveTrue, type ConfigValues } from '@steward/pve-format'
 import { block, type Runbook } from '../define-runbook.ts'
 import { configRunbookBase, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
 import { configChangeStep, asRootStep } from '../guest/config/config-change.ts'
-import { deviceProblemChecks, type DeviceProblem } from '../guest/config/network-devices.ts'
-import { readHostPathProblems } from '../guest/shared/host-paths.ts'
-import { requireGuest } from '../guest/shared/read-guest.ts'
+import { deviceProblemChecks, type DeviceProblem } from '../shared/guest/network-devices.ts'
+import { readHostPathProblems } from '../shared/guest/host-paths.ts'
+import { requireGuest } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { configChangeOf, type NewLines } from './lines.ts'
+import { configChangeOf, type NewLines } from '../guest/config/lines.ts'
 
 export type ContainerReadings = ConfigReadings & {
   isUnprivileged: boolean

@@ -11,13 +11,13 @@ import {
   type ConfigReadings,
 } from '../guest/config/config.ts'
 import { configChangeStep, noChange, asRootStep } from '../guest/config/config-change.ts'
-import { isCdrom } from '../guest/config/drive-line.ts'
-import { unprotectedChecks } from '../guest/shared/checks.ts'
-import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
+import { isCdrom } from '../shared/guest/drive-line.ts'
+import { unprotectedChecks } from '../shared/guest/checks.ts'
+import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { absolutePathPattern } from './bind-mount.ts'
-import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
+import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from '../guest/config/lines.ts'
 
 const optionIn = (about: FormContext, name: string) =>
   parseProperty(about.config?.[fieldValueOf(about, 'disk')] ?? '').options[name]

@@ -4,11 +4,11 @@ import { defineRunbook, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { configReadingDefaults } from '../guest/config/config.ts'
-import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
-import { isAnyGiven, onOrAbsent, withProperties } from './lines.ts'
+import { isAnyGiven, onOrAbsent, withProperties } from '../guest/config/lines.ts'
 
 const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
 const mountsIn = (config: ConfigValues) => (featuresIn(config)['mount'] ?? '').split(/[; ]+/).filter(Boolean)

@@ -4,10 +4,11 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
-import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),

@@ -2,10 +2,11 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
-import { guestExistsCheck, quorateCheck } from '../guest/shared/checks.ts'
-import { readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck } from '../shared/guest/checks.ts'
+import { readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField(),

@@ -1,18 +1,19 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { takesSpace } from '../effects/effect.ts'
+import { takesSpace } from '../effect.ts'
 import { choice, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { suggestReboot } from '../guest/config/config.ts'
 import { linesAtNextStart } from '../guest/config/config-change.ts'
 import { formatOptionFor, freeSlots, configKeysInUse } from '../guest/config/slots.ts'
-import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { newDiskStorageChecks } from '../hardware/add-disk.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template, byConfig: true }),

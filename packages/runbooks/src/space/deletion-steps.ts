@@ -6,7 +6,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say, timeParameter } from '../say.ts'
 import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
-import { volumeInUseMessage } from '../storage/in-use.ts'
+import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 import { readConfigurations } from './inventory.ts'
 import { fileNameOf, type SpaceAction } from './proposal.ts'
 

@@ -1,7 +1,7 @@
 import type { SpaceReport } from '@steward/contracts'
 import { isDataDisk, parseDisks } from '@steward/pve-format'
-import { nullIfUnreadable } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { GuestOnStorage } from './guests-on.ts'
 import type { Inventory } from './inventory.ts'

@@ -1,6 +1,6 @@
 import type { StoredSettings } from '@steward/pve-format'
-import { nullIfUnreadable } from '../engine/ports.ts'
 import type { ListedVolume, PolledGuest, PveReader, StorageConfigNow, StorageNow, ThinPoolNow } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
 import { mostProposalsOfKind } from './limits.ts'
 import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'

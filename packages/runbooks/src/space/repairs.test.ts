@@ -5,7 +5,7 @@ import { disk, gib, stopped } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testCalls, testSteps, testVerify } from '../testing/step-tables.ts'
 import { testChecks, testGuard, type Row } from '../testing/tables.ts'
-import { growInside } from './grow-inside.ts'
+import { growInside } from '../guest/config/grow-inside.ts'
 import { thinPool } from './testing/situations.ts'
 
 const container: Situation = { input: { vmid: 101 }, guest: { kind: 'lxc' } }

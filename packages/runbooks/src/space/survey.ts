@@ -1,7 +1,7 @@
 import type { SpaceReport, TranslatableMessage } from '@steward/contracts'
 import type { Permission } from '../define-runbook.ts'
-import { nullIfUnreadable } from '../engine/ports.ts'
 import type { PveReader, SpacePlace, SpaceUsage } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { largestNextBackup, type NextBackup } from './backup-room.ts'

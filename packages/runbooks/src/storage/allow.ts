@@ -2,9 +2,9 @@ import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { choice, node, storage } from '../form/fields.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { allowContentSteps, contentTypes } from './content.ts'
 
 const Input = z.object({

@@ -2,14 +2,14 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { node } from '../form/fields.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { FileNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { fileLocationOf, removeVolumeAct } from './files.ts'
 import { parseGuestVolume, listGuestVolumes } from './guest-volumes.ts'
-import { volumeInUseMessage } from './in-use.ts'
+import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 
 const Input = z.object({
   node: node(),

@@ -2,12 +2,12 @@ import { hasCause } from '@steward/causes'
 import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
 import { pveshAct, type PveAct } from '../acts.ts'
-import { stopTaskAct } from '../guest/power/end-task.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { timeParameter, say } from '../say.ts'
+import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 import { output, text, type OutputLookup, type Output, type Json } from '../text.ts'
-import { volumeInUseMessage } from './in-use.ts'
+import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
 export type FileLocation = { node: string; storage: string; content: UploadContent; file: string }

@@ -12,7 +12,7 @@ import {
 } from '@steward/pve-format'
 import type { SourceGuest, FieldValue } from '../form/fields.ts'
 import { diskGibOf } from '../guest/config/disk.ts'
-import { usesKvm } from '../guest/config/kvm.ts'
+import { usesKvm } from '../shared/guest/kvm.ts'
 import { snippetVolumes } from '../cloud-init/snippet.ts'
 import { agentFile } from '../cloud-init/snippet-file.ts'
 

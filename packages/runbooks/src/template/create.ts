@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveshAct } from '../acts.ts'
 import { defineRunbook, type Permission } from '../define-runbook.ts'
-import { takesSpace } from '../effects/effect.ts'
+import { takesSpace } from '../effect.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { formatOptionFor } from '../guest/config/slots.ts'

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { choice, freeVmid, guest, guestName, text, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import type { VmidReadings } from '../guest/clone/vmid.ts'
-import type { GuestReadings } from '../guest/shared/read-guest.ts'
+import type { GuestReadings } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 
 export type FromGuestReadings = GuestReadings & {

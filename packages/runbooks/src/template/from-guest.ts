@@ -1,20 +1,15 @@
 import { isAgentEnabled } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
-import type { Effect } from '../effects/effect.ts'
+import type { Effect } from '../effect.ts'
 import { disksToCopy, cloneSourcePermissions } from '../guest/clone/clone.ts'
 import { cloneSourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
 import { vmidChecks, vmidLocks, readVmid } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
-import {
-  guestExistsCheck,
-  notTemplateChecks,
-  quorateCheck,
-  qemuRespondsChecks,
-  unlockedChecks,
-} from '../guest/shared/checks.ts'
-import { displayName, requireGuest, readGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { displayName, requireGuest, readGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { output } from '../text.ts'
 import { hasNoPackages } from './cleaning.ts'

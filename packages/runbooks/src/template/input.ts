@@ -23,7 +23,7 @@ import {
 import { refinementError } from '../form/form.ts'
 import { bestNode, bestStorage, lastUsedKeys, fieldValueOf } from '../form/suggest.ts'
 import { vmidField } from '../guest/clone/vmid.ts'
-import { kvmField } from '../guest/config/kvm.ts'
+import { kvmField } from '../shared/guest/kvm.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
 import { canInstallAgent, runsCloudInit } from './first-boot.ts'

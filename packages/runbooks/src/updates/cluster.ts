@@ -1,9 +1,9 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { ownNodeLast } from './node.ts'
 import { guestHandlingField } from './readings.ts'
 

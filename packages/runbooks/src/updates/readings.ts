@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { choice, node as nodeField } from '../form/fields.ts'
 import { MigrationTargets } from '../node/moves.ts'
 import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
-import type { CephBeforeReboot } from './ceph.ts'
+import type { CephBeforeReboot } from '../node/ceph.ts'
 
 /** A running guest of the node to update. `target` is null if it is shut down for the reboot instead of migrated. */
 export type UpdateGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }

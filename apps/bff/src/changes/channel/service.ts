@@ -9,7 +9,7 @@ import {
 } from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { parseHostInput } from '../../pve/connections/addresses.ts'
 import type { Requester } from '../../pve/connections/service.ts'

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { isIP, connect as connectSocket, type Socket } from 'node:net'
 import { sanitizeText, ConnectFailure, guardedLookup } from '@steward/pve-client'
 import ssh2, { type Client, type ClientChannel } from 'ssh2'
-import { isAllowedAddress } from '../../pve/connections/allowed-addresses.ts'
+import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 import { SshFailure, type SshFailureKind } from './ssh-failure.ts'
 
 export type SshAddress = { host: string; port: number }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { notificationTranslator } from '../../outbound/notifications/compose.ts'
-import { accessFilterOf } from '../../users/access/visibility.ts'
+import { accessFilterOf } from '../../pve/permissions/visibility.ts'
 import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate } from './problems.ts'
 
 test('a notification ends with the last lines of the log', async () => {

@@ -5,9 +5,7 @@ import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import {
   breaking,
   check,
-  container,
   detailsOf,
-  dns,
   ended,
   harmless,
   isAt,
@@ -19,7 +17,6 @@ import {
   untilRun,
   update,
   updateProblems,
-  vm,
 } from './testing/lab.ts'
 
 let world: RunWorld

@@ -13,8 +13,8 @@ import {
   unsupportedReason,
 } from '@steward/runbooks'
 import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
-import { packagePrivileges } from '../../users/access/visibility.ts'
-import { hasPrivilege, mayUseSsh, type Viewer } from '../runs/actor.ts'
+import { packagePrivileges } from '../../pve/permissions/visibility.ts'
+import { hasPrivilege, mayUseSsh, type Viewer } from '../../users/access/actor.ts'
 import { keptReports, type UpdateRecords } from './records.ts'
 
 /** Only those who could run the update script in a guest may let Steward do so. */

@@ -1,6 +1,6 @@
 import type { RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { mayUseSsh, ownerOf } from '../runs/actor.ts'
+import { mayUseSsh, ownerOf } from '../../users/access/actor.ts'
 import type { GuestUpdateSources } from './reader-sources.ts'
 import type { UpdateRecords } from './records.ts'
 import { checkWebPage } from './web-page.ts'

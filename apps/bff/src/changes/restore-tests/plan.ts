@@ -11,8 +11,8 @@ import {
   type Runbook,
 } from '@steward/runbooks'
 import type { Clock } from '../../runtime/clock.ts'
-import { hasPrivilegeAt } from '../../users/access/visibility.ts'
-import { hasPrivilege, ownerOf, type Actor } from '../runs/actor.ts'
+import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
+import { hasPrivilege, ownerOf, type Actor } from '../../users/access/actor.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
 import { userConnection } from '../runs/execute/target-connections.ts'
 import { createPveReader } from '../runs/reader/pve-reader.ts'

@@ -1,5 +1,5 @@
 import type { Permission } from '@steward/runbooks'
-import { ownerOf, type Actor } from '../runs/actor.ts'
+import { ownerOf, type Actor } from '../../users/access/actor.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
 import { hasPermissionsNow } from '../runs/plan/missing-permissions.ts'
 

@@ -9,10 +9,10 @@ import {
   type DamagedBackups,
 } from '../../data/store/tables/restore-tests.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { canSeeGuest, hasPrivilege, isAdmin, type Viewer } from '../runs/actor.ts'
+import { canSeeGuest, hasPrivilege, isAdmin, type Viewer } from '../../users/access/actor.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import type { RunExecutor } from '../runs/execute/run-executor.ts'
 import { createStableInputs } from '../stable-inputs.ts'

@@ -4,7 +4,7 @@ import { PveError } from '@steward/pve-client'
 import { emptyBridgePath, emptyMapping, say, testPool } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import { jsonSetting } from '../../data/store/tables/settings.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import {
   createUserStep,
   describeAccountCall,
@@ -13,7 +13,7 @@ import {
   type AccountStep,
 } from '../../pve/connections/reader-account.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { readRoles, type RolePrivileges } from '../../users/access/grants.ts'
+import { readRoles, type RolePrivileges } from '../../pve/permissions/grants.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import {
   createRoleSteps,
@@ -25,7 +25,7 @@ import {
   unlessTokenIsGone,
   type TokenSpec,
 } from '../limited-token.ts'
-import { ownerOf, tokenActor, type Actor } from '../runs/actor.ts'
+import { ownerOf, tokenActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 

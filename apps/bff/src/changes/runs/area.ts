@@ -1,4 +1,4 @@
-import type { Json, ExternalClient, RunRecord } from '@steward/runbooks'
+import type { Json, ExternalClient, RunRecord, PveReader } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import type { SecretCipher } from '../../data/store/secret-cipher.ts'
 import { actorTokenStore } from '../../data/store/tables/actor-tokens.ts'
@@ -11,9 +11,6 @@ import { isRecurring, scheduleStore } from '../../data/store/tables/schedules.ts
 import { secretStore } from '../../data/store/tables/secrets.ts'
 import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { versionStore } from '../../data/store/tables/versions.ts'
-import type { ServerCertificate } from '../../http/certificate/service.ts'
-import { trustCommand } from '../../http/certificate/trust-command.ts'
-import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -55,8 +52,9 @@ type Deps = {
   channel: SshAccessService
   outside: ExternalClient
   isDemo: boolean
-  certificate: ServerCertificate | null
-  pveMessages: Pick<PveMessages, 'keyOf'>
+  /** The key that authenticates a cluster's PVE notifications. */
+  keyOf: (cluster: string) => Promise<string>
+  trustFor: PveReader['trustFor']
   /** The registry is passed as a function, because it is created after the runs. */
   registry: () => ClusterRegistry
   boardTokens: () => BoardTokens
@@ -66,7 +64,7 @@ type Deps = {
 
 /** Creates the services that plan, start, schedule and follow changes. */
 export async function createRuns(deps: Deps) {
-  const { clock, log, database, seal, audit, sessions, channel, outside, certificate, registry, boardTokens } = deps
+  const { clock, log, database, seal, audit, sessions, channel, outside, registry, boardTokens } = deps
   const store = runStore(database)
   const roots = createRootTickets(clock)
   const tokens = await createActorTokens(clock, actorTokenStore(database, seal))
@@ -96,11 +94,8 @@ export async function createRuns(deps: Deps) {
     directConnections,
     outside,
     store,
-    keyOf: (cluster) => deps.pveMessages.keyOf(cluster),
-    trustFor(url) {
-      const root = certificate?.isFor(URL.parse(url)?.hostname ?? '') ? certificate.root() : null
-      return root && trustCommand(root)
-    },
+    keyOf: deps.keyOf,
+    trustFor: deps.trustFor,
   })
   const executor = createRunExecutor({
     clock,

@@ -3,7 +3,7 @@ import type { RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { configRound } from '../../pve/readers/rounds/config-round.ts'
-import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 
 const Input = z.object({ vmid: z.number(), url: z.string().nullable() })
 

@@ -3,7 +3,7 @@ import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
-import { tokenActor, type Actor } from './actor.ts'
+import { tokenActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'
 
 /** The user or token in whose name a run writes to a cluster. */

@@ -11,7 +11,7 @@ import {
   type RunEvent,
   type RunRecord,
 } from '@steward/runbooks'
-import { hasPrivilege, ownerOf, toRunActor, type Actor, type Viewer } from './actor.ts'
+import { hasPrivilege, ownerOf, toRunActor, type Actor, type Viewer } from '../../users/access/actor.ts'
 import { needsNewPlan } from './schedule/obstacles.ts'
 
 /** The field of `RunReply.may` that allows each decision. */

@@ -1,7 +1,7 @@
 import type { GuestRow, RunReply, TaskRow } from '@steward/contracts'
 import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
-import type { Viewer } from './actor.ts'
+import type { Viewer } from '../../users/access/actor.ts'
 
 type RunGuest = NonNullable<RunReply['guests']>[number]
 type Whereabouts = { guests: RunGuest[]; next: NextRun[] }

@@ -1,6 +1,6 @@
 import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/runbooks'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /** Secrets for a run that was never started are kept as long as a run may wait for its first write. */

@@ -22,7 +22,7 @@ import {
 } from '@steward/runbooks'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
-import { canSeeRun, ownerOf, type Viewer } from './actor.ts'
+import { canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
 import { waitingManualStep } from './manual-step.ts'

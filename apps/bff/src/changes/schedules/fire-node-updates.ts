@@ -1,6 +1,6 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
-import type { Viewer } from '../runs/actor.ts'
+import type { Viewer } from '../../users/access/actor.ts'
 import { canStart } from '../runs/batch/plan-batch.ts'
 import { isHeldUp } from '../runs/batch/busy-guests.ts'
 import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'

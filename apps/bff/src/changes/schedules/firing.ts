@@ -1,7 +1,7 @@
 import type { GuestRow, RunCheck, ScheduleResult, TranslatableMessage } from '@steward/contracts'
 import { say } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import type { Actor } from '../runs/actor.ts'
+import type { Actor } from '../../users/access/actor.ts'
 import type { Planner, PreparedChild, PreparedPlan } from '../runs/plan/plans.ts'
 
 /** One time of a recurring schedule that has come. */

@@ -1,7 +1,7 @@
 import type { GuestRow, GuestSelector, ScheduleAction, TranslatableMessage } from '@steward/contracts'
 import { say, testPool } from '@steward/runbooks'
 import type { Recurring } from '../../data/store/tables/schedules.ts'
-import { canSeeGuest, type Viewer } from '../runs/actor.ts'
+import { canSeeGuest, type Viewer } from '../../users/access/actor.ts'
 
 export function isSelected({ vmid, tags, pool, template }: GuestRow, selector: GuestSelector): boolean {
   if (template || pool === testPool) return false

@@ -1,6 +1,6 @@
 import type { GuestRow, RunCheck } from '@steward/contracts'
 import { say } from '@steward/runbooks'
-import type { Actor } from '../runs/actor.ts'
+import type { Actor } from '../../users/access/actor.ts'
 import type { Planner } from '../runs/plan/plans.ts'
 import { joinNames } from './guests.ts'
 import { mostPlanned } from './storage-checks.ts'

@@ -1,6 +1,6 @@
 import type { ScheduleRow } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { isAdmin, mayUseSsh, type Viewer } from '../runs/actor.ts'
+import { isAdmin, mayUseSsh, type Viewer } from '../../users/access/actor.ts'
 import { titleOf } from './guests.ts'
 import { problemOf } from './verdict.ts'
 

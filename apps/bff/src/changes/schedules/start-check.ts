@@ -1,7 +1,7 @@
 import type { ScheduleResult, TranslatableMessage } from '@steward/contracts'
 import { PveUnreachable, ReadRefused, say, TicketExpired } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { isBrokenByUpdate } from '../guest-updates/problems.ts'

@@ -1,6 +1,6 @@
 import type { GuestRow, RunCheck } from '@steward/contracts'
 import { advisoryCheck, say } from '@steward/runbooks'
-import type { Actor } from '../runs/actor.ts'
+import type { Actor } from '../../users/access/actor.ts'
 import type { Planner } from '../runs/plan/plans.ts'
 import { problemsOf, storagesOfGuest } from '../runs/reader/problems.ts'
 

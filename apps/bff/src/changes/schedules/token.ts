@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { AccountStep } from '../../pve/connections/reader-account.ts'
-import { readRoles } from '../../users/access/grants.ts'
+import { readRoles } from '../../pve/permissions/grants.ts'
 import {
   createRoleSteps,
   createTokenStep,
@@ -14,7 +14,7 @@ import {
   type Grant,
   type TokenSpec,
 } from '../limited-token.ts'
-import { hasPrivilege, type Actor } from '../runs/actor.ts'
+import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import type { AccessCheck } from './access.ts'
 import { tokenPermissionsFor } from './permissions.ts'
 

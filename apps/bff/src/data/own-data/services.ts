@@ -1,10 +1,8 @@
 import type { OwnData, OwnDataNotices } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import PQueue from 'p-queue'
-import { findOwnLocation } from '../../changes/runs/reader/own-location.ts'
 import type { Config } from '../../config.ts'
 import { installationOf, restoreCommandLine } from '../../installation.ts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { removeAbandonedWorkDirectories } from '../store/backup/work-directory.ts'
@@ -18,7 +16,7 @@ import type { SettingsAuditor } from '../store/tables/settings-auditor.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
-import { createRollbackDetector, rollbackTaskTypes, withoutPairedDevices } from './rollback-detector.ts'
+import { createRollbackDetector, withoutPairedDevices, type ClusterTasks } from './rollback-detector.ts'
 
 type Deps = {
   config: Config
@@ -29,8 +27,9 @@ type Deps = {
   note: SettingsAuditor
   unpairDevices: () => Promise<string[]>
   renumberSchedules: () => Promise<void>
-  /** A function, because the cluster registry is created after this service. */
-  clusters: () => readonly Cluster[]
+  ownContainer: () => number | null
+  /** The tasks of each cluster. `isComplete`: all that would show a rollback has been read. */
+  clusterTasks: () => readonly { read: ClusterTasks | null; isComplete: boolean }[]
 }
 
 /** How long after its start Steward waits for the readings that would show a rollback. */
@@ -41,7 +40,7 @@ const firstReadingsMs = 120_000
  * secrets.
  */
 export async function createOwnDataServices(deps: Deps) {
-  const { config, clock, database, clusters } = deps
+  const { config, clock, database, ownContainer } = deps
   const { dataDir } = config
   const disk = createDiskMonitor({ ...deps, dataDir })
   const nightly = await createNightlyBackups(deps)
@@ -51,38 +50,14 @@ export async function createOwnDataServices(deps: Deps) {
   let input: InternalRuleInput['ownData'] | null = null
   let isDiskFull = disk.isFull()
 
-  /** The VMID of the container that Steward runs in, if it belongs to a connected cluster. */
-  function ownContainer(): number | null {
-    for (const poller of clusters().flatMap((cluster) => cluster.sharedPoller() ?? [])) {
-      const { vmid } = findOwnLocation(poller)
-      if (poller.clusterState().guests.get(String(vmid))?.kind === 'lxc') return vmid
-    }
-    return null
-  }
-
-  /** Returns whether all that would show a rollback has been read. */
-  async function checkTasks(cluster: Cluster): Promise<boolean> {
-    const poller = cluster.sharedPoller()
-    if (!poller) return true
-    if (!poller.status().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return false
-    const state = poller.clusterState()
-    const tasks = [...state.tasks.values()]
-    // Steward recognises its own guest by the configuration.
-    const isUnread = (id: string) =>
-      state.guests.get(id)?.state === 'running' && !poller.gathered().inputs.guestConfigs.read.has(id)
-    const isComplete = !tasks.some(({ type, subject }) => rollbackTaskTypes.has(type) && isUnread(subject ?? ''))
-    await rollbacks.checkTasks({ id: cluster.record.id, tasks, ownVmid: findOwnLocation(poller).vmid })
-    return isComplete
-  }
-
   const startedMs = clock.monotonic()
   /** Two checks at once would record the same rollback twice. */
   const rollbackChecks = new PQueue({ concurrency: 1 })
   const checkRollback = (): Promise<boolean> =>
     rollbackChecks.add(async () => {
-      let isComplete = true
-      for (const cluster of clusters()) isComplete = (await checkTasks(cluster)) && isComplete
-      return isComplete || clock.monotonic() - startedMs > firstReadingsMs
+      const clusters = deps.clusterTasks()
+      for (const { read } of clusters) if (read) await rollbacks.checkTasks(read)
+      return clusters.every(({ isComplete }) => isComplete) || clock.monotonic() - startedMs > firstReadingsMs
     })
 
   return {

@@ -2,7 +2,7 @@ import { chmod } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { canDecryptSecrets, listEncryptedValues, undecryptableValues } from './encrypted-values.ts'
 import { DataError, withFileErrorsExplained } from './file-errors.ts'
 import {

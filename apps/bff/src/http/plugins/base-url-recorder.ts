@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import type { OwnAddresses } from '../own-address.ts'
+import type { OwnAddresses } from '../../outbound/own-address.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 import type { BaseUrlOf } from './base-path.ts'
 

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /** Far deeper than any valid request, but far too shallow to overflow the stack of code that walks the input. */
 const maxDepth = 64

@@ -2,8 +2,8 @@ import type { ErrorBody, ErrorCode, FileProblem } from '@steward/contracts'
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod'
 import { DataError, errorCode, explainFileError } from '../../data/store/file-errors.ts'
-import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
-import { reasonForIssue } from '../invalid-field.ts'
+import { AppError, TooManyAttempts, toAppError } from '../../runtime/app-error.ts'
+import { reasonForIssue } from '../../runtime/invalid-field.ts'
 
 /** Turns every error into a JSON response. Unexpected errors become `internal`, and their details are only logged. */
 export function installErrorHandler(

@@ -2,7 +2,7 @@ import { routes } from '@steward/contracts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { isLoopback, type Config } from '../../config.ts'
 import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { createOwnHostCheck } from './own-names.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import { expect, test, vi } from 'vitest'
-import { AppError, TooManyAttempts } from '../app-error.ts'
+import { AppError, TooManyAttempts } from '../../runtime/app-error.ts'
 import { createRefusalRecorder } from './refusals.ts'
 
 test('the log for fail2ban names clients that send too many requests, not pages that wait for a slow node', () => {

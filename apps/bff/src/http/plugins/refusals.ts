@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { TooManyAttempts, type AppError } from '../app-error.ts'
+import { TooManyAttempts, type AppError } from '../../runtime/app-error.ts'
 
 /** Error codes that suggest password guessing or a cross-site request. */
 const watched = new Set<ErrorCode>([

@@ -1,6 +1,6 @@
 import { listEndpoints } from '@steward/contracts/schemas'
 import type { FastifyInstance } from 'fastify'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /**
  * Limits API tokens to the routes whose contract declares `access: 'token'`, which is also what the OpenAPI document

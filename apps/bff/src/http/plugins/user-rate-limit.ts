@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import type { Clock } from '../../runtime/clock.ts'
-import { TooManyAttempts } from '../app-error.ts'
+import { TooManyAttempts } from '../../runtime/app-error.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 
 /**

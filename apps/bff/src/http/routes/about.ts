@@ -13,7 +13,7 @@ import { installationOf, restoreCommandLine, type StartupSettings } from '../../
 import type { ReleaseChecker } from '../../outbound/internet/releases.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { build, version } from '../../version.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,9 +1,9 @@
 import type { Runs } from '../../changes/runs/area.ts'
-import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../pve/clusters/renumbered.ts'
 import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
 import { readBackupHistory } from '../../pve/backup-history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

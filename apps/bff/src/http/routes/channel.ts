@@ -7,8 +7,8 @@ import {
   installScriptPath,
 } from '../../changes/channel/install.ts'
 import type { SshAccessStatus, SshAccessService } from '../../changes/channel/service.ts'
-import { AppError } from '../app-error.ts'
-import type { OwnAddresses } from '../own-address.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import type { OwnAddresses } from '../../outbound/own-address.ts'
 import type { BaseUrlOf } from '../plugins/base-path.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'

@@ -3,7 +3,7 @@ import { findRunbook, formOf, isPublicKey, say, withoutSecrets } from '@steward/
 import type { DraftOwner, DraftStore } from '../../data/store/tables/drafts.ts'
 import type { ChoiceStore } from '../../data/store/tables/remembered-choices.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,7 +1,7 @@
 import { openIdReturnPath, type OpenIdAnswer } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import { z } from 'zod'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 const Query = z.object({
   code: z.string().max(4096).optional(),

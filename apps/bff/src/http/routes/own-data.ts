@@ -1,6 +1,6 @@
 import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

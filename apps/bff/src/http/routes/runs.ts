@@ -9,7 +9,7 @@ import {
   guestsWrittenBy,
   type ExternalClient,
 } from '@steward/runbooks'
-import type { Actor } from '../../changes/runs/actor.ts'
+import type { Actor } from '../../users/access/actor.ts'
 import { rootRunId } from '../../changes/runs/batch/root-run.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
 import { inEnglish } from '../../changes/runs/english-messages.ts'
@@ -23,9 +23,9 @@ import type { RunService } from '../../changes/runs/service.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { offersFor } from '../../pve/diagnosis/offers.ts'
-import { listSavePoints } from '../../pve/lookups/save-points.ts'
+import { listSavePoints } from '../../changes/lookups/save-points.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { sessionViewer, signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

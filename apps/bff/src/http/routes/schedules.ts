@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify'
 import type { Runs } from '../../changes/runs/area.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,6 +1,6 @@
 import type { ImageUpdateChecker } from '../../outbound/internet/image-updates.ts'
 import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
-import type { WebClient } from '../../outbound/internet/web-client.ts'
+import type { WebClient } from '../../runtime/web-client.ts'
 import { listTemplates } from '../../pve/lookups/templates.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'

@@ -1,7 +1,7 @@
 import { routes } from '@steward/contracts'
 import { contract } from '@steward/contracts/schemas'
 import type { FastifyInstance } from 'fastify'
-import type { UploadService } from '../../pve/pass-through/uploads.ts'
+import type { UploadService } from '../../changes/uploads/uploads.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { VersionViewer, VersionQueries } from '../../pve/versions/queries.ts'
-import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,6 +1,6 @@
 import { exportAnonymizedWorld } from '../../pve/world-file/write-world.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { AppError } from '../app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,7 +1,7 @@
 import type { ImageUpdateStatus, TranslatableMessage } from '@steward/contracts'
 import { findImage, findNewestBuild, isBuildOutdated, parseChecksum, type ImageBuild } from '@steward/images'
 import { ExternalError, say, externalErrorMessage, type ExternalClient } from '@steward/runbooks'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { ageMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /**

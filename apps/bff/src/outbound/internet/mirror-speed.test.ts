@@ -3,7 +3,7 @@ import { PveError } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
 import { measureMirror } from './mirror-speed.ts'
-import { createWebClient } from './web-client.ts'
+import { createWebClient } from '../../runtime/web-client.ts'
 
 /** A proxy in place of the internet. */
 let server: Server

@@ -2,8 +2,8 @@ import type { MirrorSpeed } from '@steward/contracts'
 import { mirrorIndexUrl, packageMirrors } from '@steward/images'
 import { PveError } from '@steward/pve-client'
 import { ExternalError, say, externalErrorMessage } from '@steward/runbooks'
-import { AppError } from '../../http/app-error.ts'
-import type { WebClient } from './web-client.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import type { WebClient } from '../../runtime/web-client.ts'
 
 /** PVE itself would wait longer for a host that does not respond. */
 const answerMs = 10_000

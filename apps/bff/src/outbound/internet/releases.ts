@@ -7,7 +7,7 @@ import type { ReleaseStore } from '../../data/store/tables/releases.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
-import { createWebClient, isPrivateAddressRefusal } from './web-client.ts'
+import { createWebClient, isPrivateAddressRefusal } from '../../runtime/web-client.ts'
 
 export type ReleaseChecker = {
   read(): ReleaseCheck

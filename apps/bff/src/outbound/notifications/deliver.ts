@@ -1,7 +1,7 @@
 import type { TargetKind } from '@steward/contracts'
 import { ExternalError } from '@steward/runbooks'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
-import { createWebClient, isPrivateAddressRefusal, type WebClient, type WebRequest } from '../internet/web-client.ts'
+import { createWebClient, isPrivateAddressRefusal, type WebClient, type WebRequest } from '../../runtime/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
 import { parseDeliveryRefusal, type DeliveryRefusal } from './delivery-refusals.ts'
 import { publishToMqtt, tlsServerNameOption } from './mqtt.ts'

@@ -1,6 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findDueNotifications, type NotifiedProblem } from './due-notifications.ts'
+import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import { findDueNotifications } from './due-notifications.ts'
 import type { ProblemFilter } from './problem-filter.ts'
 import { testProblem } from './testing/helpers.ts'
 

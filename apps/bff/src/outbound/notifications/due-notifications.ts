@@ -7,12 +7,11 @@ import {
   type QuietHours,
   type TargetSettings,
 } from '@steward/contracts'
+import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { isIntended } from '../../pve/diagnosis/expected-problems.ts'
 import { flapWindowSec, isProvisional } from '../../pve/diagnosis/finding-lifecycle.ts'
 import type { ProblemFilter } from './problem-filter.ts'
 
-/** A problem as it was when a target was notified; it is named again when it is resolved. */
-export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
 export type DueNotifications = {
   problems: FindingRow[]
   resolved: NotifiedProblem[]

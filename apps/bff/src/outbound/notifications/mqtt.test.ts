@@ -1,7 +1,7 @@
 import { createServer, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
-import { createWebClient } from '../internet/web-client.ts'
+import { createWebClient } from '../../runtime/web-client.ts'
 import { publishToMqtt } from './mqtt.ts'
 
 const connectionAccepted = Buffer.from([0x20, 2, 0, 0])

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import type { MqttClient } from 'mqtt'
-import type { WebClient } from '../internet/web-client.ts'
+import type { WebClient } from '../../runtime/web-client.ts'
 import type { TargetFieldValues } from './requests.ts'
 import type { MqttMessage } from './sensors.ts'
 

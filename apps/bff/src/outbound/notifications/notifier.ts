@@ -1,7 +1,12 @@
 import { isUrgentProblem } from '@steward/contracts'
 import { isMachineReadTarget, type ProblemGroup } from '@steward/contracts'
 import type { FailingTarget, InternalRuleInput } from '@steward/diagnostics'
-import type { NotifiedProblems, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
+import type {
+  NotifiedProblems,
+  NotificationStore,
+  StoredTarget,
+  NotifiedProblem,
+} from '../../data/store/tables/notifications.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import {
@@ -13,12 +18,7 @@ import {
   type MessageDetail,
 } from './compose.ts'
 import { DeliveryError, type MessageSender } from './deliver.ts'
-import {
-  findDueNotifications,
-  isInQuietHours,
-  type DueNotifications,
-  type NotifiedProblem,
-} from './due-notifications.ts'
+import { findDueNotifications, isInQuietHours, type DueNotifications } from './due-notifications.ts'
 import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
 import { groupProblemsByDeliveryStatus } from './problem-status.ts'
 import {

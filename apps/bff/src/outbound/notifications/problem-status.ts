@@ -1,6 +1,6 @@
 import { isMachineReadTarget, type ProblemDeliveryState, type ProblemGroup } from '@steward/contracts'
-import type { StoredTarget } from '../../data/store/tables/notifications.ts'
-import { deliveryStatusResolver, type DeliveryStatus, type NotifiedProblem } from './due-notifications.ts'
+import type { StoredTarget, NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import { deliveryStatusResolver, type DeliveryStatus } from './due-notifications.ts'
 import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
 type Asked = {
   target: Pick<StoredTarget, 'id' | 'choices'>

@@ -1,5 +1,5 @@
 import type { PushKeyStore, VapidKeys } from '../../data/store/tables/push-keys.ts'
-import type { WebRequest } from '../internet/web-client.ts'
+import type { WebRequest } from '../../runtime/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
 import type { TargetFieldValues } from './requests.ts'
 import { utf8Length, truncateMessageToFit } from './truncate.ts'

@@ -1,7 +1,6 @@
-import type { StoredTarget } from '../../data/store/tables/notifications.ts'
-import type { OwnAddresses } from '../../http/own-address.ts'
+import type { StoredTarget, NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import type { OwnAddresses } from '../own-address.ts'
 import type { DeliveryTarget } from './deliver.ts'
-import type { NotifiedProblem } from './due-notifications.ts'
 
 /** The progress of a target's monthly reports. */
 export type ReportProgress = {

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto'
 import type { TargetKind } from '@steward/contracts'
-import type { WebRequest } from '../internet/web-client.ts'
+import type { WebRequest } from '../../runtime/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
 import { utf8Length, truncateMessageToFit } from './truncate.ts'
 

@@ -11,7 +11,7 @@ import {
 } from '@steward/contracts'
 import type { NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { composeSensorMessage, composeTestMessage } from './compose.ts'

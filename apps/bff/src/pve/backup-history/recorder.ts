@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { RenumberedGuest } from '../clusters/renumbered.ts'
 import type { BackupHistoryStore, BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'

@@ -1,22 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestsOfBackupJob, type BackupJob } from '@steward/pve-format'
-
-/**
- * What Steward has seen of a job. PVE does not say when a job was created, paused or last run, so a time only counts as
- * due if PVE has announced it as the next run, and has moved on from it while the job stayed the same.
- */
-export type ObservedJob = {
-  id: string
-  settings: string
-  since: number
-  /** The job has had these settings since Steward first read the jobs. */
-  predatesSteward?: boolean
-  nextRun: number | null
-  /** Oldest first. */
-  dueTimes: readonly number[]
-  /** By VMID: since when the job includes the guest on that node. */
-  guests: Readonly<Record<string, { node: string; since: number }>>
-}
+import type { ObservedJob } from '../../data/store/tables/backup-history.ts'
 
 /** How late a job may begin, such as after a reboot at its time. */
 export const jobGraceSec = 3600

@@ -2,7 +2,8 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupFailure } from '@steward/diagnostics'
 import type { BackupJob } from '@steward/pve-format'
 import { jobVerdict, type JobResult, type JobVerdict } from '@steward/verdicts'
-import { earlierDueTimes, jobGraceSec, startsWithinSec, type ObservedJob } from './due-times.ts'
+import type { ObservedJob } from '../../data/store/tables/backup-history.ts'
+import { earlierDueTimes, jobGraceSec, startsWithinSec } from './due-times.ts'
 
 /** A task's result for one guest, or an archive. `storage` is null if it is not known. */
 export type BackupResult = JobResult & {

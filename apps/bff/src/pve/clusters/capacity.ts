@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8'
 import type { CapacityOverload } from '@steward/diagnostics'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /** The most that one server supports (docs/running.md). */
 const limits = { clusters: 50, guests: 20_000 }

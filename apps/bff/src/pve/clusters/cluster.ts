@@ -10,7 +10,7 @@ import type {
 import type { PveApi, PveAuth, PveTransport } from '@steward/pve-client'
 import type { RunRecord } from '@steward/runbooks'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
-import type { AccessFilter } from '../../users/access/visibility.ts'
+import type { AccessFilter } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { HangGuard } from '../readers/scheduler/hang-guard.ts'
 import type { ConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
@@ -103,3 +103,8 @@ export type Cluster = {
   saveClusterState(): Promise<void>
   stop(): Promise<void>
 }
+
+export const nodeClockOffsets = (cluster: Cluster): number[] =>
+  [...(cluster.sharedPoller()?.gathered().inputs.nodeTime.read.values() ?? [])].map(
+    ({ value }) => value.time - value.askedAt,
+  )

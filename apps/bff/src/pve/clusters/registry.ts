@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClusterChoice } from '@steward/contracts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ConnectionStore, StoredConnection } from '../../data/store/tables/connections.ts'
 import { unixSeconds } from '../../runtime/clock.ts'

@@ -1,5 +1,12 @@
+import type { TicketAuth } from '@steward/pve-client'
 import type { StoredUserAccess } from '../../data/store/tables/clusters.ts'
-import { accessFilterOf, type AccessFilter, type PermissionMap } from '../../users/access/visibility.ts'
+import { accessFilterOf, type AccessFilter, type PermissionMap } from '../permissions/visibility.ts'
+
+/**
+ * The session's user in one cluster. Without `auth` only the name is known: the ticket has expired or was lost in a
+ * restart.
+ */
+export type ClusterSignIn = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
 
 /** One user's permissions in a cluster, as PVE reported them at `readAtMs`. */
 export type UserAccess = {

@@ -1,7 +1,7 @@
 import type { LiveMessage } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { fullAccess } from '../../users/access/visibility.ts'
+import { fullAccess } from '../permissions/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'

@@ -1,6 +1,6 @@
 import type { ClusterStatus, LiveMessage } from '@steward/contracts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { AccessFilter } from '../../users/access/visibility.ts'
+import type { AccessFilter } from '../permissions/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createFilteredCollections, type CollectionSource, type FilteredCollections } from '../live/views.ts'

@@ -2,9 +2,9 @@ import { isIP } from 'node:net'
 import type { TrustProof } from '@steward/contracts'
 import { probeCertificate, PveError, signIn, type PveApi, type TicketAuth } from '@steward/pve-client'
 import type { StoredEndpoint } from '../../data/store/tables/connections.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { isAllowedAddress } from './allowed-addresses.ts'
+import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 
 /**
  * Proof that an address belongs to this cluster. Passwords are sent to the addresses in a cluster's settings, so

@@ -1,8 +1,8 @@
 import { createApi, createTransport, parseHostAndPort, PveError } from '@steward/pve-client'
 import type { StoredEndpoint } from '../../data/store/tables/connections.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { ClusterRegistry } from '../clusters/registry.ts'
-import { isAllowedAddress } from './allowed-addresses.ts'
+import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 
 export function parseAddressInput(text: string) {
   try {

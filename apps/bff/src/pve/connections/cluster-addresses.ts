@@ -1,6 +1,6 @@
 import { probeCertificate } from '@steward/pve-client'
 import type { StoredConnection, StoredEndpoint } from '../../data/store/tables/connections.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
 import { serverLoadOf, assertRoomForCluster } from '../clusters/capacity.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -15,7 +15,7 @@ import {
   assertNodeNotConnected,
   assertClusterNameFree,
 } from './addresses.ts'
-import { isAllowedAddress } from './allowed-addresses.ts'
+import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 import type { Requester, AddressService, ConnectionDeps, ConnectionAuditor } from './service.ts'
 
 /** A cluster's addresses and their trusted certificates. */

@@ -1,7 +1,7 @@
 import { probeCertificate } from '@steward/pve-client'
 import { unixSeconds } from '../../runtime/clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { isAllowedAddress } from './allowed-addresses.ts'
+import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 import { createAddressService } from './cluster-addresses.ts'
 import { learnEndpoints } from './learn-endpoints.ts'
 import { createReadingAccountService } from './reading-account-service.ts'

@@ -1,7 +1,7 @@
 import type { CallResult, PlannedCall } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { journalRole, shellWord } from '@steward/runbooks'
-import { errorMessageOf } from '../../http/app-error.ts'
+import { errorMessageOf } from '../../runtime/app-error.ts'
 
 /** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
 const privileges = [

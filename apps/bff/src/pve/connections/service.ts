@@ -2,9 +2,9 @@ import type { CallResult, Connection, PermissionCheck, PlannedCall, ProbeReply, 
 import type { PveAuth, TicketAuth } from '@steward/pve-client'
 import type { AuditEntry, AuditLog } from '../../data/store/tables/audit.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { ClusterSignIn } from '../../users/sessions/sessions.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterRegistry } from '../clusters/registry.ts'
+import type { ClusterSignIn } from '../clusters/user-access.ts'
 import type { AccountStep } from './reader-account.ts'
 
 /**

@@ -19,7 +19,7 @@ import {
 } from '@steward/diagnostics'
 import { armedNodes } from '@steward/verdicts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'

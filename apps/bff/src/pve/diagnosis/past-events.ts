@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import type { RuleOutcome } from '@steward/diagnostics'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /** The change that closes a problem about a past event. `unseenSince` prevents a notification that it was resolved. */
 export function markedAsSeen({ eventAt }: FindingRow, seen: NonNullable<FindingRow['seen']>): Partial<FindingRow> {

@@ -1,6 +1,6 @@
 import type { RuleRow, RuleSettings } from '@steward/contracts'
 import { isRuleEnabled, rules, type AnyRule, type RuleOutcome, type UncheckedObject } from '@steward/diagnostics'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /** Throws unless the threshold is named `<rule>.<setting>` and is within the rule's own limits. */
 export function refuseOddThreshold(name: string, value: number | null) {

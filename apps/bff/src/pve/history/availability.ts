@@ -1,9 +1,8 @@
 import type { Availability, HistorySpan, HistoryState } from '@steward/contracts'
+import type { PollingPeriod } from '../../data/store/tables/history.ts'
 
 /** Longer gaps between readings are unknown time. */
 export const maxReadingGapSec = 300
-/** A period during which Steward could read the cluster. */
-export type PollingPeriod = { at: number; until: number }
 type Question = {
   /** Oldest first; the first state may have begun before the period. */
   states: readonly HistoryState[]

@@ -1,10 +1,10 @@
 import type { RecentEvents, HistoryEvent, HistoryProblem } from '@steward/contracts'
-import type { StoredHistorySubject, StateChange } from '../../data/store/tables/history.ts'
+import { historyKeyOf, type StoredHistorySubject, type StateChange } from '../../data/store/tables/history.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
-import { timeSeriesFromBlocks } from './blocks.ts'
+import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import type { HistoryDeps } from './read-history.ts'
-import { historyKeyOf, storageHistoryId } from './track-objects.ts'
+import { storageHistoryId } from './track-objects.ts'
 
 const most = 200
 const mostStorages = 5

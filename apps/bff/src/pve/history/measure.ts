@@ -2,8 +2,8 @@ import type { GuestAgentStatus, NodeDisk, InputReading } from '@steward/diagnost
 import { usableCapacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
 import type { ClusterState } from '@steward/cluster-state'
-import type { HistoryMeasurement } from '../../data/store/tables/history.ts'
-import { historyKeyOf, storageHistoryId } from './track-objects.ts'
+import { historyKeyOf, type HistoryMeasurement } from '../../data/store/tables/history.ts'
+import { storageHistoryId } from './track-objects.ts'
 
 type Moment = { at: number; step: number }
 type Since = { since: number; step: number }

@@ -1,12 +1,12 @@
 import type { HistoryKind, ObjectHistory, HistorySeries } from '@steward/contracts'
 import { forecastDaysUntilFull } from '@steward/diagnostics'
-import type { HistoryStore, StoredSeries } from '../../data/store/tables/history.ts'
-import { AppError } from '../../http/app-error.ts'
+import type { HistoryStore, StoredSeries, PollingPeriod } from '../../data/store/tables/history.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import { availabilityOf, maxReadingGapSec, type PollingPeriod } from './availability.ts'
-import { timeSeriesFromBlocks } from './blocks.ts'
+import { availabilityOf, maxReadingGapSec } from './availability.ts'
+import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import { storageHistoryId } from './track-objects.ts'
 
 /** The cluster data that a user may see in the history. */

@@ -1,13 +1,21 @@
 import type { FindingRow } from '@steward/contracts'
 import type { Temperature } from '@steward/runbooks'
-import type { OpenedProblem, HistoryStore, HistoryMeasurement } from '../../data/store/tables/history.ts'
+import {
+  historyKeyOf,
+  type OpenedProblem,
+  type HistoryStore,
+  type HistoryMeasurement,
+  type PollingPeriod,
+  type TrackedObject,
+  type ObjectChange,
+} from '../../data/store/tables/history.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { createClockJumpDetector } from '../../runtime/clock-jump-detector.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { createMetricsStripper } from '../clusters/rows-without-metrics.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { maxReadingGapSec, type PollingPeriod } from './availability.ts'
+import { maxReadingGapSec } from './availability.ts'
 import {
   selectTemperatureSensors,
   measureGuestFileSystems,
@@ -15,14 +23,7 @@ import {
   measureDiskTemperatures,
   measureStorageUsage,
 } from './measure.ts'
-import {
-  trackObjectStates,
-  areObjectStatesSettled,
-  historyKeyOf,
-  storageHistoryId,
-  type TrackedObject,
-  type ObjectChange,
-} from './track-objects.ts'
+import { areObjectStatesSettled, storageHistoryId, trackObjectStates } from './track-objects.ts'
 
 export type HistoryRecorder = {
   /** Records changes in the background. */

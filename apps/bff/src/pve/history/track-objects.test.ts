@@ -2,7 +2,8 @@ import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import type { GuestRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { trackObjectStates, goneAfterSec, areObjectStatesSettled, type TrackedObject } from './track-objects.ts'
+import type { TrackedObject } from '../../data/store/tables/history.ts'
+import { areObjectStatesSettled, goneAfterSec, trackObjectStates } from './track-objects.ts'
 
 const t0 = 1_800_000_000
 const guest = (more: Partial<GuestRow> = {}) => guestRow(101, { startedAt: t0 - 1000, ...more })

@@ -1,28 +1,6 @@
-import type { GuestRow, HistoryKind, NodeRow, StorageRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
-
-/** An object's last known state, and since when it has had it (Unix seconds). */
-export type TrackedObject = {
-  kind: HistoryKind
-  id: string
-  name: string
-  state: string
-  node: string | null
-  startedAt: number | null
-  since: number
-  /** Since when PVE's list has not contained it. */
-  missingSince: number | null
-  /** When a backup last locked it while it was stopped. */
-  backedUpAt?: number
-}
-
-/** A recorded change. A state with the same time replaces the earlier one. */
-export type ObjectChange = { key: string; at: number } & (
-  | { what: 'gone' | 'named' }
-  /** `notBefore`: history that began earlier belongs to a former guest with this VMID, whatever its name. */
-  | { what: 'new'; notBefore?: number }
-  | { what: 'state'; state: string; node: string | null }
-)
+import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../data/store/tables/history.ts'
 
 type Now = Pick<TrackedObject, 'kind' | 'id' | 'name' | 'state' | 'node' | 'startedAt'> & {
   fellWithNode: boolean
@@ -36,7 +14,6 @@ const backupTailSec = 30
 /** Start times are calculated from rounded metrics. */
 const jitterSec = 60
 
-export const historyKeyOf = (kind: HistoryKind, id: string) => `${kind}/${id}`
 /** A shared storage counts once, whichever node reports it. */
 export const storageHistoryId = (row: StorageRow) => (row.shared ? row.storage : row.id)
 

@@ -2,7 +2,7 @@ import { applyPatch, type FindingRow, type CollectionReply, type GuestRow, type 
 import type { PveResource } from '@steward/pve-format'
 import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { accessFilterOf, fullAccess } from '../../users/access/visibility.ts'
+import { accessFilterOf, fullAccess } from '../permissions/visibility.ts'
 import { createFilteredCollections } from './views.ts'
 
 const guest = (vmid: number, cpu: number): PveResource => ({

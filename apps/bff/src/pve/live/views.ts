@@ -1,6 +1,6 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
 import { diffRows, type ClusterState } from '@steward/cluster-state'
-import { fullAccess, type AccessFilter } from '../../users/access/visibility.ts'
+import { fullAccess, type AccessFilter } from '../permissions/visibility.ts'
 import { vmidOfFinding } from '../diagnosis/finding-lifecycle.ts'
 import { createRedactor, type Redactor } from './redact.ts'
 

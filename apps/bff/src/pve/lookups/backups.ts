@@ -1,7 +1,7 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
-import { currentVmidOfBackup, type RenumberedGuest } from '../../changes/runs/renumbered.ts'
-import type { AccessFilter } from '../../users/access/visibility.ts'
+import { currentVmidOfBackup, type RenumberedGuest } from '../clusters/renumbered.ts'
+import type { AccessFilter } from '../permissions/visibility.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
 
 type Asked = {

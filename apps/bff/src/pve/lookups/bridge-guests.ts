@@ -1,6 +1,6 @@
 import type { BridgeGuests } from '@steward/contracts'
 import { parseNetworks } from '@steward/pve-format'
-import type { AccessFilter } from '../../users/access/visibility.ts'
+import type { AccessFilter } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 
 type Seen = { poller: Pick<ClusterPoller, 'clusterState' | 'gathered'>; view: { access: Pick<AccessFilter, 'row'> } }

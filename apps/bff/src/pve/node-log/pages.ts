@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 const time = z.number().int().min(0).max(99_999_999_999)
 const clock = z.object({ offset: z.number().int().min(-86_400).max(86_400), near: time })

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { ConsoleReply, SerialPort } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { WebSocket } from 'ws'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 /** PVE waits this long for a connection. */

@@ -1,7 +1,7 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
 import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
 import { type GuestInterface, type PassThroughReplies, stripStoragePrefix } from '@steward/pve-format'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
 import type { ReadingStore } from '../readers/reading-store.ts'

@@ -1,6 +1,6 @@
 import type { ConnectionState } from '@steward/contracts'
 import { PveError, type PveTransport } from '@steward/pve-client'
-import { errorMessageOf } from '../../http/app-error.ts'
+import { errorMessageOf } from '../../runtime/app-error.ts'
 import { brokenServiceOf } from './rounds/view-rounds.ts'
 
 const serviceNames = { 'no-file-system': 'pve-cluster', 'no-daemon': 'pvedaemon' } as const

@@ -1,4 +1,4 @@
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 /** A zip archive without a comment ends with this record, which has 22 bytes. */
 const zipEnd = { signature: Buffer.from('PK\x05\x06', 'latin1'), bytes: 22 }

@@ -1,7 +1,7 @@
 import type { StorageScan } from '@steward/contracts'
 import type { HandlerArgs } from '@steward/contracts/schemas'
 import type { PveApi } from '@steward/pve-client'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 
 type Scan = HandlerArgs<'scanStorage'>['body']
 

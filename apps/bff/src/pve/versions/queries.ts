@@ -10,7 +10,7 @@ import {
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { VersionStore } from '../../data/store/tables/versions.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'

@@ -1,7 +1,7 @@
 import type { UrlTestReply } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import { ExternalError } from '@steward/runbooks'
-import { createWebClient, isPrivateAddressRefusal } from '../../outbound/internet/web-client.ts'
+import { createWebClient, isPrivateAddressRefusal } from '../../runtime/web-client.ts'
 
 const timeoutMs = 8000
 

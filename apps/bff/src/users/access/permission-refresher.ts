@@ -7,7 +7,7 @@ import type { EventStreamHub } from '../../pve/live/hub.ts'
 import { ageMs, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Sessions } from '../sessions/sessions.ts'
-import { isOutdatedGuestDenyKey, hasPrivilegeAt, outdatedGuestDenyKey } from './visibility.ts'
+import { isOutdatedGuestDenyKey, hasPrivilegeAt, outdatedGuestDenyKey } from '../../pve/permissions/visibility.ts'
 import type { GuestRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
 

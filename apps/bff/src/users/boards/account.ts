@@ -6,7 +6,7 @@ import {
   withoutResultMessage,
   type AccountStep,
 } from '../../pve/connections/reader-account.ts'
-import type { PermissionMap } from '../access/visibility.ts'
+import type { PermissionMap } from '../../pve/permissions/visibility.ts'
 
 /** The owner of all boards' tokens. It has no password, and each token has only its own permissions. */
 const user = 'steward-board@pve'

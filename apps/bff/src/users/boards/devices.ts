@@ -1,6 +1,6 @@
 import { createHash, randomBytes, randomInt } from 'node:crypto'
 import PQueue from 'p-queue'
-import { AppError, TooManyAttempts } from '../../http/app-error.ts'
+import { AppError, TooManyAttempts } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isWriteFailure } from '../../data/store/deferred-writes.ts'

@@ -2,7 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { BoardEmbed } from '@steward/contracts'
 import type { HouseholdBoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { AppError } from '../../http/app-error.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 

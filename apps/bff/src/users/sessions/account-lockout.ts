@@ -1,4 +1,4 @@
-import { TooManyAttempts } from '../../http/app-error.ts'
+import { TooManyAttempts } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 const windowMs = 10 * 60_000

@@ -1,5 +1,5 @@
 import { normalizeIP } from '@fastify/rate-limit'
-import { TooManyAttempts } from '../../http/app-error.ts'
+import { TooManyAttempts } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 const windowMs = 60_000

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import type { OpenIdAnswer } from '@steward/contracts'
 import { finishOpenIdSignIn, startOpenIdSignIn, PveError, type PveTransport } from '@steward/pve-client'
-import { AppError, fromPveError } from '../../http/app-error.ts'
+import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import { AppError, fromPveError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { ClusterSignIn } from './sessions.ts'
 
 /** PVE also forgets a sign-in after ten minutes (proxmox-openid: auth_state.rs). */
 export const openIdSignInTtlMs = 10 * 60_000

@@ -2,7 +2,8 @@ import { createHash, randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
 import type { RunSignInStore } from '../../data/store/tables/run-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
-import { AppError } from '../../http/app-error.ts'
+import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import { AppError } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 const minute = 60_000
@@ -15,12 +16,6 @@ export const sessionLimits = {
   /** The stored time of the last use may be this old. */
   seenLagMs: 5 * minute,
 }
-
-/**
- * The session's user in one cluster. Without `auth` only the name is known: the ticket has expired or was lost in a
- * restart.
- */
-export type ClusterSignIn = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
 
 export type LiveSession = {
   idHash: string

@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import type { Realm, SecondFactorMethod } from '@steward/contracts'
 import { answerTfa, PveError, renewTicket, signIn, type TicketResult, type TfaRequired } from '@steward/pve-client'
-import { AppError, fromPveError } from '../../http/app-error.ts'
+import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import { AppError, fromPveError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { createAccountLockout } from './account-lockout.ts'
-import { ticketLifetimeMs, type ClusterSignIn, type Sessions } from './sessions.ts'
+import { ticketLifetimeMs, type Sessions } from './sessions.ts'
 
 const challengeLifeMs = 5 * 60_000
 /**

@@ -1,5 +1,5 @@
 import type { TouchedObject } from '../../reader/safety.ts'
-import type { Effect, EffectGuest } from '../effect.ts'
+import type { Effect, EffectGuest } from '../../effect.ts'
 
 /** A call or shell command. Values that only an earlier step will find are empty. */
 export type Write = {

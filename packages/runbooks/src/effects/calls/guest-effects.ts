@@ -1,5 +1,5 @@
 import { isPveTrue } from '@steward/pve-format'
-import { takesSpace, type SpaceUse, type StopsGuest } from '../effect.ts'
+import { takesSpace, type SpaceUse, type StopsGuest } from '../../effect.ts'
 import type { Effects } from './entry.ts'
 
 export const ifSet =

@@ -1,7 +1,7 @@
 import type { Act, PveAct } from '../../acts.ts'
 import type { TouchedObject } from '../../pve-reader.ts'
 import { resolveTextRefs, type ActText } from '../../text.ts'
-import type { Effect, EffectGuest } from '../effect.ts'
+import type { Effect, EffectGuest } from '../../effect.ts'
 import type { Entry, Write } from './entry.ts'
 import { callEffects } from './pve-calls.ts'
 import { commandEffects } from './shell-commands.ts'

@@ -1,3 +1,5 @@
+import { guestReportMaxBytes } from '../../channel/command-limits.ts'
+
 /** The outer format of the script's reports, which `source/01-basics.sh` writes. */
 
 export type Frame = {
@@ -5,9 +7,6 @@ export type Frame = {
   /** Undefined if the script could not read it, or left it out for its length. */
   section(name: string): string[] | undefined
 }
-
-/** The most that the script prints, and that the dispatcher passes on. */
-export const guestReportMaxBytes = 512 * 1024
 
 /** Control characters except the tab, and the marks that hide or reorder text. */
 const unprintable = /[^\P{Cc}\t]|[\p{Cf}\p{Cs}\u2028\u2029]/gu

@@ -1,7 +1,7 @@
 import { lastWords, oneOf, readFrame, shortName, type Frame } from './frame.ts'
 import { parsePlan, type PlannedPackage } from './parse-plan.ts'
 import { parseNeedsReboot } from './parse-reboot.ts'
-import type { GuestSystem, UpdateCount } from './reports.ts'
+import type { GuestSystem, UpdateCount } from '../../reader/guest-reports.ts'
 
 const maxWordsLength = 2000
 

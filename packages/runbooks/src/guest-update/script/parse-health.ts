@@ -1,6 +1,6 @@
 import { readFrame, shortName, type Frame } from './frame.ts'
 import { parseNetwork, parseWebPorts } from './parse-network.ts'
-import type { GuestHealth } from './reports.ts'
+import type { GuestHealth } from '../../reader/guest-reports.ts'
 
 const maxEntries = 300
 

@@ -1,5 +1,5 @@
 import type { Frame } from './frame.ts'
-import type { GuestNetwork, WebPort } from './reports.ts'
+import type { GuestNetwork, WebPort } from '../../reader/guest-reports.ts'
 
 /** Interfaces of containers and tunnels, whose addresses are handed out by other software. */
 const virtualInterface =

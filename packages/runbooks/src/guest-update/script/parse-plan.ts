@@ -1,5 +1,5 @@
 import { oneOf, shortName, type Frame } from './frame.ts'
-import type { GuestPackage, PackageManager } from './reports.ts'
+import type { GuestPackage, PackageManager } from '../../reader/guest-reports.ts'
 
 /** A package with the repositories that it comes from, where the package manager names them. */
 export type PlannedPackage = GuestPackage & { origins?: string }

@@ -1,7 +1,7 @@
 import { lastWords, oneOf, readFrame } from './frame.ts'
 import { parsePlan } from './parse-plan.ts'
 import { parseNeedsReboot, parseOutdated } from './parse-reboot.ts'
-import type { InstallState } from './reports.ts'
+import type { InstallState } from '../../reader/guest-reports.ts'
 
 const maxLogBytes = 16 * 1024
 

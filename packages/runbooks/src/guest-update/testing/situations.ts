@@ -1,7 +1,8 @@
 import type { StoredCount } from '../../pve-reader.ts'
+import type { UpdateReport } from '../../reader/guest-update.ts'
 import { archive, backup, now, snapshot } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
-import { newReport, type UpdateReport } from '../report.ts'
+import { newReport } from '../report.ts'
 
 export const label = '20261220-000000'
 const packages = [{ name: 'nginx', from: '1', to: '2', isSecurity: false }]

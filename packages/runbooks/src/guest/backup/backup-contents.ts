@@ -14,12 +14,18 @@ import {
 } from '@steward/pve-format'
 import { block, ok, type Permission, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
-import { nodeBoundDevicesIn } from '../../repair/node-bound-devices.ts'
+import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
+import { nodeBoundDevicesIn } from '../../shared/guest/node-bound-devices.ts'
 import { say } from '../../say.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { staticAddressesIn } from '../config/config.ts'
-import { identityIn, type GuestIdentity } from '../shared/identity.ts'
-import { bridgePermissions, needsRootToCopy, mappingPermissions, uniquePermissions } from '../shared/vm-privileges.ts'
+import { identityIn, type GuestIdentity } from '../../shared/guest/identity.ts'
+import {
+  bridgePermissions,
+  needsRootToCopy,
+  mappingPermissions,
+  uniquePermissions,
+} from '../../shared/guest/vm-privileges.ts'
 
 /** The contents of a backup that matter for a restore. Plain JSON: it is saved with the run. */
 export type BackupContents = {
@@ -118,22 +124,6 @@ function neededToStart(config: ConfigValues): ConfigValues {
     cds.has(key) || /^(?:net\d+|hostpci\d+|usb\d+|hookscript|cores|sockets|vcpus|kvm)$/.test(key)
   return Object.fromEntries(Object.entries(config).filter(([key]) => isNeeded(key)))
 }
-
-/**
- * Whether backups leave out a disk. vzdump leaves out disks with `backup=0`, and mount points of containers without
- * `backup=1` (pve-container: src/PVE/VZDump/LXC.pm).
- */
-export const isExcludedFromBackup =
-  (kind: GuestKind) =>
-  ({ role, volume, options }: Disk): boolean => {
-    if (role === 'unused') return true
-    if (role === 'mount') return !volume.startsWith('/') && !isPveTrue(options['backup'])
-    return kind === 'qemu' && role === 'disk' && (!isPveTrue(options['backup'] ?? '1') || volume.startsWith('/'))
-  }
-
-/** A disk's key, followed by its mount path if it has one. */
-export const diskName = ({ key, options }: Disk): string =>
-  options['mp'] === undefined ? key : `${key} (${options['mp']})`
 
 /**
  * The guest's disks that the backup lacks. Compares with what was saved at the time, not with what the next backup

@@ -1,11 +1,11 @@
 import { parseDisks } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { lacksKvm } from '../config/kvm.ts'
-import type { DeviceProblem } from '../config/network-devices.ts'
-import { readCpuExcess } from '../config/processors.ts'
-import { readMissingDisks, readNextStartProblems } from '../power/next-start.ts'
-import { isExcludedFromBackup } from './backup-contents.ts'
+import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
+import { lacksKvm } from '../../shared/guest/kvm.ts'
+import type { DeviceProblem } from '../../shared/guest/network-devices.ts'
+import { readCpuExcess } from '../../shared/guest/processors.ts'
+import { readMissingDisks, readNextStartProblems } from '../../shared/guest/next-start.ts'
 
 const noDisk: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
 

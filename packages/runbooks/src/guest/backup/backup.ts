@@ -11,24 +11,27 @@ import {
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { formerBackupChecks } from '../../backup-job/preview.ts'
+import { unmountableSnapshots } from '../../backup-job/subvolumes.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
-import { takesSpace } from '../../effects/effect.ts'
+import { takesSpace } from '../../effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { stopTaskAct } from '../../shared/stop-task.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { type Json } from '../../text.ts'
-import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
-import { stopTaskAct } from '../power/end-task.ts'
-import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { deviceProblemChecks, type DeviceProblem } from '../../shared/guest/network-devices.ts'
+import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { readSnapshotObstacles } from '../snapshot/snapshot-storages.ts'
-import { isExcludedFromBackup, diskStoragesOf } from './backup-contents.ts'
+import { diskStoragesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
-import { excludedDiskChecks, excludedDisksIn } from './excluded-volumes.ts'
+import { excludedDiskChecks, excludedDisksIn } from '../../shared/guest/excluded-volumes.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -204,19 +207,6 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
   const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
   const { unable } = await readSnapshotObstacles(guest, saved, pve)
   return unable.length > 0
-}
-
-/** PVE takes the snapshot of a btrfs subvolume, but cannot mount it (pve-container: src/PVE/LXC.pm, mountpoint_mount). */
-export function unmountableSnapshots(
-  { kind, status, node }: Pick<GuestNow, 'kind' | 'status' | 'node'>,
-  values: ConfigValues,
-  pve: PveReader,
-): DeviceProblem[] {
-  if (kind !== 'lxc' || status !== 'running') return []
-  return parseDisks(values)
-    .filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
-    .filter(({ volume, storage }) => volume.endsWith('.subvol') && pve.storage.kind(node, storage ?? '') === 'btrfs')
-    .map(({ key }) => ({ part: key, isSure: true, says: say('backup.btrfs-subvolume', { disk: key }) }))
 }
 
 async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: PveReader): Promise<Retention> {

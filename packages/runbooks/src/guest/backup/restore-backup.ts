@@ -13,13 +13,13 @@ import {
 } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
 import type { GuestNow, NodeNow, VmidReferences } from '../../pve-reader.ts'
-import { ageWithUnit } from '../../repair/age.ts'
-import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-bound-devices.ts'
+import { ageWithUnit } from '../../shared/age.ts'
+import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../shared/guest/node-bound-devices.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { vmidReferenceChecks } from '../clone/vmid-references.ts'
 import { powerStep } from '../power/step.ts'
-import { quorateCheck } from '../shared/checks.ts'
 import {
   restorePermissions,
   diskContentType,

@@ -3,11 +3,12 @@ import { isSettingEnabled, isPveTrue, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
-import { takesSpace, type StartsGuest } from '../../effects/effect.ts'
+import { takesSpace, type StartsGuest } from '../../effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
-import { ageWithUnit } from '../../repair/age.ts'
-import { nodeBoundDeviceChecks } from '../../repair/node-bound-devices.ts'
-import { savePointOf } from '../../save-point/naming.ts'
+import { ageWithUnit } from '../../shared/age.ts'
+import { nodeBoundDeviceChecks } from '../../shared/guest/node-bound-devices.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { savePointOf } from '../../shared/save-point-name.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
@@ -15,8 +16,8 @@ import type { WithOptional } from '../../stored-readings.ts'
 import { path, type ActText } from '../../text.ts'
 import { creationLocks } from '../power/clear-lock.ts'
 import { powerStep } from '../power/step.ts'
-import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { guestFingerprint, sharedIdentityProblem, type GuestFingerprint } from '../shared/identity.ts'
+import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { guestFingerprint, sharedIdentityProblem, type GuestFingerprint } from '../../shared/guest/identity.ts'
 import {
   displayName,
   nameWithVmid,
@@ -25,8 +26,8 @@ import {
   guestTitleParams,
   Vmid,
   type GuestReadings,
-} from '../shared/read-guest.ts'
-import { guestTargetState } from '../shared/target-state.ts'
+} from '../../shared/guest/read-guest.ts'
+import { guestTargetState } from '../../shared/guest/target-state.ts'
 import {
   restorePermissions,
   sharedDirectoryChecks,

@@ -1,7 +1,7 @@
 import type { GuestKind, RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { block } from '../../define-runbook.ts'
-import { takesSpace, type TakesSpace } from '../../effects/effect.ts'
+import { takesSpace, type TakesSpace } from '../../effect.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { disksToCopy } from './clone.ts'

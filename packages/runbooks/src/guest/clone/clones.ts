@@ -1,13 +1,14 @@
 import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
-import type { Effect } from '../../effects/effect.ts'
+import type { Effect } from '../../effect.ts'
 import type { VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
-import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest } from '../shared/read-guest.ts'
+import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest } from '../../shared/guest/read-guest.ts'
 import {
   addressChecks,
   addressLocks,

@@ -1,7 +1,7 @@
 import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { say } from '../../say.ts'
-import { isCloudInitDrive } from '../config/drive-line.ts'
+import { isCloudInitDrive } from '../../shared/guest/drive-line.ts'
 
 /**
  * The future host name of a renamed guest. Cloud-init gets the name up to the first dot (docs/dev/pve-behaviour.md §10.3),

@@ -12,7 +12,7 @@ import {
   type ConfigReadings,
 } from '../config/config.ts'
 import { noChange } from '../config/config-change.ts'
-import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
 

@@ -9,7 +9,7 @@ import { say } from '../../say.ts'
 import type { ClonesRequest } from './clones-form.ts'
 import { allStoragesUsed } from './linked.ts'
 import { spreadByMemory } from './spread.ts'
-import { readNetworkCardProblems } from '../config/network-devices.ts'
+import { readNetworkCardProblems } from '../../shared/guest/network-devices.ts'
 
 export type Placement = {
   /** The node of each clone, if they are spread. */

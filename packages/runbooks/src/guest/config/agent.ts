@@ -4,10 +4,11 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { powerStep } from '../power/step.ts'
-import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { agentCommands } from './agent-commands.ts'
 import {
   configChangeStep,

@@ -4,7 +4,7 @@ import type { GuestNow, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import type { ActText, Json } from '../../text.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import {
   lineDifferences,
   currentLinesOf,

@@ -6,7 +6,7 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
 import {
   configRunbookBase,
   configChecks,
@@ -16,7 +16,7 @@ import {
   type ConfigReadings,
 } from './config.ts'
 import { lineDifferences, currentLinesOf, overwrittenConfigLines, noChange, writeConfigAct } from './config-change.ts'
-import { isDataDisk } from './drive-line.ts'
+import { isDataDisk } from '../../shared/guest/drive-line.ts'
 
 const Input = z.object({
   vmid: Vmid,

@@ -12,6 +12,7 @@ import * as field from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import {
@@ -23,8 +24,8 @@ import {
   type AddressReadings,
 } from '../clone/addresses.ts'
 import { allowsSignIn, withPassword } from '../clone/clone.ts'
-import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { regenerateCloudInitStep } from './cloud-init.ts'
 import { suggestReboot } from './config.ts'
 import {
@@ -35,7 +36,7 @@ import {
   noChange,
   type ChangeReadings,
 } from './config-change.ts'
-import { isCloudInitDrive } from './drive-line.ts'
+import { isCloudInitDrive } from '../../shared/guest/drive-line.ts'
 
 const networkIn = ({ ipconfig0 }: ConfigValues) => parseProperty(ipconfig0 ?? '').options
 /** The form has one field for both families: IPv4 comes first, and the rest of the line is kept. */

@@ -5,12 +5,13 @@ import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
-import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
-import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { suggestReboot } from './config.ts'
-import { isCloudInitDrive } from './drive-line.ts'
+import { isCloudInitDrive } from '../../shared/guest/drive-line.ts'
 
 const Input = z.object({ vmid: Vmid })
 type Readings = GuestReadings & { drive: string | null; waiting: readonly string[] }

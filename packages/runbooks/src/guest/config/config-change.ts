@@ -21,10 +21,10 @@ import { say } from '../../say.ts'
 import type { Step, OverwrittenSettings } from '../../step.ts'
 import { path, type ActText, type Json } from '../../text.ts'
 import { normalizeConfigText } from '../clone/new-guest.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
-import { bridgePermissions, uniquePermissions } from '../shared/vm-privileges.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
+import { bridgePermissions, uniquePermissions } from '../../shared/guest/vm-privileges.ts'
 import { isDrive, privilegeForKey, isSettableKey } from './config-keys.ts'
-import { isCdrom, isCloudInitDrive, isDriveOption, driveOptionOf } from './drive-line.ts'
+import { isCdrom, isCloudInitDrive, isDriveOption, driveOptionOf } from '../../shared/guest/drive-line.ts'
 
 const Key = z.string().refine(isSettableKey, 'this option is not changed here')
 const Drive = z.string().refine(isDrive, 'this is no disk that is changed here')

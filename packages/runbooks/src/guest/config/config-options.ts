@@ -13,7 +13,7 @@ import type * as z from 'zod'
 import { guestName, number, tags, toggle, type FormContext } from '../../form/fields.ts'
 import type { RunMessageKey } from '../../say.ts'
 import type { ConfigChange } from './config-change.ts'
-import { cpuWithoutKvm, usesKvm } from './kvm.ts'
+import { cpuWithoutKvm, usesKvm } from '../../shared/guest/kvm.ts'
 
 const only =
   (kind: GuestKind) =>

@@ -6,14 +6,15 @@ import { guest as guestField } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { configChangeOf } from '../../settings/lines.ts'
-import { machineProblems } from '../../settings/machine-checks.ts'
-import { machineLines, machineShape } from '../../settings/machine-options.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { configChangeOf } from './lines.ts'
+import { machineProblems } from './machine-checks.ts'
+import { machineLines, machineShape } from './machine-options.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { addressChecks, addressLocks, readAddressConflicts, type AddressReadings } from '../clone/addresses.ts'
 import { renameHostnameNotice } from '../clone/hostname.ts'
-import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
   configChangeShape,
   configChangeStep,
@@ -30,9 +31,9 @@ import {
 } from './config-change.ts'
 import { appliesWhileRunning } from './config-keys.ts'
 import { guestOptionShape, applyGuestOptions } from './config-options.ts'
-import { balloonChecks, hotplugChecks } from './memory.ts'
-import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from './network-devices.ts'
-import { activeCpuChecks } from './processors.ts'
+import { balloonChecks, hotplugChecks } from '../../shared/guest/memory.ts'
+import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../../shared/guest/network-devices.ts'
+import { activeCpuChecks } from '../../shared/guest/processors.ts'
 import { configKeysInUse } from './slots.ts'
 
 const Input = z

@@ -4,7 +4,7 @@ import { guest } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams } from '../shared/read-guest.ts'
+import { guestTitleParams } from '../../shared/guest/read-guest.ts'
 import {
   configRunbookBase,
   configPermissions,

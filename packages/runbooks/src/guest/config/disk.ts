@@ -11,17 +11,18 @@ import {
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok } from '../../define-runbook.ts'
-import { takesSpace } from '../../effects/effect.ts'
+import { takesSpace } from '../../effect.ts'
 import { disk as diskField, guest as guestField, size } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { growInside } from '../../space/grow-inside.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { growInside } from './grow-inside.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 
 const Input = z.object({
   vmid: guestField(),

@@ -2,7 +2,7 @@ import { isPveFalse, isPveTrue, configuredMemoryMib } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
 import type { RunMessageKey } from '../../say.ts'
 import type { ConfigChange } from './config-change.ts'
-import { isCdrom, isCloudInitDrive, isDataDisk, driveOptionOf } from './drive-line.ts'
+import { isCdrom, isCloudInitDrive, isDataDisk, driveOptionOf } from '../../shared/guest/drive-line.ts'
 
 type Given = { config: Readonly<Record<string, string>>; kind: GuestKind }
 type Fix = {

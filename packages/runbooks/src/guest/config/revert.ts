@@ -10,14 +10,14 @@ import {
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
-import { revertedLines } from '../../revert/guest-lines.ts'
-import { extraRevertPermissions, grantsNodeAccess, keysNeedingRoot } from '../../revert/guest-permissions.ts'
-import { revertInputShape } from '../../revert/revert-input.ts'
+import { revertedLines } from './revert-lines.ts'
+import { extraRevertPermissions, grantsNodeAccess, keysNeedingRoot } from './revert-permissions.ts'
+import { revertInputShape } from '../../shared/revert-input.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { unprotectedChecks } from '../shared/checks.ts'
-import { displayName, requireGuest, guestTitleParams, Vmid } from '../shared/read-guest.ts'
-import { uniquePermissions } from '../shared/vm-privileges.ts'
+import { unprotectedChecks } from '../../shared/guest/checks.ts'
+import { displayName, requireGuest, guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
+import { uniquePermissions } from '../../shared/guest/vm-privileges.ts'
 import { bootOrderStep } from './boot-order.ts'
 import {
   configRunbookBase,
@@ -34,8 +34,8 @@ import {
   asRootStep,
   type ConfigLineChanges,
 } from './config-change.ts'
-import { becomesUnused } from './drive-line.ts'
-import { deviceProblemChecks, uncheckedDevice } from './network-devices.ts'
+import { becomesUnused } from '../../shared/guest/drive-line.ts'
+import { deviceProblemChecks, uncheckedDevice } from '../../shared/guest/network-devices.ts'
 
 const Input = z.object({ vmid: Vmid, ...revertInputShape(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>

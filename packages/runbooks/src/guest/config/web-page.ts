@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
 import {
   configRunbookBase,
   configPermissions,

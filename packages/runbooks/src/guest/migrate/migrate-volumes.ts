@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, warn } from '../../define-runbook.ts'
-import { takesSpace, type TakesSpace } from '../../effects/effect.ts'
+import { takesSpace, type TakesSpace } from '../../effect.ts'
 import type { GuestNow, LocalDisk, PveReader, StorageNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 

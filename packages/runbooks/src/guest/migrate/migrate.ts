@@ -7,23 +7,23 @@ import { guest, node, storage } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { stopTaskAct } from '../../shared/stop-task.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
-import { stopTaskAct } from '../power/end-task.ts'
-import { readMissingDisks } from '../power/next-start.ts'
+import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../../shared/guest/network-devices.ts'
+import { readMissingDisks } from '../../shared/guest/next-start.ts'
 import { guestMovedReason } from '../power/step.ts'
 import {
   guestExistsCheck,
   haStateChecks,
   notOwnGuestChecks,
-  quorateCheck,
   qemuRespondsChecks,
   unlockedChecks,
-} from '../shared/checks.ts'
-import { readHostPathProblems } from '../shared/host-paths.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+} from '../../shared/guest/checks.ts'
+import { readHostPathProblems } from '../../shared/guest/host-paths.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
   noVolumes,
   readMigrationVolumes,

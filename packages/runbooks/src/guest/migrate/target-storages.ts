@@ -1,7 +1,7 @@
 import { parseDisks } from '@steward/pve-format'
 import type { GuestNow, LocalDisk, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { DeviceProblem } from '../config/network-devices.ts'
+import type { DeviceProblem } from '../../shared/guest/network-devices.ts'
 import { storageOf } from './migrate-volumes.ts'
 
 type Migration = {

@@ -3,13 +3,14 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
 import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
-import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../repair/node-off.ts'
+import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../shared/node/node-off.ts'
 import { say, type RunMessageKey } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestExistsCheck, lockFileChecks, quorateCheck } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
+import { guestExistsCheck, lockFileChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
+import { findNewestSnapshot } from '../../shared/guest/newest-snapshot.ts'
 
 const Input = z.object({ vmid: Vmid })
 

@@ -4,8 +4,9 @@ import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
+import { stopTaskAct } from '../../shared/stop-task.ts'
 import type { Step } from '../../step.ts'
-import { guestExistsCheck, notOwnGuestChecks } from '../shared/checks.ts'
+import { guestExistsCheck, notOwnGuestChecks } from '../../shared/guest/checks.ts'
 import {
   displayName,
   requireGuest,
@@ -13,7 +14,7 @@ import {
   guestTitleParams,
   Vmid,
   type GuestReadings,
-} from '../shared/read-guest.ts'
+} from '../../shared/guest/read-guest.ts'
 
 export const Upid = z
   .string()
@@ -145,16 +146,6 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
     undo: { notPossible: say('end.undo') },
   }
 }
-
-export const stopTaskAct = (node: string, upid: string): PveAct =>
-  pveAct(
-    'DELETE /nodes/{node}/tasks/{upid}',
-    { node, upid },
-    {
-      node,
-      shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
-    },
-  )
 
 /** Stops the only backup on the node; vzdump removes the lock itself. */
 const stopBackup = (node: string): PveAct =>

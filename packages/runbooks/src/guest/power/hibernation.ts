@@ -5,9 +5,10 @@ import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
-import { guestExistsCheck, quorateCheck } from '../shared/checks.ts'
-import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { guestExistsCheck } from '../../shared/guest/checks.ts'
+import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import {
   displayName,
   requireGuest,
@@ -15,7 +16,7 @@ import {
   guestTitleParams,
   Vmid,
   type GuestReadings,
-} from '../shared/read-guest.ts'
+} from '../../shared/guest/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
 type Readings = GuestReadings & { digest: string; volume: string | null }

@@ -1,12 +1,12 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveAct, type PveAct } from '../../acts.ts'
-import type { Effect, StartsGuest } from '../../effects/effect.ts'
+import type { Effect, StartsGuest } from '../../effect.ts'
 import type { GuestNow, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import type { Json } from '../../text.ts'
-import { isLockHeldByCleanUp } from '../shared/lock-file.ts'
-import { guestTitleParams } from '../shared/read-guest.ts'
+import { isLockHeldByCleanUp } from '../../shared/guest/lock-file.ts'
+import { guestTitleParams } from '../../shared/guest/read-guest.ts'
 import { hasStartedSince, actionDefinitions, type Before, type PowerAction, type ActionDefinition } from './actions.ts'
 
 type StartOptions = Pick<StartsGuest, 'config' | 'optional'>

@@ -5,8 +5,9 @@ import { defineRunbook } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { guestTitleParams, requireGuest, Vmid } from '../shared/read-guest.ts'
+import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { guestTitleParams, requireGuest, Vmid } from '../../shared/guest/read-guest.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 import { guestSubject, readSnapshots, snapshotExistsCheck, SnapshotName, type SnapshotReadings } from './snapshot.ts'
 
 const Input = z.object({ vmid: Vmid, name: SnapshotName })

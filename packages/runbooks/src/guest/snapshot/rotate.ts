@@ -3,7 +3,7 @@ import { defineRunbook, ok } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { requireGuest, guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import { requireGuest, guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
 import {
   deleteStep,
   guestSubject,

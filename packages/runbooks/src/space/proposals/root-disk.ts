@@ -1,7 +1,7 @@
 import type { SpaceReport } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
-import { nullIfUnreadable } from '../../engine/ports.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
+import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
 import { mebibyte, sum, sumIfKnown } from '../limits.ts'
 import { measureRootDisk } from '../measurements.ts'

@@ -3,13 +3,13 @@ import { isPveTrue, parseRetentionRules, type StoredSettings } from '@steward/pv
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
-import { quorateCheck } from '../../guest/shared/checks.ts'
 import type { PveReader } from '../../pve-reader.ts'
-import { shorterRetention } from '../../revert/retention.ts'
-import { applySettingLines } from '../../revert/revert-input.ts'
-import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from '../../revert/storage-users.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
+import { shorterRetention } from '../../shared/retention.ts'
+import { applySettingLines } from '../../shared/revert-input.ts'
+import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './excluded-users.ts'
 import { say } from '../../say.ts'
-import { editEntryStep, effectiveEdits, type SettingEdits } from '../../settings/list-entry.ts'
+import { editEntryStep, effectiveEdits, type SettingEdits } from '../../shared/list-entry.ts'
 import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
 import {
   accessCheckStep,

@@ -1,7 +1,7 @@
 import { uncheckedRequest } from '@steward/contracts'
 import { transition, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { executeBatch } from './batch.ts'
 import type { BatchDeps } from './batch-deps.ts'
 

@@ -2,7 +2,7 @@ import { PveError } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import type { PermissionMap } from '../../../users/access/visibility.ts'
+import type { PermissionMap } from '../../../pve/permissions/visibility.ts'
 import { createReadOnlyFollowers } from './followers.ts'
 
 const all = { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }

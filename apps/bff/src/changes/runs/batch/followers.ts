@@ -2,7 +2,7 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { accessFilterOf } from '../../../users/access/visibility.ts'
+import { accessFilterOf } from '../../../pve/permissions/visibility.ts'
 
 const lifeMs = 600_000
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { executeBatch } from './batch.ts'
 
 type Case = { first: string; second?: object; batch?: object; record?: object }

@@ -1,6 +1,6 @@
 import { PveUnreachable } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { createHangGuard } from '../../../pve/readers/scheduler/hang-guard.ts'
 import { toEngineError, throwUnavailable } from './errors.ts'
 

@@ -1,6 +1,6 @@
 import { PveError, unresolvedNodeName } from '@steward/pve-client'
 import { ReadFailed, ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
-import { AppError, toAppError } from '../../../http/app-error.ts'
+import { AppError, toAppError } from '../../../runtime/app-error.ts'
 
 /** Failures before the call was sent, so that PVE has changed nothing. */
 const notSent = new Set(['unreachable', 'resting', 'certificate-changed', 'certificate-untrusted', 'target-refused'])

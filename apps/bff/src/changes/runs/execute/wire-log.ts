@@ -10,7 +10,7 @@ import type { AuditLog } from '../../../data/store/tables/audit.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
-import { ownerOf } from '../actor.ts'
+import { ownerOf } from '../../../users/access/actor.ts'
 
 const shellMethod = 'SHELL'
 

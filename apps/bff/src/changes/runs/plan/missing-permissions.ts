@@ -1,10 +1,10 @@
 import type { RunPlan } from '@steward/contracts'
 import type { ReadRefused, Permission } from '@steward/runbooks'
-import { grantCommands, privilegesAtPath, readRoles } from '../../../users/access/grants.ts'
-import { hasPrivilege, type Actor } from '../actor.ts'
+import { grantCommands, privilegesAtPath, readRoles } from '../../../pve/permissions/grants.ts'
+import { hasPrivilege, type Actor } from '../../../users/access/actor.ts'
 import { toEngineError } from '../execute/errors.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
-import { withVnetZone } from './vnet-permissions.ts'
+import { withVnetZone } from '../../../pve/permissions/vnet-permissions.ts'
 
 const inZones = ({ clusterView }: Actor, needs: readonly Permission[]): Permission[] =>
   needs.flatMap((need) => withVnetZone(need, clusterView.poller.gathered().inputs) ?? [])

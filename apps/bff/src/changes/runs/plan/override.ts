@@ -1,6 +1,6 @@
 import type { RunCheck, RunPlan } from '@steward/contracts'
-import { AppError } from '../../../http/app-error.ts'
-import { isAdmin, type Actor } from '../actor.ts'
+import { AppError } from '../../../runtime/app-error.ts'
+import { isAdmin, type Actor } from '../../../users/access/actor.ts'
 import { toEngineError } from '../execute/errors.ts'
 import { hasPermissionsNow } from './missing-permissions.ts'
 

@@ -21,16 +21,24 @@ import {
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { RunCheckpoint } from '../../../data/store/tables/stored-run.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
-import { AppError } from '../../../http/app-error.ts'
-import { reasonForIssue } from '../../../http/invalid-field.ts'
+import { AppError } from '../../../runtime/app-error.ts'
+import { reasonForIssue } from '../../../runtime/invalid-field.ts'
 import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
-import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerAccessOf, ownerOf, toRunActor, type Actor } from '../actor.ts'
+import {
+  isGuestHidden,
+  mayUseSsh,
+  mayUseSshOn,
+  ownerAccessOf,
+  ownerOf,
+  toRunActor,
+  type Actor,
+} from '../../../users/access/actor.ts'
 import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { inEnglish } from '../english-messages.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'

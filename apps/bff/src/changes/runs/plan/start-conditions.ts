@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { inEnglish } from '../english-messages.ts'
 import { isIgnoredFieldBlock } from './ignored-fields/checks.ts'
 

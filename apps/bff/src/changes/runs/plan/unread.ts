@@ -7,7 +7,7 @@ import {
   type PveReader,
   type Runbook,
 } from '@steward/runbooks'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { permissionInRefusal } from './missing-permissions.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { ClusterReader } from '@steward/runbooks'
-import { readRoles } from '../../../users/access/grants.ts'
+import { readRoles } from '../../../pve/permissions/grants.ts'
 import type { ReaderContext } from './reader-context.ts'
 
 export const accessReads = ({

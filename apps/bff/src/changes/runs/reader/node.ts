@@ -1,7 +1,7 @@
 import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
 import { listPassthroughDevices, compareKernels, parseNodeInterface } from '@steward/pve-format'
 import { PveUnreachable, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
-import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
+import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
 import { toEngineError } from '../execute/errors.ts'
 import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'

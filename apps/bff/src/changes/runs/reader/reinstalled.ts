@@ -1,5 +1,5 @@
 import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
-import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
+import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 
 export type Address = { host: string; port: number }
 

@@ -1,6 +1,6 @@
 import type { CommandOutput, RunRecord, ShellCommand } from '@steward/runbooks'
 import type { SshAccessService } from '../../channel/service.ts'
-import { mayUseSsh, mayUseSshOn, ownerOf } from '../actor.ts'
+import { mayUseSsh, mayUseSshOn, ownerOf } from '../../../users/access/actor.ts'
 
 /** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */
 export type ShellReads = (command: ShellCommand, node?: string) => Promise<CommandOutput | null>

@@ -10,9 +10,9 @@ import {
 } from '@steward/pve-format'
 import type { ExternalClient } from '@steward/runbooks'
 import { z } from 'zod'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { recordGuestAddresses } from '../../../pve/readers/rounds/address-round.ts'
-import type { Actor } from '../actor.ts'
+import type { Actor } from '../../../users/access/actor.ts'
 import { stringifyConfigValues } from '../reader/guest/guest-config.ts'
 import { readGuestSetup } from './guest-setup.ts'
 

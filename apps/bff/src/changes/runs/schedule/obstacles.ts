@@ -3,7 +3,7 @@ import type { RunCheck, RunPlan, TranslatableMessage } from '@steward/contracts'
 import { batchRunbookId, findRunbook, planDifference, say, type Json, type RunRecord } from '@steward/runbooks'
 import type { ConfirmedPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import type { Viewer } from '../actor.ts'
+import type { Viewer } from '../../../users/access/actor.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedChild, PreparedPlan } from '../plan/plans.ts'
 

@@ -2,7 +2,7 @@ import { tzOffset } from '@date-fns/tz'
 import type { Recurrence } from '@steward/contracts'
 import { suggestCron } from '@steward/pve-format'
 import { Cron } from 'croner'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 
 const daySec = 86_400
 

@@ -1,6 +1,6 @@
 import { scheduleLimits, type PlannedStep } from '@steward/contracts'
 import { findRunbook } from '@steward/runbooks'
-import { AppError } from '../../../http/app-error.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import { overridesIn } from '../plan/override.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 

@@ -4,7 +4,7 @@ import { batchRunbookId, findRunbook, readingsVersionOf } from '@steward/runbook
 import type { ConfirmedPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
-import { toRunActor, type Actor } from '../actor.ts'
+import { toRunActor, type Actor } from '../../../users/access/actor.ts'
 import type { ActorTokens } from '../actor-tokens.ts'
 import { canStart } from '../batch/plan-batch.ts'
 import type { Decision } from '../decisions.ts'

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
-import type { PermissionMap } from '../../../users/access/visibility.ts'
-import type { Actor } from '../actor.ts'
+import type { PermissionMap } from '../../../pve/permissions/visibility.ts'
+import type { Actor } from '../../../users/access/actor.ts'
 
 export type ActorSetUp = {
   kind?: Actor['kind']

@@ -1,8 +1,24 @@
 import type { GuestBackup } from '@steward/contracts'
 import type { BackupLog } from '@steward/pve-format'
-import type { ObservedJob } from '../../../pve/backup-results/due-times.ts'
 import type { Database } from '../database.ts'
 import { jsonSetting } from './settings.ts'
+
+/**
+ * What Steward has seen of a job. PVE does not say when a job was created, paused or last run, so a time only counts as
+ * due if PVE has announced it as the next run, and has moved on from it while the job stayed the same.
+ */
+export type ObservedJob = {
+  id: string
+  settings: string
+  since: number
+  /** The job has had these settings since Steward first read the jobs. */
+  predatesSteward?: boolean
+  nextRun: number | null
+  /** Oldest first. */
+  dueTimes: readonly number[]
+  /** By VMID: since when the job includes the guest on that node. */
+  guests: Readonly<Record<string, { node: string; since: number }>>
+}
 
 export type BackupTaskRecord = BackupLog & { upid: string; node: string; startedAt: number; endedAt: number }
 /** All backup tasks of a node that began between these times are known. */

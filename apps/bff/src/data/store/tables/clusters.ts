@@ -1,9 +1,25 @@
 import type { RecentConnectionChange } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { HungCall } from '../../../pve/readers/scheduler/hang-guard.ts'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
+
+/** A call that never returned. Kept across restarts, so that a new process does not send the same call again. */
+export type HungCall = {
+  node: string
+  about: string
+  storage?: string | undefined
+  at: number
+  tries: number
+  movedAt: number | null
+  /** Quick calls were late at that time too: the node was busy, and the call has probably ended since. */
+  wasBusy?: boolean
+  /**
+   * Whether pvestatd has since queried the same component successfully. The entry remains only to lengthen the next
+   * pause.
+   */
+  isOver?: boolean
+}
 
 /**
  * A user's permissions as PVE last reported them, so that a session without a ticket still sees only what the user may

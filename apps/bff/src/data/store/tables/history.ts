@@ -1,10 +1,36 @@
 import type { FindingSeverity, HistoryKind, HistoryProblem, HistoryState } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { PollingPeriod } from '../../../pve/history/availability.ts'
-import { seriesBlockIndexOf, withBlockValue, type SeriesBlock } from '../../../pve/history/blocks.ts'
-import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../../pve/history/track-objects.ts'
+import { seriesBlockIndexOf, withBlockValue, type SeriesBlock } from './history-blocks.ts'
 import type { Database } from '../database.ts'
+
+/** An object's last known state, and since when it has had it (Unix seconds). */
+export type TrackedObject = {
+  kind: HistoryKind
+  id: string
+  name: string
+  state: string
+  node: string | null
+  startedAt: number | null
+  since: number
+  /** Since when PVE's list has not contained it. */
+  missingSince: number | null
+  /** When a backup last locked it while it was stopped. */
+  backedUpAt?: number
+}
+
+/** A recorded change. A state with the same time replaces the earlier one. */
+export type ObjectChange = { key: string; at: number } & (
+  | { what: 'gone' | 'named' }
+  /** `notBefore`: history that began earlier belongs to a former guest with this VMID, whatever its name. */
+  | { what: 'new'; notBefore?: number }
+  | { what: 'state'; state: string; node: string | null }
+)
+
+export const historyKeyOf = (kind: HistoryKind, id: string) => `${kind}/${id}`
+
+/** A period during which Steward could read the cluster. */
+export type PollingPeriod = { at: number; until: number }
 
 /** A problem with its subject. `finding` is the same each time the problem returns. */
 export type OpenedProblem = {

@@ -2,10 +2,12 @@ import { randomUUID } from 'node:crypto'
 import type { FindingRow, Notification, TargetSettings } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { NotifiedProblem } from '../../../outbound/notifications/due-notifications.ts'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
+
+/** A problem as it was when a target was notified; it is named again when it is resolved. */
+export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
 
 /** Secrets are sealed on disk and readable only in memory. */
 export type StoredTarget = {

@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { readRenumberedGuests } from '../../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../clusters/renumbered.ts'
 import { readBackupTasks } from './backup-tasks.ts'
 
 const joining = { name: 'birch', luggage: { passengers: [{ vmid: 152, guest: { vmid: 150 } }] } }

@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { parseBackupLog, type BackupLog } from '@steward/pve-format'
-import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
+import type { RenumberedGuest } from '../../clusters/renumbered.ts'
 import { jobGraceSec } from '../../backup-results/due-times.ts'
 import { pickBackupEvidence } from '../../failures/backup-evidence.ts'
 import { clusterWideKey, recordMissingReading, recordReading } from '../reading-store.ts'

@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { BrokenBackup } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
-import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../permissions/visibility.ts'
 import { NotReadableYetError } from '../reading-store.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { createHangGuard, type GuardedCall, type HungCall } from './hang-guard.ts'
+import type { HungCall } from '../../../data/store/tables/clusters.ts'
+import { createHangGuard, type GuardedCall } from './hang-guard.ts'
 
 const minute = 60_000
 

@@ -1,5 +1,6 @@
 import PQueue from 'p-queue'
-import { AppError } from '../../../http/app-error.ts'
+import type { HungCall } from '../../../data/store/tables/clusters.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 
 /**
  * Keeps Steward from overloading a node whose hardware hangs. A call that needs a disk, a storage or a guest to answer
@@ -40,23 +41,6 @@ export type GuardedCall<T> = {
   send(): Promise<T>
   /** Whether the call still hangs on the node, judged by its ending; null if it was not sent. */
   hung(ending: { reply: T } | { error: unknown }): boolean | null
-}
-
-/** A call that never returned. Kept across restarts, so that a new process does not send the same call again. */
-export type HungCall = {
-  node: string
-  about: string
-  storage?: string | undefined
-  at: number
-  tries: number
-  movedAt: number | null
-  /** Quick calls were late at that time too: the node was busy, and the call has probably ended since. */
-  wasBusy?: boolean
-  /**
-   * Whether pvestatd has since queried the same component successfully. The entry remains only to lengthen the next
-   * pause.
-   */
-  isOver?: boolean
 }
 
 type Deps = {

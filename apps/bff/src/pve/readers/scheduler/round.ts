@@ -1,7 +1,7 @@
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
+import type { RenumberedGuest } from '../../clusters/renumbered.ts'
 import type { FailureSources } from '../../failures/sources.ts'
 import type { RoundResults } from '../round-results.ts'
 import type { ReachabilityLevel } from '../sources/node-views.ts'

@@ -2,7 +2,7 @@ import { connect, isIP } from 'node:net'
 import type { NodeRow } from '@steward/contracts'
 import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
 import type { NodeClusterView, ClusterState } from '@steward/cluster-state'
-import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
+import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 
 /**
  * The view of the node that was asked, and each other member's own view or why there is none. In a split, or while a

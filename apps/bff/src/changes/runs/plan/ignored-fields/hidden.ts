@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { fieldsOf, formOf, toTyped, type FormContext, type Runbook } from '@steward/runbooks'
-import type { Actor } from '../../actor.ts'
+import type { Actor } from '../../../../users/access/actor.ts'
 
 /**
  * The sent fields that the runbook's form would not offer with the other values, such as `guests` when all guests are

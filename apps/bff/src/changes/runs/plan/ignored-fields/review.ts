@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { RunCheck, RunPlan } from '@steward/contracts'
 import { batchRunbookId, findRunbook, serializePlanIdentity } from '@steward/runbooks'
-import type { Actor } from '../../actor.ts'
+import type { Actor } from '../../../../users/access/actor.ts'
 import type { Planner, PreparedPlan } from '../plans.ts'
 import { overridesIn } from '../override.ts'
 import { ignoredFieldChecks, inputNamesOf, isIgnoredFieldBlock, wouldLimit } from './checks.ts'

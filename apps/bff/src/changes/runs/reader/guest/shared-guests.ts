@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import type { GuestNow, LiveTask } from '@steward/runbooks'
 import type { Clock } from '../../../../runtime/clock.ts'
-import { readRoles, type RolePrivileges } from '../../../../users/access/grants.ts'
+import { readRoles, type RolePrivileges } from '../../../../pve/permissions/grants.ts'
 
 /** Readings that the child runs of a batch share. */
 export type SharedGuests = {

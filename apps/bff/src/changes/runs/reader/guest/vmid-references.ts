@@ -3,7 +3,7 @@ import { storageId } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
 import { parseBackupName } from '@steward/pve-format'
 import type { VmidReference, VmidReferences } from '@steward/runbooks'
-import { AppError } from '../../../../http/app-error.ts'
+import { AppError } from '../../../../runtime/app-error.ts'
 import { clusterWideKey } from '../../../../pve/readers/reading-store.ts'
 import type { ReaderContext } from '../reader-context.ts'
 

@@ -12,7 +12,7 @@ import {
   type PveAct,
 } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { hasPrivilege } from '../../actor.ts'
+import { hasPrivilege } from '../../../../users/access/actor.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
 import { playTrial } from '../harness.ts'

@@ -1,0 +1,306 @@
+import type {
+  Board,
+  BoardAccess,
+  BoardDevice,
+  BoardPreview,
+  BoardReply,
+  BoardSummary,
+  BoardTile,
+  BoardView,
+  EmbedReply,
+  CreateBoardTokenReply,
+  PressReply,
+  RunImpact,
+  TileAction,
+  TileState,
+  TileSubject,
+} from '@steward/contracts'
+import type { PveApi } from '@steward/pve-client'
+import type { HouseholdBoardStore, StoredBoard, StoredDevice } from '../../data/store/tables/boards.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { BackupWatch } from '../../users/boards/backups.ts'
+import type { BoardClusterState } from '../../users/boards/cluster-state.ts'
+import type { BoardDeviceService } from '../../users/boards/devices.ts'
+import type { BoardEmbedService } from '../../users/boards/embeds.ts'
+import { hashPin, verifyPin } from '../../users/boards/pin.ts'
+import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from '../../users/boards/replaced-guests.ts'
+import type { TileActionService } from './tile-actions.ts'
+import { tileBackupTimeOf, tileCauseOf, tileOutageStartOf, tileStateOf } from '../../users/boards/tiles.ts'
+import type { BoardTokens } from '../../users/boards/tokens.ts'
+
+export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
+type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
+type Pressed = { tile: string; action: TileAction; pin: string; key: string }
+
+export type BoardService = {
+  /** Called when a tablet opens its page. */
+  open(key: string | undefined, address: string): Promise<{ key: string; reply: BoardReply }>
+  /** `photos`: the version of the photos that the device already has. */
+  read(key: string | undefined, photos?: number): Promise<BoardReply>
+  press(key: string | undefined, pressed: Pressed, address: string): Promise<PressReply>
+  list(): Promise<Board[]>
+  save(board: Saved, actor: Requester): Promise<Board>
+  remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
+  /** A preview of a board that is being edited, without actions. */
+  view(board: BoardInput): Promise<BoardPreview>
+  tryUrl: PageMonitor['tryUrl']
+  access(id: string): Promise<BoardAccess[]>
+  makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<CreateBoardTokenReply>
+  pasteToken(id: string, at: { cluster: Cluster; token: string }, actor: Requester): Promise<void>
+  /** For a board inside another page, without actions. */
+  readEmbed(id: string, key: string | undefined, photos?: number): Promise<EmbedReply>
+  summary(id: string, key: string | undefined): Promise<BoardSummary>
+  devices(): Promise<BoardDevice[]>
+  approve(requested: { code: string; name: string; board: string }, actor: Requester): Promise<BoardDevice>
+  removeDevice(id: string, actor: Requester): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  note: SettingsAuditor
+  store: HouseholdBoardStore
+  devices: BoardDeviceService
+  build: string
+  seen: (cluster: string) => BoardClusterState | null
+  guestSince: GuestSince
+  pages: PageMonitor
+  backups: BackupWatch
+  /** Whether a running change has rebooted or shut down the node. */
+  isStopping: (cluster: string, node: string) => boolean
+  /** The effect of a running change on this object; null if there is none. */
+  downtimeOf: (subject: {
+    cluster: string
+    kind: 'guest' | 'node' | 'storage'
+    id: string
+  }) => Promise<RunImpact['downtime'] | null>
+  tokens: BoardTokens
+  presses: TileActionService
+  embeds: BoardEmbedService
+}
+
+const most = 30
+
+/** The permission to restart includes starting a guest that is off. */
+const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) =>
+  actions.includes(action) || (action === 'start' && actions.includes('restart'))
+
+export function createBoardService(deps: Deps): BoardService {
+  const { clock, note, store, devices, build, seen, pages, backups, downtimeOf, tokens, presses, embeds } = deps
+  /** Since when each tile has its state; null if it had it at the first reading. */
+  const since = new Map<string, { state: TileState; at: number | null }>()
+
+  const { guestSince } = deps
+  const readBoards = async () => (await store.list()).map((board) => markReplacedGuests(board, guestSince))
+
+  function sinceOf(tile: string, state: TileState): number | null {
+    const before = since.get(tile)
+    if (before?.state === state) return before.at
+    const at = before ? unixSeconds(clock) : null
+    since.set(tile, { state, at })
+    return at
+  }
+
+  /** The effects of running changes on the tiles' objects and their nodes. */
+  async function workOn(tiles: BoardInput['tiles']) {
+    const found = new Map<TileSubject, RunImpact['downtime']>()
+    const nodes = new Map<string, RunImpact['downtime'] | null>()
+    const stopped = new Set<TileSubject>()
+    for (const subject of tiles.flatMap(({ watches }) => watches)) {
+      const { cluster, kind, id } = subject
+      if (kind === 'url' || kind === 'backup') continue
+      const node = kind === 'guest' ? seen(cluster)?.guests.get(id)?.node : kind === 'storage' ? id.split('/')[0] : id
+      const key = `${cluster} ${node}`
+      if (node !== undefined && !nodes.has(key)) nodes.set(key, await downtimeOf({ cluster, kind: 'node', id: node }))
+      const work = (kind === 'node' ? null : await downtimeOf({ cluster, kind, id })) ?? nodes.get(key) ?? null
+      if (work !== null) found.set(subject, work)
+      if (node !== undefined && deps.isStopping(cluster, node)) stopped.add(subject)
+    }
+    return { found, stopped, isMaintained: [...nodes.values()].some((work) => work !== null) }
+  }
+
+  async function questionFor(tiles: BoardInput['tiles']) {
+    const { found, stopped, isMaintained } = await workOn(tiles)
+    const now = unixSeconds(clock)
+    const workNow = (subject: TileSubject) => found.get(subject) ?? null
+    return {
+      isMaintained,
+      seen,
+      pageCheckOf: pages.resultOf,
+      backups,
+      workOn: workNow,
+      stopsNode: (subject: TileSubject) => stopped.has(subject),
+      now,
+    }
+  }
+
+  /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
+  async function view(
+    { name, locale, notices, tiles }: BoardInput,
+    board: StoredBoard | null,
+    photos?: number,
+  ): Promise<BoardView> {
+    const question = await questionFor(tiles)
+    const { now, isMaintained } = question
+    const mayAct = board !== null && board.pinHash !== null
+    return {
+      name,
+      locale,
+      isMaintained,
+      version: board?.version ?? 0,
+      photos: board && photos !== board.version ? photosOf(board) : null,
+      notices: notices.filter(({ until }) => until === null || until > now),
+      tiles: await Promise.all(
+        tiles.map(async (tile) => {
+          const state = tileStateOf(tile, question)
+          const { id, picture, help } = tile
+          const pressed = board && (await presses.shown(id))
+          const actions = mayAct && pressed?.state !== 'running' ? presses.possible(board.id, tile) : []
+          const backupAt = tileBackupTimeOf(tile, backups)
+          const changedAt = sinceOf(id, state)
+          const begunAt = (state === 'broken' ? tileOutageStartOf(tile, question) : null) ?? changedAt
+          return { id, name: tile.name, picture, help, state, since: begunAt, backupAt, actions, pressed }
+        }),
+      ),
+    }
+  }
+
+  async function find(id: string | null): Promise<StoredBoard> {
+    const board = (await readBoards()).find((one) => one.id === id)
+    if (!board) throw new AppError('not-found', 'There is no such board.')
+    return board
+  }
+
+  async function replyTo(device: StoredDevice, photos?: number): Promise<BoardReply> {
+    if (device.isLocked) return { build, state: 'locked' }
+    const board = (await readBoards()).find(({ id }) => id === device.board)
+    return board
+      ? { build, state: 'shown', board: await view(board, board, photos) }
+      : { build, state: 'waiting', code: device.code }
+  }
+
+  async function known(key: string | undefined): Promise<StoredDevice> {
+    const device = await devices.find(key)
+    if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
+    return device
+  }
+
+  const shown = ({ pinHash, ...board }: StoredBoard): Board => ({ ...board, hasPin: pinHash !== null })
+  const shownDevice = ({ id, name, board, lastSeenAt, isLocked }: StoredDevice): BoardDevice => ({
+    id,
+    name,
+    board: board ?? '',
+    lastSeenAt,
+    isLocked,
+  })
+
+  return {
+    async view(board) {
+      pages.preview(board.tiles)
+      const bound = markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince)
+      const question = await questionFor(bound.tiles)
+      const causes = bound.tiles.flatMap((tile) => {
+        const cause = tileCauseOf(tile, question)
+        return cause ? [[tile.id, cause] as const] : []
+      })
+      return { ...(await view(bound, null)), causes: Object.fromEntries(causes) }
+    },
+    async open(key, address) {
+      const opened = await devices.open(key, address)
+      return { key: opened.key, reply: await replyTo(opened.device) }
+    },
+    read: async (key, photos) => replyTo(await known(key), photos),
+    async press(key, { tile: id, action, pin, key: press }, address) {
+      const device = await known(key)
+      if (device.isLocked || device.board === null) throw new AppError('signed-out', 'This device shows no board.')
+      const board = await find(device.board)
+      const { pinHash } = board
+      const tile = board.tiles.find((one) => one.id === id)
+      if (pinHash === null || !tile || !isAllowed(tile, action)) return { result: 'not-now' }
+      const by = { user: device.name, address }
+      const answer = await devices.tryPin(device.id, () => verifyPin(pin, pinHash))
+      if (!answer.isRight) {
+        if ('triesLeft' in answer) return { result: 'wrong-pin', triesLeft: answer.triesLeft }
+        // Repeated attempts must not fill the audit log.
+        if (answer.isNew) await note('board-pin-locked', by, board.name, { outcome: 'refused' })
+        return { result: 'pin-locked', until: answer.until }
+      }
+      const { result, runs } = await presses.press({ board: board.id, tile, action, key: press, address })
+      const detail = [board.name, tile.name, action, ...runs.map((run) => `R-${run}`)].join(' · ')
+      await note('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
+      return { result }
+    },
+    list: async () => (await readBoards()).map(shown),
+    async save({ pin, ...board }, actor) {
+      const all = await store.list()
+      const before = all.find(({ id }) => id === board.id)
+      if (!before && all.length >= most)
+        throw new AppError('bad-input', `There can be ${most} boards at most.`, {
+          reason: { key: 'too-many-boards', params: { max: most } },
+        })
+      const pinHash = pin === undefined ? (before?.pinHash ?? null) : await hashPin(pin)
+      // Saving an open editor must not bring back a board that was removed meanwhile.
+      const isSaved =
+        (before !== undefined || board.version === 0) &&
+        (await store.save({ ...bindTilesToCurrentGuests(board, guestSince), pinHash }))
+      if (!isSaved) throw new AppError('board-changed', 'Somebody else has changed this board in the meantime.')
+      await pages.reloadTiles()
+      await note('board-saved', actor, board.name)
+      return shown(await find(board.id))
+    },
+    async remove(id, actor, adminOf) {
+      const board = await find(id)
+      await store.remove(id)
+      await pages.reloadTiles()
+      await tokens.remove(id, adminOf)
+      await note('board-removed', actor, board.name)
+    },
+    tryUrl: pages.tryUrl,
+    access: async (id) => tokens.list(await find(id)),
+    async makeAccess(id, { cluster, admin }, actor) {
+      const board = await find(id)
+      const made = await tokens.make(board, cluster, admin)
+      const more = { cluster: cluster.record.id, calls: toAuditCalls(made.results) }
+      await note('board-token-made', actor, board.name, { ...more, outcome: made.ok ? 'done' : 'failed' })
+      return made
+    },
+    async pasteToken(id, { cluster, token }, actor) {
+      const board = await find(id)
+      const identity = await tokens.paste(board, cluster, token)
+      await note('board-token-pasted', actor, `${board.name} · ${identity}`, { cluster: cluster.record.id })
+    },
+    async readEmbed(id, key, photos) {
+      const board = await find(await embeds.boardOf(id, key))
+      const shown = { ...(await view(board, null)), version: board.version }
+      return { build, board: { ...shown, photos: photos === board.version ? null : photosOf(board) } }
+    },
+    async summary(id, key) {
+      const { tiles } = await view(await find(await embeds.boardOf(id, key)), null)
+      const named = (requested: TileState) =>
+        tiles.flatMap(({ name, state }) => (state === requested ? [name] : [])).join(', ')
+      const works = tiles.filter(({ state }) => state === 'works').length
+      return { works, all: tiles.length, broken: named('broken'), unknown: named('unknown') }
+    },
+    devices: async () => (await store.devices()).filter(({ board }) => board !== null).map(shownDevice),
+    async approve({ code, name, board: id }, actor) {
+      const board = await find(id)
+      const device = await devices.approve(code, name, id)
+      await note('board-device-approved', actor, `${name}: ${board.name}`)
+      return shownDevice(device)
+    },
+    async removeDevice(id, actor) {
+      const device = (await store.devices()).find((one) => one.id === id)
+      if (!device) throw new AppError('not-found', 'There is no such device.')
+      await devices.remove(id)
+      await note('board-device-removed', actor, device.name)
+    },
+  }
+}
+
+const photosOf = ({ tiles }: StoredBoard): Record<string, string> =>
+  Object.fromEntries(tiles.flatMap(({ id, photo }) => (photo === null ? [] : [[id, photo]])))

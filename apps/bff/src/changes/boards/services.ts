@@ -1,0 +1,70 @@
+import type { Runs } from '../runs/area.ts'
+import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { backupStatusOf } from '../../users/boards/backups.ts'
+import type { BoardClusterState } from '../../users/boards/cluster-state.ts'
+import type { BoardDeviceService } from '../../users/boards/devices.ts'
+import { createBoardEmbedService } from '../../users/boards/embeds.ts'
+import { createBoardService } from './service.ts'
+import { createTileActionService } from './tile-actions.ts'
+import type { BoardTokens } from '../../users/boards/tokens.ts'
+
+type Deps = {
+  clock: Clock
+  log: Log
+  pages: PageMonitor
+  /** Identifies this build to tablets that stay open during an upgrade. */
+  build: string
+  store: HouseholdBoardStore
+  note: SettingsAuditor
+  registry: ClusterRegistry
+  runs: Runs
+  devices: BoardDeviceService
+  tokens: BoardTokens
+}
+
+/** Creates the services for household boards: their content, and the actions on their tiles. */
+export function createBoardServices(deps: Deps) {
+  const { clock, log, build, store, note, registry, runs, devices, tokens } = deps
+  const seen = (id: string): BoardClusterState | null => {
+    const cluster = registry.find(id)
+    const poller = cluster?.sharedPoller()
+    if (!cluster || !poller) return null
+    const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
+    return { ...poller.clusterState(), readAt: poller.readAt(), isSuspect }
+  }
+  const embeds = createBoardEmbedService({ clock, note, store })
+  const boards = createBoardService({
+    clock,
+    note,
+    build,
+    seen,
+    store,
+    devices,
+    embeds,
+    tokens,
+    guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
+    pages: deps.pages,
+    backups: (id) => backupStatusOf(registry.find(id)?.sharedPoller() ?? null, unixSeconds(clock)),
+    presses: createTileActionService({
+      clock,
+      log,
+      seen,
+      runs: runs.store,
+      tokens,
+      service: runs.service,
+      live: (id) => runs.executor.live(id),
+    }),
+    isStopping: (cluster, node) => runs.executor.stoppingNodes(cluster).value.some((one) => one.node === node),
+    async downtimeOf({ cluster, kind, id }) {
+      // A run with a shared lock only relies on the object, as a guest's update does on its node.
+      const run = await runs.store.busy(cluster, [{ kind, id, shared: true }])
+      return run === null ? null : ((await runs.store.find(cluster, run))?.plan.impact.downtime ?? null)
+    },
+  })
+  return { boards, embeds }
+}

@@ -1,0 +1,323 @@
+import { lookup as resolve } from 'node:dns'
+import { lookup as lookupNow } from 'node:dns/promises'
+import { request as requestHttp, type IncomingMessage, type RequestOptions } from 'node:http'
+import { request as requestHttps } from 'node:https'
+import { BlockList, connect, isIP, type LookupFunction } from 'node:net'
+import type { Duplex } from 'node:stream'
+import { normalizeAddress } from '@steward/pve-format'
+import { ExternalError, type FoundOutside, type ExternalClient } from '@steward/runbooks'
+import { isAllowedAddress } from './allowed-addresses.ts'
+
+/** Private networks, which users must not reach through this server by typing an address. */
+const own = new BlockList()
+own.addSubnet('10.0.0.0', 8, 'ipv4')
+own.addSubnet('100.64.0.0', 10, 'ipv4')
+own.addSubnet('127.0.0.0', 8, 'ipv4')
+own.addSubnet('172.16.0.0', 12, 'ipv4')
+own.addSubnet('192.168.0.0', 16, 'ipv4')
+own.addSubnet('192.0.0.0', 24, 'ipv4')
+own.addSubnet('198.18.0.0', 15, 'ipv4')
+own.addAddress('::1', 'ipv6')
+own.addSubnet('fc00::', 7, 'ipv6')
+own.addSubnet('fec0::', 10, 'ipv6')
+// The same addresses behind the prefixes that carry IPv4 in IPv6.
+own.addSubnet('64:ff9b::', 96, 'ipv6')
+own.addSubnet('2002::', 16, 'ipv6')
+own.addSubnet('::', 96, 'ipv6')
+
+export const isPublicAddress = (address: string) =>
+  isAllowedAddress(address) && !own.check(address, address.includes(':') ? 'ipv6' : 'ipv4')
+
+const textBytes = 512 * 1024
+/** The download size of a speed test: enough to tell a near host from a distant one. */
+const sampleBytes = 64 * 1024
+const maxRedirects = 5
+
+export type WebClientOptions = {
+  /** Allowed hosts with private addresses, also over plain HTTP. */
+  hosts?: readonly string[]
+  /** Limits `hosts` to these private addresses, in normal form. */
+  privateAddresses?: readonly string[]
+  /** An HTTP proxy, for example one that simulates the internet. */
+  proxy?: string | null
+  timeoutMs?: number
+}
+
+/** An outgoing HTTP request. It is sent as GET if `body` is null. */
+export type WebRequest = { url: string; headers: Record<string, string>; body: string | Buffer | null }
+export type WebClient = ExternalClient & {
+  /**
+   * Sends one request without following redirects; any status counts as a response. `retryAfter`: the header as it was
+   * sent.
+   */
+  send(message: WebRequest): Promise<{ status: number; text: string; retryAfter: string | null }>
+  /**
+   * The HTTP status of exactly this URL, without following redirects. Allowed private hosts may present any certificate.
+   */
+  status(url: string): Promise<number>
+  /** Measures how fast the first part of a file arrives. */
+  speed(url: string): Promise<{ firstByteMs: number; bytesPerSec: number }>
+  /** Resolves a host name to an IP address; throws if it is not allowed. */
+  addressOf(host: string): Promise<string>
+}
+
+type Asked = {
+  method: 'GET' | 'HEAD' | 'POST'
+  headers?: Record<string, string>
+  body?: string | Buffer
+  /** Home services mostly have self-signed certificates. */
+  anyCertificate?: boolean
+}
+
+/** Whether the request would work if private addresses were allowed. */
+export const isPrivateAddressRefusal = (error: unknown): boolean =>
+  error instanceof ExternalError && (error.trouble === 'private' || error.trouble === 'address')
+
+/**
+ * Sends requests to servers other than PVE: over TLS, with limits on size and time, and never to private addresses that
+ * were not allowed.
+ */
+export function createWebClient(settings: WebClientOptions = {}): WebClient {
+  const { hosts = [], privateAddresses, proxy = null, timeoutMs = 10_000 } = settings
+  const isAllowed = (host: string) => hosts.includes(host)
+  const isOpen = (host: string, address: string) =>
+    isAllowed(host) && privateAddresses?.includes(normalizeAddress(address) ?? '') !== false
+      ? isAllowedAddress(address)
+      : isPublicAddress(address)
+
+  function parse(text: string): URL {
+    const url = URL.parse(text)
+    const isWeb = url && (url.protocol === 'https:' || (url.protocol === 'http:' && isAllowed(url.hostname)))
+    if (!isWeb || url.username !== '' || url.password !== '')
+      throw new ExternalError('address', url?.hostname ?? text.slice(0, 100), 'only https:// addresses are allowed')
+    return url
+  }
+
+  /**
+   * Every resolved address is checked at connection time, so that DNS cannot change between the check and the
+   * connection.
+   */
+  const lookupFor =
+    (host: string): LookupFunction =>
+    (name, options, done) =>
+      resolve(name, { ...options, all: true }, (error, found) => {
+        const allowed = error ? [] : found.filter(({ address }) => isOpen(host, address))
+        const [first] = allowed
+        if (error) done(error, [])
+        else if (!first) done(new ExternalError('private', host, `${name} is a private address`), [])
+        else if (options.all) done(null, allowed)
+        else done(null, first.address, first.family)
+      })
+
+  const connectTo = (goal: Goal) => (proxy ? throughProxy(proxy, goal) : direct(goal))
+
+  async function ask(
+    url: URL,
+    { method, headers, body, anyCertificate = false }: Asked,
+    signal: AbortSignal,
+  ): Promise<IncomingMessage> {
+    const host = url.hostname.replace(/^\[(.*)\]$/, '$1')
+    // IP addresses are not looked up, so they are checked here.
+    if (isIP(host) !== 0 && !isOpen(url.hostname, host))
+      throw new ExternalError('private', host, `${host} is a private address`)
+    const options: RequestOptions = {
+      method,
+      signal,
+      agent: false,
+      lookup: lookupFor(url.hostname),
+      ...(anyCertificate && { rejectUnauthorized: false }),
+      headers: { 'user-agent': 'Steward', accept: '*/*', ...headers },
+    }
+    const send = url.protocol === 'https:' ? requestHttps : requestHttp
+    return new Promise((done, fail) => {
+      const asked = proxy ? requestHttp(proxy, { ...options, path: url.href }) : send(url, options)
+      asked.on('response', done)
+      asked.on('error', (error) => fail(toOutside(error, host)))
+      // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
+      asked.on('close', () => fail(new ExternalError('unreachable', host, 'closed without a response')))
+      asked.end(body)
+    })
+  }
+
+  async function read(reply: IncomingMessage, host: string): Promise<string> {
+    const chunks: Buffer[] = []
+    let bytes = 0
+    try {
+      for await (const chunk of reply) {
+        if (!Buffer.isBuffer(chunk)) continue
+        bytes += chunk.length
+        if (bytes > textBytes) throw new ExternalError('too-large', host, `more than ${textBytes} bytes`)
+        chunks.push(chunk)
+      }
+    } catch (error) {
+      throw toOutside(error, host)
+    }
+    return Buffer.concat(chunks).toString('utf8')
+  }
+
+  /** Follows redirects itself, and checks each address like the first. */
+  async function open(text: string, { method, headers: own }: Asked, signal: AbortSignal) {
+    const via: string[] = []
+    let url = parse(text)
+    for (;;) {
+      const reply = await ask(url, { method, ...(own && { headers: own }) }, signal)
+      const { statusCode: status = 0, headers } = reply
+      if (status >= 200 && status < 300) return { reply, url, via }
+      reply.destroy()
+      if (status < 300 || status >= 400 || headers.location === undefined || via.length >= maxRedirects)
+        throw new ExternalError('refused', url.hostname, `${status} ${reply.statusMessage ?? ''}`.trim())
+      via.push(url.hostname)
+      url = parse(URL.parse(headers.location, url.href)?.href ?? headers.location)
+    }
+  }
+
+  return {
+    async text(address) {
+      const signal = AbortSignal.timeout(timeoutMs)
+      const { reply, url } = await open(address, { method: 'GET' }, signal)
+      return read(reply, url.hostname)
+    },
+    async find(address): Promise<FoundOutside> {
+      const { reply, url, via } = await open(address, { method: 'HEAD' }, AbortSignal.timeout(timeoutMs))
+      reply.destroy()
+      const length = Number(reply.headers['content-length'])
+      return { url: url.href, via, bytes: length > 0 ? length : null }
+    },
+    async start(address, bytes) {
+      const asked: Asked = { method: 'GET', headers: { range: `bytes=0-${bytes - 1}` } }
+      const { reply, url } = await open(address, asked, AbortSignal.timeout(timeoutMs))
+      const chunks: Buffer[] = []
+      let length = 0
+      try {
+        for await (const chunk of reply) {
+          if (!Buffer.isBuffer(chunk)) continue
+          chunks.push(chunk)
+          length += chunk.length
+          // Some servers ignore the range and send the whole file.
+          if (length >= bytes) break
+        }
+      } catch (error) {
+        throw toOutside(error, url.hostname)
+      }
+      return Buffer.concat(chunks).subarray(0, bytes)
+    },
+    async send({ url: address, headers, body }) {
+      const url = parse(address)
+      const signal = AbortSignal.timeout(timeoutMs)
+      const asked: Asked =
+        body === null
+          ? { method: 'GET', headers }
+          : { method: 'POST', headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) }, body }
+      const reply = await ask(url, asked, signal)
+      const retryAfter = reply.headers['retry-after'] ?? null
+      return { status: reply.statusCode ?? 0, text: await read(reply, url.hostname), retryAfter }
+    },
+    async status(address) {
+      const url = parse(address)
+      const anyCertificate = isAllowed(url.hostname)
+      const reply = await ask(url, { method: 'GET', anyCertificate }, AbortSignal.timeout(timeoutMs))
+      reply.destroy()
+      return reply.statusCode ?? 0
+    },
+    async speed(address) {
+      const begin = performance.now()
+      const { reply, url } = await open(address, { method: 'GET' }, AbortSignal.timeout(timeoutMs))
+      const firstByteMs = performance.now() - begin
+      let bytes = 0
+      try {
+        for await (const chunk of reply) {
+          bytes += Buffer.isBuffer(chunk) ? chunk.length : 0
+          if (bytes >= sampleBytes) break
+        }
+      } catch (error) {
+        throw toOutside(error, url.hostname)
+      }
+      return { firstByteMs, bytesPerSec: (bytes * 1000) / (performance.now() - begin) }
+    },
+    async addressOf(host) {
+      if (isIP(host) !== 0 && isOpen(host, host)) return host
+      const found = isIP(host) === 0 ? await lookUp(host) : []
+      const open = found.find(({ address }) => isOpen(host, address))
+      if (!open) throw new ExternalError('private', host, `${host} is a private address`)
+      return open.address
+    },
+    async greeting(address, withinMs = timeoutMs) {
+      if (isIP(address) === 0 || !isAllowedAddress(address)) return null
+      const signal = AbortSignal.timeout(withinMs)
+      const socket = await connectTo({ host: address, port: sshPort, signal }).catch(() => null)
+      return socket && firstLine(socket, signal)
+    },
+    async refuses(address, port) {
+      if (isIP(address) === 0 || !isAllowedAddress(address)) return false
+      try {
+        const socket = await connectTo({ host: address, port, signal: AbortSignal.timeout(timeoutMs) })
+        socket.destroy()
+        return false
+      } catch (error) {
+        return error instanceof Error && 'code' in error && error.code === 'ECONNREFUSED'
+      }
+    },
+  }
+}
+
+const lookUp = (host: string) =>
+  lookupNow(host, { all: true }).catch((error: unknown) => {
+    throw toOutside(error, host)
+  })
+
+const sshPort = 22
+
+type Goal = { host: string; port: number; signal: AbortSignal }
+
+const direct = (goal: Goal): Promise<Duplex> =>
+  new Promise((done, fail) => {
+    const socket = connect(goal)
+    socket.once('connect', () => done(socket))
+    socket.once('error', fail)
+  })
+
+const throughProxy = (proxy: string, { host, port, signal }: Goal): Promise<Duplex> =>
+  new Promise((done, fail) => {
+    const path = `${host.includes(':') ? `[${host}]` : host}:${port}`
+    const asked = requestHttp(proxy, { method: 'CONNECT', path, signal, agent: false })
+    asked.on('connect', ({ statusCode }, socket, head) => {
+      socket.unshift(head)
+      if (statusCode === 200) return done(socket)
+      socket.destroy()
+      fail(Object.assign(new Error('connection refused'), { code: 'ECONNREFUSED' }))
+    })
+    asked.on('error', fail)
+    asked.end()
+  })
+
+/** RFC 4253 4.2: a server identifies itself at once, in at most 255 bytes. */
+async function firstLine(socket: Duplex, signal: AbortSignal): Promise<string | null> {
+  const stop = () => void socket.destroy()
+  signal.addEventListener('abort', stop)
+  try {
+    let text = ''
+    for await (const chunk of socket) {
+      text += String(chunk)
+      const line = /^(SSH-[\x20-\x7e]{1,250})\r?\n/m.exec(text)?.[1]
+      if (line !== undefined) return line
+      if (text.length > 2048) return null
+    }
+    return null
+  } catch {
+    return null
+  } finally {
+    signal.removeEventListener('abort', stop)
+    socket.destroy()
+  }
+}
+
+const certificate = /CERT|SELF_SIGNED|UNABLE_TO|ALTNAME|SSL/
+
+function toOutside(error: unknown, host: string): ExternalError {
+  if (error instanceof ExternalError) return error
+  const reason = error instanceof Error ? error.message : String(error)
+  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
+  if (error instanceof Error && (error.name === 'AbortError' || error.name === 'TimeoutError'))
+    return new ExternalError('slow', host, 'no answer in time')
+  return new ExternalError(certificate.test(code) ? 'certificate' : 'unreachable', host, reason)
+}

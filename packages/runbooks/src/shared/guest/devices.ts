@@ -1,0 +1,84 @@
+import { parseProperty, type ConfigValues } from '@steward/pve-format'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { uncheckedDevice, type DeviceProblem } from './network-devices.ts'
+
+type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
+
+/** Devices of the node that a VM would not get at its start. It starts without a USB device that is not mapped. */
+export async function readPassthroughProblems(
+  guest: Place,
+  lines: ConfigValues,
+  pve: PveReader,
+): Promise<DeviceProblem[]> {
+  const [missing, unmapped, taken] = await Promise.all([
+    readMissing(guest, lines, pve),
+    readUnmapped(guest, lines, pve),
+    readTaken(guest, lines, pve),
+  ])
+  return [...missing, ...unmapped, ...taken]
+}
+
+/** PCI devices of the node. An address without a function means all functions. */
+const devicesIn = (lines: ConfigValues) =>
+  Object.entries(lines).flatMap(([key, line]) => {
+    if (!/^hostpci\d+$/.test(key)) return []
+    const { first, options } = parseProperty(line)
+    const addresses = (options['host'] ?? first ?? '').split(';').filter(Boolean)
+    return addresses.map((address) => ({
+      key,
+      address: shortAddress(address),
+      isShared: options['mdev'] !== undefined,
+    }))
+  })
+const shortAddress = (address: string): string => address.toLowerCase().replace(/^0000:/, '')
+const isSame = (a: string, b: string) => a === b || a.startsWith(`${b}.`) || b.startsWith(`${a}.`)
+
+/** Addresses change when a card is added or moved (qemu-server: src/PVE/QemuServer/PCI.pm, parse_hostpci). */
+async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+  const own = devicesIn(lines)
+  const present = own.length === 0 ? null : await pve.node.pciDevices(node)
+  if (present === null) return own.map(({ key, address }) => uncheckedDevice(key, address, node))
+  return own
+    .filter(({ address }) => !present.some((one) => isSame(shortAddress(one), address)))
+    .map(({ key, address }) => ({
+      part: key,
+      isSure: true,
+      says: say('power.no-device', { key, device: address, node }),
+    }))
+}
+
+function mappingIn(key: string, line: string): Parameters<PveReader['node']['hasMapping']>[1] | null {
+  const { first, options } = parseProperty(line)
+  if (/^virtiofs\d+$/.test(key)) return { kind: 'dir', mapping: options['dirid'] ?? first ?? '' }
+  const { mapping } = options
+  if (mapping === undefined) return null
+  return /^hostpci\d+$/.test(key) ? { kind: 'pci', mapping } : /^usb\d+$/.test(key) ? { kind: 'usb', mapping } : null
+}
+
+async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+  const found = Object.entries(lines).map(async ([key, line]) => {
+    const wanted = mappingIn(key, line)
+    if (!wanted) return []
+    const isMapped = await pve.node.hasMapping(node, wanted)
+    if (isMapped !== false) return isMapped ? [] : [uncheckedDevice(key, wanted.mapping, node)]
+    return [{ part: key, isSure: true, says: say('power.no-mapping', { key, mapping: wanted.mapping, node }) }]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/**
+ * Several VMs may have the same device configured, but only one of them can run, unless each gets a mediated slice of
+ * it (qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage).
+ */
+async function readTaken(guest: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+  const exclusiveIn = (values: ConfigValues) => devicesIn(values).filter(({ isShared }) => !isShared)
+  const own = exclusiveIn(lines)
+  const others = own.length === 0 ? [] : await pve.guest.runningBeside(guest)
+  return own.flatMap(({ key, address }) => {
+    const holder = others.find(({ values }) => exclusiveIn(values).some((one) => isSame(one.address, address)))
+    return holder
+      ? [{ part: key, isSure: true, says: say('power.device-in-use', { device: address, name: holder.name }) }]
+      : []
+  })
+}

@@ -1,0 +1,11 @@
+import { pveAct, type PveAct } from '../acts.ts'
+
+export const stopTaskAct = (node: string, upid: string): PveAct =>
+  pveAct(
+    'DELETE /nodes/{node}/tasks/{upid}',
+    { node, upid },
+    {
+      node,
+      shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
+    },
+  )

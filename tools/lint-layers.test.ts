@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { layerViolation } from './lint-layers.ts'
+
+test.each([
+  ['http/routes/runs.ts', 'data/store/database.ts', null],
+  ['services.ts', 'http/openapi.ts', null],
+  ['data/store/database.ts', 'config.ts', null],
+  ['data/store/database.test.ts', 'http/openapi.ts', null],
+  ['data/store/database.ts', 'pve/live/hub.ts', 'data is below pve, and may not import from it.'],
+  ['http/openapi.ts', 'services.ts', 'http is below services.ts, and may not import from it.'],
+  ['billing/invoice.ts', 'runtime/log.ts', 'Add billing to the layers in tools/lint-layers.ts.'],
+])('an import in %s of %s gives %s', (importer, imported, violation) => {
+  expect(layerViolation(`apps/bff/src/${importer}`, `apps/bff/src/${imported}`)).toBe(violation)
+})
