@@ -212,3 +212,8 @@ export const vmidsOf = (runs: readonly ChildRun[]): number[] => [
 export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
 export const block = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'block', says })
+
+/** One condition per argument: `listChecks(quorateCheck(readings), isTaken && block(…), diskChecks(readings))`. */
+export const listChecks = (
+  ...entries: (RunCheck | readonly RunCheck[] | false | '' | 0 | null | undefined)[]
+): RunCheck[] => entries.flatMap((entry) => entry || [])

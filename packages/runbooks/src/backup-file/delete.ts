@@ -1,4 +1,4 @@
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import {
   backupExistsChecks,
@@ -23,12 +23,12 @@ export const backupDelete = defineRunbook<BackupPlace, BackupReadings>({
     const { file, others: count } = readings
     const { storage } = locate(input)
     if (!file) return backupExistsChecks(input, readings)
-    return [
-      ...(file.protected ? [block('protected', say('backup-file.protected'))] : []),
+    return listChecks(
+      file.protected && block('protected', say('backup-file.protected')),
       count === 0
         ? warn('others', say('backup-file.last', { storage }))
         : ok('others', say('backup-file.others', { storage, count })),
-    ]
+    )
   },
   confirm: (input, readings) => backupTitleParams(input, readings).name,
   steps: (input, readings) => [{ id: 'delete', ...deleteBackupStep(input, backupTitleParams(input, readings)) }],

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
 import { deletionChecks, printRetention } from '../backup-job/preview.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { choice, guests, node, number, storage, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -144,13 +144,13 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
   const deleted = readings.guests.flatMap((guest) => guest.deleted)
   if (deleted.length === 0) return [block('nothing', say('prune.nothing'))]
   const size = formatDisplaySize(deleted.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))
-  return [
+  return listChecks(
     ok('sum', say('prune.sum', { count: deleted.length, size, kept: readings.total - deleted.length })),
-    ...(readings.left > 0 ? [warn('left', say('prune.left', { count: readings.left }))] : []),
-    ...readings.guests
+    readings.left > 0 && warn('left', say('prune.left', { count: readings.left })),
+    readings.guests
       .filter(({ keepsOnlyDamaged }) => keepsOnlyDamaged)
       .map((guest) => block(`damaged-${guest.vmid}`, say('prune.only-damaged', { name: guest.name }))),
-    ...deletionChecks(
+    deletionChecks(
       readings.guests.map((guest) => ({
         ...guest,
         timeZone: readings.timeZone ?? null,
@@ -159,7 +159,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
       })),
       'prune',
     ),
-  ]
+  )
 }
 
 export const pruneSteps = ({ node: at, storage: name }: Pick<Input, 'node' | 'storage'>, guest: Pruned): Step[] =>

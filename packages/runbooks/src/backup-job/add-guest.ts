@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-volumes.ts'
 import type { ListedGuest } from '../pve-reader.ts'
@@ -61,7 +61,7 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
   },
   title: (input, readings) =>
     say('job.add-title', { job: jobName(input, readings), name: readings.added?.name ?? String(input.vmid) }),
-  checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? guestChecks(input, readings) : [])],
+  checks: (input, readings) => listChecks(jobChecks(input, readings), readings.job && guestChecks(input, readings)),
   steps: (input, readings) => [updateJobStep(input.id, optionsOf(readings), changesOf(input, readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Sys.Modify', on: '/' }, (_, readings) => updatePermissions(optionsOf(readings), {})],
@@ -81,14 +81,13 @@ function guestChecks({ vmid }: Input, readings: Readings): RunCheck[] {
   if (!added) return [block('guest', say('job.no-guest', { vmid }))]
   if (pool) return [block('guest', say('job.by-pool', { pool }))]
   if (node && node !== added.node) return [block('guest', say('job.other-node', { node, name: added.name }))]
-  return [
-    ...(reachesStorage
-      ? []
-      : [block('storage', say('job.not-everywhere', { storage: options['storage'] ?? '', nodes: added.node }))]),
-    ...(enabled === '0' ? [warn('paused', say('job.is-paused'))] : []),
-    ...(excluded ? excludedDiskChecks(excluded) : []),
-    ...subvolumeChecks(readings),
-    ...retentionChecks(retention),
-    ...deletionChecks(retention ?? []),
-  ]
+  return listChecks(
+    !reachesStorage &&
+      block('storage', say('job.not-everywhere', { storage: options['storage'] ?? '', nodes: added.node })),
+    enabled === '0' && warn('paused', say('job.is-paused')),
+    excluded && excludedDiskChecks(excluded),
+    subvolumeChecks(readings),
+    retentionChecks(retention),
+    deletionChecks(retention ?? []),
+  )
 }

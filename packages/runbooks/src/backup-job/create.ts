@@ -3,7 +3,7 @@ import { suggestCalendarEvent, toAscii } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { compareNames, fieldValueOf } from '../form/suggest.ts'
@@ -228,29 +228,23 @@ const mostNamed = 30
 function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { storage: name } = input
   const { content, without, same, partial, preview } = readings
-  return [
+  return listChecks(
     quorateCheck(readings),
     content?.includes('backup')
       ? ok('storage', say('job.storage-ok', { storage: name }))
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),
-    ...(without.length > 0
-      ? [warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') }))]
-      : []),
-    ...(readings.isBackupServer && input.retention !== 'storage'
-      ? [warn('server-retention', say('job.server-retention'))]
-      : []),
-    ...(same === null ? [] : [warn('same', say('job.same', { id: same }))]),
-    ...(preview
-      ? [
-          ...scheduleChecks(scheduleOf(input), preview.nextRuns),
-          ...subvolumeChecks(preview),
-          ...retentionChecks(preview.retention),
-          ...deletionChecks(preview.retention ?? []),
-        ]
-      : []),
-    ...partial
+    without.length > 0 && warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') })),
+    readings.isBackupServer && input.retention !== 'storage' && warn('server-retention', say('job.server-retention')),
+    same !== null && warn('same', say('job.same', { id: same })),
+    preview && [
+      ...scheduleChecks(scheduleOf(input), preview.nextRuns),
+      ...subvolumeChecks(preview),
+      ...retentionChecks(preview.retention),
+      ...deletionChecks(preview.retention ?? []),
+    ],
+    partial
       .slice(0, mostNamed)
       .flatMap((one) => excludedDiskChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),
-    ...(partial.length > mostNamed ? [warn('partial', say('job.more-partial', { count: partial.length }))] : []),
-  ]
+    partial.length > mostNamed && warn('partial', say('job.more-partial', { count: partial.length })),
+  )
 }

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { pool, storage, Vmid } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -162,27 +162,23 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   // Without a storage, each node uses its own default.
   const name = options['storage'] ?? null
   const unusable = say(target.content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name ?? '' })
-  return [
-    ...jobChecks(input, readings),
+  return listChecks(
+    jobChecks(input, readings),
     // What is wrong with the job already must not prevent other repairs.
-    ...scheduleChecks(options['schedule'] ?? '', nextRuns).map((check) =>
+    scheduleChecks(options['schedule'] ?? '', nextRuns).map((check) =>
       input.schedule === undefined && check.level === 'block' ? warn(check.id, check.says) : check,
     ),
-    ...(name === null || target.content?.includes('backup')
-      ? []
-      : [(input.storage ? block : warn)('storage', unusable)]),
-    ...(target.without.length > 0
-      ? [warn('nodes', say('job.not-everywhere', { storage: name ?? '', nodes: target.without.join(', ') }))]
-      : []),
-    ...(dropped.length > 0 ? [warn('dropped', say('job.dropped', { names: dropped.join(', ') }))] : []),
-    ...(unknown.length === 0
-      ? []
-      : input.pool
-        ? [block('unknown', say('job.no-pool', { pool: input.pool }))]
-        : [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))]),
-    ...(input.mode === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
-    ...subvolumeChecks(readings),
+    name !== null && !target.content?.includes('backup') && (input.storage ? block : warn)('storage', unusable),
+    target.without.length > 0 &&
+      warn('nodes', say('job.not-everywhere', { storage: name ?? '', nodes: target.without.join(', ') })),
+    dropped.length > 0 && warn('dropped', say('job.dropped', { names: dropped.join(', ') })),
+    unknown.length > 0 &&
+      (input.pool
+        ? block('unknown', say('job.no-pool', { pool: input.pool }))
+        : warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))),
+    input.mode === 'stop' && warn('mode', say('job.stops-guests')),
+    subvolumeChecks(readings),
     // What is deleted depends on the time of the next run.
-    ...(input.schedule !== undefined && !nextRuns?.length ? [] : retentionChecks(retention, usualDeletions)),
-  ]
+    !(input.schedule !== undefined && !nextRuns?.length) && retentionChecks(retention, usualDeletions),
+  )
 }

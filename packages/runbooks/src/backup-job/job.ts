@@ -2,7 +2,7 @@ import type { RunCheck, RunSubject } from '@steward/contracts'
 import { backupJobSelection, guestsOfBackupJob, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
-import { block, type Permission } from '../define-runbook.ts'
+import { block, listChecks, type Permission } from '../define-runbook.ts'
 import type { JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -27,10 +27,8 @@ export async function readJob(id: string, pve: PveReader): Promise<JobReadings> 
 export const jobName = ({ id }: { id: string }, { job }: Partial<JobReadings>): string =>
   job?.options['comment']?.trim() || id
 
-export const jobChecks = ({ id }: { id: string }, readings: JobReadings): RunCheck[] => [
-  ...(readings.job ? [] : [block('job', say('job.not-found', { id }))]),
-  quorateCheck(readings),
-]
+export const jobChecks = ({ id }: { id: string }, readings: JobReadings): RunCheck[] =>
+  listChecks(!readings.job && block('job', say('job.not-found', { id })), quorateCheck(readings))
 
 export const optionsOf = ({ job }: Pick<JobReadings, 'job'>): Options => job?.options ?? {}
 

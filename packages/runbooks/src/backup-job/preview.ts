@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { backupsToPrune, localBackupTime, parseRetentionRules, suggestCalendarEvent } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { say, timeParameter } from '../say.ts'
@@ -40,10 +40,10 @@ export function scheduleChecks(schedule: string, nextRuns: readonly number[] | n
   if (first === undefined) return [block('schedule', say('job.schedule-never', { schedule }))]
   // PVE's manual reads `mon..fri 22` as 10 PM, but its parser does not (proxmox-time, parse_time_spec).
   const [, minute] = /(?:^|\s)(\d{1,2})(?: UTC)?$/.exec(schedule) ?? []
-  return [
+  return listChecks(
     ok('schedule', second && third ? say('job.next-runs', { first, second, third }) : say('job.next-run', { first })),
-    ...(minute === undefined ? [] : [warn('minute', say('job.schedule-minute', { minute }))]),
-  ]
+    minute !== undefined && warn('minute', say('job.schedule-minute', { minute })),
+  )
 }
 
 /**
@@ -142,8 +142,8 @@ export function deletionChecks(
   const losing = guests
     .map((guest) => ({ ...guest, deleted: guest.deleted.filter((volid) => !guest.former?.includes(volid)) }))
     .filter(({ deleted }) => deleted.length > 0)
-  return [
-    ...losing.slice(0, mostNamed).map(({ vmid, name, kept, deleted, timeZone }) =>
+  return listChecks(
+    losing.slice(0, mostNamed).map(({ vmid, name, kept, deleted, timeZone }) =>
       warn(
         `deletes-${vmid}`,
         say(by === 'job' ? 'job.replaces' : 'job.deletes', {
@@ -154,8 +154,6 @@ export function deletionChecks(
         }),
       ),
     ),
-    ...(losing.length > mostNamed
-      ? [warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed }))]
-      : []),
-  ]
+    losing.length > mostNamed && warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed })),
+  )
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import {
@@ -40,10 +40,11 @@ export const backupJobRemove = defineRunbook<z.infer<typeof Input>, Readings>({
     return { ...readings, uncovered: uncovered.map(({ name }) => name) }
   },
   title: (input, readings) => say('job.remove-title', { job: jobName(input, readings) }),
-  checks: (input, { uncovered, ...readings }) => [
-    ...jobChecks(input, readings),
-    ...(uncovered.length > 0 ? [warn('uncovered', say('job.uncovered', { names: uncovered.join(', ') }))] : []),
-  ],
+  checks: (input, { uncovered, ...readings }) =>
+    listChecks(
+      jobChecks(input, readings),
+      uncovered.length > 0 && warn('uncovered', say('job.uncovered', { names: uncovered.join(', ') })),
+    ),
   steps({ id }, readings) {
     const options = optionsOf(readings)
     const isGone = async (pve: PveReader) => (await pve.backup.job(id)) === null

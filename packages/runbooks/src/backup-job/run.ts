@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import type { ListedGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -105,7 +105,7 @@ export const backupJobRun = defineRunbook<Input, Readings>({
     return { ...readings, ...(await readSubvolumes(options, running, pve)), nodes: backups, unknown, retention }
   },
   title: (input, readings) => say('job.run-title', { job: jobName(input, readings) }),
-  checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? nodeChecks(readings) : [])],
+  checks: (input, readings) => listChecks(jobChecks(input, readings), readings.job && nodeChecks(readings)),
   steps: (_, readings) => ready(readings).map((backup) => backupStep(backup, readings)),
   impact(_, readings) {
     const modes = ready(readings)
@@ -146,23 +146,21 @@ function permissionsOf(_: Input, readings: Readings): Permission[] {
 function nodeChecks(readings: Readings): RunCheck[] {
   const { nodes, unknown, retention } = readings
   const count = ready(readings).flatMap(({ guests }) => guests).length
-  return [
+  return listChecks(
     count === 0 ? block('guests', say('job.no-guests')) : ok('guests', say('job.run-guests', { count })),
-    ...nodes.flatMap((backup) => {
+    nodes.flatMap((backup) => {
       const { node, guests, obstacle, isBusy } = backup
       const { storage = '' } = optionsOn(backup, readings)
       if (obstacle)
         return [warn(`node-${node}`, say(`job.skips-${obstacle}`, { node, storage, names: namesOf(guests) }))]
       return isBusy ? [warn(`node-${node}`, say('job.waits', { node }))] : []
     }),
-    ...(unknown.length > 0 ? [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))] : []),
-    ...(ready(readings).some((backup) => modeOn(backup, readings) === 'stop')
-      ? [warn('mode', say('job.stops-guests'))]
-      : []),
-    ...ready(readings).flatMap((backup) => defaultsChecks(backup, optionsOf(readings))),
-    ...subvolumeChecks(readings),
-    ...(count === 0 ? [] : retentionChecks(retention)),
-  ]
+    unknown.length > 0 && warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') })),
+    ready(readings).some((backup) => modeOn(backup, readings) === 'stop') && warn('mode', say('job.stops-guests')),
+    ready(readings).flatMap((backup) => defaultsChecks(backup, optionsOf(readings))),
+    subvolumeChecks(readings),
+    count !== 0 && retentionChecks(retention),
+  )
 }
 
 function defaultsChecks({ node, defaults }: NodeBackup, options: Options): RunCheck[] {

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isFileBasedStorage, parseProperty, withOption } from '@steward/pve-format'
-import { block, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import { compareNames } from '../form/suggest.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -94,13 +94,13 @@ export function snippetChecks(snippet: SnippetReadings | null): RunCheck[] {
   if (content === null) return [block('snippet', say('snippet.no-storage', { storage }))]
   const place = { storage, nodes: presentOn.join(', ') }
   const effect = file.part === 'user' ? warn('snippet', say('snippet.replaces')) : ok('snippet', say('snippet.adds'))
-  return [
-    ...(file.name === agentFile.name ? [] : [effect]),
-    ...warnings.map((says) => warn(says.key, says)),
+  return listChecks(
+    file.name !== agentFile.name && effect,
+    warnings.map((says) => warn(says.key, says)),
     absentOn.length === 0
       ? ok('snippet-nodes', say('snippet.on-all', place))
       : warn('snippet-nodes', say('snippet.on-some', { ...place, others: absentOn.join(', ') })),
-  ]
+  )
 }
 
 /** PVE's API cannot write snippets, so they are written through the node's shell. */

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ManualAct } from '../acts.ts'
 import { onAnyNode, onNodes } from '../channel/manual-step.ts'
-import { block, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { seemsOff } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
@@ -80,12 +80,12 @@ export function directEditChecks(
   // With changed votes, one partition of the cluster could gain quorum while the rest is still running.
   const changedVotes = wanted.find(({ name, votes }) => before(name)?.votes !== votes)
   const relinked = wanted.find((member) => numbersOf(member) !== numbersOf(before(member.name)))
-  return [
+  return listChecks(
     warn('quorum', say('corosync-alone.quorum', { nodes: alone.reached.join(', ') })),
-    ...(changedVotes ? [block('revoted', say('corosync-alone.votes', { node: changedVotes.name }))] : []),
-    ...(relinked ? [block('relinked', say('corosync-alone.links', { node: relinked.name }))] : []),
-    ...(present < needed ? [block('votes', say('corosync-alone.few', { present, needed }))] : []),
-  ]
+    changedVotes && block('revoted', say('corosync-alone.votes', { node: changedVotes.name })),
+    relinked && block('relinked', say('corosync-alone.links', { node: relinked.name })),
+    present < needed && block('votes', say('corosync-alone.few', { present, needed })),
+  )
 }
 const numbersOf = (member: LinkedMember | undefined) =>
   member

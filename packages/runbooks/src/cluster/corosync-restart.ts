@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { nodesResetWithout } from '@steward/verdicts'
 import { pveshAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -55,11 +55,12 @@ export async function readCorosyncRestart(
   return { ...alone, cutOff, moved, watched: ha && (ha.watched.length > 0 ? ha.watched : [...new Set(reset)]) }
 }
 
-export const corosyncRestartChecks = ({ reached, watched }: CorosyncRestartReadings): RunCheck[] => [
-  warn('restart', say('corosync.restarts', { nodes: reached.join(', ') })),
-  ...(watched === null ? [warn('ha', say('corosync.ha-unknown'))] : []),
-  ...(watched?.length ? [block('ha', say('corosync.ha-resets', { nodes: watched.join(', ') }))] : []),
-]
+export const corosyncRestartChecks = ({ reached, watched }: CorosyncRestartReadings): RunCheck[] =>
+  listChecks(
+    warn('restart', say('corosync.restarts', { nodes: reached.join(', ') })),
+    watched === null && warn('ha', say('corosync.ha-unknown')),
+    watched?.length && block('ha', say('corosync.ha-resets', { nodes: watched.join(', ') })),
+  )
 
 /** The steps after the cluster's file has been written. */
 export function corosyncRestartSteps(wanted: readonly LinkedMember[], restart: CorosyncRestartReadings): Step[] {

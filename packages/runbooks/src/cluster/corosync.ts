@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
@@ -159,26 +159,26 @@ export function corosyncEditChecks(
   const present = totalOf(wanted.filter(({ name }) => members.some((one) => one.name === name && one.online)))
   const needed = Math.floor(totalOf(wanted) / 2) + 1
   const away = members.filter(({ name, online }) => !((alone ?? restart)?.reached.includes(name) ?? online))
-  return [
+  return listChecks(
     // A node's local file may be wrong although the cluster's file is right.
-    ...(alone
+    alone
       ? directEditChecks(wanted, { members, alone })
-      : [
+      : listChecks(
           quorateCheck({ quorate }),
-          ...(changesIn(wanted, members).length === 0 ? [block('same', say('corosync.same'))] : []),
+          changesIn(wanted, members).length === 0 && block('same', say('corosync.same')),
           present >= needed
             ? ok('votes', say('corosync.votes', { present, needed }))
             : block('votes', say('corosync.votes-lost', { present, needed })),
-        ]),
-    ...(restart ? corosyncRestartChecks(restart) : []),
-    ...(twice === undefined ? [] : [block('twice', say('corosync.twice', { address: twice }))]),
-    ...(bare ? [block('bare', say('corosync.bare', { node: bare.name }))] : []),
-    ...foreign.map(({ node, address }) => block(`address-${address}`, say('corosync.foreign', { node, address }))),
-    ...(links.size > 1 ? [warn('uneven', say('corosync.uneven'))] : []),
-    ...away.map(({ name }) => warn(`away-${name}`, say('corosync.away', { node: name }))),
-    ...(hasOtherLines ? [warn('lines', say('corosync.other-lines'))] : []),
-    ...(file && editCorosync(file.text, wanted) === null ? [block('file', say('corosync.unread'))] : []),
-  ]
+        ),
+    restart && corosyncRestartChecks(restart),
+    twice !== undefined && block('twice', say('corosync.twice', { address: twice })),
+    bare && block('bare', say('corosync.bare', { node: bare.name })),
+    foreign.map(({ node, address }) => block(`address-${address}`, say('corosync.foreign', { node, address }))),
+    links.size > 1 && warn('uneven', say('corosync.uneven')),
+    away.map(({ name }) => warn(`away-${name}`, say('corosync.away', { node: name }))),
+    hasOtherLines && warn('lines', say('corosync.other-lines')),
+    file && editCorosync(file.text, wanted) === null && block('file', say('corosync.unread')),
+  )
 }
 
 type Change = Step['change'] & object

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, type ConfigValues, guestIdentitySettings, isDataDisk, parseDisks } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
@@ -161,44 +161,34 @@ export function guestsToMoveChecks(
   { passengers: movingGuests, storage, kept, room }: GuestsToMove,
   node: string,
 ): RunCheck[] {
-  return [
+  return listChecks(
     storage === null
       ? block('backups', say('bring.no-storage', { node }))
       : ok('backups', say('bring.storage', { storage, node })),
-    ...(storage !== null && room && room.free < room.needed
-      ? [warn('room', say('bring.room', { storage, free: toGib(room.free), needed: toGib(room.needed) }))]
-      : []),
-    ...movingGuests.flatMap((moving) => {
+    storage !== null &&
+      room &&
+      room.free < room.needed &&
+      warn('room', say('bring.room', { storage, free: toGib(room.free), needed: toGib(room.needed) })),
+    movingGuests.flatMap((moving) => {
       const { guest, vmid, storages, refused, unsaved, snapshots, isProtected, folders, pool, hinders } = moving
       const { vmid: old, name, lock } = guest
       const missing = storages.filter((id) => !kept.includes(id))
       const unfit = refused.filter((id) => kept.includes(id))
-      return [
-        ...(unsaved.length > 0
-          ? [block(`disks-${old}`, say('bring.unsaved', { name, disks: unsaved.join(', ') }))]
-          : []),
-        ...(missing.length > 0
-          ? [block(`storage-${old}`, say('bring.missing', { name, storages: missing.join(', ') }))]
-          : []),
-        ...(unfit.length > 0
-          ? [block(`content-${old}`, say(`bring.refused-${guest.kind}`, { name, storages: unfit.join(', ') }))]
-          : []),
-        ...(hinders.length > 0
-          ? [block(`start-${old}`, say('bring.no-backup', { name, parts: hinders.join(', ') }))]
-          : []),
-        ...(isProtected ? [block(`protection-${old}`, say('bring.protected', { name }))] : []),
-        ...(lock === null ? [] : [block(`lock-${old}`, say('bring.locked', { name, lock }))]),
-        ...(snapshots > 0 ? [warn(`snapshots-${old}`, say('bring.snapshots', { name, count: snapshots }))] : []),
-        ...(folders.length > 0
-          ? [warn(`folders-${old}`, say('bring.folders', { name, node, paths: folders.join(', ') }))]
-          : []),
-        ...(pool
-          ? [warn(`pool-${old}`, say(pool.isKept ? 'bring.same-pool' : 'bring.no-pool', { name, pool: pool.name }))]
-          : []),
-        ...(vmid === old ? [] : [warn(`vmid-${old}`, say('bring.vmid', { name, vmid }))]),
-      ]
+      return listChecks(
+        unsaved.length > 0 && block(`disks-${old}`, say('bring.unsaved', { name, disks: unsaved.join(', ') })),
+        missing.length > 0 && block(`storage-${old}`, say('bring.missing', { name, storages: missing.join(', ') })),
+        unfit.length > 0 &&
+          block(`content-${old}`, say(`bring.refused-${guest.kind}`, { name, storages: unfit.join(', ') })),
+        hinders.length > 0 && block(`start-${old}`, say('bring.no-backup', { name, parts: hinders.join(', ') })),
+        isProtected && block(`protection-${old}`, say('bring.protected', { name })),
+        lock !== null && block(`lock-${old}`, say('bring.locked', { name, lock })),
+        snapshots > 0 && warn(`snapshots-${old}`, say('bring.snapshots', { name, count: snapshots })),
+        folders.length > 0 && warn(`folders-${old}`, say('bring.folders', { name, node, paths: folders.join(', ') })),
+        pool && warn(`pool-${old}`, say(pool.isKept ? 'bring.same-pool' : 'bring.no-pool', { name, pool: pool.name })),
+        vmid !== old && warn(`vmid-${old}`, say('bring.vmid', { name, vmid })),
+      )
     }),
-  ]
+  )
 }
 
 const toGib = (bytes: number): number => Math.round(bytes / 1024 ** 3)

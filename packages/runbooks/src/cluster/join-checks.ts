@@ -1,7 +1,7 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { getOwnProperty } from '@steward/pve-format'
 import { normalizeAddress } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { guestsToMoveChecks, formatGuestList } from './guests-to-move.ts'
 import type { JoinInput } from './join-input.ts'
@@ -14,23 +14,19 @@ export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, m
   // A join resets lowered expected votes, and adds one vote.
   const margin = members.reduce((sum, { online, votes }) => sum + (online ? votes : -votes), 1)
   if (margin <= 0) return [block('cluster', say('join.no-majority', { names: silent.join(', ') }))]
-  return [
+  return listChecks(
     ok('cluster', say('join.cluster', { cluster, count: members.length })),
     password === null
       ? warn('password', say('join.password-unread', { node: peer }))
       : password === 'fits'
         ? ok('password', say('join.password-fits', { node: peer }))
         : block('password', say('join.password-refused', { node: peer, words: password.words })),
-    ...(silent.length > 0 ? [warn('silent', say('join.silent', { names: silent.join(', ') }))] : []),
-    ...(qdevice === null
-      ? []
-      : [
-          {
-            ...block('qdevice', say('join.qdevice', { host: qdevice })),
-            instead: { runbook: 'qdevice-remove', input: {} } satisfies RunRequest,
-          },
-        ]),
-  ]
+    silent.length > 0 && warn('silent', say('join.silent', { names: silent.join(', ') })),
+    qdevice !== null && {
+      ...block('qdevice', say('join.qdevice', { host: qdevice })),
+      instead: { runbook: 'qdevice-remove', input: {} } satisfies RunRequest,
+    },
+  )
 }
 
 export function joiningNodeChecks({ address }: JoinInput, readings: JoinReadings): RunCheck[] {
@@ -92,27 +88,25 @@ const clockWarnsSec = 5
 function nodeChecks(joining: JoiningNodeReadings, { peer, versions }: JoinReadings): RunCheck[] {
   const { name: node, corosync, ahead, storages, restricted, settings } = joining
   const seconds = Math.abs(ahead)
-  return [
+  return listChecks(
     corosync === 'running'
       ? block('member', say('join.corosync', { node }))
       : ok('member', say('cluster.alone', { node })),
-    ...guestChecks(joining),
+    guestChecks(joining),
     versionCheck(joining, { peer, versions }),
     seconds > clockBlocksSec
       ? block('clock', say('join.clock', { node, seconds }))
       : seconds > clockWarnsSec
         ? warn('clock', say('join.clock', { node, seconds }))
         : ok('clock', say('join.clock-fits', { node })),
-    ...reachChecks(joining, peer ?? ''),
-    ...(storages.length > 0 ? [warn('storages', say('join.storages', { node, names: storages.join(', ') }))] : []),
-    ...(restricted.length > 0
-      ? [warn('restricted', say('join.restricted', { node, names: restricted.join(', ') }))]
-      : []),
-    ...ownSettingsKinds.flatMap((kind) => {
+    reachChecks(joining, peer ?? ''),
+    storages.length > 0 && warn('storages', say('join.storages', { node, names: storages.join(', ') })),
+    restricted.length > 0 && warn('restricted', say('join.restricted', { node, names: restricted.join(', ') })),
+    ownSettingsKinds.flatMap((kind) => {
       const names = settings[kind]
       return names ? [warn(kind, say(`join.lost-${kind}`, { node, names: names.join(', ') }))] : []
     }),
-  ]
+  )
 }
 
 /** Lists guests by VMID, because the cluster does not know their names. */
@@ -127,12 +121,12 @@ function guestChecks({ name: node, guests, filed, luggage: guestsToMove }: Joini
   const former = filed.length === 0 ? [] : [block('filed', say('join.filed', { node, vmids: listOf(filed) }))]
   if (guests.length === 0) return former.length > 0 ? former : [ok('guests', say('join.no-guests', { node }))]
   const params = { node, count: guests.length, names: formatGuestList(guests) }
-  return [
-    ...former,
-    ...(guestsToMove === null
-      ? [block('guests', say('join.guests', params))]
-      : [warn('guests', say('join.brings', params)), ...guestsToMoveChecks(guestsToMove, node)]),
-  ]
+  return listChecks(
+    former,
+    guestsToMove === null
+      ? block('guests', say('join.guests', params))
+      : [warn('guests', say('join.brings', params)), ...guestsToMoveChecks(guestsToMove, node)],
+  )
 }
 
 function versionCheck(

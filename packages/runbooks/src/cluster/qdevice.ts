@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -63,16 +63,14 @@ export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   subject: () => membershipLock,
   read: (_, pve) => readQdeviceState(pve),
   title: ({ address }) => say('qdevice.setup-title', { address }),
-  checks: (input, readings) => [
-    ...memberChecks(readings),
-    ...(readings.host === null ? [] : [block('qdevice', say('qdevice.there', { host: readings.host }))]),
-    ...(readings.members.length % 2 === 0
-      ? []
-      : [block('even', say('qdevice.odd', { count: readings.members.length }))]),
-    ...(readings.members.some(({ addresses }) => addresses.includes(input.address))
-      ? [block('address', say('qdevice.inside', input))]
-      : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      memberChecks(readings),
+      readings.host !== null && block('qdevice', say('qdevice.there', { host: readings.host })),
+      readings.members.length % 2 !== 0 && block('even', say('qdevice.odd', { count: readings.members.length })),
+      readings.members.some(({ addresses }) => addresses.includes(input.address)) &&
+        block('address', say('qdevice.inside', input)),
+    ),
   steps: setupSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: say('qdevice.setup-costs') }),
   permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],

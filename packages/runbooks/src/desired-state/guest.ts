@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn, type Permission } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { bootOrderStep } from '../guest/config/boot-order.ts'
 import {
@@ -122,22 +122,21 @@ function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
   const detached = Object.keys(readings.wanted).filter(
     (key) => readings.wanted[key] === null && isDrive(key) && !isCdrom(readings.before[key] ?? ''),
   )
-  return [
-    ...(readings.isOld ? [block('digest', say('wanted.old', { name: readings.guest.name }))] : []),
-    ...readings.refused.map(({ at, says }) => block(at, says)),
-    ...(detached.length > 0
-      ? [
-          warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
-          ...unprotectedChecks(readings.isProtected),
-        ]
-      : []),
-    ...(readings.add.length > 0
-      ? [...notTemplateChecks(readings), ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc')]
-      : []),
-    ...readings.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
-    ...readings.add.flatMap((one) => named(newDiskStorageChecks(one, one.to), `disks.${one.slot}.storage`)),
-    ...(readings.later.length > 0 ? [warn('later', say('wanted.later', { keys: readings.later.join(', ') }))] : []),
-  ]
+  return listChecks(
+    readings.isOld && block('digest', say('wanted.old', { name: readings.guest.name })),
+    readings.refused.map(({ at, says }) => block(at, says)),
+    detached.length > 0 && [
+      warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
+      ...unprotectedChecks(readings.isProtected),
+    ],
+    readings.add.length > 0 && [
+      ...notTemplateChecks(readings),
+      ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc'),
+    ],
+    readings.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
+    readings.add.flatMap((one) => named(newDiskStorageChecks(one, one.to), `disks.${one.slot}.storage`)),
+    readings.later.length > 0 && warn('later', say('wanted.later', { keys: readings.later.join(', ') })),
+  )
 }
 
 /** Problems are reported with their place in the document; checks that pass are left out. */

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effect.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../shared/guest/kvm.ts'
@@ -14,29 +14,29 @@ import type { ImportInput } from './input.ts'
 import { importSlots, importSourceName } from './machine.ts'
 import { areInsideOva, type ImportReadings } from './read.ts'
 
-export const importChecks = (input: ImportInput, readings: ImportReadings): RunCheck[] => [
-  ...(input.to === 'existing' ? guestChecks(readings) : []),
-  ...(readings.online ? [] : [block('node', say('template.node-offline', { node: readings.node }))]),
-  quorateCheck(readings),
-  ...diskChecks(input, readings),
-  ...sourceChecks(input, readings),
-  ...storageChecks(input, readings),
-  ...(input.to === 'new'
-    ? [
-        firmwareFor(input, readings).check,
-        ...kvmChecks({ kvm: input.kvm, node: readings.node, hvm: readings.hvm, starts: false }),
-        ...vmidChecks(input.newid, readings.number),
-      ]
-    : []),
-]
+export const importChecks = (input: ImportInput, readings: ImportReadings): RunCheck[] =>
+  listChecks(
+    input.to === 'existing' && guestChecks(readings),
+    !readings.online && block('node', say('template.node-offline', { node: readings.node })),
+    quorateCheck(readings),
+    diskChecks(input, readings),
+    sourceChecks(input, readings),
+    storageChecks(input, readings),
+    input.to === 'new' && [
+      firmwareFor(input, readings).check,
+      ...kvmChecks({ kvm: input.kvm, node: readings.node, hvm: readings.hvm, starts: false }),
+      ...vmidChecks(input.newid, readings.number),
+    ],
+  )
 
-const guestChecks = (readings: ImportReadings): RunCheck[] => [
-  guestExistsCheck(readings),
-  ...unlockedChecks(readings),
-  ...qemuRespondsChecks(readings),
-  ...notTemplateChecks(readings),
-  ...(readings.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: readings.guest.name }))] : []),
-]
+const guestChecks = (readings: ImportReadings): RunCheck[] =>
+  listChecks(
+    guestExistsCheck(readings),
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    notTemplateChecks(readings),
+    readings.guest?.kind === 'lxc' && block('kind', say('import.not-a-vm', { name: readings.guest.name })),
+  )
 
 /** Checks the disks to import, and their size. */
 function diskChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
@@ -60,15 +60,15 @@ function fetchedChecks(
   name: string,
 ) {
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
-  return [
+  return listChecks(
     bytes === null
       ? ok('disk', say('template.image-found', { name, host }))
       : ok('disk', say('template.image-sized', { name, host, size: formatDisplaySize(bytes) })),
-    ...(via.length > 0 ? [ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') }))] : []),
+    via.length > 0 && ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),
-  ]
+  )
 }
 
 /** Checks the source for an old PVE release, a running or busy guest, and a storage that is not set up. */
@@ -87,13 +87,12 @@ function sourceChecks(input: ImportInput, readings: ImportReadings): RunCheck[] 
   const isOld = areInsideOva(readings.disks) ? !supportsOvaImport(version) : !supportsImageImport(version)
   if (isOld && !(input.file?.includes(':iso/') && !areInsideOva(readings.disks)))
     return [block('version', say('import.too-old', { node: readings.node, version: version ?? '?' }))]
-  return [
-    ...(isOld ? [warn('version', say('import.by-root', { node: readings.node, version: version ?? '?' }))] : []),
-    ...(neededContentTypes(readings).every((kind) => content.includes(kind))
-      ? []
-      : [warn('content', say('storage.will-allow', { storage }))]),
-    ...(readings.unpackOn === null ? [] : [ok('unpack', say('import.unpacked-on', { storage: readings.unpackOn }))]),
-  ]
+  return listChecks(
+    isOld && warn('version', say('import.by-root', { node: readings.node, version: version ?? '?' })),
+    !neededContentTypes(readings).every((kind) => content.includes(kind)) &&
+      warn('content', say('storage.will-allow', { storage })),
+    readings.unpackOn !== null && ok('unpack', say('import.unpacked-on', { storage: readings.unpackOn })),
+  )
 }
 
 /** The content types that the file's storage needs. */

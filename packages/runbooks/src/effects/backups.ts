@@ -1,6 +1,6 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
-import { ok, warn } from '../define-runbook.ts'
+import { listChecks, ok, warn } from '../define-runbook.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from '../effect.ts'
@@ -20,10 +20,10 @@ export async function lastBackupChecks(
 ): Promise<RunCheck[]> {
   const backup = await pve.guest.lastBackup(vmid, node)
   const lacking = backup ? disks.filter(isExcludedFromBackup(kind)).map(diskName) : []
-  return [
+  return listChecks(
     backupCheck(backup, pve.now()),
-    ...(lacking.length > 0 ? [warn('left-out', say('backup.left-out', { disks: lacking.join(', ') }))] : []),
-  ]
+    lacking.length > 0 && warn('left-out', say('backup.left-out', { disks: lacking.join(', ') })),
+  )
 }
 
 function backupCheck(backup: BackupNow | null, now: number): RunCheck {

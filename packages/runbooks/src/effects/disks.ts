@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
-import { block, ok } from '../define-runbook.ts'
+import { block, listChecks, ok } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { volumeInUseMessage } from '../shared/volume-in-use.ts'
@@ -15,16 +15,17 @@ export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyCon
   const all = isElsewhere || isGone ? [] : parseDisks((await pve.guest.config(guest)).values)
   const own = all.filter(({ key, volume }) => ownerOfVolume(volume) === guest.vmid && (keys?.includes(key) ?? true))
   return {
-    checks: [
-      ...(isElsewhere ? [] : [await quorumCheck(guest.node, pve)]),
-      ...(await sharedDiskChecks(own, { ...effect, guest }, pve)),
-      ...(by === 'removal' ? await lastBackupChecks(guest, own, pve) : []),
+    checks: listChecks(
+      !isElsewhere && (await quorumCheck(guest.node, pve)),
+      await sharedDiskChecks(own, { ...effect, guest }, pve),
+      by === 'removal' && (await lastBackupChecks(guest, own, pve)),
       // A restore stops the guest first, so the check for stopping Steward's own guest already refuses it and lists the
       // commands.
-      ...(keys === undefined && by !== 'restore' && pve.self.vmid === guest.vmid
-        ? [block('self', say('check.self-refused', { name: guest.name }))]
-        : []),
-    ],
+      keys === undefined &&
+        by !== 'restore' &&
+        pve.self.vmid === guest.vmid &&
+        block('self', say('check.self-refused', { name: guest.name })),
+    ),
     storages: own.flatMap(({ storage }) => storage ?? []),
   }
 }

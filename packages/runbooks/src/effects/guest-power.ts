@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
-import { block, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { usesKvm } from '../shared/guest/kvm.ts'
 import { hotplugChecks } from '../shared/guest/memory.ts'
 import { deviceProblemChecks } from '../shared/guest/network-devices.ts'
@@ -34,18 +34,16 @@ export async function checkGuestStart(effect: StartsGuest, context: SafetyContex
   // A new guest's source counts as another guest that may use the same device.
   const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
   const quorate = await pve.cluster.quorate(node)
-  const obstacles = [
+  const obstacles = listChecks(
     // PVE accepts a reboot without quorum, shuts the guest down, and then refuses to start it.
-    ...(quorate === false ? [quorateCheck({ quorate })] : []),
-    ...deviceProblemChecks(values ? await readStartProblems(values, place, pve) : []),
-    ...(place.kind === 'qemu'
-      ? [
-          ...(await cpuChecks(known, node, pve)),
-          ...(await machineVersionChecks(known, context)),
-          ...hotplugChecks(values ?? {}),
-        ]
-      : []),
-  ]
+    quorate === false && quorateCheck({ quorate }),
+    deviceProblemChecks(values ? await readStartProblems(values, place, pve) : []),
+    place.kind === 'qemu' && [
+      ...(await cpuChecks(known, node, pve)),
+      ...(await machineVersionChecks(known, context)),
+      ...hotplugChecks(values ?? {}),
+    ],
+  )
   return {
     checks: [...ha, ...(optional ? obstacles.map(asWarning) : obstacles)],
     storages: parseDisks(known).flatMap(({ role, storage }) => (storage === null || role === 'unused' ? [] : storage)),
@@ -70,9 +68,9 @@ async function configOf({ guest, config }: StartsGuest, pve: PveReader): Promise
  */
 async function cpuChecks(values: ConfigValues, node: string, pve: PveReader): Promise<RunCheck[]> {
   const { cpus = null, hvm = null } = (await pve.cluster.nodes()).find(({ name }) => name === node) ?? {}
-  return [
-    ...(hvm === false && usesKvm(values) ? [block('kvm', say('kvm.missing', { node }))] : []),
-    ...cpuExcessCheck(node, cpuExcessIn(values, cpus)),
-    ...activeCpuChecks(values),
-  ]
+  return listChecks(
+    hvm === false && usesKvm(values) && block('kvm', say('kvm.missing', { node })),
+    cpuExcessCheck(node, cpuExcessIn(values, cpus)),
+    activeCpuChecks(values),
+  )
 }

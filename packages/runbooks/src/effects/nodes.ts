@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { getOwnProperty } from '@steward/pve-format'
 import { nodesResetWithout } from '@steward/verdicts'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -25,12 +25,12 @@ export async function checkNodeStop(
   return {
     ...quorum,
     ...(ceph.impact && !quorum.impact && { impact: ceph.impact }),
-    checks: [
-      ...quorum.checks,
-      ...ceph.checks,
-      ...boot,
-      ...(stopsSteward ? [warn('self', say('node-power.self', { node }))] : []),
-    ],
+    checks: listChecks(
+      quorum.checks,
+      ceph.checks,
+      boot,
+      stopsSteward && warn('self', say('node-power.self', { node })),
+    ),
     replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? [])],
   }
 }

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { pveshVerbs, toPlannedAct, type Act } from '../acts.ts'
-import { block, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { timeParameter, say } from '../say.ts'
 import { optionWords, shellLine } from '../shell-words.ts'
@@ -38,14 +38,12 @@ export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, p
       after === 'more-steps' || hasSiblings || sources.slice(index + 1).some(({ act }) => act !== null)
     if (!startsAgain && isUnfinished) return [refusal(steps, { name, node })]
     const command = `${kind === 'qemu' ? 'qm' : 'pct'} ${after === 'paused' ? 'resume' : 'start'} ${vmid}`
-    return [
-      ...(startsAgain ? [] : [warn('self', say('check.self-off', { name, command }))]),
-      ...(stop.kind === 'rolls-back-snapshot'
-        ? [await rollbackWarning(stop, pve)]
-        : startsAgain
-          ? [warn('self', say('check.self', { name }))]
-          : []),
-    ]
+    return listChecks(
+      !startsAgain && warn('self', say('check.self-off', { name, command })),
+      stop.kind === 'rolls-back-snapshot'
+        ? await rollbackWarning(stop, pve)
+        : startsAgain && warn('self', say('check.self', { name })),
+    )
   }
   return []
 }

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { isDataset } from '../channel/commands.ts'
-import { block, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { findNewestSnapshot } from '../shared/guest/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -42,16 +42,16 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
   const newest = findNewestSnapshot(listed.filter((one) => !deletedFirst.includes(one.name)))
   const known = listed.map((one) => one.name)
   return {
-    checks: [
-      ...(newest && newest.name !== name
-        ? [block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') }))]
-        : []),
-      ...(await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve)),
-      ...(await otherGuestChecks(guest, disks, pve)),
+    checks: listChecks(
+      newest &&
+        newest.name !== name &&
+        block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') })),
+      await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve),
+      await otherGuestChecks(guest, disks, pve),
       // A rollback also discards changes that wait for a restart.
-      ...settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
-      ...(await lastBackupChecks(guest, disks.filter(isDataDisk), pve)),
-    ],
+      settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
+      await lastBackupChecks(guest, disks.filter(isDataDisk), pve),
+    ),
     storages: storagesOfDisks(disks),
   }
 }
@@ -83,12 +83,10 @@ function settingChecks({ vmid }: EffectGuest, { saved, now, pending }: Settings)
   const detached = parseDisks(now).filter(
     (disk) => isDataDisk(disk) && ownerOfVolume(disk.volume) === vmid && !before.has(disk.volume),
   )
-  return [
-    ...(changed.length > 0
-      ? [warn('settings', say('savepoint.settings-return', { settings: changed.join(', ') }))]
-      : []),
-    ...(detached.length > 0 ? [warn('detached', say('put-back.detached', { keys: formatDiskKeys(detached) }))] : []),
-  ]
+  return listChecks(
+    changed.length > 0 && warn('settings', say('savepoint.settings-return', { settings: changed.join(', ') })),
+    detached.length > 0 && warn('detached', say('put-back.detached', { keys: formatDiskKeys(detached) })),
+  )
 }
 
 /** ZFS refuses a rollback past any newer snapshot. PVE deletes only those of its replication. */

@@ -1,5 +1,5 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { warn } from '../define-runbook.ts'
+import { listChecks, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { takesSpace, type DeletesSnapshot, type EffectGuest, type TakesSnapshot, type TakesSpace } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
@@ -42,11 +42,11 @@ export async function checkSnapshot(effect: TakesSnapshot, context: SafetyContex
   const hasFuse = guest.status === 'running' && isPveTrue(parseProperty(values['features'] ?? '').options['fuse'])
   return {
     ...pause,
-    checks: [
-      ...pause.checks,
-      ...(isRunningVm(guest) ? await machineVersionChecks(values, context) : []),
-      ...(hasFuse ? [warn('fuse', say('safety.fuse'))] : []),
-    ],
+    checks: listChecks(
+      pause.checks,
+      isRunningVm(guest) && (await machineVersionChecks(values, context)),
+      hasFuse && warn('fuse', say('safety.fuse')),
+    ),
     implies: await Promise.all(disks.map((disk) => spaceFor(disk, effect, context))),
   }
 }

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { SpaceUse, TakesSpace } from '../effect.ts'
@@ -62,18 +62,20 @@ async function checkSpaceOn(
   const filled = row?.filled ?? null
   const unknown = (check: RunCheck): RunCheck => (effect.bytes === null ? { ...check, unchecked: true } : check)
   return {
-    checks: [
-      ...(forecastChecks(effect, row) ?? amountChecks(effect, row)),
-      ...(await newDiskChecks(effect, context)),
-      ...(filled === null ? [] : fillChecks(effect, filled, isThin)),
-      ...(metadata === undefined ? [] : metadataChecks(effect, metadata)),
-      ...(use === 'unattended-snapshot' && row && filled === null
-        ? [unknown(warn(`room-${storage}`, say('savepoint.room-unknown', { storage })))]
-        : []),
-      ...(use === 'unattended-snapshot' && isThin && metadata === undefined
-        ? [unknown(warn(`metadata-${storage}`, say('savepoint.metadata-unknown', { storage })))]
-        : []),
-    ],
+    checks: listChecks(
+      forecastChecks(effect, row) ?? amountChecks(effect, row),
+      await newDiskChecks(effect, context),
+      filled !== null && fillChecks(effect, filled, isThin),
+      metadata !== undefined && metadataChecks(effect, metadata),
+      use === 'unattended-snapshot' &&
+        row &&
+        filled === null &&
+        unknown(warn(`room-${storage}`, say('savepoint.room-unknown', { storage }))),
+      use === 'unattended-snapshot' &&
+        isThin &&
+        metadata === undefined &&
+        unknown(warn(`metadata-${storage}`, say('savepoint.metadata-unknown', { storage }))),
+    ),
     storages: [storage],
     replaces: [
       ...(filled === null ? (isThin ? [] : ['thin-pool-data-filling']) : dataRules),

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { excludedDiskChecks } from '../shared/guest/excluded-volumes.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { say } from '../say.ts'
@@ -16,27 +16,25 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
   // The agent starts some time after its VM, for example after the reboot of a node.
   const isBooting = obstacle?.key === 'guest-update.agent-silent' && guest.uptime < 300
   if (obstacle)
-    return [
-      ...notTemplateChecks(readings),
-      ...(guest.lock
+    return listChecks(
+      notTemplateChecks(readings),
+      guest.lock
         ? unlockedChecks(readings)
-        : [{ ...block('access', obstacle), ...(isBooting && { passes: true as const }) }]),
-    ]
-  return [
+        : { ...block('access', obstacle), ...(isBooting && { passes: true as const }) },
+    )
+  return listChecks(
     quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...packageChecks(input, readings),
-    ...(readings.countError !== undefined && input.by !== 'schedule'
-      ? [warn('last-check', say('guest-update.last-check-failed', { words: readings.countError }))]
-      : []),
-    ...historyChecks(input, readings),
-    ...saveChecks(readings),
+    unlockedChecks(readings),
+    packageChecks(input, readings),
+    readings.countError !== undefined &&
+      input.by !== 'schedule' &&
+      warn('last-check', say('guest-update.last-check-failed', { words: readings.countError })),
+    historyChecks(input, readings),
+    saveChecks(readings),
     ok('check', webPage === null ? say('guest-update.will-check') : say('guest-update.will-check-page', { webPage })),
-    ...recoveryChecks(readings),
-    ...(pending.length > 0 && !self
-      ? [warn('pending', say('guest-update.pending', { names: joinSome(pending) }))]
-      : []),
-  ]
+    recoveryChecks(readings),
+    pending.length > 0 && !self && warn('pending', say('guest-update.pending', { names: joinSome(pending) })),
+  )
 }
 
 function packageChecks({ by }: UpdateInput, { count }: UpdateReadings): RunCheck[] {
@@ -45,18 +43,16 @@ function packageChecks({ by }: UpdateInput, { count }: UpdateReadings): RunCheck
   if (by === 'schedule' || !count || count.packages.length === 0)
     return [ok('packages', say('guest-update.will-count'))]
   const { packages, removals, newRelease } = count
-  const review = [
-    ...(removals.length === 0
-      ? []
-      : by === 'user'
+  const review = listChecks(
+    removals.length > 0 &&
+      (by === 'user'
         ? removals.map((name) => warn(`removes-${name}`, say('guest-update.removes', { name })))
-        : [block('removals', say('guest-update.review-removals', { names: joinSome(removals) }))]),
-    ...(newRelease === null
-      ? []
-      : by === 'user'
-        ? [warn('release', say('guest-update.changes-release', { release: newRelease }))]
-        : [block('release', say('guest-update.review-release', { release: newRelease }))]),
-  ]
+        : block('removals', say('guest-update.review-removals', { names: joinSome(removals) }))),
+    newRelease !== null &&
+      (by === 'user'
+        ? warn('release', say('guest-update.changes-release', { release: newRelease }))
+        : block('release', say('guest-update.review-release', { release: newRelease }))),
+  )
   return [
     ok('packages', say('guest-update.packages', { count: packages.length, names: joinSome(packages) })),
     ...review,
@@ -75,11 +71,11 @@ function saveChecks({ save }: UpdateReadings): RunCheck[] {
   if (save.storage === null) return [block('save', say('guest-update.no-way-back'))]
   if (save.protectedLimit !== null)
     return [block('save', say('guest-update.protected-limit', { storage: save.storage, limit: save.protectedLimit }))]
-  return [
+  return listChecks(
     ok('save', say('guest-update.will-back-up', { storage: save.storage, days: keepDays })),
-    ...excludedDiskChecks(save),
-    ...(save.suspends ? [warn('suspend', say('backup.suspends'))] : []),
-  ]
+    excludedDiskChecks(save),
+    save.suspends && warn('suspend', say('backup.suspends')),
+  )
 }
 
 function recoveryChecks(readings: UpdateReadings): RunCheck[] {
@@ -87,11 +83,10 @@ function recoveryChecks(readings: UpdateReadings): RunCheck[] {
   if (self) return [warn('recovery', say('guest-update.own-guest'))]
   if (!rollsBackByItself(readings))
     return [ok('recovery', say(save.kind === 'backup' ? 'guest-update.will-offer-restore' : 'guest-update.will-ask'))]
-  return [
+  return listChecks(
     ok('recovery', say('guest-update.will-roll-back', { minutes: rollbackWithinSec / 60 })),
     ok('not-rolled-back', say('guest-update.not-rolled-back')),
-    ...(outsideSnapshot.length > 0
-      ? [warn('outside', say('guest-update.outside-snapshot', { names: outsideSnapshot.join(', ') }))]
-      : []),
-  ]
+    outsideSnapshot.length > 0 &&
+      warn('outside', say('guest-update.outside-snapshot', { names: outsideSnapshot.join(', ') })),
+  )
 }

@@ -1,6 +1,6 @@
 import { updateTimeline, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, vmidsOf } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, vmidsOf } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -36,12 +36,11 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
   },
   title: ({ vmids }, { guests = [] }: Partial<Readings>) =>
     say('guest-update.title-many', { count: guests.length || vmids.length, name: guests[0]?.name ?? vmids.join(', ') }),
-  checks: (_, { guests, leftOut }) => [
-    ...(guests.length > 0
-      ? [...orderChecks(guests), ...recoveryChecks(guests)]
-      : [block('guests', say('many.none-can'))]),
-    ...skippedGuestChecks(leftOut),
-  ],
+  checks: (_, { guests, leftOut }) =>
+    listChecks(
+      guests.length > 0 ? [...orderChecks(guests), ...recoveryChecks(guests)] : block('guests', say('many.none-can')),
+      skippedGuestChecks(leftOut),
+    ),
   steps: () => [],
   batch: ({ by }, { guests }) => ({
     atOnce: updatesAtOnce,
@@ -94,25 +93,23 @@ function orderChecks(guests: readonly Queued[]): RunCheck[] {
   const queue = guests.map((guest) => ({ ...guest, isAlone: isAlone(guest) }))
   const minutes = minutesOf(updateTimeline(queue, updatesAtOnce).totalSec)
   const downtime = { names: joinGuestNames(down), minutes: minutesOf(Math.max(0, ...down.map((one) => one.downSec))) }
-  return [
+  return listChecks(
     ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
-    ...(last.length > 0 ? [ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) }))] : []),
+    last.length > 0 && ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) })),
     ok('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
-    ...(guests.length > mostBroken ? [ok('stops', say('guest-update.stops-after'))] : []),
-  ]
+    guests.length > mostBroken && ok('stops', say('guest-update.stops-after')),
+  )
 }
 
 /** Sums up what the plan of each guest says about its way back. */
 function recoveryChecks(guests: readonly Queued[]): RunCheck[] {
   const rolledBack = guests.filter(({ rollsBack }) => rollsBack)
   const backedUp = guests.filter(({ isBackedUp }) => isBackedUp)
-  return [
-    ...(rolledBack.length > 0
-      ? [
-          ok('recovery', say('guest-update.many-roll-back', { names: joinGuestNames(rolledBack) })),
-          ok('not-rolled-back', say('guest-update.not-rolled-back')),
-        ]
-      : []),
-    ...(backedUp.length > 0 ? [ok('save', say('guest-update.many-back-up', { names: joinGuestNames(backedUp) }))] : []),
-  ]
+  return listChecks(
+    rolledBack.length > 0 && [
+      ok('recovery', say('guest-update.many-roll-back', { names: joinGuestNames(rolledBack) })),
+      ok('not-rolled-back', say('guest-update.not-rolled-back')),
+    ],
+    backedUp.length > 0 && ok('save', say('guest-update.many-back-up', { names: joinGuestNames(backedUp) })),
+  )
 }

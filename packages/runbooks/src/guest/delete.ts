@@ -3,7 +3,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { baseTemplateVmid, isDataDisk, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
@@ -59,13 +59,15 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   stored: upgradeWithDefaults(4, { ...lockReadingDefaults, doomed: null, ...noStrayDisks }),
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    ...(input.halfMade && readings.guest && !creationLocks.has(readings.guest.lock ?? '')
-      ? [block('whole', say('delete.whole', { name: readings.guest.name }))]
-      : []),
-    ...(readings.guest ? checksFor(readings, readings.guest, input.stop) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      input.halfMade &&
+        readings.guest &&
+        !creationLocks.has(readings.guest.lock ?? '') &&
+        block('whole', say('delete.whole', { name: readings.guest.name })),
+      readings.guest && checksFor(readings, readings.guest, input.stop),
+    ),
   steps: ({ stop }, readings) => {
     const guest = requireGuest(readings)
     return [
@@ -85,28 +87,23 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
 
 function checksFor(readings: Readings, guest: GuestNow, stop = false): RunCheck[] {
   const { protectedNow, tasks, neededBy, strayDisks, uncertainDisks } = readings
-  return [
+  return listChecks(
     guest.status === 'stopped'
       ? ok('off', say('delete.off'))
       : stop
         ? warn('off', say('delete.stops'))
         : block('off', say('delete.runs')),
-    ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
-    ...tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
-    ...lockChecks(readings, guest),
-    ...(strayDisks.length > 0
-      ? [warn('stray-disks', say('restore-test.stray-disks', { names: strayDisks.join(', ') }))]
-      : []),
-    ...(uncertainDisks.length > 0
-      ? [warn('uncertain-disks', say('restore-test.uncertain-disks', { names: uncertainDisks.join(', ') }))]
-      : []),
-    ...(guest.ha.managed ? [warn('ha', say('delete.ha'))] : []),
-    ...(neededBy.length > 0
-      ? [block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))]
-      : guest.template
-        ? [warn('template', say('delete.template'))]
-        : []),
-  ]
+    protectedNow && block('protection', say('delete.protected')),
+    tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
+    lockChecks(readings, guest),
+    strayDisks.length > 0 && warn('stray-disks', say('restore-test.stray-disks', { names: strayDisks.join(', ') })),
+    uncertainDisks.length > 0 &&
+      warn('uncertain-disks', say('restore-test.uncertain-disks', { names: uncertainDisks.join(', ') })),
+    guest.ha.managed && warn('ha', say('delete.ha')),
+    neededBy.length > 0
+      ? block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))
+      : guest.template && warn('template', say('delete.template')),
+  )
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import { takesSpace, type EffectGuest, type TakesSpace } from '../effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../form/fields.ts'
 import { bestStorage } from '../form/suggest.ts'
@@ -95,15 +95,16 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
     }
   },
   title: ({ vmid, gib }, { guest }) => say('hardware.add-disk-title', { ...guestTitleParams(vmid, guest), gib }),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...notTemplateChecks(readings),
-    ...unprotectedChecks(readings.isProtected && readings.guest?.kind === 'lxc'),
-    ...(readings.guest ? placeChecks(input, readings) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      qemuRespondsChecks(readings),
+      notTemplateChecks(readings),
+      unprotectedChecks(readings.isProtected && readings.guest?.kind === 'lxc'),
+      readings.guest && placeChecks(input, readings),
+    ),
   steps(input, readings) {
     const guest = requireGuest(readings)
     const slot = readings.slot ?? ''

@@ -1,6 +1,6 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import { choice, file, guest as guestField, storage as storageField, text, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { bestStorage, fieldValueOf } from '../form/suggest.ts'
@@ -100,10 +100,11 @@ export const guestCd = defineRunbook<Wanted, Readings>({
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, media }, { guest }) =>
     say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...book.checks(input, readings),
-    ...(readings.guest && readings.drive === null ? [block('drive', say('hardware.cd-missing'))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      book.checks(input, readings),
+      readings.guest && readings.drive === null && block('drive', say('hardware.cd-missing')),
+    ),
 })
 
 /**

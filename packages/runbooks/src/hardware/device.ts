@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { PassthroughDevice } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
 import {
   configRunbookBase,
@@ -67,7 +67,7 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid }, { guest, device }) =>
     say('device.title', { ...guestTitleParams(vmid, guest), device: device?.name ?? '?' }),
-  checks: (input, readings) => [...book.checks(input, readings), ...(readings.guest ? deviceChecks(readings) : [])],
+  checks: (input, readings) => listChecks(book.checks(input, readings), readings.guest && deviceChecks(readings)),
   steps: (_, readings) => [
     asOwner(configChangeStep(requireGuest(readings), readings), readings.device?.nodes === null),
   ],
@@ -110,20 +110,18 @@ function deviceChecks({ guest, device, key, group }: Readings): RunCheck[] {
   const { nodes, iommuGroup, kind, type } = device
   const others = nodes?.filter((name) => name !== node) ?? []
   const loss = missed.find(([form]) => form.test(type ?? ''))?.[1]
-  return [
-    ...(nodes && !nodes.includes(node)
-      ? [block('mapping', say('device.not-here', { node, device: device.name }))]
-      : []),
-    ...(kind === 'pci' && iommuGroup === -1 ? [block('iommu', say('device.no-iommu', { node }))] : []),
-    ...(group.length > 0 ? [warn('group', say('device.group', { names: group.join(', ') }))] : []),
-    ...(loss ? [warn('loss', say(loss, { node }))] : []),
+  return listChecks(
+    nodes && !nodes.includes(node) && block('mapping', say('device.not-here', { node, device: device.name })),
+    kind === 'pci' && iommuGroup === -1 && block('iommu', say('device.no-iommu', { node })),
+    group.length > 0 && warn('group', say('device.group', { names: group.join(', ') })),
+    loss && warn('loss', say(loss, { node })),
     nodes === null ? warn('root', say('device.only-root')) : ok('mapping', say('device.mapped')),
     others.length > 0
       ? warn('migration', say('device.moves-off', { names: others.join(', ') }))
       : warn('migration', say('device.pinned', { node })),
-    ...(guest?.ha.managed && others.length === 0 ? [warn('ha', say('device.ha'))] : []),
+    guest?.ha.managed && others.length === 0 && warn('ha', say('device.ha')),
     warn('drivers', say('device.drivers')),
-  ]
+  )
 }
 
 const RemoveInput = z.object({ vmid: ofVm, key: z.string().regex(/^((usb|hostpci)\d{1,2}|dev\d{1,3})$/) })

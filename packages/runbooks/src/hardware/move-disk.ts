@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -85,13 +85,14 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
       disk,
       storage,
     }),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...(readings.guest ? moveChecks(input, readings, readings.guest) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      qemuRespondsChecks(readings),
+      readings.guest && moveChecks(input, readings, readings.guest),
+    ),
   steps: (input, readings) => [moveStep(input, readings)],
   impact: (_, { guest }) => ({
     downtime: 'none',
@@ -110,20 +111,14 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
-  return [
+  return listChecks(
     // PVE only reports this after it has begun (pve-container: src/PVE/API2/LXC.pm, move_volume).
-    ...(guest.kind === 'lxc' && guest.status === 'running' ? [block('runs', say('hardware.move-runs'))] : []),
-    ...(disk.startsWith('tpmstate') && guest.status === 'running' ? [block('tpm', say('hardware.move-tpm'))] : []),
-    ...(readings.isShared && !to.shared
-      ? [warn('shared', say('hardware.leaves-shared', { storage, node: guest.node }))]
-      : []),
-    ...(from === storage && !isConversion(disk, readings)
-      ? [block('same', say('hardware.move-same', { storage }))]
-      : []),
-    ...(snapshots.length > 0
-      ? [block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') }))]
-      : []),
-  ]
+    guest.kind === 'lxc' && guest.status === 'running' && block('runs', say('hardware.move-runs')),
+    disk.startsWith('tpmstate') && guest.status === 'running' && block('tpm', say('hardware.move-tpm')),
+    readings.isShared && !to.shared && warn('shared', say('hardware.leaves-shared', { storage, node: guest.node })),
+    from === storage && !isConversion(disk, readings) && block('same', say('hardware.move-same', { storage })),
+    snapshots.length > 0 && block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') })),
+  )
 }
 
 function moveStep({ disk, storage }: Wanted, readings: Readings): Step {

@@ -1,6 +1,6 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import {
   bridge as bridgeField,
   choice,
@@ -128,13 +128,15 @@ export const guestNetwork = defineRunbook<Wanted, Readings>({
     nic === undefined
       ? say('hardware.network-add-title', guestTitleParams(vmid, guest))
       : say('hardware.network-title', { ...guestTitleParams(vmid, guest), nic }),
-  checks: (input, readings) => [
-    ...book.checks(input, readings),
-    ...(readings.guest && readings.key === null ? [block('slot', say('hardware.no-card'))] : []),
-    ...(input.nic !== undefined && readings.guest && readings.before[input.nic] === null
-      ? [block('nic', say('hardware.nic-missing', { nic: input.nic }))]
-      : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      book.checks(input, readings),
+      readings.guest && readings.key === null && block('slot', say('hardware.no-card')),
+      input.nic !== undefined &&
+        readings.guest &&
+        readings.before[input.nic] === null &&
+        block('nic', say('hardware.nic-missing', { nic: input.nic })),
+    ),
 })
 
 function lineFor(

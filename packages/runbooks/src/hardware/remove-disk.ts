@@ -1,6 +1,6 @@
 import { bootDevices, isPveTrue, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
 import {
   configRunbookBase,
@@ -56,12 +56,13 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
   },
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...guestTitleParams(vmid, guest), disk }),
-  checks: (input, readings) => [
-    ...detachBook.checks(input, readings),
-    ...unprotectedChecks(readings.isProtected),
-    ...(input.disk === 'rootfs' ? [block('root', say('hardware.root'))] : []),
-    ...(readings.boots && input.disk !== 'rootfs' ? [warn('boots', say('hardware.boots'))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      detachBook.checks(input, readings),
+      unprotectedChecks(readings.isProtected),
+      input.disk === 'rootfs' && block('root', say('hardware.root')),
+      readings.boots && input.disk !== 'rootfs' && warn('boots', say('hardware.boots')),
+    ),
   impact({ vmid, disk }, { before }) {
     const { volume } = parseDisk(disk, before[disk] ?? '')
     const isListed = volume === '' || becomesUnused(vmid, disk, volume)
@@ -97,12 +98,11 @@ export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
     ),
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...guestTitleParams(vmid, guest), disk }),
-  checks: ({ disk, ...input }, readings) => [
-    ...attachBook.checks({ disk, ...input }, readings),
-    ...(readings.guest && Object.keys(readings.wanted).length === 0
-      ? [block('disk', say('disk.missing', { disk }))]
-      : []),
-  ],
+  checks: ({ disk, ...input }, readings) =>
+    listChecks(
+      attachBook.checks({ disk, ...input }, readings),
+      readings.guest && Object.keys(readings.wanted).length === 0 && block('disk', say('disk.missing', { disk })),
+    ),
 })
 
 const DeleteInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
@@ -133,16 +133,16 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
     }
   },
   title: ({ vmid }, { guest, volume }) => say('hardware.delete-title', { ...guestTitleParams(vmid, guest), volume }),
-  checks: ({ disk }, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...unprotectedChecks(readings.isProtected),
-    readings.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
-    ...(readings.usedBy.length > 0
-      ? [block('snapshots', say('hardware.in-snapshots', { names: readings.usedBy.join(', ') }))]
-      : []),
-  ],
+  checks: ({ disk }, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      unprotectedChecks(readings.isProtected),
+      readings.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
+      readings.usedBy.length > 0 &&
+        block('snapshots', say('hardware.in-snapshots', { names: readings.usedBy.join(', ') })),
+    ),
   steps: ({ disk }, readings) => [deleteStep(disk, readings)],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hardware.delete-costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),

@@ -3,7 +3,7 @@ import { isHostAddress, isOnLink } from '@steward/pve-format'
 import * as z from 'zod'
 import { corosyncEditChecks, readCorosyncEdit, type CorosyncEditReadings } from '../cluster/corosync.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField } from '../form/fields.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -174,19 +174,18 @@ function checks(input: Input, readings: Readings): RunCheck[] {
   if (surroundings.isTaken || isOwn || router === address || !isHostAddress(input.cidr))
     return [block('free', say('address.taken', { address }))]
   const { mayHaveCeph, remoteStorages } = surroundings
-  return [
-    ...(mayHaveCeph ? [block('ceph', say('address.ceph'))] : []),
-    ...(router === undefined || isOnLink(router, input.cidr)
-      ? []
-      : [block('route', say('address.gateway-outside', { gateway: router, address: input.cidr }))]),
-    ...interfaceSettingsChecks(move, readings),
-    ...(corosync ? corosyncEditChecks(corosync, corosync.readings) : []),
+  return listChecks(
+    mayHaveCeph && block('ceph', say('address.ceph')),
+    router !== undefined &&
+      !isOnLink(router, input.cidr) &&
+      block('route', say('address.gateway-outside', { gateway: router, address: input.cidr })),
+    interfaceSettingsChecks(move, readings),
+    corosync && corosyncEditChecks(corosync, corosync.readings),
     warn('free', say('address.free', { address })),
-    ...(remoteStorages.length > 0
-      ? [warn('storages', say('address.storages', { address, names: remoteStorages.join(', ') }))]
-      : []),
+    remoteStorages.length > 0 &&
+      warn('storages', say('address.storages', { address, names: remoteStorages.join(', ') })),
     warn('others', say('address.others', { address: oldAddress })),
-    ...(move.isProven ? [] : [warn('last', say('address.last-apply', { address: oldAddress }))]),
+    !move.isProven && warn('last', say('address.last-apply', { address: oldAddress })),
     ok('certificate', say('address.certificate')),
-  ]
+  )
 }

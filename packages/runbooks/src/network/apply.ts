@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { getOwnProperty, parseNetworkDiff, type NodeInterface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -190,37 +190,30 @@ function riskChecks(node: string, readings: Readings): RunCheck[] {
   const cut = cutAt(readings)
   const isHeld = formerOf(readings) !== null
   const guests = changesOf(readings).flatMap(({ name }) => getOwnProperty(readings.guests, name ?? '') ?? [])
-  return [
-    ...(cut.length > 0
-      ? [
-          warn(
-            'way',
-            say(isHeld ? 'network.apply-way-held' : 'network.apply-way', {
-              node,
-              names: cut.join(', '),
-              address: readings.address ?? '',
-            }),
-          ),
-        ]
-      : []),
-    ...(cut.length > 0 && readings.self
-      ? [warn('self', say(isHeld ? 'network.apply-self-held' : 'network.apply-self', { node }))]
-      : []),
+  return listChecks(
+    cut.length > 0 &&
+      warn(
+        'way',
+        say(isHeld ? 'network.apply-way-held' : 'network.apply-way', {
+          node,
+          names: cut.join(', '),
+          address: readings.address ?? '',
+        }),
+      ),
+    cut.length > 0 &&
+      readings.self &&
+      warn('self', say(isHeld ? 'network.apply-self-held' : 'network.apply-self', { node })),
     // Not only nodes with HA guests have an armed watchdog: so has the HA manager, which may be any node.
-    ...(readings.hasHa
-      ? [
-          warn(
-            'watchdog',
-            isHeld && readings.seconds < rollbackAfterSec
-              ? say('network.apply-ha-held', { node, seconds: readings.seconds })
-              : say('network.apply-ha', { node }),
-          ),
-        ]
-      : []),
-    ...(guests.length > 0
-      ? [warn('guests', say('network.apply-guests', { count: guests.length, names: abbreviateNames(guests) }))]
-      : []),
-  ]
+    readings.hasHa &&
+      warn(
+        'watchdog',
+        isHeld && readings.seconds < rollbackAfterSec
+          ? say('network.apply-ha-held', { node, seconds: readings.seconds })
+          : say('network.apply-ha', { node }),
+      ),
+    guests.length > 0 &&
+      warn('guests', say('network.apply-guests', { count: guests.length, names: abbreviateNames(guests) })),
+  )
 }
 
 function applyStep(node: string, readings: Readings): Step {
@@ -259,7 +252,7 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   title: ({ node }) => say('network.discard-title', { node }),
   checks({ node }, readings) {
     const isEmpty = readings.online && readings.changes === null
-    return [nodeOnlineCheck(node, readings), ...(isEmpty ? [block('changes', say('network.nothing', { node }))] : [])]
+    return listChecks(nodeOnlineCheck(node, readings), isEmpty && block('changes', say('network.nothing', { node })))
   },
   steps: ({ node }, readings) => [
     {

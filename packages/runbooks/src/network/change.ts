@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { getOwnProperty, dependentInterfaces } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type FormContext } from '../form/fields.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -93,15 +93,15 @@ export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
     if (!readings.online) return [nodeOnlineCheck(node, readings)]
     if (now === null) return [block('name', say('network.missing', { name }))]
     if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
-    return [
+    return listChecks(
       nodeOnlineCheck(node, readings),
       // PVE would replace DHCP by "manual", and the address would be lost.
-      ...(now.automatic && to['cidr'] === undefined ? [block('dhcp', say('network.dhcp', { name }))] : []),
-      ...(now.automatic6 && to['cidr6'] === undefined ? [warn('auto6', say('network.automatic6', { name }))] : []),
-      ...interfaceSettingsChecks({ name, type: now.type, to }, readings),
-      ...corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to }, readings),
-      ...connectionCheck(node, [name], readings),
-    ]
+      now.automatic && to['cidr'] === undefined && block('dhcp', say('network.dhcp', { name })),
+      now.automatic6 && to['cidr6'] === undefined && warn('auto6', say('network.automatic6', { name })),
+      interfaceSettingsChecks({ name, type: now.type, to }, readings),
+      corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to }, readings),
+      connectionCheck(node, [name], readings),
+    )
   },
   steps(input, readings) {
     const { node, name } = input
@@ -144,17 +144,14 @@ export function removeInterfaceChecks({ node, name }: Removing, readings: Networ
   if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
   const users = dependentInterfaces(name, readings.interfaces).map((one) => one.name)
   const guests = getOwnProperty(readings.guests, name) ?? []
-  return [
-    ...corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to: {} }, readings),
-    ...(users.length > 0 ? [block('users', say('network.in-use', { name, users: users.join(', ') }))] : []),
-    ...(now.type === 'bridge'
-      ? [
-          guests.length > 0
-            ? warn('guests', say('network.guests', { name, count: guests.length, names: abbreviateNames(guests) }))
-            : ok('guests', say('network.no-guests', { name })),
-        ]
-      : []),
-  ]
+  return listChecks(
+    corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to: {} }, readings),
+    users.length > 0 && block('users', say('network.in-use', { name, users: users.join(', ') })),
+    now.type === 'bridge' &&
+      (guests.length > 0
+        ? warn('guests', say('network.guests', { name, count: guests.length, names: abbreviateNames(guests) }))
+        : ok('guests', say('network.no-guests', { name }))),
+  )
 }
 
 export const abbreviateNames = (names: readonly string[]): string =>

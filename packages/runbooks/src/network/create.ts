@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, type Runbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, type Runbook } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../form/fields.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
@@ -38,11 +38,11 @@ function creating<Input extends { node: string }>(given: {
       const online = nodeOnlineCheck(input.node, readings)
       if (!readings.online) return [online]
       const taken = findInterface(made.name, readings) !== null
-      return [
+      return listChecks(
         online,
-        ...(taken ? [block('name', say('network.taken', { name: made.name }))] : []),
-        ...interfaceSettingsChecks(made, readings),
-      ]
+        taken && block('name', say('network.taken', { name: made.name })),
+        interfaceSettingsChecks(made, readings),
+      )
     },
     steps: (input) => [saveInterfaceStep({ ...make(input), node: input.node, from: null })],
     impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),

@@ -2,7 +2,7 @@ import { hasCause } from '@steward/causes'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
@@ -176,11 +176,12 @@ export const containerCreate = defineRunbook<Input, Readings>({
   },
   stored: upgradeWithDefaults(2, { ...placementReadingDefaults, addresses: null }),
   title: ({ name }) => say('new.ct-title', { name }),
-  checks: (input, readings) => [
-    ...placementChecks(input, readings, 'lxc'),
-    ...(readings.online ? templateChecks(input, readings) : []),
-    ...(readings.addresses ? addressChecks(readings.addresses) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      placementChecks(input, readings, 'lxc'),
+      readings.online && templateChecks(input, readings),
+      readings.addresses && addressChecks(readings.addresses),
+    ),
   steps: (input, readings, known) => [
     ...(readings.there ? [] : [fetchTemplate(input)]),
     allocateVmidStep({ vmid: input.newid, known }),
@@ -223,14 +224,14 @@ export const containerCreate = defineRunbook<Input, Readings>({
 
 function templateChecks(input: Input, { there }: Readings): RunCheck[] {
   const { file, storage } = templateOf(input)
-  return [
+  return listChecks(
     there
       ? ok('template', say('new.ct-there', { file, storage }))
       : input.from === 'list'
         ? ok('template', say('new.ct-will-load', { file, storage }))
         : block('template', say('import.not-read', { file })),
-    ...(input.privileged ? [warn('privileged', say('new.ct-privileged-risk'))] : []),
-  ]
+    input.privileged && warn('privileged', say('new.ct-privileged-risk')),
+  )
 }
 
 /** PVE knows the addresses and checksums of the templates in its list. */

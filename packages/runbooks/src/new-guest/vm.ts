@@ -3,7 +3,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, ok, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { privateHostRemark } from '../external-client.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
@@ -225,15 +225,15 @@ export const vmCreate = defineRunbook<Input, Readings>({
     }),
   },
   title: ({ name }) => say('new.vm-title', { name }),
-  checks: (input, readings) => [
-    ...isoChecks(input, readings),
-    ...placementChecks(input, readings),
-    ...coresCheck(input, readings),
-    ...kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
-    ...(input.system === 'windows'
-      ? [input.drivers === undefined ? warn('drivers', say('new.no-drivers')) : ok('drivers', say('new.with-drivers'))]
-      : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      isoChecks(input, readings),
+      placementChecks(input, readings),
+      coresCheck(input, readings),
+      kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
+      input.system === 'windows' &&
+        (input.drivers === undefined ? warn('drivers', say('new.no-drivers')) : ok('drivers', say('new.with-drivers'))),
+    ),
   steps: (input, readings, known) => [
     ...isoSteps(input, readings, known),
     allocateVmidStep({ vmid: input.newid, known }),

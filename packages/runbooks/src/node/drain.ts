@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Batch, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type Batch } from '../define-runbook.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
@@ -73,15 +73,13 @@ export async function readDrain({ node: name, targets }: Input, pve: PveReader):
 export function drainChecks(node: string, { online, quorate, moves, managed, self }: DrainReadings): RunCheck[] {
   if (!online) return [block('node', say('node-power.away', { node }))]
   const able = moves.filter(({ target }) => target !== null)
-  return [
+  return listChecks(
     quorateCheck({ quorate }),
-    ...(able.length === 0 && managed.length === 0 ? [block('guests', say('empty.none', { node }))] : []),
-    ...(managed.length > 0
-      ? [ok('ha', say('maintenance.moves', { count: managed.length, names: managed.join(', ') }))]
-      : []),
-    ...unmovableGuestChecks(moves),
-    ...(self ? [warn('self', say('empty.self', { node }))] : []),
-  ]
+    able.length === 0 && managed.length === 0 && block('guests', say('empty.none', { node })),
+    managed.length > 0 && ok('ha', say('maintenance.moves', { count: managed.length, names: managed.join(', ') })),
+    unmovableGuestChecks(moves),
+    self && warn('self', say('empty.self', { node })),
+  )
 }
 
 export const drainRuns = (node: string, { moves, managed }: DrainReadings): Batch['runs'] => [
@@ -106,13 +104,11 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>
   title: ({ node }) => say('refill.title', { node }),
   checks: ({ node, ha }, { online, moves }) =>
     online
-      ? [
+      ? listChecks(
           ok('node', say('node-power.online', { node })),
-          ...(!ha && moves.every(({ target }) => target === null)
-            ? [block('guests', say('refill.none', { node }))]
-            : []),
-          ...unmovableGuestChecks(moves),
-        ]
+          !ha && moves.every(({ target }) => target === null) && block('guests', say('refill.none', { node })),
+          unmovableGuestChecks(moves),
+        )
       : [block('node', say('node-power.away', { node }))],
   steps: () => [],
   batch: ({ node, ha }, { moves }) => ({

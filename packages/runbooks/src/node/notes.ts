@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, ok } from '../define-runbook.ts'
+import { defineRunbook, listChecks, ok } from '../define-runbook.ts'
 import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -28,11 +28,12 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
     return { now: notes, digest, quorate: await pve.cluster.quorate(node) }
   },
   title: ({ node }) => say('notes.title', { name: node }),
-  checks: (input, readings) => [
-    quorateCheck(readings),
-    ...notesUnchangedChecks(input, readings.now),
-    ...(isSame(readings.now, input.notes) ? [ok('same', say('config.same'))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      quorateCheck(readings),
+      notesUnchangedChecks(input, readings.now),
+      isSame(readings.now, input.notes) && ok('same', say('config.same')),
+    ),
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>
       pveshAct(

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
@@ -70,11 +70,12 @@ export const nodePower = defineRunbook<Wanted, Readings>({
     upgrade: (old: WithOptional<Readings, 'ceph'>) => ({ ...old, ceph: upgradeCeph(old.ceph) }),
   },
   title: ({ node, command }) => say(`node-power.title-${command}`, { node }),
-  checks: (input, readings) => [
-    ...nodeCheck(input, readings),
-    ...(readings.node?.online ? forecast(input, readings) : []),
-    ...cephChecks(readings.ceph),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      nodeCheck(input, readings),
+      readings.node?.online && forecast(input, readings),
+      cephChecks(readings.ceph),
+    ),
   steps(input, readings) {
     const { before, after } = cephSteps(input.node, readings.ceph)
     return [...before, nodePowerStep(input, readings), ...after]
@@ -117,25 +118,21 @@ function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy
   const stays = running.filter((guest) => !guest.ha.managed)
   const byHa = running.filter((guest) => guest.ha.managed)
   const busy = tasks.filter((task) => !/proxy|shell/.test(task.type))
-  return [
-    ...(allSeen ? [] : [warn('unseen', say('node-power.unseen', { node: name }))]),
-    ...(running.length === 0 ? [ok('guests', say('node-power.no-guests'))] : []),
-    ...(stays.length > 0
-      ? [warn('guests', say('node-power.guests-stop', { count: stays.length, names: joinGuestNames(stays) }))]
-      : []),
-    ...(byHa.length > 0
-      ? [
-          warn(
-            'ha',
-            say(`node-power.ha-${haFate({ command, policy, node })}`, {
-              count: byHa.length,
-              names: joinGuestNames(byHa),
-            }),
-          ),
-        ]
-      : []),
-    ...busy.map((task) => warn(`task-${task.upid}`, say('node-power.task', { type: task.type, user: task.user }))),
-  ]
+  return listChecks(
+    !allSeen && warn('unseen', say('node-power.unseen', { node: name })),
+    running.length === 0 && ok('guests', say('node-power.no-guests')),
+    stays.length > 0 &&
+      warn('guests', say('node-power.guests-stop', { count: stays.length, names: joinGuestNames(stays) })),
+    byHa.length > 0 &&
+      warn(
+        'ha',
+        say(`node-power.ha-${haFate({ command, policy, node })}`, {
+          count: byHa.length,
+          names: joinGuestNames(byHa),
+        }),
+      ),
+    busy.map((task) => warn(`task-${task.upid}`, say('node-power.task', { type: task.type, user: task.user }))),
+  )
 }
 
 export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick<Readings, 'uptime'>): Step {

@@ -1,7 +1,7 @@
 import { parseAptUpdateLog } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
@@ -48,13 +48,13 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   checks({ node }, { online, paid, free, subscribed }) {
     if (!online) return [block('node', say('node-power.away', { node }))]
     if (paid === null) return [block('sources', say('sources.untold', { node }))]
-    return [
+    return listChecks(
       subscribed === true
         ? warn('subscription', say('sources.subscribed', { node }))
         : ok('subscription', say('sources.unsubscribed')),
-      ...(paid.some(isCeph) ? [warn('ceph', say('sources.ceph', { node }))] : []),
-      ...(paid.length === 0 && free ? [ok('same', say('sources.same'))] : []),
-    ]
+      paid.some(isCeph) && warn('ceph', say('sources.ceph', { node })),
+      paid.length === 0 && free && ok('same', say('sources.same')),
+    )
   },
   steps: ({ node }, { paid }) => [
     ...(paid ?? []).map((entry) => disable(node, entry)),

@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { upgradeReadings } from '../stored-readings.ts'
 import { drainChecks, drainRuns, DrainInput, readDrain, type DrainReadings } from './drain.ts'
@@ -37,11 +37,11 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
   title: ({ node }) => say('retire.title', { node }),
   checks: ({ node }, readings) => {
     const stay = readings.moves.filter(({ target }) => target === null).map(({ name }) => name)
-    return [
-      ...drainChecks(node, readings).filter(({ id }) => id !== 'guests'),
-      ...(stay.length > 0 ? [block('first', say('retire.stay', { names: stay.join(', ') }))] : []),
+    return listChecks(
+      drainChecks(node, readings).filter(({ id }) => id !== 'guests'),
+      stay.length > 0 && block('first', say('retire.stay', { names: stay.join(', ') })),
       ok('next', say('retire.next', { node })),
-    ]
+    )
   },
   steps: () => [],
   batch({ node }, readings) {

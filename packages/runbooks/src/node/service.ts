@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
 import type { PveService } from '../channel/commands.ts'
 import { pveServices } from '../channel/services.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -31,14 +31,13 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
     return { node: { ...node }, state, log: state === 'running' ? null : await pve.node.lastLogLine(name, service) }
   },
   title: (input) => say('service.title', input),
-  checks: (input, readings) => [
-    stateCheck(input, readings),
-    ...(readings.log === null ? [] : [ok('log', say('service.log', { line: readings.log }))]),
-    ...(/resolve node name/.test(readings.log ?? '')
-      ? [warn('hosts', say('service.hosts', { node: input.node }))]
-      : []),
-    ...(memberServices.has(input.service) ? [haCheck(input)] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      stateCheck(input, readings),
+      readings.log !== null && ok('log', say('service.log', { line: readings.log })),
+      /resolve node name/.test(readings.log ?? '') && warn('hosts', say('service.hosts', { node: input.node })),
+      memberServices.has(input.service) && haCheck(input),
+    ),
   steps: (input, readings) => [startStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true }],

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
 import type { PveReader, WebhookNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -78,17 +78,15 @@ export const pveNotifications = defineRunbook<Input, Readings>({
 function checksOf({ url }: Input, readings: Readings): RunCheck[] {
   const { before } = readings
   const isLoopback = /^https?:\/\/(localhost|127\.|\[::1\])/.test(url)
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...(isLoopback ? [warn('loopback', say('notify.loopback'))] : []),
-    ...(readings.trust
-      ? [{ ...warn('certificate', say('notify.trust')), command: readings.trust }]
-      : url.startsWith('https:')
-        ? [ok('certificate', say('notify.certificate'))]
-        : []),
-    ...(before !== null && before !== url ? [warn('before', say('notify.before', { url: before }))] : []),
-    ...(readings.matcher !== null && !readings.matcher.includes(target) ? [block('matcher', say('notify.taken'))] : []),
-  ]
+    isLoopback && warn('loopback', say('notify.loopback')),
+    readings.trust
+      ? { ...warn('certificate', say('notify.trust')), command: readings.trust }
+      : url.startsWith('https:') && ok('certificate', say('notify.certificate')),
+    before !== null && before !== url && warn('before', say('notify.before', { url: before })),
+    readings.matcher !== null && !readings.matcher.includes(target) && block('matcher', say('notify.taken')),
+  )
 }
 
 function targetStep({ url, key }: Input, { before }: Readings): Step {

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import { noImpact } from '../guest/power/actions.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -27,10 +27,8 @@ export const certificateRenew = defineRunbook<Input, Readings>({
     quorate: await pve.cluster.quorate(node),
   }),
   title: ({ node }) => say('renew.title', { node }),
-  checks: (input, readings) => [
-    quorateCheck(readings),
-    ...(readings.expiresAt === null ? [block('file', say('renew.missing', input))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(quorateCheck(readings), readings.expiresAt === null && block('file', say('renew.missing', input))),
   steps(input, { expiresAt, usesAcme }) {
     const isRenewed = async (pve: PveReader) =>
       ((await pve.node.certificateExpiry(input.node, input.file)) ?? 0) > (expiresAt ?? 0)

@@ -1,7 +1,7 @@
 import { parseAclRoles } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { noImpact } from '../guest/power/actions.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -54,13 +54,13 @@ export const journalAccess = defineRunbook<z.infer<typeof Input>, Readings>({
     const user = userOf(token)
     if (grants === null) return [block('entries', say('journal-access.indirect', { user }))]
     const isOtherRole = rolePrivileges !== null && rolePrivileges.join() !== privilege
-    return [
+    return listChecks(
       quorateCheck(readings),
-      ...(isOtherRole ? [block('role', say('journal-access.other-role', { role: journalRole }))] : []),
-      ...(user !== 'steward@pve' && grants.some(({ holder }) => holder === user)
-        ? [warn('user', say('journal-access.user-too', { user }))]
-        : []),
-    ]
+      isOtherRole && block('role', say('journal-access.other-role', { role: journalRole })),
+      user !== 'steward@pve' &&
+        grants.some(({ holder }) => holder === user) &&
+        warn('user', say('journal-access.user-too', { user })),
+    )
   },
   steps: (_, { token, nodes, rolePrivileges, grants }) => [
     ...(rolePrivileges === null ? [roleStep] : []),

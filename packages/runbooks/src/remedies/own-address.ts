@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt, receiptPermission } from '../channel/receipt.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { configChecks, configPermissions, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
 import { configChangeStep, noChange } from '../guest/config/config-change.ts'
 import { notTemplateChecks } from '../shared/guest/checks.ts'
@@ -47,12 +47,13 @@ export const guestOwnAddress = defineRunbook<Input, Readings>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,
   title: ({ vmid }, { guest }) => say('own-address.title', guestTitleParams(vmid, guest)),
-  checks: ({ other }, readings) => [
-    ...configChecks(readings).filter(({ id }) => id !== 'same'),
-    ...notTemplateChecks(readings),
-    ...(readings.guest && readings.causes.length === 0 ? [block('cause', say('own-address.nothing', { other }))] : []),
-    ...readings.causes.map((cause) => warn(cause, say(`own-address.${cause}`, { other }))),
-  ],
+  checks: ({ other }, readings) =>
+    listChecks(
+      configChecks(readings).filter(({ id }) => id !== 'same'),
+      notTemplateChecks(readings),
+      readings.guest && readings.causes.length === 0 && block('cause', say('own-address.nothing', { other })),
+      readings.causes.map((cause) => warn(cause, say(`own-address.${cause}`, { other }))),
+    ),
   steps(_, readings) {
     const guest = requireGuest(readings)
     const { causes, wanted, other, observed } = readings

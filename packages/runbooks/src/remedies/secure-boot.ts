@@ -1,6 +1,6 @@
 import { lacksSecureBootCertificates, enrollsCertificatesSince, enrollsCertificates } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { configChecks, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
 import { configChangeStep, noChange } from '../guest/config/config-change.ts'
 import { noImpact } from '../guest/power/actions.ts'
@@ -43,11 +43,11 @@ export const guestSecureBootCertificates = defineRunbook<z.infer<typeof Input>, 
     if (guest && !wanted['efidisk0']) return [block('disk', say('secure-boot.nothing'))]
     if (version !== null && !enrollsCertificates(version))
       return [block('version', say('secure-boot.old-pve', { version: enrollsCertificatesSince }))]
-    return [
-      ...configChecks(readings).filter(({ id }) => id !== 'same'),
-      ...notTemplateChecks(readings),
-      ...(mayBeEncrypted ? [warn('encryption', say('secure-boot.bitlocker'))] : []),
-    ]
+    return listChecks(
+      configChecks(readings).filter(({ id }) => id !== 'same'),
+      notTemplateChecks(readings),
+      mayBeEncrypted && warn('encryption', say('secure-boot.bitlocker')),
+    )
   },
   steps(_, readings) {
     const guest = requireGuest(readings)

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { noImpact } from '../guest/power/actions.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
@@ -39,10 +39,8 @@ export const nodeStartDelay = defineRunbook<z.infer<typeof Input>, Readings>({
     }
   },
   title: ({ node }) => say('start-delay.title', { node }),
-  checks: (_, readings) => [
-    quorateCheck(readings),
-    ...(readings.delay >= longestSec ? [warn('longest', say('start-delay.longest'))] : []),
-  ],
+  checks: (_, readings) =>
+    listChecks(quorateCheck(readings), readings.delay >= longestSec && warn('longest', say('start-delay.longest'))),
   steps: ({ node }, { delay, guests }) => [
     delayStep(node, delay),
     ...guests.map((guest) => ({

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -88,32 +88,28 @@ function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readi
   const member = members?.find(({ name }) => name === node)
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]
-  return [
+  return listChecks(
     quorateCheck({ quorate }),
     others(members ?? []).length > 0
       ? ok('others', say('corosync-repair.from', { nodes: others(members ?? []).join(', ') }))
       : block('others', say('corosync-repair.nobody')),
-    ...(files && editCorosync(files.text, members ?? []) === null ? [block('file', say('corosync.unread'))] : []),
-    ...(foreign === null
-      ? [
-          {
-            ...warn(
-              'address',
-              say('corosync-repair.address-unknown', { node, addresses: Object.values(member.links).join(', ') }),
-            ),
-            unchecked: true as const,
-          },
-        ]
-      : []),
+    files && editCorosync(files.text, members ?? []) === null && block('file', say('corosync.unread')),
+    foreign === null && {
+      ...warn(
+        'address',
+        say('corosync-repair.address-unknown', { node, addresses: Object.values(member.links).join(', ') }),
+      ),
+      unchecked: true as const,
+    },
     // One link is enough for corosync to start.
-    ...(foreign ?? []).map((address) =>
+    (foreign ?? []).map((address) =>
       (foreign?.length === Object.keys(member.links).length ? block : warn)(
         `address-${address}`,
         say('corosync-repair.foreign', { node, address }),
       ),
     ),
     warn('ha', say('service.one-at-a-time', { service: 'corosync' })),
-  ]
+  )
 }
 const others = (members: MembershipNow['members']) => members.filter(({ online }) => online).map(({ name }) => name)
 

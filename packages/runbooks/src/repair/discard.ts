@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { findLinkedClones, destroyStep, lostQuorumReason } from '../guest/delete.ts'
 import { displayName, nameWithVmid, Vmid } from '../shared/guest/read-guest.ts'
 import { unprotectStep } from '../shared/guest/unprotect.ts'
@@ -131,32 +131,28 @@ function checksFor({ by, vmid }: Wanted, readings: Readings, guest: ConfiguredGu
     return [
       { ...block('node', say('migrate.same', { target: by })), instead: { runbook: 'guest-delete', input: { vmid } } },
     ]
-  return [
+  return listChecks(
     nodeOffCheck(guest.node, life),
     quorateCheck({ quorate }),
-    ...(guest.ha.managed ? [block('ha', say('elsewhere.ha', { state: guest.ha.state ?? '?' }))] : []),
-    ...(guest.disks === null
-      ? [warn('disks', say('discard.disks-unknown'))]
+    guest.ha.managed && block('ha', say('elsewhere.ha', { state: guest.ha.state ?? '?' })),
+    guest.disks === null
+      ? warn('disks', say('discard.disks-unknown'))
       : guest.disks
           .filter(({ cdrom }) => !cdrom)
           .map(({ volid }) =>
             volid.startsWith('/')
               ? ok(`disk-${volid}`, say('discard.path', { volid, node: guest.node }))
               : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
-          )),
-    ...(neededBy.length > 0
-      ? [block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))]
-      : []),
-    ...(guest.template && neededBy.length === 0 ? [warn('template', say('delete.template'))] : []),
-    warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected')),
-    ...(unfreeable.length > 0
-      ? [
-          warn(
-            'by-hand',
-            say('discard.by-hand', { storages: unfreeable.join(', '), file: configFileOf(guestOnTarget(guest, by)) }),
           ),
-        ]
-      : []),
+    neededBy.length > 0 &&
+      block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') })),
+    guest.template && neededBy.length === 0 && warn('template', say('delete.template')),
+    warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected')),
+    unfreeable.length > 0 &&
+      warn(
+        'by-hand',
+        say('discard.by-hand', { storages: unfreeable.join(', '), file: configFileOf(guestOnTarget(guest, by)) }),
+      ),
     ok('by', say('discard.by', { by })),
-  ]
+  )
 }

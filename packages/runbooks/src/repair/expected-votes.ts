@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, type NextRun, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../define-runbook.ts'
 import type { ClusterPartition, ConfiguredGuest, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -118,23 +118,20 @@ function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: Cl
   const gone = missing.map(({ node }) => node)
   const recovered = side.ha.filter(({ node }) => gone.includes(node)).map(({ sid }) => sid)
   const guarded = side.ha.filter(({ node }) => !gone.includes(node)).map(({ sid }) => sid)
-  return [
+  return listChecks(
     ok('side', say('expected.side', { nodes: side.online.join(', '), count: votes, total })),
-    ...missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
-    ...(shared.length > 0 ? [warn('shared', say('expected.shared', { storages: shared.join(', ') }))] : []),
-    ...(recovered.length > 0
-      ? [
-          warn(
-            'ha',
-            say(inMaintenance ? 'expected.ha-waits' : 'expected.ha', {
-              names: recovered.join(', '),
-              count: recovered.length,
-            }),
-          ),
-        ]
-      : []),
-    ...(guarded.length > 0 ? [warn('watchdog', say('expected.watchdog', { names: guarded.join(', ') }))] : []),
-  ]
+    missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
+    shared.length > 0 && warn('shared', say('expected.shared', { storages: shared.join(', ') })),
+    recovered.length > 0 &&
+      warn(
+        'ha',
+        say(inMaintenance ? 'expected.ha-waits' : 'expected.ha', {
+          names: recovered.join(', '),
+          count: recovered.length,
+        }),
+      ),
+    guarded.length > 0 && warn('watchdog', say('expected.watchdog', { names: guarded.join(', ') })),
+  )
 }
 
 export function expectedStep(

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { seemsOff } from '../shared/node/node-off.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -28,7 +28,8 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
     return guest ? { guest, quorate: await pve.cluster.quorate(), self: false, stuck: null } : readGuest(vmid, pve)
   },
   title: ({ vmid }, { guest }) => say('ha-error.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  checks: (_, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: ({ wanted }, readings) => [disableStep(requireGuest(readings)), wantedStep(requireGuest(readings), wanted)],
   impact: ({ wanted }, { guest }) => ({
     downtime: guest?.status === 'running' ? (wanted === 'started' ? 'restart' : 'off') : 'none',
@@ -40,13 +41,13 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
 
 function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[] {
   if (!ha.managed || ha.state !== 'error') return [block('ha', say('ha-error.none'))]
-  return [
+  return listChecks(
     quorateCheck(readings),
     ok('ha', say('ha-error.is')),
     warn('cause', say('ha-error.cause')),
     // Disabling stops a guest that is still running.
-    ...(status === 'running' ? [warn('runs', say('ha-error.runs'))] : []),
-  ]
+    status === 'running' && warn('runs', say('ha-error.runs')),
+  )
 }
 
 const setState = ({ kind, vmid }: GuestNow, state: string) => {

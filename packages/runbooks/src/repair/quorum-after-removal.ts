@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { warn } from '../define-runbook.ts'
+import { listChecks, warn } from '../define-runbook.ts'
 import type { ClusterPartition, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -32,11 +32,11 @@ export async function readMinority(
 
 export function minorityChecks({ side, missing }: Minority): RunCheck[] {
   const guarded = side.ha.filter(({ node }) => side.online.includes(node)).map(({ sid }) => sid)
-  return [
+  return listChecks(
     warn('minority', say('remove.resets-votes')),
-    ...(guarded.length > 0 ? [warn('watchdog', say('remove.watchdog', { names: guarded.join(', ') }))] : []),
-    ...missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
-  ]
+    guarded.length > 0 && warn('watchdog', say('remove.watchdog', { names: guarded.join(', ') })),
+    missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
+  )
 }
 
 export function restoreQuorumSteps(minority: Minority): Step[] {

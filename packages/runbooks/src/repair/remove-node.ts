@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, type NextRun, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../define-runbook.ts'
 import type { ConfiguredGuest, MembershipNow, NodeLiveness, NodeReferences, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -90,7 +90,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   title: ({ node }) => say('remove.title', { node }),
   checks: (input, readings) =>
     readings.members?.some(({ name }) => name === input.node)
-      ? [...checksFor(input, readings), ...(readings.minority ? minorityChecks(readings.minority) : [])]
+      ? listChecks(checksFor(input, readings), readings.minority && minorityChecks(readings.minority))
       : [block('member', say('remove.no-member', input))],
   steps: ({ node }, { mentions, minority }) => [
     ...removeNodeReferenceSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
@@ -174,20 +174,21 @@ function leftoverNext(
 function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Readings): RunCheck[] {
   const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
   const { services, orphans } = mentions
-  return [
+  return listChecks(
     nodeOffCheck(node, life),
     quorateCheck({ quorate }),
-    ...(services.length > 0 ? [block('ha', say('remove.ha', { node, names: services.join(', ') }))] : []),
+    services.length > 0 && block('ha', say('remove.ha', { node, names: services.join(', ') })),
     left.length === 0
       ? ok('guests', say('remove.no-guests', { node }))
       : warn('guests', say('remove.guests', { names: left.map(({ name }) => name).join(', '), count: left.length })),
-    ...(qdevice ? [warn('qdevice', say('remove.qdevice'))] : []),
-    ...(hasHa && !qdevice && remaining.length === 2
-      ? [warn('two', say('remove.two-with-ha', { names: remaining.join(', ') }))]
-      : []),
-    ...(orphans.length > 0 ? [warn('orphans', say('remove.orphans', { node, jobs: orphans.join(', ') }))] : []),
+    qdevice && warn('qdevice', say('remove.qdevice')),
+    hasHa &&
+      !qdevice &&
+      remaining.length === 2 &&
+      warn('two', say('remove.two-with-ha', { names: remaining.join(', ') })),
+    orphans.length > 0 && warn('orphans', say('remove.orphans', { node, jobs: orphans.join(', ') })),
     warn('again', say('remove.again', { node })),
-  ]
+  )
 }
 
 const isMember = async (pve: PveReader, node: string): Promise<boolean> =>

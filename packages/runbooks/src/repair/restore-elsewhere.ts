@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
 import { bestNode, fieldValueOf } from '../form/suggest.ts'
 import {
@@ -136,18 +136,18 @@ function checksFor({ target: name }: Wanted, readings: Readings, guest: Configur
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   if (!backup) return [block('backup', say('restore.none', { target: name }))]
   const params = { ...ageWithUnit(readings.ageSec), storage: backup.storage }
-  return [
+  return listChecks(
     quorateCheck(readings),
     ok('backup', say(`restore.backup-${params.unit}`, params)),
     ok('vmid', say('restore.vmid', { vmid: newid })),
-    ...backupOwnerChecks(contents, guest.name, { isOver: false }),
-    ...restoreStorageChecks({ contents, kind: guest.kind, node: name }),
-    ...nodeBoundDeviceChecks(readings.nodeParts, name),
-    ...(target.memoryFree !== null && target.memoryFree < guest.memory
-      ? [warn('memory', say('migrate.memory', { target: name }))]
-      : []),
+    backupOwnerChecks(contents, guest.name, { isOver: false }),
+    restoreStorageChecks({ contents, kind: guest.kind, node: name }),
+    nodeBoundDeviceChecks(readings.nodeParts, name),
+    target.memoryFree !== null &&
+      target.memoryFree < guest.memory &&
+      warn('memory', say('migrate.memory', { target: name })),
     warn('twice', say('restore.twice', { node: guest.node })),
-  ]
+  )
 }
 
 const restored = (guest: ConfiguredGuest, vmid: number, target: string): GuestNow => ({

@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { commandText } from '../channel/command-text.ts'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'
 import { bestNode } from '../form/suggest.ts'
 import { writeConfigAct } from '../guest/config/config-change.ts'
@@ -191,21 +191,21 @@ function checksFor({ target: name, start }: Wanted, readings: Readings, guest: C
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
-  return [
+  return listChecks(
     nodeOffCheck(guest.node, life),
     quorate === null
       ? warn('quorum', say('check.quorum-unknown'))
       : quorate
         ? ok('quorum', say('check.quorum-ok'))
         : block('quorum', say('check.quorum-lost')),
-    ...(guest.template && start ? [block('template', say('check.template', { name: guest.name }))] : []),
-    ...haCheck(guest),
-    ...diskChecks(readings, guest, name),
-    ...(target.memoryFree !== null && target.memoryFree < guest.memory
-      ? [warn('memory', say('migrate.memory', { target: name }))]
-      : []),
-    ...(guest.lock === null ? [] : [warn('lock', say('elsewhere.lock', { lock: guest.lock, node: guest.node }))]),
-  ]
+    guest.template && start && block('template', say('check.template', { name: guest.name })),
+    haCheck(guest),
+    diskChecks(readings, guest, name),
+    target.memoryFree !== null &&
+      target.memoryFree < guest.memory &&
+      warn('memory', say('migrate.memory', { target: name })),
+    guest.lock !== null && warn('lock', say('elsewhere.lock', { lock: guest.lock, node: guest.node })),
+  )
 }
 
 /** HA moves its guests itself after it has fenced the node; a configuration that was moved before confuses it. */
@@ -227,11 +227,11 @@ function diskChecks({ missing, replica, mayBePartial }: Readings, guest: Configu
   // Only a finished replication shows that the target has ever had the whole disk.
   if (mayBePartial && replica.ageSec === null)
     return [block('replica', say('elsewhere.partial', { target, node: guest.node }))]
-  return [
+  return listChecks(
     warn('replica', sayReplica(replica, target)),
-    ...(mayBePartial ? [warn('partial', say('elsewhere.partly-updated', { target }))] : []),
-    ...media,
-  ]
+    mayBePartial && warn('partial', say('elsewhere.partly-updated', { target })),
+    media,
+  )
 }
 
 function sayReplica({ ageSec }: NonNullable<Readings['replica']>, target: string): TranslatableMessage {

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { acceptsGuests } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, node as nodeField } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -131,18 +131,16 @@ function checksOf({ target }: Input, readings: Readings): RunCheck[] {
   if (target === guest.node) return [block('target', say('replication.same-node', { name: guest.name, target }))]
   if (!volumes) return [block('source', say('replication.offline', { node: guest.node }))]
   const { copied, skipped, unsupported } = volumes
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...(existing === null ? [] : [block('job', say('replication.exists', { id: existing, target }))]),
+    existing !== null && block('job', say('replication.exists', { id: existing, target })),
     unsupported.length > 0
       ? block('volumes', say('replication.unsupported', { keys: unsupported.join(', ') }))
       : copied.length === 0
         ? block('volumes', say('replication.no-volumes', { name: guest.name }))
         : ok('volumes', say('replication.copied', { keys: copied.join(', ') })),
-    ...(skipped.length > 0 ? [warn('skipped', say('replication.skipped', { keys: skipped.join(', ') }))] : []),
-    ...(missing.length > 0
-      ? [block('storage', say('replication.no-storage', { target, storages: missing.join(', ') }))]
-      : []),
-    ...(offline.includes(target) ? [warn('offline', say('replication.offline', { node: target }))] : []),
-  ]
+    skipped.length > 0 && warn('skipped', say('replication.skipped', { keys: skipped.join(', ') })),
+    missing.length > 0 && block('storage', say('replication.no-storage', { target, storages: missing.join(', ') })),
+    offline.includes(target) && warn('offline', say('replication.offline', { node: target })),
+  )
 }

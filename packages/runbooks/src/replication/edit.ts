@@ -1,6 +1,6 @@
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { toggle } from '../form/fields.ts'
 import { say } from '../say.ts'
 import { editEntryStep, effectiveEdits } from '../shared/list-entry.ts'
@@ -41,10 +41,11 @@ export const replicationEdit = defineRunbook<Input, JobReadings>({
   subject: jobSubject,
   read: readJob,
   title: titleOf,
-  checks: ({ id, enabled }, readings) => [
-    ...jobChecks(id, readings),
-    ...(enabled === false && readings.isHaManaged ? [warn('ha', say('replication.pause-ha'))] : []),
-  ],
+  checks: ({ id, enabled }, readings) =>
+    listChecks(
+      jobChecks(id, readings),
+      enabled === false && readings.isHaManaged && warn('ha', say('replication.pause-ha')),
+    ),
   steps(input, readings) {
     const { id, schedule, rate, comment, enabled } = input
     const current = readings.job?.settings ?? {}

@@ -1,6 +1,6 @@
 import type { RunCheck, RunSubject } from '@steward/contracts'
 import { suggestCalendarEvent } from '@steward/pve-format'
-import { block, type PermissionRule, type Permission } from '../define-runbook.ts'
+import { block, listChecks, type PermissionRule, type Permission } from '../define-runbook.ts'
 import { number, text, type FieldOptions } from '../form/fields.ts'
 import type { ConfiguredGuest, PveReader, ReplicationJobNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -87,11 +87,12 @@ export const jobTitleParams = (id: string, { guest }: Pick<ClusterReadings, 'gue
   name: guest?.name ?? String(vmidOf(id)),
 })
 
-export const jobChecks = (id: string, readings: JobReadings): RunCheck[] => [
-  quorateCheck(readings),
-  ...(readings.job ? [] : [block('job', say('replication.missing', { id }))]),
-  ...(readings.job?.isRemoving ? [block('removing', say('replication.removing', { id }))] : []),
-]
+export const jobChecks = (id: string, readings: JobReadings): RunCheck[] =>
+  listChecks(
+    quorateCheck(readings),
+    !readings.job && block('job', say('replication.missing', { id })),
+    readings.job?.isRemoving && block('removing', say('replication.removing', { id })),
+  )
 
 /** pve-manager: PVE/API2/ReplicationConfig.pm */
 export const replicationPermission = (vmid: number, isPve8: boolean): Permission =>

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader, ReplicationJobNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import {
@@ -53,19 +53,20 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>(
     const { guest, job, offline, isHaManaged } = readings
     const replacesRemoval = job?.isRemoving === true && !isRemovedBy(job, removalParameters(keep, readings))
     const waitsFor = offline.filter((node) => node === guest?.node || (!keep && node === job?.target))
-    return [
-      ...jobChecks(id, readings).filter((check) => !(replacesRemoval && check.id === 'removing')),
-      ...(replacesRemoval ? [warn('removing', say('replication.remove-again', { target: job.target }))] : []),
-      ...waitsFor.map((node) =>
+    return listChecks(
+      jobChecks(id, readings).filter((check) => !(replacesRemoval && check.id === 'removing')),
+      replacesRemoval && warn('removing', say('replication.remove-again', { target: job.target })),
+      waitsFor.map((node) =>
         node === guest?.node && !keep
           ? block('only-copy', say('replication.only-copy', { node }))
           : warn(`offline-${node}`, say('replication.remove-waits', { node })),
       ),
-      ...(job && !keep && keepsReplica(keep, readings)
-        ? [warn('replica', say(guest ? 'replication.target-gone' : 'replication.guest-gone', { target: job.target }))]
-        : []),
-      ...(isHaManaged && job ? [warn('ha', say('replication.remove-ha', { target: job.target }))] : []),
-    ]
+      job &&
+        !keep &&
+        keepsReplica(keep, readings) &&
+        warn('replica', say(guest ? 'replication.target-gone' : 'replication.guest-gone', { target: job.target })),
+      isHaManaged && job && warn('ha', say('replication.remove-ha', { target: job.target })),
+    )
   },
   confirm: ({ id, keep }, readings) => (keepsReplica(keep, readings) ? null : jobTitleParams(id, readings).name),
   steps({ id, keep }, readings) {

@@ -1,7 +1,7 @@
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import {
@@ -41,15 +41,15 @@ export const replicationRun = defineRunbook<z.infer<typeof Input>, Readings>({
   title: ({ id }, readings) => say('replication.run', jobTitleParams(id, readings)),
   checks(input, readings) {
     const { job, guest, offline } = readings
-    return [
-      ...jobChecks(input.id, readings),
-      ...(guest ? [] : [block('exists', say('check.guest-missing'))]),
-      ...(isPveTrue(job?.settings['disable']) ? [block('paused', say('replication.paused', input))] : []),
-      ...(readings.isTransferring ? [{ ...block('running', say('replication.running')), passes: true as const }] : []),
-      ...offline
+    return listChecks(
+      jobChecks(input.id, readings),
+      !guest && block('exists', say('check.guest-missing')),
+      isPveTrue(job?.settings['disable']) && block('paused', say('replication.paused', input)),
+      readings.isTransferring && { ...block('running', say('replication.running')), passes: true as const },
+      offline
         .filter((node) => node === guest?.node || node === job?.target)
         .map((node) => block(`offline-${node}`, say('replication.offline', { node }))),
-    ]
+    )
   },
   steps({ id }, readings) {
     const node = readings.guest?.node ?? ''

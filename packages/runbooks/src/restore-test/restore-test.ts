@@ -2,7 +2,7 @@ import type { RunCheck, RunLock } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
 import * as z from 'zod'
 import { protectionLock } from '../backup-file/backup-file.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField } from '../form/fields.ts'
 import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
@@ -40,18 +40,18 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
     if (!guest) return [block('guest', say('schedule.guest-unknown', { vmid }))]
     if (!backup || !copy)
       return [block('backup', say(volume === undefined ? 'restore-test.no-backup' : 'restore.gone'))]
-    return [
+    return listChecks(
       quorateCheck(readings),
       // The web app offers to create the token where a plan has a check with this ID.
-      ...(copy.isTokenOutdated ? [block('restore-test-token', say('restore-test.old-token'))] : []),
+      copy.isTokenOutdated && block('restore-test-token', say('restore-test.old-token')),
       backupCheck(backup, readings.readAt),
-      ...(copy.isFromBackup ? [] : [warn('config', say('restore-test.config-unreadable'))]),
+      !copy.isFromBackup && warn('config', say('restore-test.config-unreadable')),
       ok('isolated', say('restore-test.isolated', { pool: testPool })),
-      ...resourceChecks(guest, copy, readings),
-      ...backupHourChecks(backup, readings),
+      resourceChecks(guest, copy, readings),
+      backupHourChecks(backup, readings),
       proofCheck(guest, copy),
-      ...(copy.isAltered ? [ok('altered', say('restore-test.altered'))] : []),
-    ]
+      copy.isAltered && ok('altered', say('restore-test.altered')),
+    )
   },
   locks: (_, { backup }) => (backup ? [protectionLock(backup.volid)] : []),
   steps: testSteps,
@@ -74,13 +74,11 @@ function resourceChecks({ node }: GuestNow, copy: CopyPlan, { memoryFree }: Test
   const size = formatDisplaySize(copy.diskBytes)
   const memory = { node, needed: formatDisplaySize(copy.memoryBytes), free: formatDisplaySize(memoryFree ?? 0) }
   const noMemory = say(memoryFree === null ? 'restore-test.memory-unknown' : 'restore-test.no-memory', memory)
-  return [
-    ...(copy.unlimited.length > 0
-      ? [block('size', say('restore-test.no-size', { names: copy.unlimited.join(', ') }))]
-      : []),
-    ...(copy.storage === null ? [block('space', say('restore-test.no-space', { node, size }))] : []),
-    ...(!isStartable(copy) || hasMemoryFor(copy, memoryFree) ? [] : [block('memory', noMemory)]),
-  ]
+  return listChecks(
+    copy.unlimited.length > 0 && block('size', say('restore-test.no-size', { names: copy.unlimited.join(', ') })),
+    copy.storage === null && block('space', say('restore-test.no-space', { node, size })),
+    isStartable(copy) && !hasMemoryFor(copy, memoryFree) && block('memory', noMemory),
+  )
 }
 
 /** A slow disk's speed, to estimate how long the test takes. */

@@ -1,7 +1,7 @@
 import { parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -46,13 +46,13 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
       (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in readings.now))
     const isOwn = (entry: Entry) => (entry.holder === readings.user || /^@|!/.test(entry.holder)) && takesAway(entry)
     const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
-    return [
+    return listChecks(
       quorateCheck(readings),
-      ...changedAgainChecks(input, readings.now),
-      ...unrevertableChecks([], entries.length > 0),
-      ...readings.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
-      ...(losing.length > 0 ? [warn('own', say('put-back.acl-own', { names: losing.join(', ') }))] : []),
-    ]
+      changedAgainChecks(input, readings.now),
+      unrevertableChecks([], entries.length > 0),
+      readings.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
+      losing.length > 0 && warn('own', say('put-back.acl-own', { names: losing.join(', ') })),
+    )
   },
   steps: (input, { now }) => entriesOf(input, now).map((entry) => aclStep(input.path, entry)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),

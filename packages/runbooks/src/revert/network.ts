@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { interfaceSettingKeys, parseNodeInterface, type NodeInterface, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { isEditableInterfaceType, removeInterfaceChecks, removeInterfaceStep } from '../network/change.ts'
 import {
@@ -38,10 +38,8 @@ export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('put-back.title-network', { node }),
-  checks: (input, readings) => [
-    nodeOnlineCheck(input.node, readings),
-    ...(readings.online ? checksOf(input, readings) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(nodeOnlineCheck(input.node, readings), readings.online && checksOf(input, readings)),
   steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   permissions: [networkPermission],
@@ -124,26 +122,26 @@ function checksOf({ node, lines, replaced }: Wanted, readings: NetworkReadings):
   })
   const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))
   const names = changes.map(({ name }) => name)
-  return [
-    ...changedAgainChecks({ lines, replaced: sent }, now),
-    ...unrevertableChecks(left, changes.length > 0),
-    ...(left.some(isAddressMethodKey) ? [warn('method', say('put-back.method'))] : []),
-    ...inTurn(node, changes, readings),
-    ...changes.flatMap((change) => automaticChecks(change, lines)),
-    ...connectionCheck(node, names, readings),
-  ]
+  return listChecks(
+    changedAgainChecks({ lines, replaced: sent }, now),
+    unrevertableChecks(left, changes.length > 0),
+    left.some(isAddressMethodKey) && warn('method', say('put-back.method')),
+    inTurn(node, changes, readings),
+    changes.flatMap((change) => automaticChecks(change, lines)),
+    connectionCheck(node, names, readings),
+  )
 }
 
 /** PVE saves each interface without a fixed address as "manual" (pve-manager: PVE/API2/Network.pm). */
 function automaticChecks({ name, from, to }: Change, lines: SettingLines): RunCheck[] {
   if (to === null) return []
   const dhcp = from?.automatic ? 'network.dhcp' : lines[`${name}.method`] === 'dhcp' && 'put-back.had-dhcp'
-  return [
-    ...(dhcp && to.settings['cidr'] === undefined ? [block(`dhcp-${name}`, say(dhcp, { name }))] : []),
-    ...(from?.automatic6 && to.settings['cidr6'] === undefined
-      ? [warn(`auto6-${name}`, say('network.automatic6', { name }))]
-      : []),
-  ]
+  return listChecks(
+    dhcp && to.settings['cidr'] === undefined && block(`dhcp-${name}`, say(dhcp, { name })),
+    from?.automatic6 &&
+      to.settings['cidr6'] === undefined &&
+      warn(`auto6-${name}`, say('network.automatic6', { name })),
+  )
 }
 
 /** Checks each change against the interfaces that the earlier ones have left, as PVE does. */

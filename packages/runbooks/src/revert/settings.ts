@@ -2,7 +2,7 @@ import { alwaysPresentSetting, type RunCheck, type TranslatableMessage } from '@
 import { canRevert, inOneSpelling, parseExcludedPaths, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -182,30 +182,30 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
   const changed = former === null ? [] : differing(list, now, former)
   const forRoot = input.kind === 'job' ? changed.filter(isForRoot) : []
   const moved = input.kind === 'storage' ? changed.filter(isLocation) : []
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...(now === null ? [] : changedAgainChecks(input, now)),
-    ...unrevertableChecks(left, !isSame(list, now, former)),
-    ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
+    now !== null && changedAgainChecks(input, now),
+    unrevertableChecks(left, !isSame(list, now, former)),
+    guest === null && former !== null && block('guest', say('check.guest-missing')),
     // PVE only accepts "disabled" for a resource in the error state (pve-ha-manager: src/PVE/API2/HA/Resources.pm,
     // check_service_state).
-    ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
-    ...(unrecorded ? [block('unrecorded', say('put-back.unrecorded', { keys: unrecorded.join(', ') }))] : []),
-    ...(forRoot.length > 0 ? [warn('root', say('put-back.root', { keys: forRoot.join(', ') }))] : []),
-    ...(moved.length > 0 ? [warn('location', say('put-back.location', { id, keys: moved.join(', ') }))] : []),
-    ...(goneGroup === undefined ? [] : [block('group', say('put-back.group-gone', { group: goneGroup }))]),
-    ...(shorter === undefined ? [] : [warn('retention', say('put-back.keeps-less', { rules: shorter }))]),
+    guest?.haState === 'error' && former !== null && block('ha', say('check.ha-error')),
+    unrecorded && block('unrecorded', say('put-back.unrecorded', { keys: unrecorded.join(', ') })),
+    forRoot.length > 0 && warn('root', say('put-back.root', { keys: forRoot.join(', ') })),
+    moved.length > 0 && warn('location', say('put-back.location', { id, keys: moved.join(', ') })),
+    goneGroup !== undefined && block('group', say('put-back.group-gone', { group: goneGroup })),
+    shorter !== undefined && warn('retention', say('put-back.keeps-less', { rules: shorter })),
     // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
-    ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
-    ...(newId === undefined ? [] : [warn('id', say('put-back.new-id', { id, newId }))]),
-    ...uncheckedJobChecks(excluded?.uncheckedJobs),
-    ...storageUserKinds.flatMap((users) =>
+    rules.length > 0 && warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') })),
+    newId !== undefined && warn('id', say('put-back.new-id', { id, newId })),
+    uncheckedJobChecks(excluded?.uncheckedJobs),
+    storageUserKinds.flatMap((users) =>
       excluded?.[users]?.length
         ? [warn(users, say(`put-back.${users}-excluded`, { id, names: excluded[users].join(', ') }))]
         : [],
     ),
-    ...(unusable === undefined ? [] : [block('storage', say('backup.no-content', { storage: unusable }))]),
-  ]
+    unusable !== undefined && block('storage', say('backup.no-content', { storage: unusable })),
+  )
 }
 
 type Change = { from: State; to: State }

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
-import { block, defineRunbook, ok, type ChildRun, vmidsOf } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, vmidsOf, type ChildRun } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createSafetyContext, type SafetyContext } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
@@ -127,11 +127,11 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyCon
   const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null && !savePointOf(one)?.isKept)
   const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
   const without = { ...readings, snapshots: readings.snapshots.filter((one) => !mustGo.includes(one)) }
-  const against: RunCheck[] = [
-    ...(own && !point ? [block('foreign', say('savepoint.foreign', { snapshot: name }))] : []),
+  const against: RunCheck[] = listChecks(
+    own && !point && block('foreign', say('savepoint.foreign', { snapshot: name })),
     // Steward would return to that moment too, and forget this change in the middle of it.
-    ...(readings.self ? [block('self', say('savepoint.self'))] : []),
-  ]
+    readings.self && block('self', say('savepoint.self')),
+  )
   const newer = mustGo.map((one) => one.name)
   const checks = [...against, ...rollbackChecks({ name }, without)]
   const start = ran || readings.guest?.status === 'running'
@@ -147,13 +147,13 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyCon
 }
 
 function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
-  return [
-    ...(able.length === 0
+  return listChecks(
+    able.length === 0
       ? allSkippedChecks(leftOut, say('savepoint.none-there'))
-      : [ok('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)]),
-    ...networks.map(changedNetworkCheck),
-    ...able.flatMap((one) => guestWarnings(one.vmid, [...lossesOf(one), ...one.notes])),
-  ]
+      : [ok('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)],
+    networks.map(changedNetworkCheck),
+    able.flatMap((one) => guestWarnings(one.vmid, [...lossesOf(one), ...one.notes])),
+  )
 }
 
 const lossesOf = ({ newer, runs, ran }: Able): StoredCheck[] => [

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
@@ -112,10 +112,11 @@ export const guestBindMount = defineRunbook<Wanted, Readings>({
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, folder }, { guest }) =>
     say('setting.folder-title', { ...guestTitleParams(vmid, guest), path: folder }),
-  checks: (input, readings) => [
-    ...book.checks(input, readings),
-    ...(readings.guest?.kind === 'lxc' ? [...placeChecks(input, readings), ...ownerChecks(input, readings)] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      book.checks(input, readings),
+      readings.guest?.kind === 'lxc' && [...placeChecks(input, readings), ...ownerChecks(input, readings)],
+    ),
   impact: (input, readings) => ({ ...book.impact(input, readings), says: say('setting.folder-costs') }),
 })
 
@@ -144,14 +145,14 @@ function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtecte
   if (key === null) return [block('slot', say('import.no-place'))]
   const line = before[key] ?? null
   const isFolder = line !== null && isHostPath(parseDisk(key, line))
-  return [
-    ...unprotectedChecks(isProtected),
+  return listChecks(
+    unprotectedChecks(isProtected),
     // The volume of a mount point would be detached.
-    ...(input.key !== undefined && !isFolder ? [block('key', say('setting.no-folder', { key }))] : []),
-    ...(pathUsedBy === null ? [] : [block('path', say('setting.path-used', { key: pathUsedBy, path: input.path }))]),
-    ...(systemFolder.test(input.folder) ? [warn('system', say('setting.system-folder', { path: input.folder }))] : []),
-    ...(guest?.ha.managed ? [warn('ha', say('device.ha'))] : []),
-  ]
+    input.key !== undefined && !isFolder && block('key', say('setting.no-folder', { key })),
+    pathUsedBy !== null && block('path', say('setting.path-used', { key: pathUsedBy, path: input.path })),
+    systemFolder.test(input.folder) && warn('system', say('setting.system-folder', { path: input.folder })),
+    guest?.ha.managed && warn('ha', say('device.ha')),
+  )
 }
 
 /** The ID on the node of a user or group inside. PVE's default adds 100000 (pve-container: src/PVE/LXC.pm). */
@@ -175,13 +176,13 @@ function ownerChecks(input: Wanted, { guest, hasIdmap, idMap, isUnprivileged: is
     return [(userOnNode === 0 ? warn : ok)('owners', say('setting.owners-mapped', { inside, uid: userOnNode, node }))]
   if (owners === 'keep' && input.key !== undefined) return []
   const params = { inside, uid: String(uid), node }
-  return [
-    ...(owners === 'user' || owners === 'same' ? [warn('idmap', say('setting.no-idmap', { node }))] : []),
+  return listChecks(
+    (owners === 'user' || owners === 'same') && warn('idmap', say('setting.no-idmap', { node })),
     input.readOnly
       ? ok('owners', say('setting.owners-read', params))
       : {
           ...warn('owners', say('setting.owners-by-hand', params)),
           command: `chown -R ${uid}:${gid} ${shellWord(plain(folder))}`,
         },
-  ]
+  )
 }

@@ -1,6 +1,6 @@
 import { isPveTrue, sortedNumberedKeys, parseWithDefaultKey, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
@@ -91,15 +91,13 @@ export const guestContainerDevice = defineRunbook<Wanted, Readings>({
       : say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: key }),
   checks(input, readings) {
     const { guest, usedBy, key, before } = readings
-    return [
-      ...book.checks(input, readings),
-      ...(input.key !== undefined && before[key] === null
-        ? [block('key', say('config.not-of-it', { keys: key }))]
-        : []),
-      ...(usedBy === null ? [] : [block('path', say('setting.path-used', { key: usedBy, path: input.path }))]),
-      ...(input.path.startsWith('/dev/bus/usb/') ? [warn('bus', say('setting.device-renumbered'))] : []),
-      ...(guest?.ha.managed ? [warn('ha', say('setting.device-ha'))] : []),
-    ]
+    return listChecks(
+      book.checks(input, readings),
+      input.key !== undefined && before[key] === null && block('key', say('config.not-of-it', { keys: key })),
+      usedBy !== null && block('path', say('setting.path-used', { key: usedBy, path: input.path })),
+      input.path.startsWith('/dev/bus/usb/') && warn('bus', say('setting.device-renumbered')),
+      guest?.ha.managed && warn('ha', say('setting.device-ha')),
+    )
   },
 })
 

@@ -1,6 +1,6 @@
 import { isPveFalse, isPveTrue, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { choice, disk as diskField, guest as guestField, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import {
@@ -100,12 +100,12 @@ export const guestDiskOptions = defineRunbook<Wanted, Readings>({
   checks(input, readings) {
     const { disk, backup, cache } = input
     if (readings.guest && !(disk in readings.wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
-    return [
-      ...book.checks(input, readings),
-      ...unprotectedChecks(readings.isProtected),
-      ...(backup === false ? [warn('backup', say('setting.not-backed-up', { disk }))] : []),
-      ...(cache === 'unsafe' ? [warn('cache', say('setting.cache-unsafe'))] : []),
-    ]
+    return listChecks(
+      book.checks(input, readings),
+      unprotectedChecks(readings.isProtected),
+      backup === false && warn('backup', say('setting.not-backed-up', { disk })),
+      cache === 'unsafe' && warn('cache', say('setting.cache-unsafe')),
+    )
   },
   steps({ disk }, readings) {
     const step = configChangeStep(requireGuest(readings), readings)

@@ -1,6 +1,6 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { configReadingDefaults } from '../guest/config/config.ts'
@@ -54,11 +54,12 @@ export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid }, { guest }) => say('setting.features-title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...book.checks(input, readings),
-    ...(input.fuse ? [warn('fuse', say('setting.fuse-freezes'))] : []),
-    ...(input.nesting && !readings.isUnprivileged ? [warn('nesting', say('setting.nesting-privileged'))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      book.checks(input, readings),
+      input.fuse && warn('fuse', say('setting.fuse-freezes')),
+      input.nesting && !readings.isUnprivileged && warn('nesting', say('setting.nesting-privileged')),
+    ),
   permissions: [
     { privilege: 'VM.Config' },
     ({ vmid }, readings) => (needsRoot(readings) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),

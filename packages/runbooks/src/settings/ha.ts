@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisks, revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -53,11 +53,12 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   title: ({ vmid, managed }, { guest }) =>
     say(managed ? 'setting.ha-add' : 'setting.ha-remove', guestTitleParams(vmid, guest)),
-  checks: ({ managed }, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...(readings.guest ? haChecks(managed, readings, readings.guest) : []),
-  ],
+  checks: ({ managed }, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      readings.guest && haChecks(managed, readings, readings.guest),
+    ),
   steps({ managed }, readings) {
     const guest = requireGuest(readings)
     const sid = sidOf(guest)
@@ -109,22 +110,18 @@ function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunChe
   if (managed === (resource !== null)) return [ok('same', say('config.same'))]
   if (!managed) {
     const state = guest.ha.state ?? ''
-    return [
-      ...(['fence', 'recovery', 'migrate', 'relocate'].includes(state)
-        ? [block('ha', say('check.ha-busy', { state }))]
-        : []),
-      ...(rules.length > 0
-        ? [warn('rules', say('put-back.leaves-rules', { id: sidOf(guest), rules: rules.join(', ') }))]
-        : []),
-    ]
+    return listChecks(
+      ['fence', 'recovery', 'migrate', 'relocate'].includes(state) && block('ha', say('check.ha-busy', { state })),
+      rules.length > 0 && warn('rules', say('put-back.leaves-rules', { id: sidOf(guest), rules: rules.join(', ') })),
+    )
   }
-  return [
-    ...notTemplateChecks(readings),
-    ...unlockedChecks(readings),
-    ...(nodes === 1 ? [warn('nodes', say('setting.ha-one-node'))] : []),
-    ...(nodes === 2 && !hasQdevice ? [warn('nodes', say('setting.ha-two-nodes'))] : []),
-    ...(tied.length > 0 ? [warn('tied', say('setting.ha-tied', { keys: tied.join(', '), node: guest.node }))] : []),
-  ]
+  return listChecks(
+    notTemplateChecks(readings),
+    unlockedChecks(readings),
+    nodes === 1 && warn('nodes', say('setting.ha-one-node')),
+    nodes === 2 && !hasQdevice && warn('nodes', say('setting.ha-two-nodes')),
+    tied.length > 0 && warn('tied', say('setting.ha-tied', { keys: tied.join(', '), node: guest.node })),
+  )
 }
 
 function writeAct(sid: string, resource: StoredSettings | null): PveAct {

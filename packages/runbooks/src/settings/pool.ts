@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -42,13 +42,14 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
       ...guestTitleParams(vmid, guest),
       pool: pool ?? '',
     }),
-  checks: ({ pool = null }, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...(readings.isKnown ? [] : [block('pool', say('setting.pool-missing', { pool: pool ?? '' }))]),
-    ...(readings.from === pool ? [ok('same', say('config.same'))] : []),
-    ...(readings.jobs.length > 0 ? [warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') }))] : []),
-  ],
+  checks: ({ pool = null }, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      !readings.isKnown && block('pool', say('setting.pool-missing', { pool: pool ?? '' })),
+      readings.from === pool && ok('same', say('config.same')),
+      readings.jobs.length > 0 && warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') })),
+    ),
   steps({ vmid, pool: to = null }, { from }) {
     const isIn = (pool: string | null) => async (pve: PveReader) =>
       (await pve.guest.pool(vmid)) === pool ? null : say('config.not-so', { keys: 'pool' })

@@ -1,6 +1,6 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { choice, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { bestStorage, fieldValueOf } from '../form/suggest.ts'
@@ -77,17 +77,17 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
   checks(input, readings) {
     if (readings.guest?.kind !== 'qemu')
       return [readings.guest ? block('kind', say('power.not-for-containers')) : guestExistsCheck(readings)]
-    return [
+    return listChecks(
       guestExistsCheck(readings),
       quorateCheck(readings),
-      ...unlockedChecks(readings),
-      ...notTemplateChecks(readings),
-      ...newDiskStorageChecks(input, readings.to),
-      ...(readings.hasOne ? [block('drive', say('setting.has-drive'))] : []),
-      ...(readings.slot === null ? [block('slot', say('import.no-place'))] : []),
-      ...(input.drive === 'efi' && !readings.isUefi ? [warn('bios', say('setting.efi-unused'))] : []),
-      ...(input.drive === 'cloudinit' ? [warn('instance', say('cloudinit.new-instance'))] : []),
-    ]
+      unlockedChecks(readings),
+      notTemplateChecks(readings),
+      newDiskStorageChecks(input, readings.to),
+      readings.hasOne && block('drive', say('setting.has-drive')),
+      readings.slot === null && block('slot', say('import.no-place')),
+      input.drive === 'efi' && !readings.isUefi && warn('bios', say('setting.efi-unused')),
+      input.drive === 'cloudinit' && warn('instance', say('cloudinit.new-instance')),
+    )
   },
   steps: (input, readings) => [
     attachStep({

@@ -2,7 +2,7 @@ import { parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt, receiptPermission } from '../channel/receipt.ts'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import { guestMovedReason, powerStep } from '../guest/power/step.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, Vmid, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -33,13 +33,14 @@ export const containerFsck = defineRunbook<Input, Readings>({
     return { ...readings, disks: own.map(({ key, volume }) => ({ key, volume })) }
   },
   title: ({ vmid }, { guest }) => say('fsck.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...notTemplateChecks(readings),
-    ...(readings.guest && readings.disks.length === 0 ? [block('disks', say('fsck.no-disks'))] : []),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      notTemplateChecks(readings),
+      readings.guest && readings.disks.length === 0 && block('disks', say('fsck.no-disks')),
+    ),
   steps(input, readings) {
     const guest = requireGuest(readings)
     return [

@@ -1,7 +1,7 @@
 import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
 import * as z from 'zod'
 import { jobSubject } from '../backup-job/job.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, storage as storageField } from '../form/fields.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
@@ -186,19 +186,19 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
   // A full root disk can be why the node has lost quorum, and its own files can be deleted without.
   const needsQuorum = actionsOf(readings).some((action) => 'guest' in action || 'storage' in action)
   const growsMetadata = actionsOf(readings).some((action) => action.kind === 'grow-pool' && action.part === 'metadata')
-  return [
+  return listChecks(
     isDeferred ? warn('usage', say('space.note-pbs')) : forecastCheck(usage, chosen),
-    ...(blockedBackup ? [backupCheck(blockedBackup, usage.free + forecastUsage(usage, chosen).gain)] : []),
-    ...(pool === null || growsMetadata ? [] : [warn('metadata', say('space.metadata-stays', { pool }))]),
-    ...chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
-    ...chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
-    ...chosen.flatMap(({ id, detail, actions }) =>
+    blockedBackup && backupCheck(blockedBackup, usage.free + forecastUsage(usage, chosen).gain),
+    pool !== null && !growsMetadata && warn('metadata', say('space.metadata-stays', { pool })),
+    chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
+    chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
+    chosen.flatMap(({ id, detail, actions }) =>
       actions.some(({ kind }) => kind === 'set-retention') ? [ok(`job-${id}`, detail)] : [],
     ),
-    ...(paused.length > 0 ? [ok('paused', say('space.resumes', { names: joinGuestNames(paused) }))] : []),
-    ...(exposed.length > 0 ? [warn('containers', say('space.exposed', { names: joinGuestNames(exposed) }))] : []),
-    ...(needsQuorum ? [quorateCheck(readings)] : []),
-  ]
+    paused.length > 0 && ok('paused', say('space.resumes', { names: joinGuestNames(paused) })),
+    exposed.length > 0 && warn('containers', say('space.exposed', { names: joinGuestNames(exposed) })),
+    needsQuorum && quorateCheck(readings),
+  )
 }
 
 function backupCheck({ name, bytes }: NextBackup, free: number): RunCheck {

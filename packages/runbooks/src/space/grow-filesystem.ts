@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { execPrivilege } from '../guest-update/access.ts'
 import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
 import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
@@ -37,13 +37,14 @@ export const guestGrowFilesystem = defineRunbook<Input, Readings>({
     found && growth ? { vmid: input.vmid, mount: found.mount, gib: growth.gib } : input,
   title: ({ vmid, mount = '/' }, { guest, found }) =>
     say('grow-fs.title', { ...guestTitleParams(vmid, guest), mount: found?.mount ?? mount }),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...(readings.guest ? fileSystemChecks(input, readings) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      qemuRespondsChecks(readings),
+      readings.guest && fileSystemChecks(input, readings),
+    ),
   steps(_, readings) {
     const { found, growth } = readings
     if (!found || !growth) throw new TypeError('steps were requested without a disk')
@@ -104,13 +105,14 @@ function fileSystemChecks({ mount = '/' }: Input, { isSilent, found, growth }: R
   if (!growth) return [block('disk', say('grow-fs.no-disk', params))]
   if (system && /^\/(?:boot|efi)(?:\/|$)/.test(found.mount)) return [block('mount', say('grow-fs.boot', params))]
   if (growth.size === 0) return [block('disk', say('grow-fs.no-limit', { storage: growth.storage }))]
-  return [
-    ...growthChecks(growth, growth),
+  return listChecks(
+    growthChecks(growth, growth),
     system ? ok('usage', usageMessage(system)) : warn('usage', say('grow-fs.unmeasured', params)),
-    ...(system && !system.isMapped && siblings.some((one) => /^\/(?!boot|efi)/.test(one.mount))
-      ? [warn('siblings', say('grow-fs.siblings', params))]
-      : []),
-  ]
+    system &&
+      !system.isMapped &&
+      siblings.some((one) => /^\/(?!boot|efi)/.test(one.mount)) &&
+      warn('siblings', say('grow-fs.siblings', params)),
+  )
 }
 
 const usageMessage = (system: FileSystemNow) =>

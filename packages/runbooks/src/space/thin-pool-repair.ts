@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { ThinPoolName } from '../channel/commands.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt, receiptPermission } from '../channel/receipt.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { PolledGuest, PveReader, ThinPoolNow } from '../pve-reader.ts'
@@ -66,12 +66,10 @@ function checksOf(input: Input, { found, guests }: Readings): RunCheck[] {
   if (found.isActive && usedShareOf(found.metadata) < 0.95) return [block('pool', say('pool-repair.works', input))]
   const inUse = inUseMessage(guests)
   const { size } = found.metadata
-  return [
+  return listChecks(
     inUse ? block('guests', inUse) : ok('guests', say('pool-repair.unused')),
-    ...((found.groupFree ?? 0) < size
-      ? [warn('room', say('pool-repair.tight', { size: formatDisplaySize(size) }))]
-      : []),
-  ]
+    (found.groupFree ?? 0) < size && warn('room', say('pool-repair.tight', { size: formatDisplaySize(size) })),
+  )
 }
 
 function repairStep({ node, pool }: Input, storages: readonly string[]): Step {

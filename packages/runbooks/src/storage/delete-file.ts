@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
 import { node } from '../form/fields.ts'
 import type { FileNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -71,14 +71,15 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
   }),
   stored: upgradeWithDefaults(2, { owner: null }),
   title: (input) => say('storage.remove-from', { file: ofInput(input).file, storage: ofInput(input).storage }),
-  checks: (input, readings) => [
-    readings.there
-      ? ok('file', say('storage.file', { volid: input.volid }))
-      : block('file', say('storage.not-downloaded', { file: ofInput(input).file })),
-    ...(readings.owner ? [block('owner', say('storage.owned', { vmid: readings.owner }))] : []),
-    ...usersCheck(readings),
-    quorateCheck(readings),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      readings.there
+        ? ok('file', say('storage.file', { volid: input.volid }))
+        : block('file', say('storage.not-downloaded', { file: ofInput(input).file })),
+      readings.owner && block('owner', say('storage.owned', { vmid: readings.owner })),
+      usersCheck(readings),
+      quorateCheck(readings),
+    ),
   steps: (input) => [removeFileStep(input)],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('storage.gone') }),
   permissions: [{ privilege: 'Datastore.Allocate', on: (input) => `/storage/${ofInput(input).storage}` }],

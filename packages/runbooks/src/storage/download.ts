@@ -8,7 +8,7 @@ import {
   isFileBasedStorage,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../external-client.ts'
 import { choice, node, storage, text, type FormContext } from '../form/fields.ts'
@@ -234,36 +234,31 @@ function fileChecks(
 ): RunCheck[] {
   const sum = parseChecksum(checksum ?? '')
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')
-  return [
-    ...(trouble ? [block('file', trouble)] : []),
-    ...(other ? [block('kind', say(other === 'text' ? 'storage.is-page' : `storage.not-${content}`))] : []),
-    ...(file === null || (isPlain && !supportsUncompressedTemplates(version))
-      ? [block('name', say(`upload.name-${content}`))]
-      : []),
-    ...(file !== null && exists
-      ? [
-          sum
-            ? ok('there', say('storage.compared', { file, storage }))
-            : block('there', say('upload.there', { name: file })),
-        ]
-      : []),
-    ...(found && file !== null
-      ? [
-          found.bytes === null
-            ? ok('file', say('template.image-found', { name: file, host: found.host }))
-            : ok(
-                'file',
-                say('template.image-sized', { name: file, host: found.host, size: formatDisplaySize(found.bytes) }),
-              ),
-        ]
-      : []),
-    ...(found && found.via.length > 0
-      ? [ok('redirect', say('template.redirect', { hosts: [...new Set(found.via)].join(', ') }))]
-      : []),
+  return listChecks(
+    trouble && block('file', trouble),
+    other && block('kind', say(other === 'text' ? 'storage.is-page' : `storage.not-${content}`)),
+    (file === null || (isPlain && !supportsUncompressedTemplates(version))) &&
+      block('name', say(`upload.name-${content}`)),
+    file !== null &&
+      exists &&
+      (sum
+        ? ok('there', say('storage.compared', { file, storage }))
+        : block('there', say('upload.there', { name: file }))),
+    found &&
+      file !== null &&
+      (found.bytes === null
+        ? ok('file', say('template.image-found', { name: file, host: found.host }))
+        : ok(
+            'file',
+            say('template.image-sized', { name: file, host: found.host, size: formatDisplaySize(found.bytes) }),
+          )),
+    found &&
+      found.via.length > 0 &&
+      ok('redirect', say('template.redirect', { hosts: [...new Set(found.via)].join(', ') })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),
-  ]
+  )
 }
 
 function storageChecks({ node: at, storage: to, content }: DownloadInput, readings: DownloadReadings): RunCheck[] {
@@ -273,9 +268,9 @@ function storageChecks({ node: at, storage: to, content }: DownloadInput, readin
   if (!isFileBasedStorage(now.kind)) return [block('storage', say('storage.no-files', { storage: to }))]
   if (content === 'import' && !supportsImageImport(version))
     return [block('version', say('template.too-old', { node: at, version: version ?? '?' }))]
-  return [
-    ...(mayFetch ? [] : [warn('network', say('storage.upload-instead'))]),
-    ...(readings.content.includes(content) ? [] : [warn('content', say('storage.will-allow', { storage: to }))]),
+  return listChecks(
+    !mayFetch && warn('network', say('storage.upload-instead')),
+    !readings.content.includes(content) && warn('content', say('storage.will-allow', { storage: to })),
     ok('room', say('storage.holds', { storage: to, kinds: readings.content.join(', ') })),
-  ]
+  )
 }

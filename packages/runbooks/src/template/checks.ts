@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { findImage } from '@steward/images'
 import { formatDisplaySize } from '@steward/pve-format'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../shared/guest/kvm.ts'
 import { say } from '../say.ts'
@@ -26,18 +26,17 @@ export const templateChecks = (input: TemplateInput, readings: TemplateReadings)
   ...existingFileChecks(input, readings),
 ]
 
-const existingFileChecks = ({ node, cicustom = '' }: TemplateInput, { missingFiles }: TemplateReadings): RunCheck[] => [
-  ...(missingFiles.length > 0
-    ? [warn('files', say('snippet.existing-missing', { node, files: missingFiles.join(', ') }))]
-    : []),
-  ...(cicustom.includes('user=') ? [warn('snippet', say('snippet.replaces'))] : []),
-]
+const existingFileChecks = ({ node, cicustom = '' }: TemplateInput, { missingFiles }: TemplateReadings): RunCheck[] =>
+  listChecks(
+    missingFiles.length > 0 && warn('files', say('snippet.existing-missing', { node, files: missingFiles.join(', ') })),
+    cicustom.includes('user=') && warn('snippet', say('snippet.replaces')),
+  )
 
 function accessChecks(input: TemplateInput, readings: TemplateReadings): RunCheck[] {
   if (readings.keyTrouble) return [block('access', readings.keyTrouble)]
   if (withSnippet(input.cicustom ?? '', readings.snippet).includes('user=')) return []
   const noKey: RunCheck = { ...warn('no-key', say('template.no-key')), advisory: true }
-  return [accessCheck(input, readings), ...(input.keys.length + readings.keys.length === 0 ? [noKey] : [])]
+  return listChecks(accessCheck(input, readings), input.keys.length + readings.keys.length === 0 && noKey)
 }
 
 function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
@@ -47,7 +46,7 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   const storage = from?.storage ?? ''
   if (url === null) return [ok('image', say('template.image-there', { name }))]
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
-  return [
+  return listChecks(
     ok(
       'image',
       bytes === null
@@ -58,15 +57,15 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
             size: formatDisplaySize(bytes),
           }),
     ),
-    ...(via.length > 0 ? [ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') }))] : []),
-    ...(mirrorLacks ? [warn('mirror', say('template.mirror-away', { host }))] : []),
-    ...(source.isSumFromMirror ? [warn('mirror', say('template.mirror-sum', { host }))] : []),
-    ...(renamed ? [ok('renamed', say('storage.other-sum', { storage }))] : []),
-    ...(there ? [ok('there', say('storage.compared', { file: source.file, storage }))] : []),
+    via.length > 0 && ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
+    mirrorLacks && warn('mirror', say('template.mirror-away', { host })),
+    source.isSumFromMirror && warn('mirror', say('template.mirror-sum', { host })),
+    renamed && ok('renamed', say('storage.other-sum', { storage })),
+    there && ok('there', say('storage.compared', { file: source.file, storage })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),
-  ]
+  )
 }
 
 function nodeChecks({ node }: TemplateInput, { online, version }: TemplateReadings): RunCheck[] {

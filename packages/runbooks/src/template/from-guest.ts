@@ -1,6 +1,6 @@
 import { isAgentEnabled } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effect.ts'
 import { disksToCopy, cloneSourcePermissions } from '../guest/clone/clone.ts'
 import { cloneSourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
@@ -46,7 +46,7 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
   },
   stored: upgradeWithDefaults(3, { number: null, cloneNotes: null }),
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, guestTitleParams(vmid, source)),
-  checks: (input, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  checks: (input, readings) => listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings)),
   steps: (input, readings, known) => fromGuestSteps({ input, readings, known, byHand: isByHand(input, readings) }),
   effects: effectsOf,
   impact: ({ way }) =>
@@ -100,38 +100,38 @@ function checksFor(input: FromGuestInput, readings: FromGuestReadings): RunCheck
   const source = requireGuest(readings)
   if (source.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
   const { name } = source
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...notTemplateChecks(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...(input.way === 'copy' ? copyChecks(input, readings) : itselfChecks(readings)),
+    notTemplateChecks(readings),
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    input.way === 'copy' ? copyChecks(input, readings) : itselfChecks(readings),
     isByHand(input, readings)
       ? warn('inside', say(`convert.hand-${readings.agent ?? 'none'}`, { name }))
       : readings.agent === 'off'
         ? warn('inside', say(input.way === 'copy' ? 'convert.agent-unseen' : 'convert.agent-unseen-itself', { name }))
         : ok('inside', say('convert.agent-cleans')),
-  ]
+  )
 }
 
 function copyChecks(input: FromGuestInput, readings: FromGuestReadings): RunCheck[] {
   const { status, name } = requireGuest(readings)
   const runs = status === 'running'
-  return [
+  return listChecks(
     ok('keeps', say('convert.keeps', { name })),
-    ...cloneSourceChecks(requireGuest(readings), readings.config),
-    ...vmidChecks(input.newid, readings.number, readings.guest?.kind),
-    ...(runs && !hasNoPackages(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
-  ]
+    cloneSourceChecks(requireGuest(readings), readings.config),
+    vmidChecks(input.newid, readings.number, readings.guest?.kind),
+    runs && !hasNoPackages(packagesOf(input)) && block('packages', say('convert.no-network', { name })),
+  )
 }
 
 function itselfChecks(readings: FromGuestReadings): RunCheck[] {
   const { name, ha } = requireGuest(readings)
-  return [
+  return listChecks(
     warn('one-way', say('convert.one-way-or-copy', { name })),
-    ...(readings.snapshots > 0 ? [block('snapshots', say('convert.snapshots', { count: readings.snapshots }))] : []),
-    ...(ha.managed ? [block('ha', say('convert.ha', { name }))] : []),
-  ]
+    readings.snapshots > 0 && block('snapshots', say('convert.snapshots', { count: readings.snapshots })),
+    ha.managed && block('ha', say('convert.ha', { name })),
+  )
 }
 
 function needsOf(input: FromGuestInput, readings: FromGuestReadings): Permission[] {

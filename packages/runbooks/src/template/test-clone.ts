@@ -2,7 +2,7 @@ import { isSettingEnabled } from '@steward/pve-format'
 import { parseTemplateNotes } from '@steward/images'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
   addressChecks,
@@ -85,26 +85,25 @@ export const templateTest = defineRunbook<Input, Readings>({
   },
   stored: upgradeWithDefaults(2, unread),
   title: ({ vmid }, { guest: template }) => say('template.test-title', guestTitleParams(vmid, template)),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...vmidChecks(input.newid, readings.number),
-    ...(readings.kvm === false ? [warn('kvm', say('kvm.slow'))] : []),
-    ...(readings.guest && !readings.guest.template
-      ? [block('template', say('template.not-one', { name: readings.guest.name }))]
-      : []),
-    ...(input.address !== undefined
-      ? [ok('found-by', say('template.test-by-address')), ...addressChecks(readings.addresses)]
-      : [
-          readings.agent === false
-            ? warn('address', say('template.test-blind'))
-            : ok('address', say('template.test-by-agent')),
-        ]),
-    ...(input.address !== undefined && readings.late !== null
-      ? [warn('first-start', say('template.test-late', { image: readings.late }))]
-      : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      vmidChecks(input.newid, readings.number),
+      readings.kvm === false && warn('kvm', say('kvm.slow')),
+      readings.guest &&
+        !readings.guest.template &&
+        block('template', say('template.not-one', { name: readings.guest.name })),
+      input.address !== undefined
+        ? [ok('found-by', say('template.test-by-address')), ...addressChecks(readings.addresses)]
+        : readings.agent === false
+          ? warn('address', say('template.test-blind'))
+          : ok('address', say('template.test-by-agent')),
+      input.address !== undefined &&
+        readings.late !== null &&
+        warn('first-start', say('template.test-late', { image: readings.late })),
+    ),
   steps: stepsOf,
   effects(_, readings) {
     const { node } = requireGuest(readings)

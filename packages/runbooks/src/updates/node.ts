@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { findHaMoves, findMoves, migrationTargetsOf } from '../node/moves.ts'
 import { nodeAclPath } from '../permissions.ts'
@@ -111,33 +111,28 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
   const pinned = staying.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const stopping = staying.filter((guest) => !pinned.includes(guest))
   const moving = [...movingGuests.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
-  return [
+  return listChecks(
     quorateCheck({ quorate }),
     updates.length > 0
       ? ok('packages', say('update.packages', { node, count: updates.length }))
       : ok('packages', say('update.only-reboot', { node })),
-    ...(ssh ? [] : [warn('ssh', say('update.by-hand', { node }))]),
-    ...(moving.length > 0
-      ? [ok('moves', say('update.moves', { count: moving.length, names: joinGuestNames(moving) }))]
-      : []),
-    ...(stopping.length > 0
-      ? [
-          warn(
-            'stops',
-            say(guests === 'migrate' ? 'update.stays' : 'update.stops', {
-              count: stopping.length,
-              names: joinGuestNames(stopping),
-            }),
-          ),
-        ]
-      : []),
-    ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: joinGuestNames(pinned) }))] : []),
-    ...cephChecks(readings.ceph),
-    ...tasks.map(({ upid, type, user }) => ({
+    !ssh && warn('ssh', say('update.by-hand', { node })),
+    moving.length > 0 && ok('moves', say('update.moves', { count: moving.length, names: joinGuestNames(moving) })),
+    stopping.length > 0 &&
+      warn(
+        'stops',
+        say(guests === 'migrate' ? 'update.stays' : 'update.stops', {
+          count: stopping.length,
+          names: joinGuestNames(stopping),
+        }),
+      ),
+    pinned.length > 0 && warn('pinned', say('update.pinned', { names: joinGuestNames(pinned) })),
+    cephChecks(readings.ceph),
+    tasks.map(({ upid, type, user }) => ({
       ...warn(`task-${upid}`, say('update.task', { context: 'node', node, type, user })),
       passes: true as const,
     })),
-  ]
+  )
 }
 
 /** Sorts nodes for an update. The one that runs Steward comes last, because the run stops while it is off. */

@@ -57,13 +57,13 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   await refreshUserAccess(cluster, user, cluster.api(actor.auth), deps.clock)
   const viewer = { ...actor, clusterView: cluster.clusterView(user) ?? actor.clusterView }
   const times = timesBetween(recurrence, { after: unixSeconds(deps.clock), most: 5 })
-  const checks = [
-    ...ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
-    ...(times.length === 0 ? [block('times', say('schedule.never'))] : []),
-    ...everyMinuteChecks(recurrence.cron),
-    ...(cluster.sharedPoller() ? [] : [noReadingTokenCheck]),
-    ...permissionChecks(viewer, action),
-  ]
+  const checks = listChecks(
+    ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
+    times.length === 0 && block('times', say('schedule.never')),
+    everyMinuteChecks(recurrence.cron),
+    !cluster.sharedPoller() && noReadingTokenCheck,
+    permissionChecks(viewer, action),
+  )
   if (!checks.some(isBlock)) checks.push(...(await actionChecks(viewer, action, deps)))
   const { confirmedGuests, sshNodes } = sshScopeOf(viewer, action)
   const hasOwnToken = action.kind !== 'restore-test' && !checks.some(isBlock)
@@ -117,22 +117,20 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
   const own = selected.find((guest) => stopsSteward(action, guest))
   const guests = selected.filter((guest) => guest !== own)
   const isTestReady = async () => (await deps.testToken.actorFor(actor)) !== null
-  return [
+  return listChecks(
     guests.length > 0
       ? ok('guests', say('schedule.matches', { count: guests.length, names: joinNames(guests) }))
       : ('vmids' in selector ? block : warn)('guests', say('schedule.no-guests')),
-    ...(own ? [warn('own-guest', say('schedule.own-guest', { name: own.name ?? own.id }))] : []),
-    ...('tag' in selector ? [ok('tag', say('schedule.by-tag'))] : []),
-    ...(action.kind === 'start' || action.kind === 'reboot' ? await nextStartChecks(actor, guests, deps.makePlan) : []),
-    ...(action.kind === 'snapshot' ? await snapshotChecks(actor, guests) : []),
-    ...(action.kind === 'snapshot' || action.kind === 'guest-updates'
-      ? await snapshotStorageChecks(actor, guests, deps.makePlan)
-      : []),
-    ...(isGuestUpdateAction(action) ? guestUpdateChecks(actor, { action, guests }, deps.updateRecords) : []),
-    ...(action.kind === 'restore-test'
-      ? [(await isTestReady()) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck]
-      : []),
-  ]
+    own && warn('own-guest', say('schedule.own-guest', { name: own.name ?? own.id })),
+    'tag' in selector && ok('tag', say('schedule.by-tag')),
+    (action.kind === 'start' || action.kind === 'reboot') && (await nextStartChecks(actor, guests, deps.makePlan)),
+    action.kind === 'snapshot' && (await snapshotChecks(actor, guests)),
+    (action.kind === 'snapshot' || action.kind === 'guest-updates') &&
+      (await snapshotStorageChecks(actor, guests, deps.makePlan)),
+    isGuestUpdateAction(action) && guestUpdateChecks(actor, { action, guests }, deps.updateRecords),
+    action.kind === 'restore-test' &&
+      ((await isTestReady()) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck),
+  )
 }
 
 /** Asking PVE takes a request for each guest. */
@@ -157,11 +155,11 @@ async function snapshotChecks({ cluster, auth, clusterView: { poller } }: Actor,
       zfs.includes(storage ?? ''),
     )
   const says = say('schedule.no-snapshots', { names: joinNames(unable) })
-  return [
-    ...(unable.length === 0 ? [] : [(unable.length === guests.length ? block : warn)('snapshots', says)]),
+  return listChecks(
+    unable.length > 0 && (unable.length === guests.length ? block : warn)('snapshots', says),
     ok('retention', say('schedule.retention')),
-    ...(guests.some(isOnZfs) ? [warn('zfs', say('schedule.zfs'))] : []),
-  ]
+    guests.some(isOnZfs) && warn('zfs', say('schedule.zfs')),
+  )
 }
 
 async function nodeUpdateChecks(actor: Actor, nodes: readonly string[], { channel }: PlanDeps): Promise<RunCheck[]> {
@@ -170,8 +168,8 @@ async function nodeUpdateChecks(actor: Actor, nodes: readonly string[], { channe
   const proven = await channel.provenNodes(actor.cluster.record.id)
   const withoutSsh = nodes.filter((node) => !proven.has(node))
   const guests = guestsOnNodes(actor, nodes)
-  return [
-    ...(withoutSsh.length > 0 ? [block('ssh', say('schedule.no-ssh', { names: withoutSsh.join(', ') }))] : []),
+  return listChecks(
+    withoutSsh.length > 0 && block('ssh', say('schedule.no-ssh', { names: withoutSsh.join(', ') })),
     warn('guests', say('schedule.confirms-guests', { count: guests.length, names: joinNames(guests, 200) })),
-  ]
+  )
 }

@@ -12,7 +12,7 @@ import {
   type ConfigValues,
   type Disk,
 } from '@steward/pve-format'
-import { block, ok, type Permission, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn, type Permission } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
 import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
 import { nodeBoundDevicesIn } from '../../shared/guest/node-bound-devices.ts'
@@ -206,12 +206,12 @@ export function restoreStorageChecks({ contents, kind, node }: Shown): RunCheck[
   if (!contents) return []
   // PVE would use `local`, even if it does not accept containers.
   if (kind === 'lxc' && contents.storages.length === 0) return [block('storage', say('restore.storage-unknown'))]
-  return [
-    ...(contents.isMoved ? [warn('moved', say('restore.moved', { storage: contents.storages.join(', ') }))] : []),
-    ...contents.unfit.map((storage) =>
+  return listChecks(
+    contents.isMoved && warn('moved', say('restore.moved', { storage: contents.storages.join(', ') })),
+    contents.unfit.map((storage) =>
       block(`storage-${storage}`, say(`restore.storage-${kind}`, { storage, target: node })),
     ),
-  ]
+  )
 }
 
 /**
@@ -244,16 +244,13 @@ export function replaceGuestChecks(
 ): RunCheck[] {
   const disks = (contents?.unsaved ?? []).join(', ')
   const named = snapshotNames.length > 0 && { context: 'named', names: snapshotNames.join(', ') }
-  return [
-    ...(disks === ''
-      ? []
-      : [
-          kind === 'lxc'
-            ? block('unsaved', say('restore.deletes', { name, disks }))
-            : warn('unsaved', say('restore.detaches', { disks })),
-        ]),
-    ...(snapshots > 0 ? [warn('snapshots', say('restore.snapshots', { count: snapshots, ...named }))] : []),
-  ]
+  return listChecks(
+    disks !== '' &&
+      (kind === 'lxc'
+        ? block('unsaved', say('restore.deletes', { name, disks }))
+        : warn('unsaved', say('restore.detaches', { disks }))),
+    snapshots > 0 && warn('snapshots', say('restore.snapshots', { count: snapshots, ...named })),
+  )
 }
 
 /**

@@ -12,7 +12,7 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { formerBackupChecks } from '../../backup-job/preview.ts'
 import { unmountableSnapshots } from '../../backup-job/subvolumes.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
@@ -131,23 +131,22 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     ) => ({ ...unread, ...old, kept: old.kept ? { lastBytes: null, ...old.kept } : null }),
   },
   title: ({ vmid }, { guest }) => say('backup.title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...storageChecks(input.storage, readings),
-    ...(readings.refused.length > 0
-      ? [block('disks', say('backup.refused', { storages: readings.refused.join(', ') }))]
-      : []),
-    ...deviceProblemChecks(readings.gone),
-    ...excludedDiskChecks(readings),
-    ...(readings.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
-    ...keptChecks(input.storage, readings),
-    ...(readings.guest ? formerBackupChecks({ ...readings.guest, ...readings.kept }) : []),
-    ...modeChecks(input.mode, readings),
-    ...(readings.suspends ? [warn('suspend', say('backup.suspends'))] : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      qemuRespondsChecks(readings),
+      storageChecks(input.storage, readings),
+      readings.refused.length > 0 && block('disks', say('backup.refused', { storages: readings.refused.join(', ') })),
+      deviceProblemChecks(readings.gone),
+      excludedDiskChecks(readings),
+      readings.isSame && warn('same', say('backup.same-storage', { storage: input.storage })),
+      keptChecks(input.storage, readings),
+      readings.guest && formerBackupChecks({ ...readings.guest, ...readings.kept }),
+      modeChecks(input.mode, readings),
+      readings.suspends && warn('suspend', say('backup.suspends')),
+    ),
   steps: ({ vmid, storage, mode }, readings) => {
     const { node } = requireGuest(readings)
     const { kept } = readings
@@ -193,12 +192,12 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
 function storageChecks(name: string, { storage, running }: Readings): RunCheck[] {
   if (!storage) return [block('storage', say('backup.no-storage', { storage: name }))]
   if (!storage.content.includes('backup')) return [block('storage', say('backup.no-content', { storage: name }))]
-  return [
+  return listChecks(
     storage.active
       ? ok('storage', say('backup.storage', { storage: name }))
       : block('storage', say('backup.inactive', { storage: name })),
-    ...(running ? [warn('running', say('backup.waits', { user: running.user }))] : []),
-  ]
+    running && warn('running', say('backup.waits', { user: running.user })),
+  )
 }
 
 /** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import {
   backup as backupField,
   freeVmid,
@@ -155,23 +155,24 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
     contents?.name
       ? say('restore.backup-title-named', { name: contents.name, vmid, target })
       : say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
-  checks: ({ archive, target: name, start }, readings) => [
-    ...(readings.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
-    quorateCheck(readings),
-    ...backupChecks(name, readings),
-    readings.isTaken
-      ? block(
-          'vmid',
-          readings.takenBy
-            ? say('rule.vmid-taken', { vmid: readings.vmid, name: readings.takenBy })
-            : say('clone.taken', { vmid: readings.vmid }),
-        )
-      : ok('vmid', say('restore.as', { vmid: readings.vmid })),
-    ...contentChecks({ archive, target: name }, readings),
-    ...vmidReferenceChecks(readings.references, ownerOf(archive)?.kind ?? 'qemu'),
-    ...identityChecks(readings),
-    ...(start && readings.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
-  ],
+  checks: ({ archive, target: name, start }, readings) =>
+    listChecks(
+      !readings.target?.online && block('target', say('migrate.away', { target: name })),
+      quorateCheck(readings),
+      backupChecks(name, readings),
+      readings.isTaken
+        ? block(
+            'vmid',
+            readings.takenBy
+              ? say('rule.vmid-taken', { vmid: readings.vmid, name: readings.takenBy })
+              : say('clone.taken', { vmid: readings.vmid }),
+          )
+        : ok('vmid', say('restore.as', { vmid: readings.vmid })),
+      contentChecks({ archive, target: name }, readings),
+      vmidReferenceChecks(readings.references, ownerOf(archive)?.kind ?? 'qemu'),
+      identityChecks(readings),
+      start && readings.contents?.isTemplate && block('start', say('restore.template-start')),
+    ),
   steps({ archive, target, storage: to, name, start }, readings) {
     const { vmid, owner, contents, unique } = readings
     const guest = guestOf(archive, { vmid, node: target, name: name ?? contents?.name ?? String(vmid) })
@@ -232,12 +233,12 @@ function identityChecks({ unique, owner }: Readings): RunCheck[] {
 function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, readings: Readings): RunCheck[] {
   const { owner, contents } = readings
   const kind = ownerOf(archive)?.kind ?? 'qemu'
-  return [
-    ...(owner ? backupOwnerChecks(contents, owner, { isOver: false }) : []),
-    ...(owner ? restoredCopyChecks(readings) : []),
-    ...restoreStorageChecks({ contents, kind, node: target }),
-    ...(readings.ownerNode === target ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], target)),
-  ]
+  return listChecks(
+    owner && backupOwnerChecks(contents, owner, { isOver: false }),
+    owner && restoredCopyChecks(readings),
+    restoreStorageChecks({ contents, kind, node: target }),
+    readings.ownerNode !== target && nodeBoundDeviceChecks(contents?.nodeParts ?? [], target),
+  )
 }
 
 function backupChecks(target: string, { isInReach, isThere, ageSec }: Readings): RunCheck[] {

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, isPveTrue, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type StartsGuest } from '../../effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../shared/age.ts'
@@ -128,20 +128,21 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     over
       ? say('restore.title-over', { ...guestTitleParams(vmid, guest), name: nameWithVmid(vmid, guest) })
       : say('restore.title-beside', { ...guestTitleParams(vmid, guest), newid }),
-  checks: ({ over, from }, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...backupChecks(readings),
-    ...formerGuestChecks(readings, over),
-    ...(readings.guest ? contentChecks(readings, readings.guest, { over, from }) : []),
-    ...(over
-      ? overChecks(readings)
-      : [
-          ok('vmid', say('restore.vmid', { vmid: readings.newid })),
-          ok('identity', say('restore.new-identity')),
-          ...restoredCopyChecks(readings),
-        ]),
-  ],
+  checks: ({ over, from }, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      backupChecks(readings),
+      formerGuestChecks(readings, over),
+      readings.guest && contentChecks(readings, readings.guest, { over, from }),
+      over
+        ? overChecks(readings)
+        : [
+            ok('vmid', say('restore.vmid', { vmid: readings.newid })),
+            ok('identity', say('restore.new-identity')),
+            ...restoredCopyChecks(readings),
+          ],
+    ),
   steps({ archive, from, over }, readings) {
     const guest = requireGuest(readings)
     if (!over)
@@ -192,11 +193,11 @@ export const disablesStartAtBoot = (readings: Twin): boolean => startsToo(readin
 export function restoredCopyChecks(readings: Twin): RunCheck[] {
   if (readings.contents?.isOwn === false) return []
   const addresses = readings.contents?.sharedAddresses.join(', ')
-  const twice = [
+  const twice = listChecks(
     warn('twice', say('restore.twice-beside')),
-    ...sharedDirectoryChecks(readings.contents),
-    ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
-  ]
+    sharedDirectoryChecks(readings.contents),
+    addresses && warn('addresses', say('restore.same-addresses', { addresses })),
+  )
   if (!startsToo(readings)) return twice
   return [
     ...twice,
@@ -208,12 +209,13 @@ const contentChecks = (
   { contents, snapshots, snapshotNames }: Readings,
   { name, kind, node }: GuestNow,
   { over, from }: Pick<Wanted, 'over' | 'from'>,
-): RunCheck[] => [
-  ...backupOwnerChecks(contents, name, { isOver: over }),
-  ...restoreStorageChecks({ contents, kind, node: over ? node : from }),
-  ...(over ? replaceGuestChecks(contents, { name, kind, snapshots, snapshotNames }) : []),
-  ...(over || from === node ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], from)),
-]
+): RunCheck[] =>
+  listChecks(
+    backupOwnerChecks(contents, name, { isOver: over }),
+    restoreStorageChecks({ contents, kind, node: over ? node : from }),
+    over && replaceGuestChecks(contents, { name, kind, snapshots, snapshotNames }),
+    !over && from !== node && nodeBoundDeviceChecks(contents?.nodeParts ?? [], from),
+  )
 
 /** Covers what the configurations do not show. A copy is restored with the guest's type, so another type cannot work. */
 function formerGuestChecks({ backup, guest, contents }: Readings, over: boolean): RunCheck[] {
@@ -241,12 +243,13 @@ async function readLostSnapshots(
   return { snapshots: snapshotNames.length, snapshotNames, savePoints }
 }
 
-const overChecks = (readings: Readings): RunCheck[] => [
-  ...readings.savePoints.map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
-  ...unlockedChecks(readings),
-  ...(readings.isProtected ? [block('protection', say('delete.protected'))] : []),
-  ...notTemplateChecks(readings),
-]
+const overChecks = (readings: Readings): RunCheck[] =>
+  listChecks(
+    readings.savePoints.map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
+    unlockedChecks(readings),
+    readings.isProtected && block('protection', say('delete.protected')),
+    notTemplateChecks(readings),
+  )
 
 /** Overwrites the guest; PVE removes its current disks when it unpacks the backup. */
 const overStep = (

@@ -1,6 +1,6 @@
 import type { RunCheck, RunLock } from '@steward/contracts'
 import { isOnLink, normalizeAddress } from '@steward/pve-format'
-import { block, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { refinementError } from '../../form/form.ts'
 import type { PveReader, UsedAddress } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -58,13 +58,11 @@ export function addressChecks({ used, strangers: unknownHosts, unread }: Address
     .filter((text) => !ofGuests.has(text))
     .toSorted()
   const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
-  return [
-    ...(ofGuests.size > 0
-      ? [block('address', say('clone.address-taken', { addresses: [...ofGuests].join(', ') }))]
-      : used.length + unknownHosts.length === 0
-        ? [ok('address', say('clone.address-free'))]
-        : []),
-    ...[...ofNodes].map(([address, { node, gateway = false }]) =>
+  return listChecks(
+    ofGuests.size > 0
+      ? block('address', say('clone.address-taken', { addresses: [...ofGuests].join(', ') }))
+      : used.length + unknownHosts.length === 0 && ok('address', say('clone.address-free')),
+    [...ofNodes].map(([address, { node, gateway = false }]) =>
       block(
         `address-${address}`,
         node === null
@@ -72,14 +70,10 @@ export function addressChecks({ used, strangers: unknownHosts, unread }: Address
           : say(gateway ? 'clone.address-gateway' : 'clone.address-node', { address, node }),
       ),
     ),
-    ...(reported.length > 0
-      ? [warn('reported', say('clone.address-reported', { addresses: reported.join(', ') }))]
-      : []),
-    ...(unread.length > 0 ? [warn('nodes', say('clone.address-unread', { nodes: unread.join(', ') }))] : []),
-    ...(unknownHosts.length > 0
-      ? [warn('in-use', say('clone.address-answers', { addresses: unknownHosts.join(', ') }))]
-      : []),
-  ]
+    reported.length > 0 && warn('reported', say('clone.address-reported', { addresses: reported.join(', ') })),
+    unread.length > 0 && warn('nodes', say('clone.address-unread', { nodes: unread.join(', ') })),
+    unknownHosts.length > 0 && warn('in-use', say('clone.address-answers', { addresses: unknownHosts.join(', ') })),
+  )
 }
 
 type Way = { address?: string | null | undefined; gateway?: string | null | undefined }

@@ -1,6 +1,6 @@
 import type { GuestKind, RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { block } from '../../define-runbook.ts'
+import { block, listChecks } from '../../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../../effect.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -20,14 +20,13 @@ const boundIn = (kind: GuestKind, config: ConfigValues): string[] =>
 export function cloneSourceChecks({ kind, status }: GuestNow, config: ConfigValues): RunCheck[] {
   const mounts = boundIn(kind, config)
   const ofNode = kind === 'qemu' ? parseDisks(config).filter((disk) => isHostPath(disk) && disk.role !== 'unused') : []
-  return [
-    ...(mounts.length > 0 ? [block('mounts', say('clone.mounts', { mounts: mounts.join(', ') }))] : []),
-    ...(ofNode.length > 0
-      ? [block('host-disks', say('clone.host-disks', { disks: ofNode.map(({ key }) => key).join(', ') }))]
-      : []),
+  return listChecks(
+    mounts.length > 0 && block('mounts', say('clone.mounts', { mounts: mounts.join(', ') })),
+    ofNode.length > 0 &&
+      block('host-disks', say('clone.host-disks', { disks: ofNode.map(({ key }) => key).join(', ') })),
     // A guest that runs is no template, so its clone is a full one.
-    ...(status === 'running' && 'tpmstate0' in config ? [block('tpm', say('clone.tpm-runs'))] : []),
-  ]
+    status === 'running' && 'tpmstate0' in config && block('tpm', say('clone.tpm-runs')),
+  )
 }
 
 /** The storages of the files in `cicustom`, which PVE reads on the guest's node at every start. */

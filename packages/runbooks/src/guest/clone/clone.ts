@@ -17,7 +17,7 @@ import { pveAct, type PveAct } from '../../acts.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { detachAgentFileSteps } from '../config/detach-agent-file.ts'
 import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../config/move-cloud-init-drive.ts'
-import { defineRunbook, type Permission } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
@@ -99,16 +99,17 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
-  checks: ({ newid }, { conflicts, ...readings }) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...(conflicts
-      ? vmidChecks(newid, conflicts.vmid, readings.guest?.kind)
-      : vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu')),
-    ...(conflicts?.addresses ? addressChecks(conflicts.addresses) : []),
-  ],
+  checks: ({ newid }, { conflicts, ...readings }) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      qemuRespondsChecks(readings),
+      conflicts
+        ? vmidChecks(newid, conflicts.vmid, readings.guest?.kind)
+        : vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu'),
+      conflicts?.addresses && addressChecks(conflicts.addresses),
+    ),
   steps(wanted, readings) {
     const source = requireGuest(readings)
     const made = { ...source, vmid: wanted.newid, name: wanted.name, node: wanted.target ?? source.node }

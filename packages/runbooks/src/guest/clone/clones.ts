@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import type { VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -147,7 +147,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     }),
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
-  checks: (wanted, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
+  checks: (wanted, readings) => listChecks(guestExistsCheck(readings), readings.guest && checksFor(wanted, readings)),
   resolveInput: (wanted, { placement: { nodes } }) => (nodes.length > 0 ? { ...wanted, nodes } : wanted),
   steps: () => [],
   childSteps: (wanted, readings, known) =>
@@ -253,18 +253,18 @@ function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<s
 
 function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
   const tiny = tinyDiskWarning(readings.config, wanted.gib)
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...copyChecks(wanted, readings),
-    ...placementChecks(wanted, readings.placement),
-    ...fixChecks(readings.fixes),
-    ...vmidReferenceChecks(readings.references, requireGuest(readings).kind),
-    ...(tiny ? [warn('disk-tiny', tiny)] : []),
-    ...accessChecks(wanted, readings),
-    ...networkChecks(wanted, readings),
-  ]
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    copyChecks(wanted, readings),
+    placementChecks(wanted, readings.placement),
+    fixChecks(readings.fixes),
+    vmidReferenceChecks(readings.references, requireGuest(readings).kind),
+    tiny && warn('disk-tiny', tiny),
+    accessChecks(wanted, readings),
+    networkChecks(wanted, readings),
+  )
 }
 
 /** Clones that are not started now are checked too, because they are made to be started. */
@@ -295,29 +295,28 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
   const local = allStoragesUsed(config).find((id) => !storages[id]?.shared)
   const full = isFull(wanted, readings)
   const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
-  return [
-    ...(away && snippet !== undefined && !readings.placement.withSnippets.includes(target)
-      ? [block('snippet', say('clone.snippet-local', { storage: snippet, node: source.node }))]
-      : []),
-    ...(away && local !== undefined
-      ? [block('target', say('clone.local', { storage: local, node: source.node }))]
-      : []),
-    ...(away && storage !== undefined && !storages[storage]?.shared
-      ? [block('target', say('clone.target-local', { storage }))]
-      : []),
-    ...cloneSourceChecks(source, config),
-    ...(full && source.kind === 'lxc' && source.status === 'running'
-      ? [block('runs', say('clone.container-runs'))]
-      : []),
-    ...(full ? [] : [ok('copy', say('clone.is-linked'))]),
-    ...(source.template ? [] : [warn('identity', say('clone.identity', { name: source.name }))]),
-    ...(source.status === 'running' && source.kind === 'qemu'
-      ? [warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]
-      : []),
-    ...(readings.vmids[0] === undefined || wanted.first === undefined || readings.vmids[0] === wanted.first
-      ? []
-      : [warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: readings.vmids.join(', ') }))]),
-  ]
+  return listChecks(
+    away &&
+      snippet !== undefined &&
+      !readings.placement.withSnippets.includes(target) &&
+      block('snippet', say('clone.snippet-local', { storage: snippet, node: source.node })),
+    away && local !== undefined && block('target', say('clone.local', { storage: local, node: source.node })),
+    away &&
+      storage !== undefined &&
+      !storages[storage]?.shared &&
+      block('target', say('clone.target-local', { storage })),
+    cloneSourceChecks(source, config),
+    full && source.kind === 'lxc' && source.status === 'running' && block('runs', say('clone.container-runs')),
+    !full && ok('copy', say('clone.is-linked')),
+    !source.template && warn('identity', say('clone.identity', { name: source.name })),
+    source.status === 'running' &&
+      source.kind === 'qemu' &&
+      warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs')),
+    readings.vmids[0] !== undefined &&
+      wanted.first !== undefined &&
+      readings.vmids[0] !== wanted.first &&
+      warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: readings.vmids.join(', ') })),
+  )
 }
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */
@@ -338,12 +337,12 @@ function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readin
     ? [warn('dns', say('clone.dns-loopback', { node: guest?.node ?? '', server: dns.join(', ') }))]
     : []
   const second = wanted.ip1 === undefined || 'net1' in config ? [] : [block('card', say('clone.no-second-card'))]
-  const judged = [...server, ...second, ...(allCloneAddresses(wanted).length > 0 ? addressChecks(addresses) : [])]
+  const judged = listChecks(server, second, allCloneAddresses(wanted).length > 0 && addressChecks(addresses))
   if (ways.length === 0) return judged
   const image = imageIgnoringFirstAddress(config)
-  return [
-    ...judged,
-    ...(ways.every(({ gateway }) => gateway === undefined) ? [warn('gateway', say('clone.no-gateway'))] : []),
-    ...(image === null ? [] : [warn('first-start', say('clone.address-later', { image }))]),
-  ]
+  return listChecks(
+    judged,
+    ways.every(({ gateway }) => gateway === undefined) && warn('gateway', say('clone.no-gateway')),
+    image !== null && warn('first-start', say('clone.address-later', { image })),
+  )
 }

@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, type ConfigValues } from '@steward/pve-format'
 import { hasSnippet, snippetVolumes } from '../../cloud-init/snippet.ts'
-import { block, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { checkEffect } from '../../effects/check.ts'
 import { createSafetyContext } from '../../effects/result.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -96,11 +96,11 @@ async function startObstacle(
 export function placementChecks({ spread }: ClonesRequest, { nodes, leftOut, short, obstacle }: Placement): RunCheck[] {
   if (!spread) return []
   if (nodes.length === 0)
-    return [block('spread', say('clone.spread-none')), ...(obstacle ? [warn('obstacle', obstacle)] : [])]
+    return listChecks(block('spread', say('clone.spread-none')), obstacle && warn('obstacle', obstacle))
   const shown = [...Map.groupBy(nodes, (node) => node)].map(([node, { length }]) => `${node} (${length})`)
-  return [
+  return listChecks(
     ok('spread', say('clone.spread-over', { nodes: shown.join(', ') })),
-    ...(leftOut.length > 0 ? [warn('left-out', say('clone.spread-left-out', { nodes: leftOut.join(', ') }))] : []),
-    ...(short.length > 0 ? [warn('memory', say('clone.spread-short', { nodes: short.join(', ') }))] : []),
-  ]
+    leftOut.length > 0 && warn('left-out', say('clone.spread-left-out', { nodes: leftOut.join(', ') })),
+    short.length > 0 && warn('memory', say('clone.spread-short', { nodes: short.join(', ') })),
+  )
 }

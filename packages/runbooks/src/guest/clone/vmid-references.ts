@@ -1,5 +1,5 @@
 import type { GuestKind, RunCheck } from '@steward/contracts'
-import { warn } from '../../define-runbook.ts'
+import { listChecks, warn } from '../../define-runbook.ts'
 import type { VmidReference, VmidReferences } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 
@@ -12,7 +12,7 @@ export function vmidReferenceChecks(references: VmidReferences | undefined, type
       const visible = [...backupChecks(vmid, found, type), ...otherChecks(vmid, found)]
       const hasBackups = found.some(({ kind }) => kind === 'backup')
       const isHidden = !hasBackups && found.some(({ kind }) => kind === 'hidden')
-      return [...visible, ...(isHidden ? [warn(`vmid-hidden-${vmid}`, say('vmid.hidden', { vmid }))] : [])]
+      return listChecks(visible, isHidden && warn(`vmid-hidden-${vmid}`, say('vmid.hidden', { vmid })))
     })
   return references.isComplete
     ? checks

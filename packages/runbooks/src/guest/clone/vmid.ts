@@ -1,5 +1,5 @@
 import type { RunCheck, RunLock, GuestKind } from '@steward/contracts'
-import { block, ok, warn, type Permission } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn, type Permission } from '../../define-runbook.ts'
 import { freeVmid } from '../../form/fields.ts'
 import type { PveReader, VmidRange, VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -47,10 +47,10 @@ export function vmidChecks(
       ),
     ]
   const isOutside = range !== null && (vmid < range.lower || vmid >= range.upper)
-  const warnings = [
-    ...(isOutside ? [warn('vmid', say('vmid.outside', { vmid, lower: range.lower, upper: range.upper - 1 }))] : []),
-    ...vmidReferenceChecks(references, type),
-  ]
+  const warnings = listChecks(
+    isOutside && warn('vmid', say('vmid.outside', { vmid, lower: range.lower, upper: range.upper - 1 })),
+    vmidReferenceChecks(references, type),
+  )
   return warnings.length > 0 ? warnings : [ok('vmid', say('vmid.free', { vmid }))]
 }
 

@@ -1,7 +1,7 @@
 import { isAgentEnabled, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -43,7 +43,8 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),
   title: ({ vmid }, { guest }) => say('agent.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  checks: (_, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: (_, readings) => (readings.guest?.kind === 'lxc' ? [] : stepsFor(readings, requireGuest(readings))),
   impact: (_, { guest, device }) => ({
     downtime: guest?.status === 'running' && !device ? 'restart' : 'none',
@@ -93,13 +94,13 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (guest.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
   const { agent, device } = readings
   const restarts = guest.status === 'running' && !device
-  return [
-    ...notTemplateChecks(readings),
+  return listChecks(
+    notTemplateChecks(readings),
     quorateCheck(readings),
-    ...unlockedChecks(readings),
+    unlockedChecks(readings),
     agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
-    ...(restarts ? [warn('restart', say('agent.restart'))] : []),
-  ]
+    restarts && warn('restart', say('agent.restart')),
+  )
 }
 
 function stepsFor(readings: Readings, guest: GuestNow): Step[] {

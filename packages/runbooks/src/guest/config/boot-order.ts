@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -46,10 +46,11 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReading
     ),
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid }, { guest }) => say('boot.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    ...configChecks(readings),
-    ...(readings.guest && readings.wanted['boot'] === undefined ? [block('disk', say('boot.no-disk'))] : []),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      configChecks(readings),
+      readings.guest && readings.wanted['boot'] === undefined && block('disk', say('boot.no-disk')),
+    ),
 })
 
 /** The repaired boot order in PVE's format, such as `order=scsi0;net0`; null if there is no disk to boot from. */

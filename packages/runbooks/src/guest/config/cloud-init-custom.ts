@@ -8,7 +8,7 @@ import {
   printProperty,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, toggle } from '../../form/fields.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import {
@@ -73,7 +73,7 @@ export const guestCloudInitCustom = defineRunbook<z.infer<typeof Input>, Reading
     return { ...readings, digest: config.digest, before, wanted, hasDrive: drive !== undefined, snippet }
   },
   title: ({ vmid }, { guest }) => say('snippet.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings) : [])],
+  checks: (_, readings) => listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings)),
   steps(_, readings) {
     const { snippet } = readings
     return [
@@ -104,15 +104,15 @@ function checksFor(readings: Readings): RunCheck[] {
     after.includes(volid) || (hasOnlyAgentFile({ cicustom: volid }) && installsAgentAtBoot({ cicustom: after }))
   const dropped = snippetVolumes(before['cicustom'] ?? '').filter((volid) => !isKept(volid))
   const userFile = snippet?.file?.part === 'vendor' ? parseProperty(after).options['user'] : undefined
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...snippetChecks(snippet),
-    ...(changesNothing(readings) && !snippet?.problem ? [ok('same', say('config.same'))] : []),
-    ...(dropped.length > 0 ? [warn('dropped', say('snippet.dropped', { files: dropped.join(', ') }))] : []),
-    ...(userFile === undefined ? [] : [warn('user-file', say('snippet.user-wins', { file: userFile }))]),
+    unlockedChecks(readings),
+    snippetChecks(snippet),
+    changesNothing(readings) && !snippet?.problem && ok('same', say('config.same')),
+    dropped.length > 0 && warn('dropped', say('snippet.dropped', { files: dropped.join(', ') })),
+    userFile !== undefined && warn('user-file', say('snippet.user-wins', { file: userFile })),
     guest?.template ? ok('when', say('snippet.new-clones')) : whenApplied(readings),
-  ]
+  )
 }
 
 /** PVE derives the instance ID from user data and network data, but not from vendor data. */

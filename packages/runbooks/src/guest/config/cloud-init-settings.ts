@@ -7,7 +7,7 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
 import * as field from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
@@ -156,17 +156,18 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   },
   stored: upgradeWithDefaults(2, { hadNone: null }),
   title: ({ vmid }, { guest }) => say('cloudinit.title-settings', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...(readings.guest && !readings.drive ? [block('drive', say('cloudinit.no-drive'))] : []),
-    ...(readings.custom === '' ? [] : [warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) }))]),
-    ...(readings.addresses ? addressChecks(readings.addresses) : []),
-    ...(readings.gateway ? [block('gateway', say(`clone.gateway-${readings.gateway}`))] : []),
-    ...(readings.access ? [] : [(readings.hadNone ? warn : block)('access', say('clone.no-access'))]),
-    warn('instance', say('cloudinit.new-instance')),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      readings.guest && !readings.drive && block('drive', say('cloudinit.no-drive')),
+      readings.custom !== '' && warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) })),
+      readings.addresses && addressChecks(readings.addresses),
+      readings.gateway && block('gateway', say(`clone.gateway-${readings.gateway}`)),
+      !readings.access && (readings.hadNone ? warn : block)('access', say('clone.no-access')),
+      warn('instance', say('cloudinit.new-instance')),
+    ),
   steps({ password }, readings) {
     const guest = requireGuest(readings)
     return [

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -32,7 +32,8 @@ export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
     return { ...readings, drive: drive?.[0] ?? null, waiting: [...(await pve.guest.cloudInitWaiting(guest))] }
   },
   title: ({ vmid }, { guest }) => say('cloudinit.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  checks: (_, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: (_, readings) => [regenerateCloudInitStep(requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
   permissions: [{ privilege: 'VM.Config.Cloudinit', on: guestAclPath }],

@@ -14,7 +14,7 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, type Permission, warn } from '../../define-runbook.ts'
+import { block, listChecks, warn, type Permission } from '../../define-runbook.ts'
 import { containsPrivateKey } from '../../form/private-key.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -122,12 +122,12 @@ export const changesNothing = (readings: ChangeReadings): boolean =>
   Object.keys(withoutUnchangedLines(readings).wanted).length === 0
 
 /** Warnings about the consequences of changing these lines. */
-export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
-  ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
-  ...(isPveFalse(wanted['protection'] ?? undefined) || wanted['protection'] === null
-    ? [warn('protection', say('config.unprotected'))]
-    : []),
-]
+export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] =>
+  listChecks(
+    parseCpuType(wanted['cpu']) === 'host' && warn('cpu', say('config.cpu-host')),
+    (isPveFalse(wanted['protection'] ?? undefined) || wanted['protection'] === null) &&
+      warn('protection', say('config.unprotected')),
+  )
 
 /**
  * The permissions that a configuration change needs. Ejecting concerns a CD drive, which requires its own permission.

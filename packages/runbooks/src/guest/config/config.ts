@@ -1,7 +1,15 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, ok, warn, type NextRun, type Permission, type Runbook } from '../../define-runbook.ts'
+import {
+  defineRunbook,
+  listChecks,
+  ok,
+  warn,
+  type NextRun,
+  type Permission,
+  type Runbook,
+} from '../../define-runbook.ts'
 import { guest as guestField } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -197,23 +205,24 @@ export const staticAddressesIn = (lines: ConfigLineChanges): string[] =>
     return [ip, ip6].flatMap((address) => (normalizeAddress(address) === null ? [] : (address ?? [])))
   })
 
-export const configChecks = (readings: ConfigReadings): RunCheck[] => [
-  guestExistsCheck(readings),
-  quorateCheck(readings),
-  ...unlockedChecks(readings),
-  ...(Object.keys(readings.wanted).some(isHotplugged) ? qemuRespondsChecks(readings) : []),
-  ...impossibleChecks(readings),
-  ...(changesNothing(readings) ? [ok('same', say('config.same'))] : []),
-  ...lineWarnings(readings),
-  ...memoryCheck(readings),
-  ...memorySettingChecks(readings),
-  ...coresCheck(readings),
-  ...cpuSettingChecks(readings),
-  ...deviceProblemChecks(readings.machine),
-  ...(readings.hostname ? [warn('hostname', readings.hostname)] : []),
-  ...(readings.addresses ? addressChecks(readings.addresses) : []),
-  ...deviceProblemChecks(readings.cards, readings.guest?.status === 'running'),
-]
+export const configChecks = (readings: ConfigReadings): RunCheck[] =>
+  listChecks(
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    unlockedChecks(readings),
+    Object.keys(readings.wanted).some(isHotplugged) && qemuRespondsChecks(readings),
+    impossibleChecks(readings),
+    changesNothing(readings) && ok('same', say('config.same')),
+    lineWarnings(readings),
+    memoryCheck(readings),
+    memorySettingChecks(readings),
+    coresCheck(readings),
+    cpuSettingChecks(readings),
+    deviceProblemChecks(readings.machine),
+    readings.hostname && warn('hostname', readings.hostname),
+    readings.addresses && addressChecks(readings.addresses),
+    deviceProblemChecks(readings.cards, readings.guest?.status === 'running'),
+  )
 
 /** Whether PVE hot-plugs this key into a running VM's QEMU. */
 const isHotplugged = (key: string): boolean =>
@@ -224,10 +233,11 @@ const cpuKeys = ['cores', 'sockets', 'vcpus']
 const settingsOf = (keys: readonly string[], lines: ConfigLineChanges): ConfigValues =>
   Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
 
-const memorySettingChecks = ({ wanted, memoryAfter }: ConfigReadings): RunCheck[] => [
-  ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
-  ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
-]
+const memorySettingChecks = ({ wanted, memoryAfter }: ConfigReadings): RunCheck[] =>
+  listChecks(
+    (wanted['memory'] || wanted['balloon']) && balloonChecks(memoryAfter),
+    memoryKeys.some((key) => key in wanted) && hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)),
+  )
 
 const cpuSettingChecks = ({ wanted, cpusAfter }: ConfigReadings): RunCheck[] =>
   cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []

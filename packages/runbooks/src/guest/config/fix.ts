@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, type NextRun } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, type NextRun } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
@@ -36,9 +36,10 @@ export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, rule }, { guest }) =>
     say(configFixesByRule[rule]?.title ?? 'config.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    ...configChecks(readings),
-    ...(readings.guest && Object.keys(readings.wanted).length === 0 ? [block('fix', say('fix.nothing'))] : []),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      configChecks(readings),
+      readings.guest && Object.keys(readings.wanted).length === 0 && block('fix', say('fix.nothing')),
+    ),
   next: ({ vmid }, { guest }, told): NextRun[] => (told.has('config.waits') ? suggestReboot(vmid, guest) : []),
 })

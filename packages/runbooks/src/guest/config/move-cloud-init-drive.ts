@@ -1,7 +1,7 @@
 import { isSettingEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../../acts.ts'
-import { block, defineRunbook, type Permission } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { lineDifferences, writeConfigAct, type ConfigLineChanges } from './config-change.ts'
@@ -90,14 +90,15 @@ export const guestCloudInitMove = defineRunbook<{ vmid: number }, Readings>({
     return { ...readings, isProtected, move: config && findDriveMove(config.values, configKeysInUse(config)) }
   },
   title: ({ vmid }, { guest }) => say('snippet.move-title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...(readings.guest && !readings.move ? [block('drive', say('fix.nothing'))] : []),
-    ...(readings.guest && readings.guest.status !== 'stopped' ? [block('runs', say('snippet.move-runs'))] : []),
-    ...(readings.isProtected ? [block('protection', say('snippet.move-protected'))] : []),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      unlockedChecks(readings),
+      readings.guest && !readings.move && block('drive', say('fix.nothing')),
+      readings.guest && readings.guest.status !== 'stopped' && block('runs', say('snippet.move-runs')),
+      readings.isProtected && block('protection', say('snippet.move-protected')),
+    ),
   steps: (_, readings) => (readings.move ? moveDriveSteps(requireGuest(readings), readings.move) : []),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [({ vmid }, { move }) => (move ? moveDrivePermissions(vmid, move) : [])],

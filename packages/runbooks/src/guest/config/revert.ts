@@ -8,7 +8,7 @@ import {
   type RevertObstacle,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { revertedLines } from './revert-lines.ts'
 import { extraRevertPermissions, grantsNodeAccess, keysNeedingRoot } from './revert-permissions.ts'
@@ -94,14 +94,15 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
     isPrivileged: null,
   }),
   title: ({ vmid }, { guest }) => say('put-back.title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...changedSince(input.replaced, readings),
-    ...deviceProblemChecks(
-      (readings.unchecked ?? []).map((volid) => uncheckedDevice(volid, volid, readings.guest?.node ?? '')),
+  checks: (input, readings) =>
+    listChecks(
+      changedSince(input.replaced, readings),
+      deviceProblemChecks(
+        (readings.unchecked ?? []).map((volid) => uncheckedDevice(volid, volid, readings.guest?.node ?? '')),
+      ),
+      readings.guest && [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)],
+      book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
     ),
-    ...(readings.guest ? [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)] : []),
-    ...book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
-  ],
   steps(_, readings) {
     const guest = requireGuest(readings)
     const { order } = readings
@@ -196,16 +197,14 @@ function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
   const root = keysNeedingRoot(guest, readings)
   const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
     keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
-  return [
-    ...about('root', root),
-    ...about(
+  return listChecks(
+    about('root', root),
+    about(
       'detached',
       detached.filter((key) => !dropped.includes(key)),
     ),
-    ...(dropped.length > 0
-      ? [warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') }))]
-      : []),
-    ...about('older-disk', replaced),
-    ...unprotectedChecks(isProtected === true && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
-  ]
+    dropped.length > 0 && warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') })),
+    about('older-disk', replaced),
+    unprotectedChecks(isProtected === true && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
+  )
 }

@@ -1,6 +1,6 @@
 import { normalizeWebPageUrl, setWebPageInNotes } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
@@ -44,9 +44,10 @@ export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
   stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, url }, { guest }) =>
     say(url === null ? 'web-page.remove' : 'web-page.title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...(Notes.safeParse(readings.wanted['description'] ?? '').success ? [] : [block('notes', say('web-page.no-room'))]),
-    ...book.checks(input, readings),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      !Notes.safeParse(readings.wanted['description'] ?? '').success && block('notes', say('web-page.no-room')),
+      book.checks(input, readings),
+    ),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
 })

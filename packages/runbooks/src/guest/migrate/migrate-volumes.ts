@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, warn } from '../../define-runbook.ts'
+import { block, listChecks, warn } from '../../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../../effect.ts'
 import type { GuestNow, LocalDisk, PveReader, StorageNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -134,16 +134,16 @@ export function migrationVolumeChecks(
   const into = (one: LocalDisk) => storage ?? storageOf(one)
   const places = new Set(readings.volumes.filter((one) => !one.cdrom).map(into))
   const replicated = readings.replicatedTo.length > 0
-  return [
-    ...readings.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
-    ...[...places].flatMap((name) => placeCheck(name, { target, content }, readings)),
-    ...(replicated && !readings.replicatedTo.includes(target)
-      ? [block('replicated', say('migrate.replicated', { nodes: readings.replicatedTo.join(', ') }))]
-      : []),
-    ...readings.volumes.flatMap((one) =>
+  return listChecks(
+    readings.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
+    [...places].flatMap((name) => placeCheck(name, { target, content }, readings)),
+    replicated &&
+      !readings.replicatedTo.includes(target) &&
+      block('replicated', say('migrate.replicated', { nodes: readings.replicatedTo.join(', ') })),
+    readings.volumes.flatMap((one) =>
       volumeCheck(guest, one, { readings, replicated: readings.replicatedTo.includes(target) }),
     ),
-  ]
+  )
 }
 
 /** A storage that the user may not see is not reported as missing. */

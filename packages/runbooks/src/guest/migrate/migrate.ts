@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, getOwnProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guest, node, storage } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
@@ -99,10 +99,8 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
   },
   stored: upgradeWithDefaults(2, { gone: [], cards: [], paths: [] }),
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...guestTitleParams(vmid, guest), target }),
-  checks: (input, readings) => [
-    guestExistsCheck(readings),
-    ...(readings.guest ? checksFor(input, readings, readings.guest) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings, readings.guest)),
   steps: (input, readings) => [migrateStep(input, readings, requireGuest(readings))],
   impact: (_, { guest, disks }) => ({
     downtime: guest?.status !== 'running' ? 'none' : guest.kind === 'lxc' ? 'restart' : 'maybe',
@@ -123,23 +121,23 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
 })
 
 function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...unlockedChecks(readings),
-    ...qemuRespondsChecks(readings),
-    ...haStateChecks(readings),
-    ...haChecks(input, readings, guest),
-    ...targetChecks(input, readings, guest),
-    ...deviceChecks(readings, guest),
-    ...migrationVolumeChecks(guest, input, readings.disks),
-    ...copyCheck(readings, input),
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    haStateChecks(readings),
+    haChecks(input, readings, guest),
+    targetChecks(input, readings, guest),
+    deviceChecks(readings, guest),
+    migrationVolumeChecks(guest, input, readings.disks),
+    copyCheck(readings, input),
     // Disks are needed in any case. A running guest is started on the target, and a container that cannot start stays
     // off.
-    ...deviceProblemChecks(readings.gone),
-    ...deviceProblemChecks([...readings.cards, ...readings.paths], guest.status === 'running'),
+    deviceProblemChecks(readings.gone),
+    deviceProblemChecks([...readings.cards, ...readings.paths], guest.status === 'running'),
     // A running container is stopped for its migration, which has its own check.
-    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notOwnGuestChecks(readings)),
-  ]
+    !(guest.kind === 'lxc' && guest.status === 'running') && notOwnGuestChecks(readings),
+  )
 }
 
 function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, guest: GuestNow): RunCheck[] {
@@ -149,16 +147,18 @@ function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, 
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   const refused = whyNotThere(input, allowed, disks)
   const room = guest.status === 'running' && target.memoryFree !== null && target.memoryFree < guest.memory
-  return [
-    ...(refused.length === 0 ? [ok('target', say('migrate.target', { target: name }))] : refused),
-    ...(target.maintenance ? [warn('maintenance', say('migrate.maintenance', { target: name }))] : []),
-    ...(room ? [warn('memory', say('migrate.memory', { target: name }))] : []),
-    ...(guest.status === 'running' && target.memoryFree === null
-      ? [{ ...warn('memory', say('config.memory-unchecked', { node: name })), unchecked: true as const }]
-      : []),
-    ...(older(target.version, own?.version) ? [warn('version', say('migrate.older', { target: name }))] : []),
-    ...(guest.kind === 'lxc' && guest.status === 'running' ? [warn('restart', say('migrate.lxc-restart'))] : []),
-  ]
+  return listChecks(
+    refused.length === 0 ? ok('target', say('migrate.target', { target: name })) : refused,
+    target.maintenance && warn('maintenance', say('migrate.maintenance', { target: name })),
+    room && warn('memory', say('migrate.memory', { target: name })),
+    guest.status === 'running' &&
+      target.memoryFree === null && {
+        ...warn('memory', say('config.memory-unchecked', { node: name })),
+        unchecked: true as const,
+      },
+    older(target.version, own?.version) && warn('version', say('migrate.older', { target: name })),
+    guest.kind === 'lxc' && guest.status === 'running' && warn('restart', say('migrate.lxc-restart')),
+  )
 }
 
 /** An older QEMU may not accept the state of a VM that was started by a newer one. */
@@ -188,10 +188,10 @@ function whyNotThere(
  */
 function haChecks({ storage, target }: Wanted, { allowed }: Readings, guest: GuestNow): RunCheck[] {
   const along = allowed?.together ?? []
-  return [
-    ...(guest.ha.managed && storage !== null ? [block('ha-storage', say('migrate.ha-storage'))] : []),
-    ...(along.length > 0 ? [warn('ha-along', say('migrate.ha-along', { names: along.join(', '), target }))] : []),
-  ]
+  return listChecks(
+    guest.ha.managed && storage !== null && block('ha-storage', say('migrate.ha-storage')),
+    along.length > 0 && warn('ha-along', say('migrate.ha-along', { names: along.join(', '), target })),
+  )
 }
 
 function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {

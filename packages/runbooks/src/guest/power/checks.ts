@@ -1,6 +1,6 @@
 import { type RunRequest, shutdownHangAfterSec, type RunCheck } from '@steward/contracts'
 import { hasCrashed } from '@steward/verdicts'
-import { block, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { configLockChecks, lockFileChecks, notTemplateChecks } from '../../shared/guest/checks.ts'
@@ -31,18 +31,19 @@ function lockedAllowed(action: PowerAction, { status, kind, lock }: GuestNow): r
 
 export function checksFor(action: PowerAction, readings: Readings, guest: GuestNow): RunCheck[] {
   const starts = action === 'start' || action === 'resume'
-  return [
-    ...(starts || action === 'hibernate' ? [quorateCheck(readings)] : []),
-    ...notTemplateChecks(readings),
-    ...(readings.webPage === null ? [warn('web-page', say('power.no-page'))] : []),
-    ...configLockChecks(readings, lockedAllowed(action, guest)),
-    ...(isOffAlready(action, guest) || (starts && isRunning(guest)) ? [] : lockFileChecks(readings)),
+  return listChecks(
+    (starts || action === 'hibernate') && quorateCheck(readings),
+    notTemplateChecks(readings),
+    readings.webPage === null && warn('web-page', say('power.no-page')),
+    configLockChecks(readings, lockedAllowed(action, guest)),
+    !isOffAlready(action, guest) && !(starts && isRunning(guest)) && lockFileChecks(readings),
     // PVE would shut the container down first and then find that it cannot start it.
-    ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
-      ? [block('restart', say('power.locked-container'))]
-      : []),
-    ...stateFits(action, readings, guest),
-  ]
+    action === 'reboot' &&
+      guest.kind === 'lxc' &&
+      guest.lock !== null &&
+      block('restart', say('power.locked-container')),
+    stateFits(action, readings, guest),
+  )
 }
 
 /** Actions that QEMU itself carries out, over QMP. */

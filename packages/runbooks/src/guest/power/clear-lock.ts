@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
-import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../../define-runbook.ts'
 import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
 import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../shared/node/node-off.ts'
 import { say, type RunMessageKey } from '../../say.ts'
@@ -53,11 +53,12 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
   read: ({ vmid }, pve) => readLock(vmid, pve),
   stored: upgradeWithDefaults(2, lockReadingDefaults),
   title: ({ vmid }, { guest }) => say('lock.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [
-    guestExistsCheck(readings),
-    ...(readings.guest ? checksFor(readings, readings.guest) : []),
-    ...lockFileChecks(readings),
-  ],
+  checks: (_, readings) =>
+    listChecks(
+      guestExistsCheck(readings),
+      readings.guest && checksFor(readings, readings.guest),
+      lockFileChecks(readings),
+    ),
   steps: (_, readings) => [unlockGuestStep(readings, requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: (_, readings) => declarationOf(readings)?.text ?? null,
@@ -145,39 +146,32 @@ function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
       quorateCheck(readings),
       warn('after', say('lock.after-migrate')),
     ]
-  return [
-    ...(verdict === 'held-by-task'
-      ? [
-          block(
-            'owner',
-            say('lock.held', { lock, type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }),
-          ),
-        ]
+  return listChecks(
+    verdict === 'held-by-task'
+      ? block(
+          'owner',
+          say('lock.held', { lock, type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }),
+        )
       : verdict === 'left-over-lock' || verdict === 'half-made'
-        ? [ok('owner', say('lock.proven', { lock }))]
+        ? ok('owner', say('lock.proven', { lock }))
         : missing.length === 0
-          ? [block('owner', say('lock.not-proven', { lock }))]
-          : missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : []))),
-    ...(readings.elsewhere ? [block('elsewhere', say('lock.elsewhere', { upid: readings.elsewhere }))] : []),
-    ...(readings.unasked.length > 0
-      ? [block('unasked', say('lock.unasked', { nodes: readings.unasked.join(', ') }))]
-      : []),
+          ? block('owner', say('lock.not-proven', { lock }))
+          : missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : [])),
+    readings.elsewhere && block('elsewhere', say('lock.elsewhere', { upid: readings.elsewhere })),
+    readings.unasked.length > 0 && block('unasked', say('lock.unasked', { nodes: readings.unasked.join(', ') })),
     quorateCheck(readings),
-    ...(creationLocks.has(lock) ? [block('half-made', say('lock.half-made', { lock }))] : []),
-    ...(warnings[lock] ? [warn('after', say(warnings[lock]))] : []),
-    ...(lock === 'backup'
-      ? [
-          warn(
-            'after',
-            say(
-              guest.kind === 'qemu' && !['stopped', null].includes(guest.qmp)
-                ? 'lock.after-backup-qemu'
-                : 'lock.after-backup',
-            ),
-          ),
-        ]
-      : []),
-  ]
+    creationLocks.has(lock) && block('half-made', say('lock.half-made', { lock })),
+    warnings[lock] && warn('after', say(warnings[lock])),
+    lock === 'backup' &&
+      warn(
+        'after',
+        say(
+          guest.kind === 'qemu' && !['stopped', null].includes(guest.qmp)
+            ? 'lock.after-backup-qemu'
+            : 'lock.after-backup',
+        ),
+      ),
+  )
 }
 
 const unseen = ['tasks', 'others-tasks', 'tasks-elsewhere', 'away-nodes', 'config', 'run-state', 'ha'] as const

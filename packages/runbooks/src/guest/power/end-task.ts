@@ -1,7 +1,7 @@
 import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import { stopTaskAct } from '../../shared/stop-task.ts'
@@ -66,7 +66,7 @@ export const guestEndTask = defineRunbook<Wanted, Readings>({
   read: readTask,
   title: ({ vmid, upid }, { guest }) =>
     say('end.title', { ...guestTitleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),
-  checks: (input, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  checks: (input, readings) => listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings)),
   steps: ({ upid }, readings) => [endStep(readings, upid), leftOvers(requireGuest(readings))],
   impact: (_, { task }) => impactOf(task),
   confirm: ({ vmid }, { guest, task, lastPhase }) =>
@@ -108,14 +108,14 @@ function checksFor({ vmid }: Wanted, readings: Readings): RunCheck[] {
   if (isConsole(type) || !mayConcern(task, vmid)) return [block('task', say('end.not-of-it', { type }))]
   const work = workOf(task)
   const warning = lastPhase ? 'end.migration-last' : leaves[work]
-  return [
+  return listChecks(
     ok('task', say('end.lives', { type, user })),
-    ...(warning ? [warn('leaves', say(warning))] : []),
-    ...(task.id === '' ? [warn('many', say('end.job-of-many'))] : []),
-    ...(work === 'backup' ? [ok('way', say(politely ? 'end.politely' : 'end.by-signal'))] : []),
-    ...(own ? [ok('own', say('rescue.own'))] : []),
-    ...notOwnGuestChecks(readings),
-  ]
+    warning && warn('leaves', say(warning)),
+    task.id === '' && warn('many', say('end.job-of-many')),
+    work === 'backup' && ok('way', say(politely ? 'end.politely' : 'end.by-signal')),
+    own && ok('own', say('rescue.own')),
+    notOwnGuestChecks(readings),
+  )
 }
 
 const leaves: Readonly<Record<Work, RunMessageKey | null>> = {

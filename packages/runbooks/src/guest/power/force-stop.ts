@@ -3,7 +3,7 @@ import { isAgentEnabled, isVersionAtLeast } from '@steward/pve-format'
 import { hasCrashed } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -47,7 +47,8 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForceStop,
   title: ({ vmid }, { guest }) => say('rescue.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  checks: (_, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: ({ after }, readings) => {
     const guest = requireGuest(readings)
     const { waiting } = readings
@@ -121,17 +122,15 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   const { waiting, others, own, overrule: oneCall } = readings
   if (!waiting && !isBeyondShutdown(guest))
     return [{ ...block('task', say('rescue.no-task')), instead: stopRequestFor(guest.vmid) }]
-  return [
-    ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
-    ...others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
-    ...(guest.lock ? [block('lock', say('check.lock', { lock: guest.lock }))] : []),
-    ...lockFileChecks(readings),
+  return listChecks(
+    waiting && ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user })),
+    others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
+    guest.lock && block('lock', say('check.lock', { lock: guest.lock })),
+    lockFileChecks(readings),
     guest.qemuAnswers ? ok('answers', say('rescue.qemu-answers')) : warn('answers', say('rescue.qemu-frozen')),
-    ...(waiting
-      ? [ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls'))]
-      : []),
-    ...(own ? [ok('own', say('rescue.own'))] : []),
-  ]
+    waiting && ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls')),
+    own && ok('own', say('rescue.own')),
+  )
 }
 
 /** A frozen or crashed VM can only be stopped, whether or not a shutdown waits for it. */

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -36,7 +36,8 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Read
     return { ...readings, digest, volume: values['vmstate'] ?? null }
   },
   title: ({ vmid }, { guest }) => say('hibernation.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  checks: (_, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: (_, readings) => [discardStep(readings, requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hibernation.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),

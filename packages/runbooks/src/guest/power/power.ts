@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineRunbook } from '../../define-runbook.ts'
+import { defineRunbook, listChecks } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
@@ -44,10 +44,8 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   stored: upgradeWithDefaults(2, { atWorkSec: null }),
   title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, guestTitleParams(vmid, guest)),
-  checks: ({ action }, readings) => [
-    guestExistsCheck(readings),
-    ...(readings.guest ? checksFor(action, readings, readings.guest) : []),
-  ],
+  checks: ({ action }, readings) =>
+    listChecks(guestExistsCheck(readings), readings.guest && checksFor(action, readings, readings.guest)),
   steps({ action }, readings) {
     const guest = requireGuest(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})

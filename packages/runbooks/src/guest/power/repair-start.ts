@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { type ConfigValues, isDiskKey, isHostPath, isStartSetting, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -61,11 +61,12 @@ export const guestRepairStart = defineRunbook<Wanted, Readings>({
   },
   title: ({ vmid, debug }, { guest }) =>
     say(debug ? 'repair-start.title-debug' : 'repair-start.title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...configChecks(readings).filter(({ id }) => id !== 'same'),
-    ...notTemplateChecks(readings),
-    ...(readings.guest ? ownChecks(input, readings, readings.guest) : []),
-  ],
+  checks: (input, readings) =>
+    listChecks(
+      configChecks(readings).filter(({ id }) => id !== 'same'),
+      notTemplateChecks(readings),
+      readings.guest && ownChecks(input, readings, readings.guest),
+    ),
   steps({ changes, debug }, readings) {
     const guest = requireGuest(readings)
     const { after, prepared, webPage } = readings
@@ -97,20 +98,18 @@ function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Re
   const detached = changes.filter(
     ({ key, from, to }) => isDiskKey(key) && from !== null && to === null && !isCdrom(from),
   )
-  return [
-    ...(guest.status === 'stopped' ? [] : [block('state', say('repair-start.running', { name: guest.name }))]),
-    ...(isEdited || (prepare && !prepared) ? [block('outdated', say('repair-start.outdated'))] : []),
-    ...(debug && guest.kind !== 'lxc' ? [block('kind', say('setting.only-containers'))] : []),
+  return listChecks(
+    guest.status !== 'stopped' && block('state', say('repair-start.running', { name: guest.name })),
+    (isEdited || (prepare && !prepared)) && block('outdated', say('repair-start.outdated')),
+    debug && guest.kind !== 'lxc' && block('kind', say('setting.only-containers')),
     // pve-container: src/PVE/API2/LXC/Status.pm hands the start to HA without its parameters.
-    ...(debug && guest.ha.managed ? [block('debug', say('repair-start.debug-ha', { vmid: guest.vmid }))] : []),
-    ...changes.flatMap(({ key, to }) =>
+    debug && guest.ha.managed && block('debug', say('repair-start.debug-ha', { vmid: guest.vmid })),
+    changes.flatMap(({ key, to }) =>
       to === null && needed.test(key) ? [warn(`without-${key}`, say('repair-start.without', { key }))] : [],
     ),
-    ...(prepared && prepared.action !== 'enable-storage'
-      ? [warn('risk', say(`repair-start.${prepared.action}-risk`))]
-      : []),
-    ...detached.map(({ key }) => warn(`without-${key}`, say('repair-start.without-disk', { key }))),
-  ]
+    prepared && prepared.action !== 'enable-storage' && warn('risk', say(`repair-start.${prepared.action}-risk`)),
+    detached.map(({ key }) => warn(`without-${key}`, say('repair-start.without-disk', { key }))),
+  )
 }
 
 /** PVE reserves settings that reach into the node for root@pam, even their removal. */

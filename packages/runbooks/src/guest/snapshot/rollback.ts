@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
@@ -61,18 +61,18 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
   }
 }
 
-export const rollbackChecks = ({ name }: { name: string }, readings: RollbackReadings): RunCheck[] => [
-  guestExistsCheck(readings),
-  quorateCheck(readings),
-  ...unlockedChecks(readings),
-  ...noTemplateSnapshotChecks(readings),
-  snapshotExistsCheck(readings, name),
-  ...(readings.snapshots.some((one) => one.name === name && one.state !== null)
-    ? [block('unfinished', say('savepoint.unfinished'))]
-    : []),
-  ...(readings.byHa && holdsMemory(readings.snapshots, name) ? [warn('ha-memory', say('snapshot.ha-memory'))] : []),
-  ...replicationChecks(readings),
-]
+export const rollbackChecks = ({ name }: { name: string }, readings: RollbackReadings): RunCheck[] =>
+  listChecks(
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    unlockedChecks(readings),
+    noTemplateSnapshotChecks(readings),
+    snapshotExistsCheck(readings, name),
+    readings.snapshots.some((one) => one.name === name && one.state !== null) &&
+      block('unfinished', say('savepoint.unfinished')),
+    readings.byHa && holdsMemory(readings.snapshots, name) && warn('ha-memory', say('snapshot.ha-memory')),
+    replicationChecks(readings),
+  )
 
 function replicationChecks({ replication }: RollbackReadings): RunCheck[] {
   if (!replication || replication.mayStart || replication.jobs.length === 0) return []

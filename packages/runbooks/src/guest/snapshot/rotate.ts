@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineRunbook, ok } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, ok } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -72,10 +72,10 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
     // After Steward's data was restored, a schedule may repeat a time that it has already used.
     const snapshots = readings.snapshots.filter((one) => !isInSeries(one, input))
     const { expired } = readings
-    return [
-      ...takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
-      ...(expired.length > 0 ? [ok('expired', say('snapshot.expired', { names: expired.join(', ') }))] : []),
-    ]
+    return listChecks(
+      takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
+      expired.length > 0 && ok('expired', say('snapshot.expired', { names: expired.join(', ') })),
+    )
   },
   steps(input, readings) {
     const guest = requireGuest(readings)

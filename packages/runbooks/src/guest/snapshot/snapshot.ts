@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isSnapshotName, parseDisks, suggestSnapshotName } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, text, toggle } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import { guestAclPath } from '../../permissions.ts'
@@ -112,20 +112,20 @@ export async function readForSnapshot({ vmid, memory, within }: Take, pve: PveRe
   }
 }
 
-export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] => [
-  guestExistsCheck(readings),
-  quorateCheck(readings),
-  ...unlockedChecks(readings),
-  ...qemuRespondsChecks(readings),
-  ...noTemplateSnapshotChecks(readings),
-  ...(readings.able === false ? [notAble(readings)] : []),
-  ...deviceProblemChecks(readings.gone),
-  ...(readings.snapshots.some((one) => one.name === name)
-    ? [block('name', say('snapshot.name-taken', { snapshot: name }))]
-    : []),
-  ...(readings.guest && isReservedFor(readings.guest, name) ? [block('reserved', say('snapshot.name-reserved'))] : []),
-  ...(memory ? memoryChecks(readings) : []),
-]
+export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] =>
+  listChecks(
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    noTemplateSnapshotChecks(readings),
+    readings.able === false && notAble(readings),
+    deviceProblemChecks(readings.gone),
+    readings.snapshots.some((one) => one.name === name) &&
+      block('name', say('snapshot.name-taken', { snapshot: name })),
+    readings.guest && isReservedFor(readings.guest, name) && block('reserved', say('snapshot.name-reserved')),
+    memory && memoryChecks(readings),
+  )
 
 export const guestSnapshot = defineRunbook<Take, Readings>({
   id: 'guest-snapshot',
@@ -221,14 +221,15 @@ const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().def
 export const deleteSnapshotChecks = (
   { name, force }: { name: string; force: boolean },
   readings: Readings,
-): RunCheck[] => [
-  guestExistsCheck(readings),
-  quorateCheck(readings),
-  ...unlockedChecks(readings),
-  ...qemuRespondsChecks(readings),
-  snapshotExistsCheck(readings, name),
-  ...(force ? [warn('force', say('snapshot.force'))] : []),
-]
+): RunCheck[] =>
+  listChecks(
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    unlockedChecks(readings),
+    qemuRespondsChecks(readings),
+    snapshotExistsCheck(readings, name),
+    force && warn('force', say('snapshot.force')),
+  )
 
 export const deleteStep = (guest: GuestNow, { name, force }: { name: string; force: boolean }): Step => ({
   id: 'delete',

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isDataDisk, isPveTrue, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
-import { warn } from '../../define-runbook.ts'
+import { listChecks, warn } from '../../define-runbook.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { diskName, isExcludedFromBackup } from './drive-line.ts'
@@ -10,10 +10,10 @@ export type ExcludedDisks = { leftOut: readonly string[]; bound: readonly string
 
 /** Warns about disks that a backup leaves out, which PVE only mentions in its log. */
 export function excludedDiskChecks({ leftOut, bound }: ExcludedDisks): RunCheck[] {
-  return [
-    ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),
-    ...(bound.length > 0 ? [warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') }))] : []),
-  ]
+  return listChecks(
+    leftOut.length > 0 && warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') })),
+    bound.length > 0 && warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') })),
+  )
 }
 
 export function excludedDisksIn({ kind }: Pick<GuestNow, 'kind'>, values: ConfigValues): ExcludedDisks {

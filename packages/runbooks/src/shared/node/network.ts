@@ -7,7 +7,7 @@ import {
   type NodeInterface,
 } from '@steward/pve-format'
 import { pveshAct, type PveAct } from '../../acts.ts'
-import { block, ok, warn, type RequiredPrivilege, type NextRun } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn, type RequiredPrivilege, type NextRun } from '../../define-runbook.ts'
 import { nodeAclPath } from '../../permissions.ts'
 import type { NetworkNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -173,14 +173,14 @@ export function interfaceSettingsChecks(
   )
   const isBridged =
     to['cidr'] !== undefined && dependentInterfaces(name, interfaces).some((one) => one.ports.includes(name))
-  return [
-    ...ports.flatMap((port) => {
+  return listChecks(
+    ports.flatMap((port) => {
       const says = whyNotAPort(port, name, interfaces)
       return says === null ? [] : [block(`port-${port}`, says)]
     }),
-    ...(type === 'bond' && ports.length === 0 ? [block('ports', say('network.no-slaves'))] : []),
-    ...(twice ? [block('gateway', say('network.gateway-twice', { name: twice.name }))] : []),
-    ...(isBridged ? [block('bridged', say('network.bridged', { name }))] : []),
-    ...(readings.changes === null ? [] : [ok('pending', say('network.others-wait'))]),
-  ]
+    type === 'bond' && ports.length === 0 && block('ports', say('network.no-slaves')),
+    twice && block('gateway', say('network.gateway-twice', { name: twice.name })),
+    isBridged && block('bridged', say('network.bridged', { name })),
+    readings.changes !== null && ok('pending', say('network.others-wait')),
+  )
 }

@@ -1,7 +1,7 @@
 import { hasCause } from '@steward/causes'
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { pveshAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -83,18 +83,18 @@ const systemDirectory = /^\/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|tmp|us
 function checksOf(input: AddStorageInput, readings: Readings): RunCheck[] {
   const { storage, type, path: directory = '' } = input
   const { nodes, first, isTaken, twin } = readings
-  return [
+  return listChecks(
     quorateCheck(readings),
     isTaken ? block('id', say('storage-add.taken', { storage })) : ok('id', say('storage-add.free', { storage })),
-    ...nodeListChecks(nodes, input.nodes),
-    ...(first === null ? [block('online', say('storage-add.no-node'))] : []),
-    ...(twin === null ? [] : [warn('twin', say('storage-add.twin', { storage: twin }))]),
-    ...(type === 'dir' && systemDirectory.test(directory)
-      ? [block('path', say('storage-add.system-directory', { path: directory }))]
-      : []),
-    ...(type === 'dir' && !input.separateDisk ? [warn('mount', say('storage-add.root-disk'))] : []),
-    ...(type === 'pbs' && input.key ? [warn('key', say('storage-add.key-warning'))] : []),
-  ]
+    nodeListChecks(nodes, input.nodes),
+    first === null && block('online', say('storage-add.no-node')),
+    twin !== null && warn('twin', say('storage-add.twin', { storage: twin })),
+    type === 'dir' &&
+      systemDirectory.test(directory) &&
+      block('path', say('storage-add.system-directory', { path: directory })),
+    type === 'dir' && !input.separateDisk && warn('mount', say('storage-add.root-disk')),
+    type === 'pbs' && input.key && warn('key', say('storage-add.key-warning')),
+  )
 }
 
 const find = async (pve: PveReader, storage: string) => (await pve.storage.configs()).find(({ id }) => id === storage)

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, parseRetentionRules, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -195,20 +195,18 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   const listed = [
     ...new Set([...unchecked, ...(input.nodes ?? []).filter((one) => !nodeListOf(current).includes(one))]),
   ]
-  return [
+  return listChecks(
     quorateCheck(readings),
-    ...(keys.length === 0 ? [ok('same', say('config.same'))] : []),
-    ...(unsupported.length > 0
-      ? [block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') }))]
-      : []),
-    ...(listed.length > 0 ? nodeListChecks(nodes, listed) : []),
-    ...(shorter === null ? [] : [warn('retention', say('storage-edit.keeps-less', { rules: shorter }))]),
-    ...('options' in edits ? [warn('remount', say('storage-edit.remount'))] : []),
-    ...uncheckedJobChecks(excluded?.uncheckedJobs),
-    ...storageUserKinds.flatMap((users) =>
+    keys.length === 0 && ok('same', say('config.same')),
+    unsupported.length > 0 && block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') })),
+    listed.length > 0 && nodeListChecks(nodes, listed),
+    shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),
+    'options' in edits && warn('remount', say('storage-edit.remount')),
+    uncheckedJobChecks(excluded?.uncheckedJobs),
+    storageUserKinds.flatMap((users) =>
       excluded?.[users]?.length
         ? [warn(users, say(`storage-edit.${users}-excluded`, { storage, names: listNames(excluded[users]) }))]
         : [],
     ),
-  ]
+  )
 }

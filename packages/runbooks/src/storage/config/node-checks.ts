@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
-import { block, warn, type PermissionRule } from '../../define-runbook.ts'
+import { block, listChecks, warn, type PermissionRule } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -21,12 +21,10 @@ export const nodesServed = (all: readonly NodeState[], list: readonly string[]):
 export function nodeListChecks(all: readonly NodeState[], list: readonly string[]): RunCheck[] {
   const unknown = list.filter((name) => !all.some((node) => node.name === name))
   const offline = nodesServed(all, list).flatMap(({ name, online }) => (online ? [] : [name]))
-  return [
-    ...(unknown.length > 0 ? [block('nodes', say('storage-config.nodes-unknown', { nodes: unknown.join(', ') }))] : []),
-    ...(offline.length > 0
-      ? [warn('offline', say('storage-config.nodes-offline', { nodes: offline.join(', ') }))]
-      : []),
-  ]
+  return listChecks(
+    unknown.length > 0 && block('nodes', say('storage-config.nodes-unknown', { nodes: unknown.join(', ') })),
+    offline.length > 0 && warn('offline', say('storage-config.nodes-offline', { nodes: offline.join(', ') })),
+  )
 }
 
 /** PVE only tests a storage on the node that answers the write. Reading its status makes another node mount it. */

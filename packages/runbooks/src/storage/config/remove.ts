@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../../acts.ts'
-import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { storage as storageField } from '../../form/fields.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../../reader/errors.ts'
@@ -105,11 +105,11 @@ async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveRead
 function checksOf(storage: string, readings: Readings): RunCheck[] {
   const { config, dependents, guests, backupOwners } = readings
   if (!config) return [block('storage', say('storage-config.missing', { storage }))]
-  return [
+  return listChecks(
     quorateCheck(readings),
     // PVE always adds it again (pve-storage: src/PVE/Storage/Plugin.pm, parse_config).
-    ...(storage === 'local' ? [block('local', say('storage-remove.local'))] : []),
-    ...dependents.map(({ id, through }) =>
+    storage === 'local' && block('local', say('storage-remove.local')),
+    dependents.map(({ id, through }) =>
       // PVE refuses to remove a base (pve-storage: src/PVE/API2/Storage/Config.pm).
       through === 'base'
         ? block(`dependent-${id}`, say('storage-remove.is-base', { storage, other: id }))
@@ -118,18 +118,18 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
     guests.length > 0
       ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
       : ok('guests', say('storage-remove.no-guests', { storage })),
-    ...jobChecks(storage, readings),
-    ...backupChecks(storage, backupOwners),
-    ...(config.key ? [warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) }))] : []),
-  ]
+    jobChecks(storage, readings),
+    backupChecks(storage, backupOwners),
+    config.key && warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) })),
+  )
 }
 
 function jobChecks(storage: string, { jobs, uncheckedJobs }: StorageUsers): RunCheck[] {
   if (jobs === null) return [warn('jobs', say('storage-remove.jobs-unread'))]
-  const warnings = [
-    ...(jobs.length > 0 ? [warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) }))] : []),
-    ...uncheckedJobChecks(uncheckedJobs),
-  ]
+  const warnings = listChecks(
+    jobs.length > 0 && warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) })),
+    uncheckedJobChecks(uncheckedJobs),
+  )
   return warnings.length > 0 ? warnings : [ok('jobs', say('storage-remove.no-jobs', { storage }))]
 }
 
