@@ -39,10 +39,14 @@ export function median(values: readonly number[]): number {
 }
 
 /** Times two functions alternately, and returns the median of each in milliseconds. */
-export function timeAlternately(one: () => unknown, two: () => unknown, rounds: number): { one: number; two: number } {
+export function timeAlternately(
+  first: () => unknown,
+  two: () => unknown,
+  rounds: number,
+): { one: number; two: number } {
   const times: { one: number[]; two: number[] } = { one: [], two: [] }
   for (let index = 0; index < rounds; index += 1) {
-    times.one.push(timed(one))
+    times.one.push(timed(first))
     times.two.push(timed(two))
   }
   return { one: median(times.one), two: median(times.two) }

@@ -44,7 +44,7 @@ export async function checkSystemAvailability(system: PrebuiltSystem, outside: E
   try {
     const { from } = system
     const url = isDirectDownload(from)
-      ? (await findNewestRelease(system, from, (one) => outside.text(one))).url
+      ? (await findNewestRelease(system, from, (other) => outside.text(other))).url
       : from.page
     await outside.find(url)
     return []

@@ -46,7 +46,13 @@ const pages: Record<string, string> = {
     'Requests other than GET must not come from another site, and need the header `x-steward` unless they have an API token. An administrator has Sys.Modify on `/`; during the initial setup, the setup code is enough. See [API](../api.md).',
     `${markdownTable(
       ['Name', 'Method', 'Path', 'Access', 'Summary'],
-      listEndpoints().map((one) => [one.name, one.method, inlineCode(one.path), accessLabels[one.access], one.summary]),
+      listEndpoints().map((endpoint) => [
+        endpoint.name,
+        endpoint.method,
+        inlineCode(endpoint.path),
+        accessLabels[endpoint.access],
+        endpoint.summary,
+      ]),
     )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the user’s own ticket.\n\n${markdownTable(
       ['Name', 'Path'],
       Object.entries(passThrough).map(([name, entry]) => [name, inlineCode(entry.path)]),

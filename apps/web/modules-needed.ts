@@ -18,8 +18,8 @@ function statementsOf(file: string, keyword: 'import' | 'export'): Statement[] {
 
 function filesOf({ names, file }: Statement): string[] {
   if (basename(file) !== 'index.ts') return [file]
-  return statementsOf(file, 'export').flatMap((one) =>
-    one.names.some((name) => names.includes(name)) ? [one.file] : [],
+  return statementsOf(file, 'export').flatMap((statement) =>
+    statement.names.some((name) => names.includes(name)) ? [statement.file] : [],
   )
 }
 

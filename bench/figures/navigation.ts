@@ -103,7 +103,9 @@ export const layoutShiftBenchmark: Benchmark = {
       const page = await open()
       const loaded = trackPendingRequests(page)
       const shifts: number[] = []
-      for (const route of routes.filter((one) => /^\/(c\/|settings)/.test(one) && !one.includes('{task}'))) {
+      for (const route of routes.filter(
+        (candidate) => /^\/(c\/|settings)/.test(candidate) && !candidate.includes('{task}'),
+      )) {
         await page.goto(`${url}${fillRouteParams(route, { ...homeLabRouteParams, cluster: 'cluster' })}`)
         await page.getByRole('heading', { level: 1 }).waitFor()
         await loaded()

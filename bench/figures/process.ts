@@ -74,10 +74,10 @@ export const pveRequestRateBenchmark: Benchmark = {
         await steward.stop()
         return perMinute
       })
-    const [alone = 0, one = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
+    const [alone = 0, oneBrowser = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
     return [
       resultWithMaximum('pve.requests-per-minute', alone, 24, '1/min'),
-      resultWithMaximum('pve.requests-ratio-50-browsers', fifty / one, 1.2),
+      resultWithMaximum('pve.requests-ratio-50-browsers', fifty / oneBrowser, 1.2),
     ]
   },
 }

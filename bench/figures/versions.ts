@@ -31,7 +31,7 @@ export const versionStoreBenchmark: Benchmark = {
 async function readingTimes(folder: string) {
   const database = await openDatabase(folder)
   const store = versionStore(database)
-  const one: number[] = []
+  const number: number[] = []
   const all: number[] = []
   for (let round = 0; round < 9; round += 1) {
     const start = performance.now()
@@ -43,12 +43,12 @@ async function readingTimes(folder: string) {
       versionKinds.map((kind) => ({ kind })),
       { before: undefined, most: 200 },
     )
-    one.push(between - start)
+    number.push(between - start)
     all.push(performance.now() - between)
   }
   await database.destroy()
   return [
-    resultWithMaximum('versions.guest-ms', median(one), null, 'ms'),
+    resultWithMaximum('versions.guest-ms', median(number), null, 'ms'),
     resultWithMaximum('versions.list-ms', median(all), null, 'ms'),
   ]
 }

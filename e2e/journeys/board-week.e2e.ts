@@ -34,7 +34,7 @@ async function weight(page: Page) {
   await devtools.send('Performance.enable')
   const { metrics } = await devtools.send('Performance.getMetrics')
   await devtools.detach()
-  const of = (name: string) => metrics.find((one) => one.name === name)?.value ?? 0
+  const of = (name: string) => metrics.find((metric) => metric.name === name)?.value ?? 0
   return { heap: of('JSHeapUsedSize'), nodes: of('Nodes'), listeners: of('JSEventListeners') }
 }
 

@@ -106,7 +106,7 @@ async function asHomepageShowsIt(text: string) {
   const answer: Record<string, string | number> = await (await fetch(widget.url, { headers: widget.headers })).json()
   return widget.mappings.map(({ field, remap }) => {
     const value = answer[field]
-    return remap?.find((one) => one.value === value)?.to ?? value
+    return remap?.find((entry) => entry.value === value)?.to ?? value
   })
 }
 

@@ -57,7 +57,7 @@ describe('all recordings', () => {
       const call = callOf(recording)
       if (call !== undefined) lostIn(recording.body?.data, dataOf(call, recording), call, lost)
     }
-    const paths = [...lost].map((one) => one.replace(/lrm_status\.\S+/, 'lrm_status.NODE'))
+    const paths = [...lost].map((entry) => entry.replace(/lrm_status\.\S+/, 'lrm_status.NODE'))
     expect([...new Set(paths)].toSorted()).toEqual(notWanted)
   })
 

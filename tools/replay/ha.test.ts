@@ -137,8 +137,8 @@ describe('guests under HA', () => {
   test('fenced: the state is recognized without a recording of HA’s own list, and nothing else blocks the guest', async () => {
     const base = look('ha-add-first-w4')
     const row = base.readings.ha?.find(({ id }) => id === 'service:vm:510')
-    const fenced = (base.readings.ha ?? []).map((one) =>
-      one === row ? { ...one, state: 'fence', crm_state: 'fence' } : one,
+    const fenced = (base.readings.ha ?? []).map((other) =>
+      other === row ? { ...other, state: 'fence', crm_state: 'fence' } : other,
     )
     const reply = await ask(base, '510', { inferred: running(510), ha: fenced })
     expect(reply).toMatchObject({ verdict: 'ha-waits', params: { state: 'fence' } })

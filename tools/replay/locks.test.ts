@@ -58,7 +58,7 @@ const making = new Set(['create', 'clone', 'import'])
 
 describe('a config lock without an owner', () => {
   test('the recorded status values appear in the row', () => {
-    for (const { lock, status } of recorded.filter((one) => one.lock !== 'migrate'))
+    for (const { lock, status } of recorded.filter((entry) => entry.lock !== 'migrate'))
       expect(resourceRowFromStatus(status).lock, status).toBe(lock)
   })
 

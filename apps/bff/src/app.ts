@@ -99,7 +99,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     {
       everyMs: 21 * second,
       quietMs: 4 * idleIntervalMs,
-      work: () => Promise.all(registry.all().map((one) => one.recheck())),
+      work: () => Promise.all(registry.all().map((cluster) => cluster.recheck())),
     },
     { everyMs: 30 * second, work: () => runs.scheduleProblems.check() },
     { everyMs: 30 * second, work: () => runs.scheduleMonitor.check() },

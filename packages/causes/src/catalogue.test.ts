@@ -51,7 +51,7 @@ describe.each(catalogue)('$id', (definition) => {
     expect(patterns.filter((pattern) => requiredTexts(pattern).some((text) => text.length < 4))).toEqual([])
     expect(patterns.filter(({ source }) => needed.some((name) => !source.includes(`(?<${name}>`)))).toEqual([])
     expect(
-      patterns.filter((one) => programs && (!one.source.startsWith('^') || requiredTexts(one).length > 1)),
+      patterns.filter((pattern) => programs && (!pattern.source.startsWith('^') || requiredTexts(pattern).length > 1)),
     ).toEqual([])
   })
 })

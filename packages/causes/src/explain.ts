@@ -45,7 +45,7 @@ export function explain(failure: Failure, known: Knowledge = {}, source: LogSour
   }
   const hasDebugLog = failure.log.some((line) => /\b(?:DEBUG|INFO) {2,}\w+ - /.test(line))
   const checks = [startWithDebugLog, ...own, undoChangesAndStart].filter(
-    (one) => !hasDebugLog || one !== startWithDebugLog,
+    (repair) => !hasDebugLog || repair !== startWithDebugLog,
   )
   return {
     cause,

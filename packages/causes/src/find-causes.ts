@@ -69,7 +69,7 @@ function causesOfPart(lines: readonly LogLine[], type: Failure['type'], known: K
   const search = searchIn(lines)
   const found = matches.flatMap(({ definition, line, match }): FoundCause[] => {
     const { during, requires, unless } = definition
-    if (during && !during.some((one) => one === operation)) return []
+    if (during && !during.some((other) => other === operation)) return []
     if ((requires && !search(requires)) || (unless && search(unless))) return []
     const values = { ...(requires && capturedValues(search(requires))), ...capturedValues(match) }
     const more = definition.refine ? definition.refine({ ...known, values }) : {}

@@ -280,11 +280,11 @@ test('patches lead from any state of the lists to any other', () => {
     { selector: (raw) => raw.vmid },
   )
   fc.assert(
-    fc.property(world, world, (one, two) => {
-      const rows = (raws: typeof one) =>
+    fc.property(world, world, (first, two) => {
+      const rows = (raws: typeof first) =>
         buildTestState({ resources: [nodeResource('alder'), ...raws.map((raw) => guestResource(raw.vmid, raw))] })
           .guests
-      const before = rows(one)
+      const before = rows(first)
       const after = rows(two)
       const diff = diffRows(before, after)
       const patched = diff

@@ -52,7 +52,7 @@ test('the permanent URL is used if the vendor is in the middle of publishing, or
 
 test('10 is newer than 9', () => {
   const builds = ['3.24.10-x86_64-cloudinit-r0', '3.24.9-x86_64-cloudinit-r1'].map(
-    (one) => `href="alpine-${one}.qcow2"`,
+    (version) => `href="alpine-${version}.qcow2"`,
   )
   const alpine = findImage('alpine-3.24')?.builds
   expect(alpine && parseBuildIndex(alpine, builds.join(' ')).at(-1)).toBe('3.24.10-x86_64-cloudinit-r0')
@@ -68,7 +68,7 @@ test('mirrors only offer files whose names do not change', () => {
   // Each mirror rule belongs to a vendor in the catalogue.
   const urls = imageCatalog.flatMap(({ builds }) => builds?.url ?? [])
   for (const [from] of imageMirrors.flatMap(({ trees }) => trees))
-    expect(urls.some((one) => one.startsWith(from))).toBe(true)
+    expect(urls.some((candidate) => candidate.startsWith(from))).toBe(true)
 })
 
 test('determines the level of a CPU', () => {

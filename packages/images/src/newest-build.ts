@@ -12,7 +12,7 @@ export type ImageBuild = {
 }
 
 /** Sorts numbers in names by value, newest last: 9 comes before 10. */
-const byNumber = (one: string, other: string) => one.localeCompare(other, 'en', { numeric: true })
+const byNumber = (text: string, other: string) => text.localeCompare(other, 'en', { numeric: true })
 
 export function parseBuildIndex({ pattern }: { pattern: RegExp }, index: string): string[] {
   const found = [...index.matchAll(pattern)].flatMap(([, build]) => build ?? [])

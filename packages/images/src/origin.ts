@@ -47,7 +47,7 @@ function soundsLike({ id, name }: CloudImage): RegExp {
 /** The longest name first: AlmaLinux 10 for older CPUs is not AlmaLinux 10. */
 const patterns = imageCatalog
   .map((image) => ({ image, pattern: soundsLike(image) }))
-  .toSorted((one, other) => other.image.id.length - one.image.id.length)
+  .toSorted((origin, other) => other.image.id.length - origin.image.id.length)
 const imageIn = (text: string): CloudImage | null => patterns.find(({ pattern }) => pattern.test(text))?.image ?? null
 
 /** Extracts the build's name from a vendor's URL. */

@@ -12,7 +12,7 @@ export function encodeForm(params: Readonly<Record<string, ParamValue>>): string
   for (const [name, value] of Object.entries(params)) {
     if (value === undefined) continue
     const values = Array.isArray(value) ? value : [value]
-    for (const one of values) pairs.push(`${encode(name)}=${encode(toFormText(one, name))}`)
+    for (const item of values) pairs.push(`${encode(name)}=${encode(toFormText(item, name))}`)
   }
   return pairs.join('&')
 }

@@ -6,10 +6,10 @@ import { respondOk, respondWithError, startServer } from './testing/server.ts'
 describe('fail-over', () => {
   it('switches to the next node, stays with the one that works, and pauses a dead one', async () => {
     let clock = 1_000_000
-    const [one, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
-    const { api, transport, records } = connect([one, two], { now: () => clock })
+    const [first, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
+    const { api, transport, records } = connect([first, two], { now: () => clock })
     expect((await api.call('version')).via).toBe('pve1')
-    await one.stop()
+    await first.stop()
     expect((await api.call('version')).via).toBe('pve2')
     expect((await api.call('version')).via).toBe('pve2')
     expect(records.map(({ via, status, error }) => [via, status ?? error])).toEqual([
@@ -71,24 +71,24 @@ describe('fail-over', () => {
   })
 
   it('may move a write if nothing was sent', async () => {
-    const [one, two] = [await startServer('pve1'), await startServer('pve2', respondOk(null))]
-    await one.stop()
-    const { api } = connect([one, two])
+    const [first, two] = [await startServer('pve1'), await startServer('pve2', respondOk(null))]
+    await first.stop()
+    const { api } = connect([first, two])
     expect((await api.call('userDelete', { userid: 'a@pve' })).via).toBe('pve2')
   })
 
   it('never repeats a 401 or an error of PVE', async () => {
-    const [one, two] = [
+    const [first, two] = [
       await startServer('pve1', respondWithError(401, 'Authentication failed!')),
       await startServer('pve2', respondOk(version)),
     ]
-    const { api, transport } = connect([one, two])
+    const { api, transport } = connect([first, two])
     expect(await failure(api.call('version'))).toMatchObject({
       kind: 'unauthorized',
       status: 401,
       reason: 'Authentication failed!',
     })
-    one.answer = respondWithError(595, 'No route to host')
+    first.answer = respondWithError(595, 'No route to host')
     expect(await failure(api.call('nodeStatus', { node: 'pve3' }))).toMatchObject({
       kind: 'node-unreachable',
       via: 'pve1',
@@ -99,42 +99,42 @@ describe('fail-over', () => {
   })
 
   it('tries another node if the first one is unable to work', async () => {
-    const [one, two] = [
+    const [first, two] = [
       await startServer('pve1', respondWithError(595, 'Connection refused')),
       await startServer('pve2', respondOk([])),
     ]
-    const { api } = connect([one, two])
+    const { api } = connect([first, two])
     expect((await api.call('clusterStatus')).via).toBe('pve2')
   })
 
   it('leaves an endpoint that hangs, and does not return to it', async () => {
-    const [one, two] = [await startServer('pve1', () => undefined), await startServer('pve2', respondOk([]))]
-    const { api, transport } = connect([one, two], { timeouts: { silenceMs: 40 } })
+    const [first, two] = [await startServer('pve1', () => undefined), await startServer('pve2', respondOk([]))]
+    const { api, transport } = connect([first, two], { timeouts: { silenceMs: 40 } })
     const both = [api.call('clusterStatus', {}, { answerMs: 60 }), api.call('clusterTasks', {}, { answerMs: 60 })]
     expect((await Promise.all(both)).map(({ via }) => via)).toEqual(['pve2', 'pve2'])
     expect(transport.health()[0]).toMatchObject({ state: 'paused', lastError: { kind: 'timeout' } })
     expect((await api.call('clusterStatus')).via).toBe('pve2')
     // The second call waited for the first one, and then went to another endpoint.
-    expect(one.seen).toHaveLength(1)
+    expect(first.seen).toHaveLength(1)
   })
 
   it('calls a node directly once it has answered, and never repeats a call that hangs on another one', async () => {
-    const [one, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
-    const { api, transport } = connect([one, two], { timeouts: { silenceMs: 40 } })
+    const [first, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
+    const { api, transport } = connect([first, two], { timeouts: { silenceMs: 40 } })
     expect((await api.call('nodeZfs', { node: 'pve2' })).via).toBe('pve1')
     await api.call('clusterStatus', {}, { via: 'pve2' })
     expect((await api.call('nodeZfs', { node: 'pve2' })).via).toBe('pve2')
     two.answer = () => undefined
-    const asked = one.seen.length
+    const asked = first.seen.length
     expect(await failure(api.call('nodeZfs', { node: 'pve2' }, { answerMs: 60 }))).toMatchObject({ kind: 'timeout' })
-    expect(one.seen).toHaveLength(asked)
+    expect(first.seen).toHaveLength(asked)
     // The disks hang, not the node's API.
     expect(transport.health()[1]?.state).toBe('ok')
   })
 
   it('can ask one node for its own view without moving other calls there', async () => {
-    const [one, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
-    const { api } = connect([one, two])
+    const [first, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
+    const { api } = connect([first, two])
     await api.call('clusterStatus')
     expect((await api.call('clusterStatus', {}, { via: 'pve2' })).via).toBe('pve2')
     expect((await api.call('clusterStatus')).via).toBe('pve1')

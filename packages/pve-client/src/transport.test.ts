@@ -48,11 +48,11 @@ describe('certificates', () => {
   })
 
   it('accepts the pin of each endpoint, and keeps connections', async () => {
-    const [one, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
-    const { api } = connect([one, two])
+    const [first, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
+    const { api } = connect([first, two])
     expect((await api.call('version', {}, { via: 'pve1' })).via).toBe('pve1')
     expect((await api.call('version', {}, { via: 'pve2' })).via).toBe('pve2')
-    expect(one.seen).toHaveLength(1)
+    expect(first.seen).toHaveLength(1)
   })
 
   it('trusts only the system’s authorities without a pin', async () => {

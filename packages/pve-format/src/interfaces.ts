@@ -76,15 +76,15 @@ export function interfaceWithDependencies(
   above: readonly string[] = [],
 ): string[] {
   if (above.includes(name)) return []
-  const found = all.find((one) => one.name === name)
+  const found = all.find((iface) => iface.name === name)
   const device = found ? found.device : deviceIn(name)
   const under = [...(found?.ports ?? []), ...(device === null ? [] : [device])]
-  return [...new Set([name, ...under.flatMap((one) => interfaceWithDependencies(one, all, [...above, name]))])]
+  return [...new Set([name, ...under.flatMap((other) => interfaceWithDependencies(other, all, [...above, name]))])]
 }
 
 /** Interfaces that directly depend on this one: a bridge or bond with it as a port, or a VLAN on it. */
 export const dependentInterfaces = (name: string, all: readonly NodeInterface[]): NodeInterface[] =>
-  all.filter((one) => one.name !== name && (one.ports.includes(name) || one.device === name))
+  all.filter((iface) => iface.name !== name && (iface.ports.includes(name) || iface.device === name))
 
 /**
  * Whether the card is wireless, which limits it to sending with its own MAC address. All PVE versions name such cards

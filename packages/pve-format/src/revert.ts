@@ -124,7 +124,7 @@ type Setting = { key: string; line: string | null }
  * another.
  */
 export function canRevert(kind: keyof typeof revertibleKeys, { key, line }: Setting, now: StoredSettings): boolean {
-  const lines = [line, now[key]].filter((one) => typeof one === 'string')
+  const lines = [line, now[key]].filter((other) => typeof other === 'string')
   if (!revertibleKeys[kind].has(key) || lines.includes(maskedValue)) return false
   return kind !== 'storage' || !fixedByType.get(now['type'] ?? '')?.has(key)
 }

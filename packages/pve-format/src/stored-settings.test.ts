@@ -11,10 +11,10 @@ import {
 } from './stored-settings.ts'
 
 test('the order in which PVE prints a list does not count as a difference', () => {
-  const one = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
+  const first = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
   const other = { nodes: 'pve1,pve2', content: 'images,iso,backup', storage: 'nas', digest: 'b' }
   const settings = { content: 'backup,images,iso', nodes: 'pve1,pve2' }
-  expect(settingsById([one], 'storage')).toEqual(new Map([['nas', settings]]))
+  expect(settingsById([first], 'storage')).toEqual(new Map([['nas', settings]]))
   expect(settingsById([other], 'storage')).toEqual(new Map([['nas', settings]]))
 })
 

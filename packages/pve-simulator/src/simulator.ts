@@ -255,7 +255,7 @@ export class Simulator {
   }
 
   async #follow(world: World, node: Node): Promise<void> {
-    const listener = this.#listeners.find((one) => one.name === node.name)
+    const listener = this.#listeners.find((candidate) => candidate.name === node.name)
     if (!listener || world !== this.#world) return
     const days = certificateDaysOf(node)
     const certificate = await (isReinstalled(node)

@@ -49,7 +49,7 @@ export const outputOrValue = <Name extends OutputName, Schema extends z.ZodType>
 export function resolveInputRefs(input: unknown, found: (of: string) => StepOutputs): unknown {
   if (typeof input !== 'object' || input === null) return input
   if (isOutput(input)) return found(input.of)[input.output] ?? input.usual
-  if (Array.isArray(input)) return input.map((one: unknown) => resolveInputRefs(one, found))
+  if (Array.isArray(input)) return input.map((item: unknown) => resolveInputRefs(item, found))
   return Object.fromEntries(Object.entries(input).map(([name, value]) => [name, resolveInputRefs(value, found)]))
 }
 

@@ -60,7 +60,7 @@ export function replayApi(
     call: (async (name: CallName, args: Record<string, string | number> = {}) => {
       const inferred = asking.inferred?.[name]
       if (inferred !== undefined) return { data: pveCalls[name].reply.parse(inferred), via: '' }
-      const recording = recordings.find((one) => isAnswer(name, args, one))
+      const recording = recordings.find((candidate) => isAnswer(name, args, candidate))
       if (!recording) throw unread(name)
       await clock.sleep(recording.elapsed)
       const refusal = errorStatusOf(recording)

@@ -362,6 +362,6 @@ function findingsOf(outcomes: readonly RuleOutcome[], since: Map<string, number>
   })
   return groupByCause(found).flatMap(({ cause, folded }) => [
     line(cause, null),
-    ...folded.map((one) => line(one, cause)),
+    ...folded.map((entry) => line(entry, cause)),
   ])
 }

@@ -36,7 +36,7 @@ export function createTokenStep({ token, comment }: TokenSpec): AccountStep {
     async run(api) {
       // PVE shows a secret only once, so a token from an earlier attempt is of no use.
       const existing = (await api.call('tokens', { userid })).data
-      if (existing.some((one) => one.tokenid === tokenid)) await api.call('tokenDelete', { userid, tokenid })
+      if (existing.some((other) => other.tokenid === tokenid)) await api.call('tokenDelete', { userid, tokenid })
       const { data } = await api.call('tokenCreate', { userid, tokenid, privsep: true, comment })
       return { message: null, token: `${data['full-tokenid']}=${data.value}` }
     },

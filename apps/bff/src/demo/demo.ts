@@ -222,7 +222,7 @@ export function createDemo(
       })),
     }),
     sshAddress(cluster, name) {
-      const node = cluster === world?.scenario ? world.nodes.find((one) => one.name === name) : null
+      const node = cluster === world?.scenario ? world.nodes.find((candidate) => candidate.name === name) : null
       return node?.sshPort ? { host: node.host, port: node.sshPort } : null
     },
     start: async () => enter(await ask('/state')),

@@ -59,5 +59,7 @@ export function schemaProblems(schema: object, value: unknown): string[] {
   const validate = validators.get(schema) ?? ajv.compile(JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"api#/')))
   validators.set(schema, validate)
   if (validate(value) === true) return []
-  return (validate.errors ?? []).map((one) => `${one.instancePath} ${one.message} ${JSON.stringify(one.params)}`)
+  return (validate.errors ?? []).map(
+    (error) => `${error.instancePath} ${error.message} ${JSON.stringify(error.params)}`,
+  )
 }

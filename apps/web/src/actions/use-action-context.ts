@@ -58,8 +58,9 @@ function usePvePage(cluster: string): ActionContext['pvePage'] {
     staleTime: 60_000,
   })
   return (node, id) => {
-    const endpoints = connections.data?.find((one) => one.id === cluster)?.endpoints ?? []
-    const known = endpoints.find((one) => one.node === node) ?? endpoints.find(({ reachable }) => reachable !== false)
+    const endpoints = connections.data?.find((connection) => connection.id === cluster)?.endpoints ?? []
+    const known =
+      endpoints.find((candidate) => candidate.node === node) ?? endpoints.find(({ reachable }) => reachable !== false)
     const online = nodes.filter(({ state, address }) => state === 'online' && address !== null)
     const reported = (online.find(({ name }) => name === node) ?? online[0])?.address
     const endpoint = known ?? (reported ? { host: reported, port: pvePort } : undefined)

@@ -48,7 +48,7 @@ function hear(of: string, news: StreamEvent): void {
   }
   // Repeats requests that failed while the server was unreachable.
   if (news.state === 'open' && state.state === 'lost')
-    void queryClient.refetchQueries({ predicate: (one) => one.state.status === 'error' })
+    void queryClient.refetchQueries({ predicate: (query) => query.state.status === 'error' })
   // The stream also ends with its session, which another tab may have signed out or replaced.
   if (news.state === 'lost' && (news.refused || state.state !== 'lost'))
     setTimeout(() => void invalidate('readSession', ...(news.refused ? (['readCluster'] as const) : [])), cookieAfterMs)

@@ -60,6 +60,6 @@ export function resumeAfterSignIn(): () => void {
     last = accessIn(state) ?? last
     if (before === undefined || last === before || !state?.session || state.session.mode === 'known') return
     forgetRefusedReads()
-    void queryClient.invalidateQueries({ predicate: (one) => one.queryKey[0] !== 'readSession' })
+    void queryClient.invalidateQueries({ predicate: (query) => query.queryKey[0] !== 'readSession' })
   })
 }

@@ -20,7 +20,7 @@ const task = (type: string, startedAt: number, state: TaskRow['state'] = 'ok'): 
 test('a task of a removed guest does not bear the name of the one that has its VMID now', () => {
   const [start, remove, create] = [task('qmstart', 10), task('qmdestroy', 20), task('qmcreate', 30)]
   const names = guestNames([guestRow(106, { name: 'imported' })], [create, remove, start])
-  expect([start, remove, create].map((one) => nameInTask(one, names))).toEqual([undefined, undefined, 'imported'])
+  expect([start, remove, create].map((other) => nameInTask(other, names))).toEqual([undefined, undefined, 'imported'])
 })
 
 test('a removal that failed has removed nothing', () => {

@@ -49,7 +49,7 @@ function lineOf(config: Config, label: string, t: T, kind: 'qemu' | 'lxc' = 'qem
   const rows = Object.values(describeConfig(sourceOf(config, t, kind))).flatMap((groups) =>
     groups.flatMap((group) => group.rows),
   )
-  const row = rows.find((one) => one.label === label)
+  const row = rows.find((other) => other.label === label)
   return plain([row?.value, row?.detail].filter(Boolean).join(' · '))
 }
 const container = {

@@ -17,8 +17,8 @@ export function HistoryCharts({ series, days }: Props) {
   if (series.length === 0) return null
   return (
     <ChartGrid>
-      {series.map((one) => (
-        <OneChart key={`${one.unit} ${one.name}`} series={one} formatTime={formatTime} />
+      {series.map((metric) => (
+        <OneChart key={`${metric.unit} ${metric.name}`} series={metric} formatTime={formatTime} />
       ))}
     </ChartGrid>
   )

@@ -34,7 +34,7 @@ function OnePast({ kind, id }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { search, change } = useUrlSearch()
-  const period = periods.find((one) => one === search.days) ?? '30'
+  const period = periods.find((candidate) => candidate === search.days) ?? '30'
   const past = useQuery({
     ...apiQuery('readHistory', { params: { cluster, kind }, query: { id, days: Number(period) } }),
     refetchInterval: ({ state: { data } }) => (data === null || (data && hasJustBegun(data)) ? 3_000 : halfAnHour),

@@ -18,8 +18,8 @@ const ofGuests = [
 
 /** The label of a stored state. An unknown state is shown as PVE's raw value. */
 export function historyStateLabel(state: string, t: T): string {
-  const mine = own.find((one) => one === state)
+  const mine = own.find((other) => other === state)
   if (mine) return t(`history:state-${mine}`)
-  const guests = ofGuests.find((one) => one === state)
+  const guests = ofGuests.find((guest) => guest === state)
   return guests ? t(`facts:guest-${guests}`) : cleanText(state, 40).plain
 }

@@ -169,7 +169,7 @@ type At = { plan: Plan; input: MapInput; x: number; base: number }
 function toFrame(home: Homed, { plan, input, x, base }: At): NodeFrame {
   const height = bodyHeight(home, plan)
   const y = base - height
-  const vote = input.quorum.votes.find((one) => one.node === home.node.name)
+  const vote = input.quorum.votes.find((candidate) => candidate.node === home.node.name)
   const used =
     plan.detail === 'named' ? plan.width - plan.wall * 2 - 24 : plan.cols * plan.stepX - (plan.stepX - plan.size)
   const grid: CellGrid = {

@@ -54,7 +54,11 @@ export type MapPosition = { frame: number; cell: number | null }
 /** Finds the guest at a point by arithmetic, instead of using thousands of elements with listeners. */
 export function mapPositionAt(shape: MapLayout, x: number, y: number): MapPosition | null {
   const frame = shape.frames.findIndex(
-    (one) => x >= one.x - 4 && x < one.x + one.width + 4 && y >= one.y - 6 && y < one.y + one.height + 40,
+    (candidate) =>
+      x >= candidate.x - 4 &&
+      x < candidate.x + candidate.width + 4 &&
+      y >= candidate.y - 6 &&
+      y < candidate.y + candidate.height + 40,
   )
   const found = shape.frames[frame]
   if (!found) return null

@@ -69,7 +69,7 @@ test('what is counted has a form for one: "1 guest", not "1 guests"', () => {
   // A singular form covers only one count, so a string with two must be split.
   const twice = all.filter(({ id, text }) => countedIn(text).length > 1 && !several.has(id))
   expect(new Set(twice.map(({ id }) => id))).toEqual(withTwo)
-  expect([...several].filter((id) => !without.some((one) => one.id === id))).toEqual([])
+  expect([...several].filter((id) => !without.some((row) => row.id === id))).toEqual([])
 })
 
 test('each singular is selected by the parameter that counts its noun', () => {

@@ -55,7 +55,9 @@ export function rankSearchResults<Item extends Searchable>(items: readonly Item[
   const scored = items.flatMap((item) => {
     const points = terms.map((word) => scoreSearchTerm(item, word) || scoreCompound(item, word))
     if (points.includes(0)) return []
-    return [{ item, points: points.reduce((sum, one) => sum + one) + kindBonus[item.kind] - item.name.length / 100 }]
+    return [
+      { item, points: points.reduce((sum, point) => sum + point) + kindBonus[item.kind] - item.name.length / 100 },
+    ]
   })
   return scored
     .toSorted((a, b) => b.points - a.points)

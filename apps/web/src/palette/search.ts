@@ -20,7 +20,7 @@ export function search(
   const named = (terms.length > 1 ? things.filter(({ more }) => more) : [])
     .map((thing) => {
       const points = terms.map((word) => scoreSearchTerm({ ...thing, also: thing.also.slice(0, 1) }, word))
-      return { thing, points: points.filter((one) => one >= namesThing).reduce((sum, one) => sum + one, 0) }
+      return { thing, points: points.filter((point) => point >= namesThing).reduce((sum, point) => sum + point, 0) }
     })
     .filter(({ points }) => points > 0)
     .toSorted((a, b) => b.points - a.points)

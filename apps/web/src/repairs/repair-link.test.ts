@@ -15,7 +15,7 @@ test('every page that a rule or a cause links to exists, whatever its values are
   const odd = '../a?b#c'
   const values = { upid: odd, run: 1, part: odd, master: odd }
   const pages = buildRepairs(builders, { node: odd, vmid: 101, storage: odd, values }).filter(
-    (one) => one.kind === 'page',
+    (repair) => repair.kind === 'page',
   )
   const addresses = pages.map((page) => String(repairLinkOf(page, 'lab').to))
   expect(addresses).toContain('/c/lab/guests/101/hardware')

@@ -12,6 +12,6 @@ export function useRunNavItem(): NavItem {
   const key = currentNavItem({ pathname, runbook, hasOwnGuests })
   const place = navItemGroupsOf(cluster, hasOwnGuests)
     .flat()
-    .find((one) => one.key === key)
+    .find((group) => group.key === key)
   return place && key !== 'history' ? place : { key: 'runs', icon: 'play', link: paths.runs(cluster) }
 }

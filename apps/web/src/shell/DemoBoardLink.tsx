@@ -10,7 +10,7 @@ export function DemoBoardLink() {
   const navigate = useNavigate()
   const open = useSubmit(async () => {
     const boards = await api.listBoards()
-    const board = (boards.find((one) => one.locale === locale) ?? boards[0])?.id
+    const board = (boards.find((candidate) => candidate.locale === locale) ?? boards[0])?.id
     if (board === undefined) return navigate(paths.boards())
     for (const { cluster, state } of await api.listBoardAccess({ params: { board } }))
       if (state !== 'ready') await api.makeBoardAccess({ params: { board, cluster } })

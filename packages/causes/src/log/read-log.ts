@@ -121,7 +121,7 @@ const isBoxed = (line: LogLine): boolean => line.text !== '' && line.raw.slice(0
 function withContinuation(line: LogLine, at: number, lines: readonly LogLine[]): LogLine {
   if (!isBoxed(line)) return line
   const next = lines.slice(at, at + 1 + maxContinuations)
-  const end = next.findIndex((one) => !isBoxed(one))
+  const end = next.findIndex((other) => !isBoxed(other))
   const paragraph = end === -1 ? next : next.slice(0, end)
   return { ...line, text: shorten(paragraph.map(({ text }) => text).join(' ')) }
 }

@@ -4,7 +4,7 @@ import { rules } from '../rules/index.ts'
 import { repairsOf } from './repairs.ts'
 
 function firstRepair(id: string, params: Record<string, string | number>, more = {}) {
-  const rule = rules.find((one) => one.id === id)
+  const rule = rules.find((candidate) => candidate.id === id)
   assert(rule)
   return repairsOf(rule, { subject: { kind: rule.area === 'backup' ? 'job' : 'guest', id: '100' }, params, ...more })[0]
 }

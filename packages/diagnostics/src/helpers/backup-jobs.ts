@@ -32,7 +32,7 @@ function limits(prune: unknown): boolean {
  * are not visible here.
  */
 export function hasNoRetentionLimit(job: BackupJob, storages: readonly StorageConfig[]): boolean {
-  const storage = storages.find((one) => one.storage === job.storage)
+  const storage = storages.find((candidate) => candidate.storage === job.storage)
   if (!storage || storage.type === 'pbs') return false
   return !limits(job['prune-backups']) && !limits(storage['prune-backups'])
 }

@@ -26,10 +26,10 @@ export function journalMatch(events: readonly JournalEvent[], { node, journal, v
   if (!first) return []
   const { event, found, cause } = first
   const began = Math.max(...events.map(({ at }) => at))
-  const lines = explained.map((one) => ({
-    at: one.event.at,
-    text: `${one.event.program}: ${one.event.text}`,
-    meaning: one.cause.title,
+  const lines = explained.map((other) => ({
+    at: other.event.at,
+    text: `${other.event.program}: ${other.event.text}`,
+    meaning: other.cause.title,
   }))
   return [
     {

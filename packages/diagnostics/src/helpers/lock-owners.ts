@@ -38,7 +38,7 @@ export function lockOwners({
   const living = tasks.value.filter((task) => task.state === 'running' && !task.unconfirmed)
   return lockedOf(guests).flatMap((guest) => {
     const word = guest.lock ?? ''
-    const task = living.find((one) => taskMayLockGuest(one, guest))
+    const task = living.find((other) => taskMayLockGuest(other, guest))
     return [
       {
         guest,

@@ -9,7 +9,7 @@ export function physicalCardsOf(
 ): string[] {
   // Guards against a cycle, which no valid configuration has.
   if (above.includes(iface)) return []
-  const item = interfaces.find((one) => one.iface === iface)
+  const item = interfaces.find((candidate) => candidate.iface === iface)
   const below = item ? belowOf(item) : [iface.split(/[.:]/)[0] ?? iface].filter((name) => name !== iface)
   if (below.length === 0) return item === undefined || item.type === 'eth' ? [iface] : []
   return [...new Set(below.flatMap((name) => physicalCardsOf(name, interfaces, [...above, iface])))]

@@ -14,7 +14,7 @@ const configs = [
 const input = {
   storageConfig: testReading(configs),
   storages: testReading(
-    ['a', 'b'].flatMap((node) => configs.map((one) => storage(node, one.storage, { kind: one.type }))),
+    ['a', 'b'].flatMap((node) => configs.map((config) => storage(node, config.storage, { kind: config.type }))),
   ),
 }
 

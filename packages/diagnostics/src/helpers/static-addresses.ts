@@ -26,7 +26,9 @@ const ofMachines = scanVms((config) =>
   cloudInitDriveOf(config) === null || customSnippetsOf(config)['network'] !== undefined
     ? null
     : nullIfEmpty(
-        ipConfigsOf(config).flatMap(({ key, ip, ip6, net }) => [ip, ip6].flatMap((one) => fixed(key, one, net))),
+        ipConfigsOf(config).flatMap(({ key, ip, ip6, net }) =>
+          [ip, ip6].flatMap((address) => fixed(key, address, net)),
+        ),
       ),
 )
 const ofContainers = scanContainers((config) =>
@@ -37,7 +39,7 @@ const ofContainers = scanContainers((config) =>
   ),
 )
 const spread = memoizeByObject((all: readonly ConfigScanMatch<readonly Fixed[]>[]): readonly StaticAddress[] =>
-  all.flatMap(({ item, held }) => held.map((one) => ({ ...one, item }))),
+  all.flatMap(({ item, held }) => held.map((address) => ({ ...address, item }))),
 )
 
 /** The static addresses that PVE assigns, to VMs by cloud-init and to containers directly, sorted by VMID. */

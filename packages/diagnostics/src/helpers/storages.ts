@@ -48,4 +48,4 @@ export function guestsUsingStorage(
 export const isStorageHanging =
   (pvestatd: RuleInputs['pvestatd']) =>
   ({ node, storage }: StorageRow): boolean =>
-    !isMissingInput(pvestatd) && pvestatd.value.some((one) => one.node === node && one.waitsFor.includes(storage))
+    !isMissingInput(pvestatd) && pvestatd.value.some((entry) => entry.node === node && entry.waitsFor.includes(storage))

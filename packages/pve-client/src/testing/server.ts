@@ -64,9 +64,9 @@ export async function startServer(name: string, answer: RequestHandler = respond
     request.on('data', (chunk: Buffer) => chunks.push(chunk))
     request.on('end', () => {
       const { method = '', url = '', headers } = request
-      const one = { method, url, headers, body: Buffer.concat(chunks).toString('utf8') }
-      seen.push(one)
-      test.answer(one, response, request)
+      const received = { method, url, headers, body: Buffer.concat(chunks).toString('utf8') }
+      seen.push(received)
+      test.answer(received, response, request)
     })
   })
   server.on('secureConnection', (socket) => {

@@ -15,11 +15,11 @@ export function staticIpv4Of(values: ConfigValues): string | null {
 /** All addresses that PVE assigns to a guest, in the order of its network cards. IPv4 first. */
 export function staticIpsOf(values: ConfigValues): string[] {
   const key = 'rootfs' in values ? /^net\d+$/ : /^ipconfig\d+$/
-  const keys = Object.keys(values).filter((one) => key.test(one))
+  const keys = Object.keys(values).filter((candidate) => key.test(candidate))
   if (keys.length === 0 || !('rootfs' in values || hasCloudInit(values))) return []
   const cards = keys
     .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))
-    .map((one) => parseProperty(values[one] ?? '').options)
+    .map((candidate) => parseProperty(values[candidate] ?? '').options)
   return [...cards.map(({ ip }) => ip), ...cards.map(({ ip6 }) => ip6)].flatMap(reachable)
 }
 
@@ -53,7 +53,7 @@ export function reachableAgentAddresses(devices: readonly GuestInterface[], conf
   const found = devices.flatMap((device) => {
     const isCard = macs.has((device['hardware-address'] ?? device.hwaddr ?? '').toLowerCase())
     if (!isCard && innerDevice.test(device.name)) return []
-    const all = device['ip-addresses']?.map((one) => one['ip-address']) ?? [device.inet, device.inet6]
+    const all = device['ip-addresses']?.map((address) => address['ip-address']) ?? [device.inet, device.inet6]
     return all.flatMap(reachable).map((address) => ({
       address,
       rank: (address.includes(':') ? 4 : 0) + (isCard ? 0 : 2) + (isPrivateAddress(address) ? 0 : 1),

@@ -22,9 +22,9 @@ test.each([
   ['another container', ct('dns', '01'), ct('dns', '02'), false],
   ['a container without network', ct('dns', null), ct('dns', null), true],
   ['nothing to compare', {}, ct('dns', '01'), null],
-])('%s', (_, one, other, expected) => {
-  expect(isSameGuest(one, other)).toBe(expected)
-  expect(isSameGuest(other, one)).toBe(expected)
+])('%s', (_, first, other, expected) => {
+  expect(isSameGuest(first, other)).toBe(expected)
+  expect(isSameGuest(other, first)).toBe(expected)
 })
 
 test("reads the configuration in a backup without its notes, its snapshots and vzdump's additions", () => {

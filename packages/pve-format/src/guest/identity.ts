@@ -15,15 +15,15 @@ export const guestIdentitySettings = (values: ConfigValues): ConfigValues =>
  * Whether two configurations belong to the same guest; null if that cannot be determined. Compares values that never
  * change, because VMIDs are reused and repeat across clusters.
  */
-export function isSameGuest(one: ConfigValues, other: ConfigValues): boolean | null {
-  const uuids = [uuidOf(one), uuidOf(other)]
-  const macs = [one, other].map((values) => parseNetworks(values).flatMap(({ mac }) => mac ?? []))
+export function isSameGuest(first: ConfigValues, other: ConfigValues): boolean | null {
+  const uuids = [uuidOf(first), uuidOf(other)]
+  const macs = [first, other].map((values) => parseNetworks(values).flatMap(({ mac }) => mac ?? []))
   const [own = [], others = []] = macs
-  const hasOneName = configuredGuestName(one) !== null && configuredGuestName(one) === configuredGuestName(other)
+  const hasOneName = configuredGuestName(first) !== null && configuredGuestName(first) === configuredGuestName(other)
   if (uuids[0] !== undefined && uuids[0] === uuids[1]) return true
   if (own.some((mac) => others.includes(mac))) return true
   // A guest that was deliberately given a new identity still has its name and creation time.
-  if (hasOneName && madeAt(one) !== undefined && madeAt(one) === madeAt(other)) return true
+  if (hasOneName && madeAt(first) !== undefined && madeAt(first) === madeAt(other)) return true
   const wereCompared = (uuids[0] !== undefined && uuids[1] !== undefined) || (own.length > 0 && others.length > 0)
   return wereCompared ? false : hasOneName || null
 }

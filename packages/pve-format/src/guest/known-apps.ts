@@ -51,6 +51,6 @@ export function defaultAppUrl(name: string): string | null {
   // The database of an application has no page.
   if (words.some((word) => /^(db|database|postgres|redis)$/.test(word))) return null
   const names = words.flatMap((_, from) => [3, 2, 1].map((count) => words.slice(from, from + count).join('')))
-  const known = names.map((one) => one.replace(/\d+$/, '')).find((one) => Object.hasOwn(pages, one))
+  const known = names.map((candidate) => candidate.replace(/\d+$/, '')).find((other) => Object.hasOwn(pages, other))
   return known === undefined ? null : (pages[known] ?? null)
 }

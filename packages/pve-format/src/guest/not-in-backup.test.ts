@@ -18,5 +18,5 @@ test.each([
   ['dev1', '/dev/sdb', 'physical-disk'],
   ['lxc.mount.entry', '/dev/dri dev/dri none bind,optional\n/srv/a srv/a none bind,create=dir', 'bind-mount'],
 ])('%s: %s is left out as %s', (key, line, reason) => {
-  expect(notInBackup({ [key]: line }).map((one) => one.reason)).toEqual(reason ? [reason] : [])
+  expect(notInBackup({ [key]: line }).map((disk) => disk.reason)).toEqual(reason ? [reason] : [])
 })

@@ -31,10 +31,10 @@ function refuse(check: PermissionRule, question: Question): ApiError | undefined
   if (kind === 'and')
     return check
       .slice(1)
-      .map((one) => refuse(one, question))
-      .find((one) => one !== undefined)
+      .map((part) => refuse(part, question))
+      .find((reason) => reason !== undefined)
   if (kind === 'or')
-    return check.slice(1).some((one) => refuse(one, question) === undefined) ? undefined : permissionError()
+    return check.slice(1).some((part) => refuse(part, question) === undefined) ? undefined : permissionError()
   if (kind === 'perm') return refusePerm(check, question)
   if (kind === 'userid-param') return refuseUser(String(first), question)
   if (kind === 'userid-group') return refuseGroup(texts(first), question)

@@ -9,13 +9,13 @@ import type { Config } from '../world/guest.ts'
 export function requireGuestPrivileges(call: ApiCall, ...privileges: string[]): void {
   const pool = call.text('pool')
   const path = `/vms/${call.vmid}`
-  if (pool !== undefined && privileges.every((one) => call.may(`/pool/${pool}`, one))) return
+  if (pool !== undefined && privileges.every((privilege) => call.may(`/pool/${pool}`, privilege))) return
   for (const privilege of privileges) call.need(path, privilege)
 }
 
 const ownerOf = (volid: string): number | undefined => {
   const owner = /(?:vm|base|subvol|basevol)-(\d+)-|vzdump-(?:qemu|lxc)-(\d+)-|backup\/(?:vm|ct)\/(\d+)\//.exec(volid)
-  const vmid = owner?.slice(1).find((one) => one !== undefined)
+  const vmid = owner?.slice(1).find((part) => part !== undefined)
   return vmid === undefined ? undefined : Number(vmid)
 }
 
@@ -60,7 +60,7 @@ export function requireBridgeAccess(call: ApiCall, card: string): void {
     ...(/(?:^|,)trunks=([^,]+)/.exec(card)?.[1]?.split(';') ?? []),
   ]
   const paths = tags.flat().map((tag) => `${path}/${tag}`)
-  for (const one of paths.length > 0 ? paths : [path]) call.need(one, 'SDN.Use')
+  for (const other of paths.length > 0 ? paths : [path]) call.need(other, 'SDN.Use')
 }
 
 /**
@@ -159,7 +159,7 @@ export function requireContainerConfigPrivileges(
   { before = {}, unprivileged }: Container,
 ): void {
   if (call.authid === 'root@pam') return
-  for (const [key, value] of [...Object.entries(set), ...removed.map((one): [string, null] => [one, null])]) {
+  for (const [key, value] of [...Object.entries(set), ...removed.map((other): [string, null] => [other, null])]) {
     if (/^dev\d+$/.test(key)) throw permissionError('configuring device passthrough is only allowed for root@pam')
     if (key === 'hookscript') throw permissionError('changing the hookscript is only allowed for root@pam')
     if (key === 'features') needFeatureRight(call, String(before[key] ?? ''), String(value ?? ''), unprivileged)

@@ -93,13 +93,13 @@ export class OpenIdProvider {
     }
     const login = asked.get('login')
     if (login === '') return leadBack({ error: 'access_denied', error_description: 'The user has denied access' })
-    const account = this.#accounts.find((one) => one.preferred_username === login)
+    const account = this.#accounts.find((candidate) => candidate.preferred_username === login)
     if (!account) {
       const link = (name: string, label: string) => {
         const query = new URLSearchParams([...asked, ['login', name]])
         return `<p><a href="?${escaped(query.toString())}">${escaped(label)}</a></p>`
       }
-      const people = this.#accounts.map((one) => link(one.preferred_username, one.preferred_username))
+      const people = this.#accounts.map((candidate) => link(candidate.preferred_username, candidate.preferred_username))
       return page(200, `<h1>Simulated OpenID provider</h1>${people.join('')}${link('', 'Cancel')}`)
     }
     const code = randomBytes(18).toString('base64url')

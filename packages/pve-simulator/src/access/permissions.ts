@@ -61,14 +61,14 @@ export class Permissions {
     if (!token) return nothing
     const ofOwner = this.of(owner, path)
     if (!token.privsep) return ofOwner
-    const own = this.#withPool(authid, path, (one) => this.#rolesOf('token', authid, one))
+    const own = this.#withPool(authid, path, (other) => this.#rolesOf('token', authid, other))
     return new Map([...own].filter(([name]) => ofOwner.has(name)))
   }
 
   #ofUser(userid: string, path: string): Privileges {
     if (userid === 'root@pam')
       return new Map([...(this.#store.roles.get('Administrator')?.privs ?? [])].map((name) => [name, true]))
-    return this.#withPool(userid, path, (one) => this.#rolesOf('user', userid, one))
+    return this.#withPool(userid, path, (other) => this.#rolesOf('user', userid, other))
   }
 
   /** Privileges on a pool also apply to its guests and storages. */

@@ -91,9 +91,9 @@ export class AccessStore {
       type: given.ugid.includes('!') ? 'token' : given.ugid.includes('@') ? 'user' : 'group',
       ...given,
     }
-    const same = (one: Acl): boolean =>
-      one.path === entry.path && one.ugid === entry.ugid && one.roleid === entry.roleid && one.type === entry.type
-    this.acl = [...this.acl.filter((one) => !same(one)), entry]
+    const same = (acl: Acl): boolean =>
+      acl.path === entry.path && acl.ugid === entry.ugid && acl.roleid === entry.roleid && acl.type === entry.type
+    this.acl = [...this.acl.filter((acl) => !same(acl)), entry]
     this.changed()
   }
 

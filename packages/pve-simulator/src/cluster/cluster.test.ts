@@ -91,7 +91,7 @@ describe('statistics', () => {
     await bench.advance(200)
     const row = async (): Promise<object | undefined> =>
       ((await bench.ask('GET', '/cluster/resources?type=vm')).data as { vmid: number }[]).find(
-        (one) => one.vmid === 105,
+        (guest) => guest.vmid === 105,
       )
     expect(await row()).toMatchObject({ status: 'running', name: 'nextcloud' })
     await bench.advance(110)

@@ -6,11 +6,11 @@ export function renderCorosyncConf(world: World): string {
   const nodes = world
     .members()
     .map(
-      (one) =>
-        `  node {\n    name: ${one.name}\n    nodeid: ${one.id}\n    quorum_votes: ${one.votes}\n    ring0_addr: ${one.ringIp ?? one.ip}\n${one.secondIp === undefined ? '' : `    ring1_addr: ${one.secondIp}\n`}  }\n`,
+      (member) =>
+        `  node {\n    name: ${member.name}\n    nodeid: ${member.id}\n    quorum_votes: ${member.votes}\n    ring0_addr: ${member.ringIp ?? member.ip}\n${member.secondIp === undefined ? '' : `    ring1_addr: ${member.secondIp}\n`}  }\n`,
     )
   const { name, version } = world.cluster ?? { name: '', version: 0 }
-  const second = world.members().some((one) => one.secondIp !== undefined)
+  const second = world.members().some((member) => member.secondIp !== undefined)
   return [
     'logging {\n  debug: off\n  to_syslog: yes\n}\n\n',
     `nodelist {\n${nodes.join('')}}\n\n`,

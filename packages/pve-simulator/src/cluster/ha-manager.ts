@@ -109,7 +109,7 @@ function loseNode(world: World, leader: Node, service: HaService, guest: Guest):
   const age = world.age(node?.lostAt ?? world.now())
   if (age < fenceAfter) return
   if (age < recoverAfter) return become(world, service, 'fence')
-  const next = world.members().find((one) => leader.members.has(one.name) && !one.maintenance)
+  const next = world.members().find((member) => leader.members.has(member.name) && !member.maintenance)
   if (!next) return
   if (
     [

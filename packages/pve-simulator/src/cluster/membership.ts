@@ -88,10 +88,12 @@ export interface Votes {
 
 export function votesOf(world: World, node: Node, present: readonly Node[]): Votes {
   const qdevice = world.cluster?.qdevice
-  const configured = world.members().reduce((sum, one) => sum + one.votes, 0) + (qdevice ? qdeviceVotes(world) : 0)
+  const configured =
+    world.members().reduce((sum, member) => sum + member.votes, 0) + (qdevice ? qdeviceVotes(world) : 0)
   const expected = node.expected ?? configured
   const votes =
-    present.reduce((sum, one) => sum + one.votes, 0) + (hasQdeviceVote(world, node, present) ? qdeviceVotes(world) : 0)
+    present.reduce((sum, other) => sum + other.votes, 0) +
+    (hasQdeviceVote(world, node, present) ? qdeviceVotes(world) : 0)
   return { expected, present: votes, quorum: Math.floor(expected / 2) + 1 }
 }
 
@@ -113,9 +115,9 @@ function qdeviceVotes(world: World): number {
 function hasQdeviceVote(world: World, node: Node, present: readonly Node[]): boolean {
   const qdevice = world.cluster?.qdevice
   if (!qdevice?.connected || qdevice.stoppedOn.has(node.name)) return false
-  const alive = world.members().filter((one) => isServiceRunning(one, 'corosync'))
-  const largest = Math.max(...alive.map((one) => alive.filter((other) => world.hears(one, other)).length))
+  const alive = world.members().filter((member) => isServiceRunning(member, 'corosync'))
+  const largest = Math.max(...alive.map((candidate) => alive.filter((other) => world.hears(candidate, other)).length))
   if (present.length < largest) return false
   const lowest = alive.toSorted((a, b) => a.id - b.id)[0]
-  return present.length > alive.length / 2 || present.some((one) => one === lowest)
+  return present.length > alive.length / 2 || present.some((other) => other === lowest)
 }

@@ -51,7 +51,7 @@ export function dumpWorld(world: World): object {
       config: guest.config,
       pending: guest.pending,
       pendingDelete: [...guest.pendingDelete],
-      snapshots: guest.snapshots.map((one) => one.name),
+      snapshots: guest.snapshots.map((snapshot) => snapshot.name),
       disks: drivesOf(guest.config).map((drive) => drive.volid),
       files: Object.fromEntries(guest.files),
     })),

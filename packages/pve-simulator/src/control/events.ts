@@ -17,7 +17,7 @@ const clientEvents: Readonly<Record<string, Event>> = {
   },
   'ssh-host-key-renew': (simulator, body) => simulator.renewSshKey(stringField(body, 'node') ?? ''),
   garbage: ({ disturbances }, body) => {
-    const kind = kinds.find((one) => one === stringField(body, 'kind'))
+    const kind = kinds.find((candidate) => candidate === stringField(body, 'kind'))
     if (kind === undefined) disturbances.garbage = []
     else
       disturbances.garbage.push({

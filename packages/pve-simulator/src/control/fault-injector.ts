@@ -38,7 +38,7 @@ export class FaultInjector {
 
   /** Sends an invalid response if one was requested for this call, and returns whether it did. */
   spoil(node: string, path: string, response: ServerResponse): boolean {
-    const rule = this.garbage.find((one) => fits(one, node, path))
+    const rule = this.garbage.find((fault) => fits(fault, node, path))
     if (!rule) return false
     const json = { 'Content-Type': 'application/json;charset=UTF-8' }
     if (rule.kind === 'reset') response.destroy()

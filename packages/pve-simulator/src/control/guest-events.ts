@@ -13,7 +13,7 @@ import { addSnapshot } from './snapshots.ts'
  */
 function setGuest(world: World, body: JsonFields): void {
   const guest = guestOf(world, body)
-  const state = runStates.find((one) => one === stringField(body, 'state'))
+  const state = runStates.find((candidate) => candidate === stringField(body, 'state'))
   if (state === 'stopped') handleGuestExit(world, guest)
   else if (state !== undefined) {
     if (!isRunning(guest)) handleGuestStart(world, guest)
@@ -28,8 +28,9 @@ function setGuest(world: World, body: JsonFields): void {
     else if (typeof value === 'string' || typeof value === 'number') guest.config[key] = value
   }
   const behaviours = ['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'] as const
-  guest.behaviour = behaviours.find((one) => one === stringField(body, 'behaviour')) ?? guest.behaviour
-  guest.agent = (['alive', 'refuses', 'dead'] as const).find((one) => one === stringField(body, 'agent')) ?? guest.agent
+  guest.behaviour = behaviours.find((behaviour) => behaviour === stringField(body, 'behaviour')) ?? guest.behaviour
+  guest.agent =
+    (['alive', 'refuses', 'dead'] as const).find((other) => other === stringField(body, 'agent')) ?? guest.agent
   guest.node = stringField(body, 'node') ?? guest.node
   guest.disksOn = stringField(body, 'disksOn') ?? guest.disksOn
   world.touch()

@@ -132,7 +132,7 @@ export const storageEvents: Readonly<Record<string, WorldEvent>> = {
   'ceph-set': (world, body) => {
     const check = stringField(body, 'check')
     const health =
-      (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((one) => one === stringField(body, 'status')) ?? 'HEALTH_OK'
+      (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((state) => state === stringField(body, 'status')) ?? 'HEALTH_OK'
     const given = {
       health,
       checks: check === undefined ? [] : [check],

@@ -23,7 +23,7 @@ const service =
 /** Makes a distribution's download host misbehave. Without `how`, it works normally again. */
 function vendorTrouble(world: World, body: JsonFields): void {
   const host = stringField(body, 'host') ?? ''
-  const how = vendorFaultKinds.find((one) => one === stringField(body, 'how'))
+  const how = vendorFaultKinds.find((kind) => kind === stringField(body, 'how'))
   if (how === undefined) world.vendorTroubles.delete(host)
   else world.vendorTroubles.set(host, how)
 }

@@ -42,13 +42,13 @@ export function startInstallation(world: World, guest: Guest, id: string, digest
     const { packages = [], removals = [], installSeconds = 20, installFails } = guest.system
     save({ isUnpacking: true })
     log('Reading package lists...', 'Calculating upgrade...', ...removals.map((name) => `Removing ${name} ...`))
-    for (const [index, one] of packages.entries())
+    for (const [index, pkg] of packages.entries())
       later((installSeconds * (index + 1)) / (packages.length + 1), () => {
-        log(`Unpacking ${one.name} (${one.to})${one.from ? ` over (${one.from})` : ''} ...`)
+        log(`Unpacking ${pkg.name} (${pkg.to})${pkg.from ? ` over (${pkg.from})` : ''} ...`)
         if (installFails && index === packages.length - 1)
-          return log(`dpkg: error processing package ${one.name} (--configure):`)
-        log(`Setting up ${one.name} (${one.to}) ...`)
-        setUpPackage(world, guest, one)
+          return log(`dpkg: error processing package ${pkg.name} (--configure):`)
+        log(`Setting up ${pkg.name} (${pkg.to}) ...`)
+        setUpPackage(world, guest, pkg)
       })
     later(installSeconds, () => {
       if (installFails) log('E: Sub-process /usr/bin/dpkg returned an error code (1)')
@@ -74,20 +74,20 @@ function takeOverUnfinished(guest: Guest, digest: string): boolean {
   return true
 }
 
-function setUpPackage(world: World, guest: Guest, one: GuestPackageDescription): void {
+function setUpPackage(world: World, guest: Guest, pkg: GuestPackageDescription): void {
   const { system, startedAt } = guest
   const broken =
-    one.breaks === undefined
+    pkg.breaks === undefined
       ? []
-      : [{ name: one.breaks, by: one.breaksBy ?? 'crash', ...(one.healedByRestart && { boot: startedAt }) }]
+      : [{ name: pkg.breaks, by: pkg.breaksBy ?? 'crash', ...(pkg.healedByRestart && { boot: startedAt }) }]
   guest.system = {
     ...system,
-    packages: (system.packages ?? []).filter(({ name }) => name !== one.name),
+    packages: (system.packages ?? []).filter(({ name }) => name !== pkg.name),
     broken: [...system.broken, ...broken],
-    ...(one.isLoadedLibrary && { libraryReplacedIn: startedAt }),
-    rebootWantedIn: one.needsReboot ? startedAt : system.rebootWantedIn,
+    ...(pkg.isLoadedLibrary && { libraryReplacedIn: startedAt }),
+    rebootWantedIn: pkg.needsReboot ? startedAt : system.rebootWantedIn,
   }
-  if (!one.restartsAgent) return
+  if (!pkg.restartsAgent) return
   guest.execs.clear()
   guest.agentAwayUntil = world.now() + world.scheduler.span(agentAwaySec)
 }

@@ -39,7 +39,9 @@ const rebootFact = (guest: Guest) =>
 
 export function countReport(guest: Guest): string {
   const { id, name, version, manager } = distributionOf(guest)
-  const unfinished = Object.values(guest.system.installations).find((one) => one.isUnpacking && !one.result)
+  const unfinished = Object.values(guest.system.installations).find(
+    (installation) => installation.isUnpacking && !installation.result,
+  )
   const locked = guest.system.locked || unfinished?.boot === guest.startedAt
   const refresh = unfinished ? 'interrupted' : (guest.system.refresh ?? 'works')
   const system = section('system', [`NAME="${name}"`, ...(version ? [`VERSION_ID="${version}"`] : []), `ID=${id}`])
@@ -78,7 +80,7 @@ export function healthReport(guest: Guest, isBooting: boolean): string {
   const described: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
   const services = isBooting
     ? []
-    : described.map((one) => ({ ...one, failed: one.failed || broken.includes(one.name) }))
+    : described.map((service) => ({ ...service, failed: service.failed || broken.includes(service.name) }))
   const units =
     distributionOf(guest).id === 'alpine'
       ? section(

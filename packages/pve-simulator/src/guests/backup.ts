@@ -117,7 +117,7 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
     limit > 0 &&
     !wish.remove &&
     !wish.isProtected &&
-    backupsOf(guest, wish).filter((one) => !one.protected).length >= limit
+    backupsOf(guest, wish).filter((backup) => !backup.protected).length >= limit
   )
     throw new Error(
       `There is a max backup limit of ${limit} enforced by the target storage or the vzdump parameters. Either increase the limit or delete old backups.`,
@@ -144,7 +144,8 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
 
 const backupsOf = ({ vmid, type, node }: Guest, { storage }: BackupOptions) =>
   volumesOn(storage, node).filter(
-    (one) => one.content === 'backup' && one.vmid === vmid && one.name.includes(type === 'lxc' ? 'lxc' : 'qemu'),
+    (volume) =>
+      volume.content === 'backup' && volume.vmid === vmid && volume.name.includes(type === 'lxc' ? 'lxc' : 'qemu'),
   )
 
 function removeOld(guest: Guest, worker: TaskWorker, wish: BackupOptions): void {
@@ -153,7 +154,7 @@ function removeOld(guest: Guest, worker: TaskWorker, wish: BackupOptions): void 
   worker.log(`INFO: prune older backups with retention: ${words.toSorted().join(', ')}`)
   const gone = backupsToPrune(backupsOf(guest, wish), keep)
   for (const { name } of gone) worker.log(`INFO: removing backup '${storage.id}:${name}'`)
-  storage.volumes = storage.volumes.filter((one) => !gone.includes(one))
+  storage.volumes = storage.volumes.filter((volume) => !gone.includes(volume))
   for (const { size } of gone) addUsedBytes(storage, guest.node, -size)
   worker.log(`INFO: pruned ${gone.length} backup(s)${gone.length > 0 ? ' not covered by keep-retention policy' : ''}`)
 }
@@ -222,7 +223,9 @@ const progress = (size: number, part: number, seconds: number, speed: number): s
   `INFO: ${String(Math.floor(part * 100)).padStart(3)}% (${((size * part) / 1024 ** 3).toFixed(1)} GiB of ${(size / 1024 ** 3).toFixed(1)} GiB) in ${Math.floor(seconds)}s, read: ${(speed / 1024 ** 2).toFixed(1)} MiB/s, write: 98.1 MiB/s`
 
 const savedDisks = ({ config }: Guest) =>
-  drivesOf(config).filter((one) => !one.cdrom && !one.key.startsWith('unused') && !/(^|,)backup=0/.test(one.options))
+  drivesOf(config).filter(
+    (drive) => !drive.cdrom && !drive.key.startsWith('unused') && !/(^|,)backup=0/.test(drive.options),
+  )
 
 async function startForBackup(world: World, guest: Guest, worker: TaskWorker): Promise<void> {
   worker.log('INFO: starting kvm to execute backup task')

@@ -149,7 +149,7 @@ function attach(guest: Guest, key: string, value: Config[string]): void {
   const drive = parseDrive(key, value)
   const before = guest.config[key]
   const unused = Object.entries(guest.config).find(
-    ([one, volid]) => one.startsWith('unused') && volid === drive.volid,
+    ([other, volid]) => other.startsWith('unused') && volid === drive.volid,
   )?.[0]
   if (unused !== undefined) delete guest.config[unused]
   const old = before === undefined ? undefined : parseDrive(key, before)

@@ -69,6 +69,6 @@ export function checkContainerClone(call: ApiCall, guest: Guest, { full, target,
   for (const [key, value] of Object.entries(guest.config))
     if (/^net\d+$/.test(key)) requireBridgeAccess(call, String(value))
   const places = drivesToClone(guest).map((drive) => storage ?? call.world.storages.get(drive.storage ?? ''))
-  if (target !== guest.node && places.some((one) => one?.shared === false))
+  if (target !== guest.node && places.some((place) => place?.shared === false))
     throw serverError(`can't clone CT to node '${target}' (CT uses local storage)`)
 }

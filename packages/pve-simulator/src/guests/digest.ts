@@ -6,7 +6,12 @@ import type { Guest } from '../world/guest.ts'
 export const configDigestOf = (guest: Guest): string =>
   createHash('sha1')
     .update(
-      JSON.stringify([guest.config, guest.pending, [...guest.pendingDelete], guest.snapshots.map((one) => one.name)]),
+      JSON.stringify([
+        guest.config,
+        guest.pending,
+        [...guest.pendingDelete],
+        guest.snapshots.map((snapshot) => snapshot.name),
+      ]),
     )
     .digest('hex')
 

@@ -151,7 +151,7 @@ function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>,
 export function sourceImageHasAgent(call: ApiCall, config: Config): boolean | undefined {
   const source = Object.values(config).flatMap((value) => /import-from=([^,]+)/.exec(String(value))?.[1] ?? [])[0]
   const [id = '', name = ''] = (source ?? '').split(/:(.*)/)
-  return call.world.storages.get(id)?.volumes.find((one) => one.name === name)?.image?.agent
+  return call.world.storages.get(id)?.volumes.find((volume) => volume.name === name)?.image?.agent
 }
 
 const sizes = ['B', 'KiB', 'MiB', 'GiB', 'TiB']

@@ -14,7 +14,7 @@ function parse(source: string): { storage: string; file: string; member: string 
 
 const volumeOf = (call: ApiCall, source: string): Volume | undefined => {
   const { storage, file } = parse(source)
-  return call.world.storages.get(storage)?.volumes.find((one) => one.name === file)
+  return call.world.storages.get(storage)?.volumes.find((volume) => volume.name === file)
 }
 
 const ownerOf = (call: ApiCall, source: string) =>
@@ -89,7 +89,7 @@ export function importMetadata(call: ApiCall): Record<string, unknown> {
   const storage = call.world.storage(call.needed('storage'))
   const name = call.needed('volume')
   if (name.startsWith(`${storage.id}:`)) throw serverError(`unable to parse directory volume name '${name}'`)
-  const volume = storage.volumes.find((one) => one.name === name)
+  const volume = storage.volumes.find((candidate) => candidate.name === name)
   if (!name.startsWith('import/')) throw serverError(`invalid content type '${name.split('/')[0] ?? ''}'`)
   if (!name.endsWith('.ova')) throw serverError('invalid format')
   if (!volume) throw serverError(`command 'tar -xO --wildcards' failed: exit code 2`)

@@ -17,14 +17,16 @@ const isHostPath = ({ type }: Guest, { volid, options }: Drive): boolean =>
 
 export function localVolumes(world: World, guest: Guest): LocalVolume[] {
   const now = drivesOf(guest.config)
-  const then = guest.snapshots.flatMap((one) => drivesOf(one.config).map((drive) => ({ drive, name: one.name })))
+  const then = guest.snapshots.flatMap((snapshot) =>
+    drivesOf(snapshot.config).map((drive) => ({ drive, name: snapshot.name })),
+  )
   const all = new Map([...then.map(({ drive }) => drive), ...now].map((drive) => [drive.volid, drive]))
   return [...all.values()]
     .filter((drive) => isLocal(world, drive) || isHostPath(guest, drive))
     .map((drive) => ({
       ...drive,
-      attached: now.some((one) => one.volid === drive.volid && !one.key.startsWith('unused')),
-      snapshots: then.filter((one) => one.drive.volid === drive.volid).map((one) => one.name),
+      attached: now.some((disk) => disk.volid === drive.volid && !disk.key.startsWith('unused')),
+      snapshots: then.filter((disk) => disk.drive.volid === drive.volid).map((disk) => disk.name),
     }))
 }
 
@@ -81,7 +83,9 @@ function whyNot(
 }
 
 const isBaseOfClones = (world: World, volid: string): boolean =>
-  [...world.guests.values()].some((one) => drivesOf(one.config).some((drive) => drive.volid.startsWith(`${volid}/`)))
+  [...world.guests.values()].some((guest) =>
+    drivesOf(guest.config).some((drive) => drive.volid.startsWith(`${volid}/`)),
+  )
 
 const snapshotsTravel = (guest: Guest, { type, config }: Storage, { volid }: Drive): boolean =>
   type === 'zfspool' ||

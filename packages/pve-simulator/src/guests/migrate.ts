@@ -88,10 +88,11 @@ function notPrepared(guest: Guest, target: Node): string | undefined {
     if (mount) return `cannot migrate local bind mount point '${mount.key}'`
   }
   const devices = guest.type === 'qemu' ? localDevices(guest) : []
-  const tied = devices.filter((one) => one.mapping === undefined)
-  if (tied.length > 0) return `can't migrate VM which uses local devices: ${tied.map((one) => one.key).join(', ')}`
+  const tied = devices.filter((device) => device.mapping === undefined)
+  if (tied.length > 0)
+    return `can't migrate VM which uses local devices: ${tied.map((device) => device.key).join(', ')}`
   if (isRunning(guest) && devices.length > 0) {
-    const names = devices.map((one) => `${one.key}:${one.mapping ?? ''}`).join(', ')
+    const names = devices.map((device) => `${device.key}:${device.mapping ?? ''}`).join(', ')
     return `can't live migrate running VM which uses following mapped devices: ${names}`
   }
   return target.refusesPeers ? "Can't connect to destination address using public key" : undefined

@@ -68,7 +68,7 @@ it('accepts IPv6 addresses only in the right options, for VMs and containers', a
   bench = await testBench({ scenario: 'home-lab' })
   const guests = [...bench.world.guests.values()]
   const set = async (type: 'qemu' | 'lxc', form: Record<string, string>) => {
-    const { vmid = 0, node = '' } = guests.find((one) => one.type === type && one.config.lock === undefined) ?? {}
+    const { vmid = 0, node = '' } = guests.find((guest) => guest.type === type && guest.config.lock === undefined) ?? {}
     return (await bench.ask('PUT', `/nodes/${node}/${type}/${vmid}/config`, { as: 'root', form })).body.errors ?? null
   }
   expect(await set('qemu', { ipconfig0: 'ip=2001:db8::5/64,gw=fe80::1' })).toMatchObject({

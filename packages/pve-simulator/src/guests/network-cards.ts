@@ -13,7 +13,7 @@ export function findNetworkCardFault(node: Node, value: Config[string]): Network
   const option = (name: string) => new RegExp(`(?:^|,)${name}=([^,]+)`).exec(String(value))?.[1]
   const bridge = option('bridge')
   if (bridge === undefined) return undefined
-  const vnet = node.vnets.find((one) => one.vnet === bridge)
+  const vnet = node.vnets.find((candidate) => candidate.vnet === bridge)
   // pve-network: src/PVE/Network/SDN/Zones/Plugin.pm, tap_plug
   if (vnet)
     return (option('tag') ?? option('trunks')) !== undefined && !vnet.vlanaware

@@ -39,19 +39,19 @@ const spans: readonly [string, (date: Date) => string][] = [
  */
 export function backupsToPrune(volumes: readonly Volume[], keep: RetentionRules): Volume[] {
   if (backupLimitOf(keep) === 0) return []
-  const open = volumes.filter((one) => !one.protected).toSorted((a, b) => b.ctime - a.ctime)
+  const open = volumes.filter((volume) => !volume.protected).toSorted((a, b) => b.ctime - a.ctime)
   const marks = new Map<Volume, 'keep' | 'remove'>()
   for (const [rule, spanOf] of spans) {
     const count = keep[rule] ?? 0
-    const span = (one: Volume) => spanOf(new Date(one.ctime * 1000))
-    const taken = new Set(open.filter((one) => marks.get(one) === 'keep').map(span))
+    const span = (volume: Volume) => spanOf(new Date(volume.ctime * 1000))
+    const taken = new Set(open.filter((backup) => marks.get(backup) === 'keep').map(span))
     const added = new Set<string>()
-    for (const one of count > 0 ? open : []) {
-      if (marks.has(one) || taken.has(span(one))) continue
-      if (!added.has(span(one)) && added.size >= count) break
-      marks.set(one, added.has(span(one)) ? 'remove' : 'keep')
-      added.add(span(one))
+    for (const backup of count > 0 ? open : []) {
+      if (marks.has(backup) || taken.has(span(backup))) continue
+      if (!added.has(span(backup)) && added.size >= count) break
+      marks.set(backup, added.has(span(backup)) ? 'remove' : 'keep')
+      added.add(span(backup))
     }
   }
-  return open.filter((one) => marks.get(one) !== 'keep')
+  return open.filter((backup) => marks.get(backup) !== 'keep')
 }

@@ -58,7 +58,7 @@ export function unreplicatedRollback(world: World, guest: Guest | undefined): { 
 
 /** Throws if replication still needs this snapshot as its base (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export function requireNotReplicationBase(world: World, guest: Guest, name: string): void {
-  const job = world.replications.find((one) => one.guest === guest.vmid && !one.disable)
+  const job = world.replications.find((replication) => replication.guest === guest.vmid && !replication.disable)
   if (job && unreplicatedRollback(world, guest)?.name === name)
     throw new Error(`snapshot '${name}' needed by replication job '${job.id}' - run replication first`)
 }

@@ -222,7 +222,7 @@ function setEntry(call: ApiCall, entry: { roleid: string; type: 'user' | 'group'
   if (!known) throw serverError(`ACL update failed: ${entry.type} '${entry.ugid}' does not exist`)
   if (call.flag('delete'))
     access.acl = access.acl.filter(
-      (one) => !(one.path === path && one.ugid === entry.ugid && one.roleid === entry.roleid),
+      (candidate) => !(candidate.path === path && candidate.ugid === entry.ugid && candidate.roleid === entry.roleid),
     )
   else access.addAcl({ ...entry, path, propagate: call.params.propagate === undefined || call.flag('propagate') })
 }

@@ -27,7 +27,7 @@ function versions(call: ApiCall): Row[] {
       OldVersion: call.node.installed.get(Package),
     }),
   })
-  const kernels = call.node.description.kernels?.map((one) => one.replace(/-pve$/, '')) ?? [
+  const kernels = call.node.description.kernels?.map((kernel) => kernel.replace(/-pve$/, '')) ?? [
     nine ? '7.0.14-1' : '6.8.12-15',
   ]
   const newer = call.node.nextKernel.replace(/-pve$/, '')
@@ -59,14 +59,14 @@ function versions(call: ApiCall): Row[] {
 }
 
 const updates = (call: ApiCall): Row[] =>
-  call.node.updates.map((one) => ({
-    Package: one.Package,
-    Version: one.Version,
-    OldVersion: one.OldVersion,
-    Title: one.Title ?? one.Package,
-    Description: one.Title ?? one.Package,
+  call.node.updates.map((update) => ({
+    Package: update.Package,
+    Version: update.Version,
+    OldVersion: update.OldVersion,
+    Title: update.Title ?? update.Package,
+    Description: update.Title ?? update.Package,
     Arch: 'amd64',
-    Origin: one.Origin ?? 'Proxmox',
+    Origin: update.Origin ?? 'Proxmox',
     Section: 'admin',
     Priority: 'optional',
   }))
@@ -102,7 +102,10 @@ function repositories({ node }: ApiCall): Row {
 function enabledOf({ sources }: Node, component: RegExp): boolean | undefined {
   const found = [...sources]
     .flatMap(([path, text]) => parseRepositories(path, text))
-    .filter(({ Components }) => Array.isArray(Components) && Components.some((one) => component.test(String(one))))
+    .filter(
+      ({ Components }) =>
+        Array.isArray(Components) && Components.some((candidate) => component.test(String(candidate))),
+    )
   return found.length === 0 ? undefined : found.some(({ Enabled }) => Enabled === 1)
 }
 

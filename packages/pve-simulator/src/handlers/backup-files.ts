@@ -16,14 +16,20 @@ async function previewPrune(call: ApiCall) {
   const backups = volumesOn(storage, call.node.name).filter(
     ({ content, vmid }) => content === 'backup' && (call.number('vmid') ?? vmid) === vmid,
   )
-  const groups = Map.groupBy(backups.filter(hasStandardName), (one) => `${kindOf(one)}/${one.vmid}`)
+  const groups = Map.groupBy(backups.filter(hasStandardName), (backup) => `${kindOf(backup)}/${backup.vmid}`)
   const removed = new Set([...groups.values()].flatMap((group) => backupsToPrune(group, keep)))
-  return backups.map((one) => ({
-    volid: `${storage.id}:${one.name}`,
-    vmid: one.vmid,
-    ctime: one.ctime,
-    type: kindOf(one),
-    mark: one.protected ? 'protected' : !hasStandardName(one) ? 'renamed' : removed.has(one) ? 'remove' : 'keep',
+  return backups.map((backup) => ({
+    volid: `${storage.id}:${backup.name}`,
+    vmid: backup.vmid,
+    ctime: backup.ctime,
+    type: kindOf(backup),
+    mark: backup.protected
+      ? 'protected'
+      : !hasStandardName(backup)
+        ? 'renamed'
+        : removed.has(backup)
+          ? 'remove'
+          : 'keep',
   }))
 }
 
@@ -32,7 +38,7 @@ async function updateAttributes(call: ApiCall): Promise<null> {
   const storage = requireStorage(call)
   const name = call.needed('volume').replace(`${storage.id}:`, '')
   const volumes = volumesOn(storage, call.node.name)
-  const volume = volumes.find((one) => one.name === name)
+  const volume = volumes.find((candidate) => candidate.name === name)
   const mayAllocate = call.may(`/storage/${storage.id}`, 'Datastore.Allocate')
   if (!mayAllocate) {
     call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
@@ -43,14 +49,14 @@ async function updateAttributes(call: ApiCall): Promise<null> {
   // PVE writes the attribute's file without looking for the backup.
   if (!volume) return null
   const limit = Number(storage.config['max-protected-backups'] ?? (mayAllocate ? -1 : 5))
-  const count = volumes.filter((one) => one.vmid === volume.vmid && one.protected).length
+  const count = volumes.filter((candidate) => candidate.vmid === volume.vmid && candidate.protected).length
   if (call.flag('protected') && !volume.protected && limit > -1 && count >= limit)
     throw serverError(`The number of protected backups per guest is limited to ${limit} on storage '${storage.id}'`)
   const { notes: formerNotes, protected: wasProtected, ...rest } = volume
   const notes = call.params.notes === undefined ? formerNotes : call.text('notes')
   const isProtected = call.params.protected === undefined ? wasProtected : call.flag('protected')
   const updated = { ...rest, ...(notes ? { notes } : {}), ...(isProtected && { protected: true }) }
-  storage.volumes = storage.volumes.map((one) => (one === volume ? updated : one))
+  storage.volumes = storage.volumes.map((candidate) => (candidate === volume ? updated : candidate))
   return null
 }
 

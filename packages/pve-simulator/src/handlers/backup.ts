@@ -21,11 +21,13 @@ function chosen(call: ApiCall): number[] {
   const pool = call.text('pool')
   const members = pool === undefined ? undefined : call.world.access.pools.get(pool)?.guests
   if (call.flag('all') || members)
-    return here.filter((one) => !exclude.has(one.vmid) && (members?.has(one.vmid) ?? true)).map((one) => one.vmid)
+    return here
+      .filter((guest) => !exclude.has(guest.vmid) && (members?.has(guest.vmid) ?? true))
+      .map((guest) => guest.vmid)
   return call
     .list('vmid')
     .map(Number)
-    .filter((vmid) => here.some((one) => one.vmid === vmid))
+    .filter((vmid) => here.some((guest) => guest.vmid === vmid))
 }
 
 /** The command line in the log has only the requested options, and always the node. */
@@ -120,7 +122,7 @@ function extractConfig(call: ApiCall): string {
   const volid = call.needed('volume')
   const [id = '', name = ''] = volid.split(/:(.*)/)
   const storage = call.world.storage(id)
-  const volume = volumesOn(storage, call.node.name).find((one) => one.name === name)
+  const volume = volumesOn(storage, call.node.name).find((candidate) => candidate.name === name)
   const vmid = volume?.vmid ?? Number(/-(\d+)-/.exec(name)?.[1])
   if (!call.may(`/storage/${id}`, 'Datastore.Allocate')) call.need(`/storage/${id}`, 'Datastore.AllocateSpace')
   call.need(`/vms/${vmid}`, 'VM.Backup')
@@ -183,7 +185,7 @@ const parsedOptions = (more: BackupJobDescription['more']): Row =>
   )
 
 function jobOf(call: ApiCall): BackupJobDescription {
-  const job = call.world.jobs.find((one) => one.id === call.text('id'))
+  const job = call.world.jobs.find((candidate) => candidate.id === call.text('id'))
   if (!job) throw serverError(`No such job '${call.needed('id')}'`)
   return job
 }
@@ -253,7 +255,7 @@ function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescrip
 }
 
 const replaceJob = (call: ApiCall, id: string, job?: BackupJobDescription): null => {
-  const at = call.world.jobs.findIndex((one) => one.id === id)
+  const at = call.world.jobs.findIndex((candidate) => candidate.id === id)
   call.world.jobs = call.world.jobs.toSpliced(at === -1 ? Infinity : at, 1, ...(job ? [job] : []))
   return null
 }

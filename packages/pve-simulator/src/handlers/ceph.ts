@@ -127,7 +127,7 @@ function safety(call: ApiCall): Row {
     return hasMonitorMajority(ceph, quorum.filter((name) => name !== id).length)
       ? { safe: true, status: 'quorum should be preserved' }
       : { safe: false, status: `not enough monitors would be available after stopping mons [${id}]` }
-  const osd = ceph.osds.find((one) => [String(one.id), `osd.${one.id}`].includes(id))
+  const osd = ceph.osds.find((candidate) => [String(candidate.id), `osd.${candidate.id}`].includes(id))
   if (!osd) return { safe: true }
   if (call.text('action') === 'destroy')
     return { safe: false, status: `OSD(s) ${osd.id} have ${placementGroups} pgs currently mapped to them.` }

@@ -38,14 +38,14 @@ export async function removeMember(
   await world.scheduler.sleep(2)
   world.record(node.name, { user, msg: `deleting node ${name} from cluster`, tag: 'cluster', pri: 5 })
   gone.formerGhosts = isReinstalled(gone) ? [] : [...world.ghosts]
-  gone.former = isReinstalled(gone) ? undefined : world.members().map((one) => one.name)
+  gone.former = isReinstalled(gone) ? undefined : world.members().map((member) => member.name)
   gone.member = false
   world.cluster.version += 1
   if (world.guestsOn(name).length > 0) world.ghosts.add(name)
-  for (const one of world.nodes.values()) {
-    one.heardTasks.delete(name)
-    one.members.delete(name)
-    one.expected = undefined
+  for (const candidate of world.nodes.values()) {
+    candidate.heardTasks.delete(name)
+    candidate.members.delete(name)
+    candidate.expected = undefined
   }
   gone.keys = `former ${name}`
   gone.quorate = isReinstalled(gone)
@@ -111,7 +111,7 @@ async function joinBody(call: ApiCall, worker: TaskWorker): Promise<void> {
   const { world, node } = call
   refuseJoin(call, worker)
   const peer = [...world.nodes.values()].find(
-    (one) => one.ip === call.text('hostname') || one.name === call.text('hostname'),
+    (candidate) => candidate.ip === call.text('hostname') || candidate.name === call.text('hostname'),
   )
   worker.log(`Establishing API connection with host '${call.needed('hostname')}'`)
   if (!peer || peer.power !== 'on') {
@@ -168,7 +168,7 @@ async function becomeMember(call: ApiCall, worker: TaskWorker, peer: Node): Prom
   node.member = true
   node.former = undefined
   markNodeJoined(node)
-  node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((one) => one.id)) + 1
+  node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((member) => member.id)) + 1
   node.votes = call.number('votes') ?? 1
   cluster.version += 1
   node.keys = `joining ${node.name}`

@@ -100,7 +100,7 @@ export function removeFromHaRules(world: ApiCall['world'], sid: string): void {
   world.haRules = world.haRules.flatMap((rule) => {
     const others = String(rule['resources'])
       .split(',')
-      .filter((one) => one !== sid)
+      .filter((name) => name !== sid)
     return others.length === 0 ? [] : [{ ...rule, resources: others.join(',') }]
   })
 }
@@ -145,7 +145,7 @@ function rules(call: ApiCall): Row[] {
 }
 
 function ruleOf(call: ApiCall): Record<string, string | number> {
-  const rule = call.world.haRules.find((one) => one.rule === call.text('rule'))
+  const rule = call.world.haRules.find((candidate) => candidate.rule === call.text('rule'))
   if (!rule) throw serverError(`no such ha rule '${call.needed('rule')}'`)
   return rule
 }
@@ -185,7 +185,7 @@ export const haResourceHandlers: Handlers = {
   'PUT /cluster/ha/rules/{rule}': (call) => setRule(call, ruleOf(call)),
   'DELETE /cluster/ha/rules/{rule}': (call) => {
     const rule = ruleOf(call)
-    call.world.haRules = call.world.haRules.filter((one) => one !== rule)
+    call.world.haRules = call.world.haRules.filter((candidate) => candidate !== rule)
     return null
   },
   'POST /cluster/ha/status/disarm-ha': disarm,

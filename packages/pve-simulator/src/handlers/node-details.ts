@@ -15,10 +15,10 @@ const machineVersions: readonly (readonly [version: string, changes?: string])[]
   ['10.0+pve1', 'Set host_mtu vNIC option even with default value for migration compat.'],
   ['10.0'],
   ['9.2+pve1', 'Disables S3/S4 power states by default.'],
-  ...'9.2 9.1 9.0 8.2 8.1 8.0 7.2 7.1 7.0 6.2 6.1 6.0 5.2 5.1 5.0 4.2'.split(' ').map((one) => [one] as const),
+  ...'9.2 9.1 9.0 8.2 8.1 8.0 7.2 7.1 7.0 6.2 6.1 6.0 5.2 5.1 5.0 4.2'.split(' ').map((version) => [version] as const),
   ['4.1+pve2', 'Increases the number of SCSI drives supported.'],
   ['4.1+pve1', 'Introduction of pveX versioning, no changes.'],
-  ...'4.1 4.0.1 4.0 3.1 3.0 2.12 2.11 2.10 2.9 2.8 2.7 2.6 2.5 2.4'.split(' ').map((one) => [one] as const),
+  ...'4.1 4.0.1 4.0 3.1 3.0 2.12 2.11 2.10 2.9 2.8 2.7 2.6 2.5 2.4'.split(' ').map((version) => [version] as const),
 ]
 
 const disk = (given: DiskDescription): Row => ({
@@ -43,7 +43,7 @@ const disk = (given: DiskDescription): Row => ({
 })
 
 function smart(call: ApiCall): Row {
-  const found = call.node.description.disks?.find((one) => one.devpath === call.text('disk'))
+  const found = call.node.description.disks?.find((candidate) => candidate.devpath === call.text('disk'))
   // Paravirtual disks have no SMART data.
   if (!found || found.type === 'unknown') throw serverError('not a valid block device')
   const worn = typeof found.wearout === 'number' ? 100 - found.wearout : 0
@@ -105,7 +105,7 @@ function zfs(call: ApiCall): Row[] {
 }
 
 function zfsPool(call: ApiCall): Row {
-  const pool = call.node.description.zfs?.find((one) => one.name === call.text('name'))
+  const pool = call.node.description.zfs?.find((other) => other.name === call.text('name'))
   if (!pool) throw serverError(`cannot open '${call.needed('name')}': no such pool`)
   return {
     name: pool.name,
@@ -135,7 +135,7 @@ const usualDisks: NonNullable<ZfsDescription['children']> = [
 ]
 
 const children = (pool: ZfsDescription): Row[] =>
-  (pool.children ?? usualDisks).map((one) => ({ read: 0, write: 0, cksum: 0, msg: '', ...one, leaf: 1 }))
+  (pool.children ?? usualDisks).map((child) => ({ read: 0, write: 0, cksum: 0, msg: '', ...child, leaf: 1 }))
 
 const thin = (call: ApiCall): Row[] =>
   call.node.space.thinPools.map((pool) => ({
@@ -164,7 +164,7 @@ function certificates(call: ApiCall): Row[] {
   if (pem === undefined) return []
   const own = new X509Certificate(pem)
   const authority = `/CN=Proxmox Virtual Environment/OU=${seededHex(hash(call.world.cluster?.name ?? call.node.name), 8)}/O=PVE Cluster Manager CA`
-  const names = (own.subjectAltName ?? '').split(', ').map((one) => one.replace(/^(?:DNS|IP Address):/, ''))
+  const names = (own.subjectAltName ?? '').split(', ').map((line) => line.replace(/^(?:DNS|IP Address):/, ''))
   const { acmeDomain } = call.node.description
   const rows = [
     {
@@ -260,8 +260,8 @@ function setConfig(call: ApiCall): null {
 
 export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/disks/list': (call) =>
-    (call.node.description.disks ?? []).map((one) =>
-      disk(call.flag('skipsmart') ? { ...one, health: 'UNKNOWN', wearout: 'N/A' } : one),
+    (call.node.description.disks ?? []).map((candidate) =>
+      disk(call.flag('skipsmart') ? { ...candidate, health: 'UNKNOWN', wearout: 'N/A' } : candidate),
     ),
   'GET /nodes/{node}/disks/smart': smart,
   'GET /nodes/{node}/disks/zfs': zfs,

@@ -55,7 +55,7 @@ function refuseDuplicates(call: ApiCall): void {
   const key = portKeys.find((name) => call.list(name).length > 0)
   const wanted = new Set(portKeys.flatMap((name) => call.list(name)))
   for (const other of others) {
-    const port = portsOf(other).find((one) => wanted.has(one))
+    const port = portsOf(other).find((candidate) => wanted.has(candidate))
     if (key !== undefined && port !== undefined)
       throw badParamsError({ [key]: `${port} is already used on interface '${String(other.iface)}'.` })
   }
@@ -170,13 +170,13 @@ function change(call: ApiCall): null {
   refuseDuplicates(call)
   return stage(
     call,
-    interfacesShownByApi(call.node).map((one) => (one === row ? merged(call, row) : one)),
+    interfacesShownByApi(call.node).map((iface) => (iface === row ? merged(call, row) : iface)),
   )
 }
 
 function remove(call: ApiCall): null {
   const row = needRow(call)
-  const others = interfacesShownByApi(call.node).filter((one) => one !== row)
+  const others = interfacesShownByApi(call.node).filter((iface) => iface !== row)
   // The network card itself still exists.
   const card: Interface = {
     iface: row.iface ?? '',

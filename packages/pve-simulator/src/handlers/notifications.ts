@@ -10,8 +10,8 @@ function pairs(call: ApiCall, parameter: string): Record<string, string> | undef
   const value = call.params[parameter]
   if (value === undefined) return undefined
   return Object.fromEntries(
-    [value].flat().map((one) => {
-      const [, name, encoded] = /^name=([^,]+),value=([A-Za-z0-9+/]*={0,2})$/.exec(String(one)) ?? []
+    [value].flat().map((item) => {
+      const [, name, encoded] = /^name=([^,]+),value=([A-Za-z0-9+/]*={0,2})$/.exec(String(item)) ?? []
       if (name === undefined || encoded === undefined)
         throw badParamsError({ [parameter]: 'invalid format - format error\n' })
       return [name, Buffer.from(encoded, 'base64').toString()]
@@ -72,7 +72,7 @@ function removeHook(call: ApiCall): null {
   const { name } = found(call.world.webhooks, call, 'webhook endpoint')
   const users = [...call.world.matchers.values()].filter(({ targets }) => targets.includes(name))
   if (users.length > 0)
-    throw serverError(`cannot delete '${name}', referenced by: ${users.map((one) => one.name).join(', ')}`)
+    throw serverError(`cannot delete '${name}', referenced by: ${users.map((user) => user.name).join(', ')}`)
   call.world.webhooks.delete(name)
   return null
 }

@@ -56,10 +56,10 @@ function scheduleNow(call: ApiCall): null {
   const { world } = call
   const id = call.needed('id')
   needReplicate(call)
-  const job = world.replications.find((one) => one.id === id)
+  const job = world.replications.find((candidate) => candidate.id === id)
   const guest = job && world.guests.get(job.guest)
   if (!job || !guest) throw serverError(`no such replication job '${id}'`)
-  replaceJob(world, id, (one) => ({ ...one, isDue: true }))
+  replaceJob(world, id, (other) => ({ ...other, isDue: true }))
   runSoon(world, id, () => markReplicated(guest))
   return null
 }

@@ -7,7 +7,7 @@ const pathOf = ({ zone, vnet }: VnetDescription): string => `/sdn/zones/${zone}/
 /** The VNet rows for a node's list of interfaces (pve-network: src/PVE/Network/SDN.pm, get_local_vnets). */
 export const localVnets = (call: ApiCall): Interface[] =>
   call.node.vnets
-    .filter((one) => call.may(pathOf(one), 'SDN.Audit', 'SDN.Use'))
+    .filter((vnet) => call.may(pathOf(vnet), 'SDN.Audit', 'SDN.Use'))
     .map(({ vnet, alias, vlanaware }) => ({
       iface: vnet,
       type: 'vnet',
@@ -24,7 +24,7 @@ export const sdnHandlers: Handlers = {
       .map((zone) => ({ zone, type: 'vlan' })),
   'GET /cluster/sdn/vnets': (call) =>
     call.world.vnets
-      .filter((one) => call.may(pathOf(one), 'SDN.Audit', 'SDN.Allocate'))
+      .filter((vnet) => call.may(pathOf(vnet), 'SDN.Audit', 'SDN.Allocate'))
       .map(({ vnet, zone, tag, alias, vlanaware }) => ({
         vnet,
         zone,

@@ -228,7 +228,7 @@ function volumeOf(call: ApiCall): { storage: Storage; name: string } {
 
 function removeVolume(call: ApiCall): string | null {
   const { storage, name } = volumeOf(call)
-  const volume = storage.volumes.find((one) => one.name === name)
+  const volume = storage.volumes.find((candidate) => candidate.name === name)
   // PVE does not check whether the file is in use (pve-storage: src/PVE/API2/Storage/Content.pm, delete).
   if (volume?.content === 'backup' && volume.vmid !== undefined) {
     call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
@@ -244,7 +244,7 @@ function removeVolume(call: ApiCall): string | null {
     },
     async (worker) => {
       await worker.sleep(0.5)
-      storage.volumes = storage.volumes.filter((one) => one !== volume)
+      storage.volumes = storage.volumes.filter((candidate) => candidate !== volume)
       releaseBytes(storage, call.node, volume?.size ?? 0)
       worker.log(`Removed volume '${storage.id}:${name}'`)
     },
@@ -269,7 +269,7 @@ async function volumeInfo(call: ApiCall): Promise<Row> {
     const used = isZfs(storage) ? Math.floor(disk.size * (owner?.diskUsed ?? 0)) : 0
     return { path: volumePath(storage, volid), size: disk.size || 4 * 1024 ** 2, used, format: 'raw' }
   }
-  const volume = volumesOn(storage, call.node.name).find((one) => one.name === name)
+  const volume = volumesOn(storage, call.node.name).find((candidate) => candidate.name === name)
   if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format\n`)
   return {
     path: pathOfFile(storage, name),

@@ -20,7 +20,7 @@ function configRow(storage: Storage, all: readonly Storage[]): Row {
     storage: storage.id,
     type: storage.type,
     content: contentText(storage),
-    digest: sha1OfJson(all.map((one) => [one.id, one.content])),
+    digest: sha1OfJson(all.map((other) => [other.id, other.content])),
     ...storage.config,
     ...(storage.shared ? { shared: 1 } : {}),
     ...(storage.disabled ? { disable: 1 } : {}),
@@ -58,7 +58,7 @@ async function askAll(call: ApiCall, contents: readonly string[] = []) {
     (storage) =>
       isOnNode(storage, call.node.name) &&
       !storage.disabled &&
-      (contents.length === 0 || contents.some((one) => storage.content.split(',').includes(one))),
+      (contents.length === 0 || contents.some((candidate) => storage.content.split(',').includes(candidate))),
   )
   await call.storageAnswers(asked.map(({ id }) => id))
 }
@@ -71,7 +71,7 @@ async function onNode(call: ApiCall): Promise<Row[]> {
       isOnNode(storage, call.node.name) &&
       readable(call, storage) &&
       (wanted === undefined || storage.id === wanted) &&
-      (contents.length === 0 || contents.some((one) => storage.content.split(',').includes(one))) &&
+      (contents.length === 0 || contents.some((candidate) => storage.content.split(',').includes(candidate))) &&
       !(call.flag('enabled') && storage.disabled),
   )
   await askAll(call, contents)

@@ -70,7 +70,7 @@ function passes(call: ApiCall, task: Task): boolean {
   const since = call.number('since')
   const until = call.number('until')
   const user = call.text('userfilter')
-  const states = call.list('statusfilter').map((one) => one.toLowerCase())
+  const states = call.list('statusfilter').map((text) => text.toLowerCase())
   const vmid = call.text('vmid')
   const type = call.text('typefilter')
   return (

@@ -138,9 +138,10 @@ function permissionsOf(call: ApiCall): Row {
   const paths =
     path === undefined ? [...roots, ...world.access.acl.map((entry) => entry.path), ...poolMembers(call)] : [path]
   const result: Row = {}
-  for (const one of new Set(paths)) {
-    const held = world.permissions.of(asked, one)
-    if (held.size > 0) result[one] = Object.fromEntries([...held].map(([name, propagate]) => [name, propagate ? 1 : 0]))
+  for (const other of new Set(paths)) {
+    const held = world.permissions.of(asked, other)
+    if (held.size > 0)
+      result[other] = Object.fromEntries([...held].map(([name, propagate]) => [name, propagate ? 1 : 0]))
   }
   return result
 }

@@ -74,7 +74,7 @@ function typeProblem(param: ParamSchema, text: string): string | undefined {
 
 function limitProblem(param: ParamSchema, text: string): string | undefined {
   const number = Number(text)
-  if (param.enum && !param.enum.some((one) => String(one) === text))
+  if (param.enum && !param.enum.some((option) => String(option) === text))
     return `value '${text}' does not have a value in the enumeration '${param.enum.join(', ')}'`
   if (param.type === 'integer' || param.type === 'number') {
     if (param.minimum !== undefined && number < param.minimum)

@@ -130,13 +130,13 @@ function greeting(name: string): Buffer {
 function picture(lines: readonly string[]): Buffer {
   const dots = Buffer.alloc(width * height * 4)
   for (const [row, line] of lines.slice(-size.rows).entries())
-    for (const [column, one] of line.slice(0, size.columns).split('').entries())
-      drawSign(dots, one, { left: column * sign.width, top: row * sign.height + 4 })
+    for (const [column, character] of line.slice(0, size.columns).split('').entries())
+      drawSign(dots, character, { left: column * sign.width, top: row * sign.height + 4 })
   return dots
 }
 
-function drawSign(dots: Buffer, one: string, { left, top }: { left: number; top: number }) {
-  for (const [x, bits] of glyphColumnsOf(one).entries())
+function drawSign(dots: Buffer, character: string, { left, top }: { left: number; top: number }) {
+  for (const [x, bits] of glyphColumnsOf(character).entries())
     for (let y = 0; y < 14; y += 1) {
       if (((bits >> Math.floor(y / 2)) & 1) === 0) continue
       const at = ((top + y) * width + left + x * 2) * 4

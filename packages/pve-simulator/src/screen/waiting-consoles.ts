@@ -26,11 +26,11 @@ const offersIn = (world: World): Map<number, Offer> => {
   return known
 }
 
-export function registerConsole(world: World, one: Offer): number {
+export function registerConsole(world: World, offer: Offer): number {
   const all = offersIn(world)
   let port = firstPort
   while (all.has(port)) port += 1
-  all.set(port, one)
+  all.set(port, offer)
   return port
 }
 
@@ -40,7 +40,7 @@ export const isConsoleWaiting = (world: World, port: number, ticket: string): bo
 /** Claims the console that is waiting at a port; undefined if there is none, or it has already been claimed. */
 export function claimConsole(world: World, port: number): Offer | undefined {
   const all = offersIn(world)
-  const one = all.get(port)
+  const offer = all.get(port)
   all.delete(port)
-  return one
+  return offer
 }

@@ -231,10 +231,10 @@ function status(world: World, node: Node): ProgramResult {
 
 /** `pvecm status` shows hexadecimal numbers and addresses, `pvecm nodes` shows neither. */
 function memberList(node: Node, present: readonly Node[], form: 'status' | 'nodes'): string {
-  const rows = present.map((one) => {
-    const id = form === 'nodes' ? String(one.id).padStart(10) : `0x${one.id.toString(16).padStart(8, '0')}`
-    const name = form === 'nodes' ? one.name : one.ip
-    return `${id} ${String(one.votes).padStart(10)} ${name}${one === node ? ' (local)' : ''}`
+  const rows = present.map((other) => {
+    const id = form === 'nodes' ? String(other.id).padStart(10) : `0x${other.id.toString(16).padStart(8, '0')}`
+    const name = form === 'nodes' ? other.name : other.ip
+    return `${id} ${String(other.votes).padStart(10)} ${name}${other === node ? ' (local)' : ''}`
   })
   return `Membership information\n----------------------\n    Nodeid      Votes Name\n${rows.join('\n')}\n`
 }

@@ -175,8 +175,11 @@ export class NodeRootDirectory {
 
   #snippetFolders(world: World, node: Node): [Storage, string][] {
     return [...world.storages.values()]
-      .filter((one) => isFileBased(one) && isOnNode(one, node.name) && one.content.split(',').includes('snippets'))
-      .map((one) => [one, join(this.#at(pathOf(one)), 'snippets')])
+      .filter(
+        (storage) =>
+          isFileBased(storage) && isOnNode(storage, node.name) && storage.content.split(',').includes('snippets'),
+      )
+      .map((storage) => [storage, join(this.#at(pathOf(storage)), 'snippets')])
   }
 }
 
@@ -216,7 +219,7 @@ function takeSnippets(world: World, { storage, folder, node }: { storage: Storag
   const before = snippetsOf(storage, node)
   const now = listed(folder).map((file) => {
     const text = readFileSync(join(folder, file), 'utf8')
-    const known = before.find((one) => one.name === `snippets/${file}` && (one.text ?? '') === text)
+    const known = before.find((other) => other.name === `snippets/${file}` && (other.text ?? '') === text)
     const place = {
       name: `snippets/${file}`,
       content: 'snippets',
@@ -241,7 +244,8 @@ function membersText(world: World, node: Node): string {
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   const members = world.members()
   const rows = members.map(
-    (one) => `  "${one.name}": { "id": ${one.id}, "online": ${isNodeVisibleTo(node, one) ? 1 : 0}, "ip": "${one.ip}"}`,
+    (member) =>
+      `  "${member.name}": { "id": ${member.id}, "online": ${isNodeVisibleTo(node, member) ? 1 : 0}, "ip": "${member.ip}"}`,
   )
   const cluster = `{ "name": "${name}", "version": ${version}, "nodes": ${members.length}, "quorate": ${node.quorate ? 1 : 0} }`
   return `{\n"nodename": "${node.name}",\n"version": 1,\n"cluster": ${cluster},\n"nodelist": {\n${rows.join(',\n')}\n  }\n}\n`

@@ -164,7 +164,8 @@ describe('a simulated node’s shell', () => {
     // An upgrade takes a minute, and must not end before the test has looked at it.
     await open('home-lab', 1)
     const { world } = simulator
-    const node = [...world.nodes.values()].find((one) => one.updates.length > 0) ?? expect.fail('no updates')
+    const node =
+      [...world.nodes.values()].find((candidate) => candidate.updates.length > 0) ?? expect.fail('no updates')
     const kernel = { Package: 'proxmox-kernel-9.9.9-1-pve', Version: '9.9.9-1', OldVersion: '' }
     node.updates = [...node.updates, kernel]
     const input = 'Types: deb\nURIs: https://mirrors.example.org/pve\nSuites: trixie\nComponents: pve-no-subscription\n'

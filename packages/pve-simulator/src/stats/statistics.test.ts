@@ -72,7 +72,7 @@ describe('the list of tasks', () => {
       worker.sleep(1),
     )
     const row = async (): Promise<Row | undefined> =>
-      ((await bench.ask('GET', '/cluster/tasks')).data as Row[]).find((one) => one.upid === upid)
+      ((await bench.ask('GET', '/cluster/tasks')).data as Row[]).find((task) => task.upid === upid)
     expect(await row()).not.toHaveProperty('saved')
     await bench.advance(1.1)
     expect((await row())?.saved).toBe(1)

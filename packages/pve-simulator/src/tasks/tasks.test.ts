@@ -44,7 +44,7 @@ describe('views of tasks', () => {
 
   it('a log without lines has no content', async () => {
     bench = await testBench({ scenario: 'hung-shutdown' })
-    const [task] = bench.world.tasks.running('attic').filter((one) => one.type === 'qmshutdown')
+    const [task] = bench.world.tasks.running('attic').filter((other) => other.type === 'qmshutdown')
     expect(await lines('attic', task?.upid)).toEqual(['no content'])
   })
 
@@ -105,7 +105,7 @@ describe('the lock of a waiting shutdown', () => {
 
   it('ends with the task', async () => {
     bench = await testBench({ scenario: 'hung-shutdown' })
-    const [task] = bench.world.tasks.running('attic').filter((one) => one.type === 'qmshutdown')
+    const [task] = bench.world.tasks.running('attic').filter((other) => other.type === 'qmshutdown')
     expect((await bench.ask('DELETE', `/nodes/attic/tasks/${encoded(task?.upid)}`, { as: 'lena@pve' })).status).toBe(
       200,
     )

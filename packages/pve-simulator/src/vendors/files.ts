@@ -143,8 +143,8 @@ const tail = (url: string): string => url.split('/').slice(-2).join('/')
 const isMirror = (url: string): boolean => /^https:\/\/mirrors?\./.test(url)
 
 export const findVendorFile = (url: string): VendorFile | undefined =>
-  files.find((one) =>
-    isMirror(url) ? tail(one.url) === tail(url) : addressesOf(one).some((address) => address === url),
+  files.find((candidate) =>
+    isMirror(url) ? tail(candidate.url) === tail(url) : addressesOf(candidate).some((address) => address === url),
   )
 
 /** Lists the file names in a directory, without subdirectories. */
@@ -165,9 +165,9 @@ const digest = (algorithm: string, text: string): string => createHash(algorithm
 export function publishedChecksum(world: World, { url }: VendorFile, algorithm: Algorithm): string {
   return digest(algorithm, `${url} ${world.published.has(url) ? 'new' : ''}`)
 }
-export function downloadedChecksum(world: World, one: VendorFile, algorithm: string): string {
-  const trouble = vendorFaultAt(world, one.url)
-  if (trouble === 'other-file') return digest(algorithm, `${one.url} of somebody else`)
-  if (trouble === 'published') world.published.add(one.url)
-  return digest(algorithm, `${one.url} ${world.published.has(one.url) ? 'new' : ''}`)
+export function downloadedChecksum(world: World, candidate: VendorFile, algorithm: string): string {
+  const trouble = vendorFaultAt(world, candidate.url)
+  if (trouble === 'other-file') return digest(algorithm, `${candidate.url} of somebody else`)
+  if (trouble === 'published') world.published.add(candidate.url)
+  return digest(algorithm, `${candidate.url} ${world.published.has(candidate.url) ? 'new' : ''}`)
 }

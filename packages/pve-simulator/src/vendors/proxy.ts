@@ -29,8 +29,10 @@ export function serveProxyConnect(world: World, { url = '' }: IncomingMessage, s
   if (port === '5403' && ![...world.nodes.values()].some(({ ip }) => ip === address))
     return void socket.write('HTTP/1.1 200 Connected\r\n\r\n')
   const guest = [...world.guests.values()].find(
-    (one) =>
-      isRunning(one) && one.addresses.includes(address ?? '') && isBooted(one, world.now(), world.scheduler.speed),
+    (candidate) =>
+      isRunning(candidate) &&
+      candidate.addresses.includes(address ?? '') &&
+      isBooted(candidate, world.now(), world.scheduler.speed),
   )
   if (!guest || port !== '22') return void socket.end('HTTP/1.1 502 Connection refused\r\n\r\n')
   socket.write('HTTP/1.1 200 Connected\r\n\r\n')

@@ -87,8 +87,8 @@ function folderAt(url: string): WebResponse | null {
   return names.length === 0 ? null : page(names.map((name) => `<a href="${name}">${name}</a>`).join('\n'))
 }
 
-const named = (one: VendorFile, name: string, sum: string): string =>
-  `SHA256 (${name}) = ${sum}\n# ${name}: ${one.bytes} bytes`
+const named = (candidate: VendorFile, name: string, sum: string): string =>
+  `SHA256 (${name}) = ${sum}\n# ${name}: ${candidate.bytes} bytes`
 
 /** Each vendor has its own format of checksums. */
 function sumsAt(world: World, url: string): WebResponse | null {
@@ -107,8 +107,8 @@ function sumsAt(world: World, url: string): WebResponse | null {
   const [, folder, list] = /^(.*\/)([^/]*(?:SUMS|CHECKSUM))$/.exec(url) ?? []
   if (folder === undefined || list === undefined) return null
   const inside = listVendorDirectory(folder).flatMap((name) => {
-    const one = findVendorFile(folder + name)
-    return one ? [{ one, name }] : []
+    const other = findVendorFile(folder + name)
+    return other ? [{ one: other, name }] : []
   })
   if (inside.length === 0) return null
   if (list === 'SHA512SUMS')

@@ -33,9 +33,9 @@ export function defaultBackgroundActivity({
 
 /** Starts the background tasks that any cluster in use has. */
 export function startBackgroundActivity(world: World, life: readonly BackgroundActivityDescription[]): void {
-  for (const one of life) {
+  for (const entry of life) {
     let turn = 0
-    world.scheduler.every(one.every, () => happen(world, one, (turn += 1)), one.first ?? one.every)
+    world.scheduler.every(entry.every, () => happen(world, entry, (turn += 1)), entry.first ?? entry.every)
   }
 }
 

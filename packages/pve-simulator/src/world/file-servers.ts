@@ -17,7 +17,7 @@ export const nfsExports = [
 
 /** Exports outside this volume belong to servers that a world describes no further, and can always be mounted. */
 export const isUnknownExport = (path: string): boolean =>
-  path.startsWith('/volume1/') && !nfsExports.some((one) => one.path === path)
+  path.startsWith('/volume1/') && !nfsExports.some((share) => share.path === path)
 
 export const smbShares = [
   { share: 'backup', description: 'Backups', allowsGuests: false },

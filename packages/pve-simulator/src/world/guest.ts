@@ -100,13 +100,13 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     dailyPeak: given.dailyPeak,
     pending: { ...given.pending },
     pendingDelete: new Set(given.pendingDelete),
-    snapshots: (given.snapshots ?? []).map((one) => ({
-      name: one.name,
-      description: one.description ?? '',
-      snaptime: Math.floor(now / 1e3) - (one.age ?? 7 * 86400),
-      vmstate: one.vmstate ?? false,
-      parent: one.parent,
-      snapstate: one.snapstate,
+    snapshots: (given.snapshots ?? []).map((snapshot) => ({
+      name: snapshot.name,
+      description: snapshot.description ?? '',
+      snaptime: Math.floor(now / 1e3) - (snapshot.age ?? 7 * 86400),
+      vmstate: snapshot.vmstate ?? false,
+      parent: snapshot.parent,
+      snapstate: snapshot.snapstate,
       config: { ...config },
       system,
     })),
@@ -242,7 +242,7 @@ export function parsePveSize(size: string): number {
 
 /** Formats bytes as PVE does, such as `32G`, with the largest unit that divides evenly. */
 export function formatPveSize(bytes: number): string {
-  const unit = ['T', 'G', 'M', 'K'].find((one) => bytes >= (units[one] ?? 1) && bytes % (units[one] ?? 1) === 0)
+  const unit = ['T', 'G', 'M', 'K'].find((other) => bytes >= (units[other] ?? 1) && bytes % (units[other] ?? 1) === 0)
   return unit === undefined ? String(bytes) : `${bytes / (units[unit] ?? 1)}${unit}`
 }
 
@@ -283,7 +283,7 @@ export const drivesOf = (config: Config): Drive[] =>
 /** A guest's drives including pending ones, whose volumes are allocated immediately. */
 export const allocatedDrives = ({ config, pending }: Guest): Drive[] => {
   const present = drivesOf(config)
-  return [...present, ...drivesOf(pending).filter(({ volid }) => !present.some((one) => one.volid === volid))]
+  return [...present, ...drivesOf(pending).filter(({ volid }) => !present.some((volume) => volume.volid === volid))]
 }
 
 export function bootDiskBytes(guest: Guest): number {

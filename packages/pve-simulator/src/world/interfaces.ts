@@ -45,7 +45,7 @@ export const interfacesShownByApi = (node: Node): Interface[] =>
 export const splitInterfaceList = (value: Interface[string] | undefined): string[] =>
   String(value ?? '')
     .split(/[,;\s]+/)
-    .filter((one) => one !== '' && one !== 'none')
+    .filter((name) => name !== '' && name !== 'none')
 
 export const portKeys = ['bridge_ports', 'ovs_ports', 'slaves', 'ovs_bonds'] as const
 export const portsOf = (row: Interface): string[] => portKeys.flatMap((key) => splitInterfaceList(row[key]))

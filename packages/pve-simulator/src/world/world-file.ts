@@ -137,9 +137,9 @@ function complaint(file: string, problems: readonly WorldFileError[]): UsageErro
 /** The closest simulated PVE version with the same major release. */
 function nearest(version: string): PveVersion | undefined {
   const [major, minor] = version.split('.').map(Number)
-  const distance = (one: string) => Math.abs(Number(one.split('.')[1]) - (minor ?? 0))
+  const distance = (text: string) => Math.abs(Number(text.split('.')[1]) - (minor ?? 0))
   return pveVersions
-    .filter((one) => Number(one.split('.')[0]) === major)
+    .filter((candidate) => Number(candidate.split('.')[0]) === major)
     .toSorted((a, b) => distance(a) - distance(b))[0]
 }
 

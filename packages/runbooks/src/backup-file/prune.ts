@@ -97,7 +97,7 @@ export const backupPrune = defineRunbook<Input, Readings>({
 
 async function read(input: Input, pve: PveReader): Promise<Readings> {
   const place = { node: input.node, storage: input.storage }
-  const found = (await pve.storage.on(input.node)).find((one) => one.storage === input.storage)
+  const found = (await pve.storage.on(input.node)).find((other) => other.storage === input.storage)
   if (!found?.active || !found.content.includes('backup')) return { isUsable: false, guests: [], total: 0, left: 0 }
   const spans = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
   const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))

@@ -45,8 +45,8 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
       pve.storage.settings(),
     ])
     const options = optionsOf(readings)
-    const added = guests.find((one) => one.vmid === vmid) ?? null
-    const config = pve.safety.knownConfigs().find((one) => one.vmid === vmid)
+    const added = guests.find((guest) => guest.vmid === vmid) ?? null
+    const config = pve.safety.knownConfigs().find((candidate) => candidate.vmid === vmid)
     const nodes = storages.find(({ storage }) => storage === options['storage'])?.nodes
     const [at = pve.now()] = (options['schedule'] && (await pve.backup.nextRuns(options['schedule'], 1))) || []
     const [retention = null] = (added && (await previewRetention(pve, [{ options, guests: [added], at }]))) ?? []
@@ -70,7 +70,7 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
 function changesOf({ vmid }: Input, readings: Readings): OptionChanges {
   const options = optionsOf(readings)
   if (selectionOf(options) !== 'all') return { vmid: [...new Set([...parseVmidList(options['vmid']), vmid])].join() }
-  const others = parseVmidList(options['exclude']).filter((one) => one !== vmid)
+  const others = parseVmidList(options['exclude']).filter((other) => other !== vmid)
   return { all: '1', exclude: others.join() || null }
 }
 

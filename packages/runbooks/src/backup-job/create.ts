@@ -210,7 +210,7 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
     .knownConfigs()
     .filter(({ vmid }) => which === 'all' || some.includes(vmid))
     .map(({ vmid, kind, values }) => ({ vmid, ...excludedDisksIn({ kind }, values) }))
-    .filter((one) => excludedDiskChecks(one).length > 0)
+    .filter((guest) => excludedDiskChecks(guest).length > 0)
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
@@ -244,7 +244,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ],
     partial
       .slice(0, mostNamed)
-      .flatMap((one) => excludedDiskChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),
+      .flatMap((guest) => excludedDiskChecks(guest).map((check) => ({ ...check, id: `${guest.vmid}/${check.id}` }))),
     partial.length > mostNamed && warn('partial', say('job.more-partial', { count: partial.length })),
   )
 }

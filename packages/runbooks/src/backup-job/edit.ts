@@ -134,7 +134,7 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
       { options, guests, at },
       ...(stays ? [{ options: before, guests: former, at }] : []),
     ])) ?? []
-  const settings = (await pve.storage.settings()).find((one) => one.storage === options['storage'])
+  const settings = (await pve.storage.settings()).find((setting) => setting.storage === options['storage'])
   const nodes = [...new Set(guests.map(({ node }) => node))]
   const [selected, existing] = [new Set(guests), new Set(all.map(({ vmid }) => vmid))]
   const isPoolMissing = input.pool !== undefined && !(await pve.cluster.pools()).includes(input.pool)

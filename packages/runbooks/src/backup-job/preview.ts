@@ -98,7 +98,7 @@ async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<s
   for (const { name: node, online } of await pve.cluster.nodes()) {
     const defaults = online && nodes.has(node) && (await readDefaults(options, node, pve))
     const storage = defaults && withDefaults(options, defaults)['storage']
-    const found = storage && (await pve.storage.on(node)).find((one) => one.storage === storage)
+    const found = storage && (await pve.storage.on(node)).find((other) => other.storage === storage)
     if (!found || !found.active) continue
     const key = found.shared ? storage : `${node}/${storage}`
     const files = listings.get(key) ?? Map.groupBy(await pve.backup.files({ node, storage }), ({ vmid }) => vmid)
@@ -114,7 +114,7 @@ export const countDeleted = (guests: readonly GuestRetention[]): number =>
 /** `usual`: how many backups the next run would delete anyway. Only more than that is worth a warning. */
 export function retentionChecks(guests: readonly GuestRetention[] | null, usual = 0): RunCheck[] {
   if (guests === null) return [{ ...warn('retention', say('job.retention-unknown')), unchecked: true }]
-  const [count, kept] = [countDeleted(guests), guests.reduce((sum, one) => sum + one.kept, 0)]
+  const [count, kept] = [countDeleted(guests), guests.reduce((sum, guest) => sum + guest.kept, 0)]
   if (count === 0) return [ok('retention', say('job.retention-none'))]
   return [
     (count > usual ? warn : ok)('retention', say('job.retention', { count, kept })),

@@ -88,7 +88,9 @@ export const backupJobRun = defineRunbook<Input, Readings>({
         const isUsable =
           storage === undefined ||
           script !== undefined ||
-          storages.some((one) => one.storage === storage && one.active && one.content.includes('backup'))
+          storages.some(
+            (candidate) => candidate.storage === storage && candidate.active && candidate.content.includes('backup'),
+          )
         return {
           node,
           guests,
@@ -98,7 +100,7 @@ export const backupJobRun = defineRunbook<Input, Readings>({
         }
       }),
     )
-    const guests = backups.flatMap((one) => (one.obstacle ? [] : one.guests))
+    const guests = backups.flatMap((backup) => (backup.obstacle ? [] : backup.guests))
     const [retention = null] = (await previewRetention(pve, [{ options, guests, at: pve.now() }])) ?? []
     const unknown = parseVmidList(options['vmid']).filter((vmid) => !all.some((guest) => guest.vmid === vmid))
     const running = guests.filter(({ isRunning }) => isRunning)
@@ -198,7 +200,13 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
     effects:
       storage === null
         ? []
-        : [takesSpace({ node, storage }, 'backup', Math.max(0, ...retention.map((one) => one.lastBytes ?? 0)) || null)],
+        : [
+            takesSpace(
+              { node, storage },
+              'backup',
+              Math.max(0, ...retention.map((entry) => entry.lastBytes ?? 0)) || null,
+            ),
+          ],
     deletes: retention.flatMap(({ deleted }) => deleted),
     provenByTask: true,
     capture: newest,

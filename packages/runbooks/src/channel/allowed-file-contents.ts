@@ -36,7 +36,7 @@ const linesFit = (text: string, line: RegExp): boolean =>
   text
     .slice(0, -1)
     .split('\n')
-    .every((one) => line.test(one))
+    .every((other) => line.test(other))
 
 /** Whether the text is a complete corosync.conf as PVE writes it, optionally with votequorum's options. */
 export const isSafeCorosyncText = (text: string): boolean =>

@@ -36,7 +36,7 @@ test('once quorum is back, no further node gets the newer file and no corosync r
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     const reader = pve as unknown as PveReader
     const said = await Promise.all(steps.slice(0, 4).map(async (step) => step.guard?.(reader)))
-    return said.map((one) => one && [one.key, one.params?.['nodes']])
+    return said.map((warning) => warning && [warning.key, warning.params?.['nodes']])
   }
   expect(await results(false)).toEqual([null, null, null, null])
   expect(await results(true)).toEqual([

@@ -52,7 +52,7 @@ export async function readDirectEdit(
     ...reached.map((node) => pve.node.printed({ name: 'corosync-read', local: true }, node)),
   ])
   const version =
-    1 + Math.max(0, ...running, ...[shared, ...own].map((one) => corosyncConfigVersion(one?.output ?? '') || 0))
+    1 + Math.max(0, ...running, ...[shared, ...own].map((output) => corosyncConfigVersion(output?.output ?? '') || 0))
   const isWritable = shared?.status === 0 && !needsEditByHand(shared.output)
   const text = isWritable ? editCorosync(shared.output, wanted, version) : null
   const files = reached.flatMap((node, at) => {
@@ -76,7 +76,7 @@ export function directEditChecks(
   const total = members.reduce((sum, { votes }) => sum + votes, 0)
   const needed = Math.floor(total / 2) + 1
   const present = members.reduce((sum, { name, votes }) => sum + (alone.reached.includes(name) ? votes : 0), 0)
-  const before = (name: string) => members.find((one) => one.name === name)
+  const before = (name: string) => members.find((member) => member.name === name)
   // With changed votes, one partition of the cluster could gain quorum while the rest is still running.
   const changedVotes = wanted.find(({ name, votes }) => before(name)?.votes !== votes)
   const relinked = wanted.find((member) => numbersOf(member) !== numbersOf(before(member.name)))
@@ -174,7 +174,7 @@ export const awaitQuorumStep = ({ reached }: Pick<DirectEditReadings, 'reached'>
   act: null,
   async verify(pve) {
     const now = await pve.cluster.membership()
-    const lost = reached.filter((name) => !now?.members.some((one) => one.name === name && one.online))
+    const lost = reached.filter((name) => !now?.members.some((member) => member.name === name && member.online))
     if (lost.length > 0) return say('corosync-alone.unheard', { nodes: lost.join(', ') })
     return now?.quorate ? null : say('expected.still-none')
   },

@@ -8,7 +8,7 @@ type Section = { name: string; lines: (string | Section)[] }
 /** The sections of a corosync.conf; null if a brace is missing (corosync: man/corosync.conf.5). */
 function parse(text: string): Section | null {
   const open: Section[] = [{ name: '', lines: [] }]
-  for (const line of text.split('\n').map((one) => one.trim())) {
+  for (const line of text.split('\n').map((other) => other.trim())) {
     const here = open.at(-1)
     if (!here) return null
     // A whole section may be commented out.
@@ -35,11 +35,11 @@ const print = ({ lines }: Section, indent = ''): string =>
 
 const isSection = (line: string | Section): line is Section => typeof line !== 'string'
 const valueOf = ({ lines }: Section, key: string): string | null => {
-  const line = lines.find((one) => typeof one === 'string' && one.startsWith(`${key}:`))
+  const line = lines.find((candidate) => typeof candidate === 'string' && candidate.startsWith(`${key}:`))
   return typeof line === 'string' ? line.slice(key.length + 1).trim() : null
 }
 const findSection = ({ lines }: Section, name: string): Section | null =>
-  lines.filter(isSection).find((one) => one.name === name) ?? null
+  lines.filter(isSection).find((line) => line.name === name) ?? null
 
 /** Files from before corosync 3 have `ringnumber`, which PVE still reads (pve-cluster: src/PVE/Corosync.pm). */
 const linkOf = (section: Section): string => valueOf(section, 'linknumber') ?? valueOf(section, 'ringnumber') ?? '0'
@@ -62,7 +62,7 @@ export function editCorosync(
   if (!list || !totem || !(corosyncConfigVersion(text) > 0)) return null
   const nodes = list.lines.filter(isSection)
   for (const member of members) {
-    const node = nodes.find((one) => valueOf(one, 'name') === member.name)
+    const node = nodes.find((candidate) => valueOf(candidate, 'name') === member.name)
     if (!node) return null
     const own = node.lines.filter((line) => typeof line !== 'string' || !/^(quorum_votes|ring\d_addr):/.test(line))
     const addresses = memberLinkEntries(member).map(([link, address]) => `ring${link}_addr: ${address}`)

@@ -101,7 +101,7 @@ export async function readCorosyncEdit(input: Wanted, pve: PveReader): Promise<C
     sideWithQuorum(pve),
   ])
   const printed = await pve.node.printed({ name: 'corosync-read' }, node)
-  const members = membership?.members.map((one) => ({ ...one })) ?? null
+  const members = membership?.members.map((member) => ({ ...member })) ?? null
   const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
   const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
   // A running corosync may have an older version, and refuses a configuration that is older than the file.
@@ -130,7 +130,7 @@ export function corosyncEditSteps(input: Wanted, readings: CorosyncEditReadings)
  */
 async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: PveReader) {
   const found = members
-    .filter(({ name }) => now.some((one) => one.name === name))
+    .filter(({ name }) => now.some((node) => node.name === name))
     .map(async (member) => {
       const before = now.find(({ name }) => name === member.name)?.links ?? {}
       const fresh = memberLinkEntries(member).filter(
@@ -156,7 +156,7 @@ export function corosyncEditChecks(
   const twice = addresses.find((address, at) => addresses.indexOf(address) !== at)
   const bare = wanted.find(({ links }) => !links['0'])
   const links = new Set(wanted.map((member) => memberLinkEntries(member).length))
-  const present = totalOf(wanted.filter(({ name }) => members.some((one) => one.name === name && one.online)))
+  const present = totalOf(wanted.filter(({ name }) => members.some((member) => member.name === name && member.online)))
   const needed = Math.floor(totalOf(wanted) / 2) + 1
   const away = members.filter(({ name, online }) => !((alone ?? restart)?.reached.includes(name) ?? online))
   return listChecks(
@@ -274,7 +274,7 @@ function onlineStep({ members }: CorosyncEditReadings): Step {
     act: null,
     async verify(pve) {
       const now = (await pve.cluster.membership())?.members ?? []
-      const lost = before.filter((name) => !now.some((one) => one.name === name && one.online))
+      const lost = before.filter((name) => !now.some((node) => node.name === name && node.online))
       return lost.length === 0 ? null : say('corosync.lost', { nodes: lost.join(', ') })
     },
     waitSec: 60,

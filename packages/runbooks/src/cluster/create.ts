@@ -51,7 +51,7 @@ export const clusterCreate = defineRunbook<Wanted, Readings>({
     return {
       node,
       member: member?.name ?? null,
-      addresses: node === null ? [] : (await pve.node.addresses(node)).map((one) => ({ ...one })),
+      addresses: node === null ? [] : (await pve.node.addresses(node)).map((address) => ({ ...address })),
     }
   },
   title: ({ name }) => say('cluster.create-title', { name }),
@@ -71,7 +71,7 @@ function linkChecks({ link0, link1 }: Wanted, { node, addresses }: Readings): Ru
   const chosen = [link0, ...(link1 === undefined ? [] : [link1])]
   const each = chosen.map((address, number) => {
     const params = { address, number, node: node ?? '' }
-    const held = addresses.find((one) => one.address === address)
+    const held = addresses.find((candidate) => candidate.address === address)
     // PVE accepts any address here, and the cluster breaks when the next node joins (docs/dev/pve-behaviour.md §6.12).
     if (!held) return block(`link${number}`, say('cluster.link-missing', params))
     return held.changes

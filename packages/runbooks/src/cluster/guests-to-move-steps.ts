@@ -169,7 +169,7 @@ function removeStep({ guest }: JoiningNodeGuest, storage: string, { known }: Mov
 /** Whether the guest was used after its backup, which can happen while the run waits for its user. */
 async function isNewer(pve: PveReader, { vmid, node }: GuestNow, volid: string): Promise<boolean> {
   const [storage = ''] = volid.split(':')
-  const backup = (await pve.storage.files({ node, storage, content: 'backup' })).find((one) => one.volid === volid)
+  const backup = (await pve.storage.files({ node, storage, content: 'backup' })).find((file) => file.volid === volid)
   const task = await pve.guest.lastTask({ node, vmid })
   // A failed attempt to remove the guest does not count as use.
   const isUse = task !== null && !task.type.endsWith('destroy')
@@ -222,9 +222,11 @@ const isBack = async (pve: PveReader, moving: JoiningNodeGuest): Promise<boolean
   const now = await pve.guest.find(vmid)
   if (now?.lock === null && now.node === node && (now.name === name || unnamed.test(name))) return true
   for (const { name: at, online } of await pve.cluster.nodes()) {
-    const alike = online ? (await pve.node.guests(at)).filter((one) => one.name === name && one.lock === null) : []
-    for (const one of alike)
-      if (isSameGuest((await pve.guest.config(one)).values, moving.identity) === true) return true
+    const alike = online
+      ? (await pve.node.guests(at)).filter((guest) => guest.name === name && guest.lock === null)
+      : []
+    for (const storage of alike)
+      if (isSameGuest((await pve.guest.config(storage)).values, moving.identity) === true) return true
   }
   return false
 }

@@ -114,7 +114,9 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
   // Does not choose the storage with the most free space: two storages on one disk may swap places between plan and
   // start.
   const [best] = kept
-    .filter((one) => one.content.includes('backup') && takesBackups.has(one.storage) && freeOn(one) >= 0)
+    .filter(
+      (storage) => storage.content.includes('backup') && takesBackups.has(storage.storage) && freeOn(storage) >= 0,
+    )
     .toSorted((a, b) => Number(freeOn(b) >= needed) - Number(freeOn(a) >= needed) || (a.storage < b.storage ? -1 : 1))
   return {
     passengers: movingGuests,

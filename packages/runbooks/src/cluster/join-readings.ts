@@ -139,7 +139,7 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
   const there = await pve.at({ stranger: joiningNodeTarget(input) })
   const member = await there.cluster.membership()
   const name = (await there.cluster.ownName()) ?? ''
-  const addresses = (await there.node.addresses(name)).map((one) => ({ ...one }))
+  const addresses = (await there.node.addresses(name)).map((address) => ({ ...address }))
   const own = peer && chooseAddress(addresses, Object.values(peer.links))
   const storages = lostStorages(name, await there.storage.settings(), await pve.storage.settings())
   return {
@@ -147,7 +147,8 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
     version: await there.node.version(name),
     ahead: peer ? (await there.node.clock(name)) - (await pve.node.clock(peer.name)) : 0,
     member: member?.name ?? null,
-    former: member !== null && !members.some((one) => one.name === name) && remembers(member.members, members),
+    former:
+      member !== null && !members.some((candidate) => candidate.name === name) && remembers(member.members, members),
     corosync: await there.node.service(name, 'corosync'),
     addresses,
     inHostsFile: addressesInHostsFile((await there.node.hosts(name)).text, name),
@@ -164,7 +165,7 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
 /** Another cluster may have the same name and the same node names, but not at the same addresses. */
 const remembers = (known: readonly MemberNow[], members: readonly MemberNow[]): boolean =>
   known.some(({ name, links }) =>
-    members.some((one) => one.name === name && links['0'] !== undefined && one.links['0'] === links['0']),
+    members.some((member) => member.name === name && links['0'] !== undefined && member.links['0'] === links['0']),
   )
 
 /**
@@ -177,10 +178,10 @@ export function lostStorages(
   cluster: readonly StorageSettings[],
 ): Pick<JoiningNodeReadings, 'storages' | 'restricted'> {
   const usable = storagesUsableOn(cluster, node)
-  const lost = storagesUsableOn(own, node).filter((one) => !usable.some((other) => isSameStorage(one, other)))
-  const isThere = (one: StorageSettings) => cluster.some((other) => isSameStorage(one, other))
+  const lost = storagesUsableOn(own, node).filter((storage) => !usable.some((other) => isSameStorage(storage, other)))
+  const isThere = (setting: StorageSettings) => cluster.some((other) => isSameStorage(setting, other))
   const names = (some: readonly StorageSettings[]) => some.map(({ storage }) => storage)
-  return { storages: names(lost.filter((one) => !isThere(one))), restricted: names(lost.filter(isThere)) }
+  return { storages: names(lost.filter((storage) => !isThere(storage))), restricted: names(lost.filter(isThere)) }
 }
 
 export const ownSettingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const

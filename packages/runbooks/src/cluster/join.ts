@@ -41,7 +41,7 @@ const memberOf = (joining: JoiningNodeReadings, readings: JoinReadings): JoinRea
 })
 
 const namesIn = ({ joining, others }: JoinReadings): string =>
-  [joining, ...others.map((other) => other.joining)].flatMap((one) => one?.name ?? []).join(', ')
+  [joining, ...others.map((other) => other.joining)].flatMap((node) => node?.name ?? []).join(', ')
 
 /** Suggests new backups. Backups are found by VMID, so a guest with a new VMID has none. */
 const backupsAfter = (joining: JoiningNodeReadings | null): NextRun[] =>

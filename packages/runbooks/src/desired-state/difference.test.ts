@@ -44,7 +44,7 @@ const texts = (value: unknown): unknown =>
     ? value.map(texts)
     : typeof value === 'object' && value !== null
       ? Object.fromEntries(
-          Object.entries(value).flatMap(([key, one]) => (one === undefined ? [] : [[key, texts(one)]])),
+          Object.entries(value).flatMap(([key, item]) => (item === undefined ? [] : [[key, texts(item)]])),
         )
       : String(value)
 const given = (wanted: unknown): DesiredGuest =>

@@ -30,7 +30,7 @@ export type DesiredStateDifference = {
 }
 
 const gibibyte = 1024 ** 3
-const isEqual = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
+const isEqual = (first: unknown, other: unknown): boolean => JSON.stringify(first) === JSON.stringify(other)
 
 /** The changes that bring a guest to the state in the document. Settings that the document leaves out do not change. */
 export function diffDesiredState(

@@ -64,7 +64,7 @@ export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   title: ({ vmid }, { guest }) => say('wanted.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) => [...configChecks(readings).filter(({ id }) => id !== 'same'), ...differenceChecks(readings)],
   steps: (_, readings) => stepsOf(readings),
-  effects: (_, readings) => readings.add.map((one) => spaceForDisk(requireGuest(readings), one)),
+  effects: (_, readings) => readings.add.map((disk) => spaceForDisk(requireGuest(readings), disk)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   savePointGuests: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   permissions: [configPermissions, placesNeeded],
@@ -97,7 +97,7 @@ export async function readDesiredState(
     ...readings,
     grow: guest
       ? await Promise.all(
-          grow.map(async (one) => ({ ...one, ...(await readDiskGrowth(guest, one.disk, config, pve)) })),
+          grow.map(async (entry) => ({ ...entry, ...(await readDiskGrowth(guest, entry.disk, config, pve)) })),
         )
       : [],
     add: add.map((disk) => ({ ...disk, to: placeOf(disk) })),
@@ -133,8 +133,8 @@ function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
       ...notTemplateChecks(readings),
       ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc'),
     ],
-    readings.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
-    readings.add.flatMap((one) => named(newDiskStorageChecks(one, one.to), `disks.${one.slot}.storage`)),
+    readings.grow.flatMap((entry) => named(growthChecks(entry, entry), `disks.${entry.disk}.size`)),
+    readings.add.flatMap((entry) => named(newDiskStorageChecks(entry, entry.to), `disks.${entry.slot}.storage`)),
     readings.later.length > 0 && warn('later', say('wanted.later', { keys: readings.later.join(', ') })),
   )
 }
@@ -153,10 +153,10 @@ function stepsOf(readings: DesiredStateReadings): Step[] {
   const changes = Object.keys(readings.wanted).length > 0
   const drives = Object.fromEntries(add.map(({ slot, line }) => [slot, line]))
   return [
-    ...grow.flatMap((one, at) =>
-      growthSteps(guest, one, { ...one, ...(at === 0 && { digest }) }).map((step) => ({
+    ...grow.flatMap((entry, at) =>
+      growthSteps(guest, entry, { ...entry, ...(at === 0 && { digest }) }).map((step) => ({
         ...step,
-        id: `${step.id}-${one.disk}`,
+        id: `${step.id}-${entry.disk}`,
       })),
     ),
     ...(changes

@@ -23,7 +23,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     version: 2,
     upgrade: (old: Readings) => ({
       ...old,
-      different: old.different.map((one) => ({ ...one, found: upgradeDesiredState(one.found) })),
+      different: old.different.map((entry) => ({ ...entry, found: upgradeDesiredState(entry.found) })),
     }),
   },
   title: (_, { different }) => say('wanted.title-many', { count: different.length }),

@@ -47,7 +47,7 @@ function diskChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
   const name = importSourceName(input, readings)
   if (fetched && isDownloadedImage(fetched)) return fetchedChecks(fetched, name)
   const known = disks.flatMap(({ bytes }) => bytes ?? [])
-  const size = known.reduce((sum, one) => sum + one, 0)
+  const size = known.reduce((sum, bytes) => sum + bytes, 0)
   return [
     known.length < disks.length
       ? ok('disk', say('import.disks', { name, count: disks.length }))

@@ -18,7 +18,7 @@ const about = (typed: Record<string, FieldValue>, inside: DiskImageDetails | nul
   config: null,
 })
 const field = (name: string) => {
-  const found = fieldsOf(form).find((one) => one.name === name)
+  const found = fieldsOf(form).find((candidate) => candidate.name === name)
   if (!found) throw new Error(`no field ${name}`)
   return found
 }

@@ -58,11 +58,11 @@ export async function readImport(input: ImportInput, pve: PveReader): Promise<Im
     pve.cluster.nodes(),
     target?.guest ? pve.guest.config(target.guest) : null,
   ])
-  const online = nodes.some((one) => one.name === node && one.online)
+  const online = nodes.some((candidate) => candidate.name === node && candidate.online)
   const version = online ? await pve.node.version(node) : null
   const storageNow = (name: string | undefined) => {
-    const one = storages.find(({ storage }) => storage === name)
-    return one ? { ...one, content: [...one.content] } : null
+    const other = storages.find(({ storage }) => storage === name)
+    return other ? { ...other, content: [...other.content] } : null
   }
   const source = input.from === 'guest' ? undefined : (input.file?.split(':')[0] ?? input.source)
   const found = online ? await findDisks(input, { node, version }, pve) : nothing
@@ -191,7 +191,9 @@ function placeToUnpack(
   storages: readonly StorageNow[],
   wished: string | undefined,
 ): string | null {
-  const fitting = storages.filter((one) => one.active && isFileBasedStorage(one.kind) && one.content.includes('images'))
+  const fitting = storages.filter(
+    (storage) => storage.active && isFileBasedStorage(storage.kind) && storage.content.includes('images'),
+  )
   if (fitting.some(({ storage }) => storage === source)) return null
   const best = fitting.toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || compareNames(a.storage, b.storage))[0]
   return (fitting.find(({ storage }) => storage === wished) ?? best)?.storage ?? null

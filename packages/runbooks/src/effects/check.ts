@@ -119,7 +119,7 @@ async function withProblems(
     }
   }
   const linked = checks.map(({ rules = [], ...check }) => {
-    const [problem] = rules.flatMap((rule) => linkable.filter((one) => one.rule === rule && one.isVisible))
+    const [problem] = rules.flatMap((rule) => linkable.filter((other) => other.rule === rule && other.isVisible))
     return problem
       ? { ...check, problem: linkTo(problem), ...(check.overrideKey && { problemKey: problem.id }) }
       : check

@@ -58,7 +58,7 @@ async function ownStopIn({ act, effects = [] }: EffectSource, pve: PveReader): P
 }
 
 async function rollbackWarning({ guest, name }: RollsBackSnapshot, pve: PveReader): Promise<RunCheck> {
-  const takenAt = (await pve.guest.snapshots(guest)).find((one) => one.name === name)?.takenAt ?? null
+  const takenAt = (await pve.guest.snapshots(guest)).find((snapshot) => snapshot.name === name)?.takenAt ?? null
   return warn('self-rollback', say('check.self-rollback', { name: guest.name, moment: timeParameter(takenAt) }))
 }
 

@@ -39,8 +39,8 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
   const disks = await storedDisks(saved, context, isInSnapshot)
   const storages = newestOnly(disks)
   const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
-  const newest = findNewestSnapshot(listed.filter((one) => !deletedFirst.includes(one.name)))
-  const known = listed.map((one) => one.name)
+  const newest = findNewestSnapshot(listed.filter((snapshot) => !deletedFirst.includes(snapshot.name)))
+  const known = listed.map((snapshot) => snapshot.name)
   return {
     checks: listChecks(
       newest &&
@@ -104,7 +104,7 @@ async function otherToolsChecks(
     }
     const newer = all
       .slice(all.indexOf(name) + 1)
-      .filter((one) => !known.includes(one) && !one.startsWith('__replicate_'))
+      .filter((other) => !known.includes(other) && !other.startsWith('__replicate_'))
     if (newer.length > 0)
       return [
         block(

@@ -38,7 +38,9 @@ export const addUpSpace = (effects: readonly TakesSpace[]): TakesSpace[] =>
 export async function checkSpace(effect: TakesSpace, context: SafetyContext): Promise<EffectResult> {
   const { node, storage } = effect
   const { pve } = context
-  const row = (await context.once('storages', node, () => pve.storage.on(node))).find((one) => one.storage === storage)
+  const row = (await context.once('storages', node, () => pve.storage.on(node))).find(
+    (entry) => entry.storage === storage,
+  )
   const error = row?.active
     ? await context.once('errors', `${node}/${storage}`, () => pve.safety.storageError({ node, storage }))
     : null

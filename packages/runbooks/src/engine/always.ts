@@ -46,7 +46,9 @@ function isInEffect(run: RunRecord, id: string): boolean {
 function markReverted(run: RunRecord, { id, reverts }: Step, steps: readonly Step[]): void {
   if (reverts === undefined || !isStepFinished(stepRecordOf(run, id))) return
   const later = steps.slice(steps.findIndex((step) => step.id === reverts))
-  for (const step of later.filter((one) => !one.always && (one.id === reverts || one.undo === 'nothing-to-undo'))) {
+  for (const step of later.filter(
+    (other) => !other.always && (other.id === reverts || other.undo === 'nothing-to-undo'),
+  )) {
     const record = stepRecordOf(run, step.id)
     if (record.state === 'done') updateStep(record, { state: 'undone', proven: false })
   }

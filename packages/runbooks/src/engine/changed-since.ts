@@ -30,7 +30,7 @@ export async function findLaterEdits(
     isFirst = false
   }
   const agreed = new Set((run.agreed ?? []).map(nameOf))
-  return found.filter((one) => !agreed.has(nameOf(one)))
+  return found.filter((change) => !agreed.has(nameOf(change)))
 }
 
 /** Identifies an edit by its setting and value, because agreeing to overwrite one value does not extend to the next. */

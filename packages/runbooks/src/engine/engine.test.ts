@@ -419,7 +419,7 @@ describe('a task', () => {
     toy.answers = [() => ({ kind: 'task', upid: 'a' }), asTask('b')]
     toy.ends = [taskFailed, taskOk]
     expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{ problem: toySays('other') }, {}] })
-    expect(toy.sent.map((one) => one.kind === 'pve' && one.parameters['name'])).toEqual(['old', 'new', 'new'])
+    expect(toy.sent.map((call) => call.kind === 'pve' && call.parameters['name'])).toEqual(['old', 'new', 'new'])
   })
 
   test('that failed may be repeated if the runbook has a reason', async () => {
@@ -644,7 +644,7 @@ describe('trying again', () => {
     transition(toy.run, { kind: 'retry' })
     await toy.go()
     expect(toy.sent.map(valueOf)).toEqual([1, 2, 1, 2])
-    expect(toy.run.steps.map((one) => one.state)).toEqual(['done', 'done', 'failed'])
+    expect(toy.run.steps.map((candidate) => candidate.state)).toEqual(['done', 'done', 'failed'])
   })
 })
 

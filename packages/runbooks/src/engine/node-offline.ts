@@ -26,7 +26,7 @@ export async function stopIfOffline(
   if (!(await isOffline(node, step, ports))) return false
   transition(run, { kind: 'problem', problem: say('engine.node-offline', { node }) })
   if (!(await undoTemporarySteps(run, steps, ports))) return true
-  if (steps.some((one) => outlastsRun(one) && mayHaveChanged(stepRecordOf(run, one.id))))
+  if (steps.some((candidate) => outlastsRun(candidate) && mayHaveChanged(stepRecordOf(run, candidate.id))))
     await stopRun(run, 'needs-attention', ports)
   else await stopRun(run, 'failed', ports)
   return true

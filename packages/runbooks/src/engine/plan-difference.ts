@@ -20,7 +20,7 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
     const next = after[index]
     const number = index + 1
     if (next?.id !== step.id) return say('planned.step-gone', { number })
-    const deleted = next.deletes?.find((one) => !step.deletes?.includes(one))
+    const deleted = next.deletes?.find((other) => !step.deletes?.includes(other))
     if (deleted !== undefined) return say('planned.deletes-more', { what: deleted })
     const edited = editedSince(step, next)
     if (edited) return edited
@@ -39,7 +39,7 @@ function callOf({ act }: Step): string {
 function editedSince(confirmed: Step, now: Step): TranslatableMessage | null {
   if (confirmed.act?.kind !== 'pve' || !('digest' in confirmed.act.parameters)) return null
   for (const { what, from } of confirmed.change ?? []) {
-    const present = now.change?.find((one) => one.what === what)
+    const present = now.change?.find((change) => change.what === what)
     if (present && present.from !== from)
       return say('planned.setting-differs', { what, before: from ?? '–', now: present.from ?? '–' })
   }

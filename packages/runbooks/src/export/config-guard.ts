@@ -21,7 +21,7 @@ export const guestsWrittenBy = (
       ? [{ guest, node, kind: kind === 'lxc' ? ('lxc' as const) : ('qemu' as const), vmid }]
       : []
   })
-  return [...new Map(guests.map(({ guest, ...one }) => [guest, one])).values()]
+  return [...new Map(guests.map(({ guest, ...guard }) => [guest, guard])).values()]
 }
 
 export const withoutDigest = (step: PlannedStep, configs: ExportInput['configs']): ExportedStep => {

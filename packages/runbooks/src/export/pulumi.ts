@@ -37,7 +37,7 @@ const create = (kind: string, { name, arguments: given }: ProviderResource): str
 
 function valueIn(value: ProviderValue, indent: string): string {
   if (typeof value !== 'object') return JSON.stringify(value)
-  if (isList(value)) return `[${value.map((one) => valueIn(one, indent)).join(', ')}]`
+  if (isList(value)) return `[${value.map((item) => valueIn(item, indent)).join(', ')}]`
   if (!isReference(value)) return inObject(value, indent)
   return 'secret' in value
     ? `config.requireSecret(${JSON.stringify(value.secret.toLowerCase())})`

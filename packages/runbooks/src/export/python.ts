@@ -228,9 +228,9 @@ function literal(value: Data, indent = ''): string {
   const inner = `${indent}    `
   const [open, close] = isList(value) ? ['[', ']'] : ['{', '}']
   const parts = isList(value)
-    ? value.list.map((one) => literal(one, inner))
-    : Object.entries(value).flatMap(([name, one]) =>
-        one === undefined ? [] : [`${JSON.stringify(name)}: ${literal(one, inner)}`],
+    ? value.list.map((item) => literal(item, inner))
+    : Object.entries(value).flatMap(([name, item]) =>
+        item === undefined ? [] : [`${JSON.stringify(name)}: ${literal(item, inner)}`],
       )
   return parts.length === 0
     ? `${open}${close}`

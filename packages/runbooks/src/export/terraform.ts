@@ -78,8 +78,8 @@ type Line = string | readonly [name: string, value: string]
 function aligned(lines: readonly Line[]): string[] {
   return lines.map((line, at) => {
     if (typeof line === 'string') return line
-    const before = lines.slice(0, at).findLastIndex((one) => typeof one === 'string')
-    const after = lines.findIndex((one, index) => index > at && typeof one === 'string')
+    const before = lines.slice(0, at).findLastIndex((candidate) => typeof candidate === 'string')
+    const after = lines.findIndex((candidate, index) => index > at && typeof candidate === 'string')
     const group = lines.slice(before + 1, after < 0 ? undefined : after)
     const width = Math.max(...group.map(([name]) => name?.length ?? 0))
     return `${line[0].padEnd(width)} = ${line[1]}`
@@ -125,7 +125,7 @@ function attributesOf({ runbook, input, steps, configs }: ExportInput): Provider
   if (runbook !== 'guest-config') return null
   const act = steps
     .map((step) => step.act)
-    .find((one) => isPveAct(one) && formatPlannedText(one.path, () => '').endsWith('/config'))
+    .find((call) => isPveAct(call) && formatPlannedText(call.path, () => '').endsWith('/config'))
   const options = act && isPveAct(act) ? Object.entries(act.parameters).filter(([key]) => key !== 'digest') : []
   const set = Object.fromEntries(options.map(([key, value]) => [key, typeof value === 'string' ? value : '']))
   // An option that the provider does not support, or that is removed, would be lost silently.

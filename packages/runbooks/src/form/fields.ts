@@ -355,7 +355,7 @@ export const nameservers = (asking: FieldOptions = {}) =>
           .filter(Boolean)
           .join(' '),
       )
-      .refine((text) => text !== '' && text.split(' ').every((one) => normalizeAddress(one) !== null)),
+      .refine((text) => text !== '' && text.split(' ').every((other) => normalizeAddress(other) !== null)),
     { kind: 'text' },
     say('rule.addresses'),
     asking,

@@ -102,7 +102,7 @@ export function updateSuggestions(
     fields.flatMap((field, at) => {
       const { name, suggest } = field
       if (written.has(name) || !suggest) return []
-      const earlier = fields.slice(0, at).map((one) => about.typed[one.name] ?? null)
+      const earlier = fields.slice(0, at).map((candidate) => about.typed[candidate.name] ?? null)
       // The lists of files arrive after the first suggestion.
       const after = JSON.stringify([earlier, field.kind === 'storage' && Boolean(about.withFiles?.length)])
       const last = before.get(name)

@@ -39,7 +39,7 @@ async function read({ vmid, label }: Input, pve: PveReader): Promise<Readings> {
     made && (await findUpdateBackup({ vmid, node: made.node }, { storage: locate(made).storage, label }, pve))
   return {
     ...readings,
-    hasSnapshot: snapshots.some((one) => isUpdateSnapshot(one, label)),
+    hasSnapshot: snapshots.some((snapshot) => isUpdateSnapshot(snapshot, label)),
     backup: made && isThere ? { ...made, takenAt: report?.savedAt ?? null } : null,
     isKept: report !== null && mayHaveDamaged(report),
   }

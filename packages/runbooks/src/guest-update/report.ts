@@ -38,7 +38,7 @@ export function joinSome(names: readonly string[], most = 8): string {
 /** What the update broke, as last seen before any rollback. */
 export function brokenBy({ verdicts, stillLost }: UpdateReport): string[] {
   if (stillLost) return stillLost
-  const verdict = [verdicts['check-restart'], verdicts.check].find((one) => one?.kind === 'broken')
+  const verdict = [verdicts['check-restart'], verdicts.check].find((candidate) => candidate?.kind === 'broken')
   return verdict?.kind === 'broken' ? verdict.lost : []
 }
 

@@ -11,7 +11,7 @@ export const findReport = async (
   { guest, label }: Pick<Update, 'label'> & { guest: Pick<GuestNow, 'vmid'> },
   pve: PveReader,
 ): Promise<UpdateReport | null> =>
-  (await pve.guestUpdate.reports(guest.vmid)).find((one) => one.label === label) ?? null
+  (await pve.guestUpdate.reports(guest.vmid)).find((report) => report.label === label) ?? null
 
 export async function reportOf(update: Update, pve: PveReader): Promise<UpdateReport> {
   const report = await findReport(update, pve)

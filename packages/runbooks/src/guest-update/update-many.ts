@@ -92,7 +92,10 @@ function orderChecks(guests: readonly Queued[]): RunCheck[] {
   const down = guests.filter(({ downSec }) => downSec > 0)
   const queue = guests.map((guest) => ({ ...guest, isAlone: isAlone(guest) }))
   const minutes = minutesOf(updateTimeline(queue, updatesAtOnce).totalSec)
-  const downtime = { names: joinGuestNames(down), minutes: minutesOf(Math.max(0, ...down.map((one) => one.downSec))) }
+  const downtime = {
+    names: joinGuestNames(down),
+    minutes: minutesOf(Math.max(0, ...down.map((entry) => entry.downSec))),
+  }
   return listChecks(
     ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
     last.length > 0 && ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) })),

@@ -31,7 +31,7 @@ test('a process that a backup has started does not count as a running guest', ()
 })
 
 const stepOf = (steps: readonly Step[], id: string): Step => {
-  const step = steps.find((one) => one.id === id)
+  const step = steps.find((candidate) => candidate.id === id)
   if (!step) throw new Error(`no step ${id}`)
   return step
 }

@@ -83,7 +83,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
     const taken = configKeysInUse(config)
     const slot =
       guest.kind === 'lxc' ? freeMountSlot(taken) : freeSlots(taken, bus === 'auto' ? bootBusOf(values) : bus)[0]
-    const to = storages.find((one) => one.storage === storage)
+    const to = storages.find((candidate) => candidate.storage === storage)
     return {
       ...readings,
       digest,

@@ -43,7 +43,7 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   async read({ vmid, device: id }, pve) {
     const node = (await pve.guest.find(vmid))?.node
     const devices = node === undefined ? [] : await pve.node.devices(node)
-    const device = devices.find((one) => one.id === id) ?? null
+    const device = devices.find((candidate) => candidate.id === id) ?? null
     let key: string | null = null
     const readings = await readConfigChange(
       vmid,
@@ -54,13 +54,13 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
       pve,
     )
     const group = devices.filter(
-      (one) =>
+      (candidate) =>
         device !== null &&
-        one.id !== id &&
-        one.iommuGroup !== null &&
-        one.iommuGroup >= 0 &&
-        one.iommuGroup === device.iommuGroup &&
-        cardOf(one.id) !== cardOf(id),
+        candidate.id !== id &&
+        candidate.iommuGroup !== null &&
+        candidate.iommuGroup >= 0 &&
+        candidate.iommuGroup === device.iommuGroup &&
+        cardOf(candidate.id) !== cardOf(id),
     )
     return { ...readings, key, device: device && { ...device }, group: group.map(({ name }) => name) }
   },

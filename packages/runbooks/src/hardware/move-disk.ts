@@ -64,7 +64,7 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
     if (!guest) return { ...readings, digest: '', from: null, format: null, size: null, snapshots: [], to: null }
     const [{ values, digest }, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
     const { volume, storage: from, size } = parseDisk(disk, values[disk] ?? '')
-    const to = storages.find((one) => one.storage === storage)
+    const to = storages.find((candidate) => candidate.storage === storage)
     const isShared =
       storages.some((row) => row.storage === from && row.shared) && (await pve.cluster.nodes()).length > 1
     return {

@@ -79,7 +79,9 @@ async function checkActive(
   readings: NetworkReadings,
   pve: PveReader,
 ): Promise<TranslatableMessage | null> {
-  const down = changedIn(await pve.node.network(node), readings).filter((one) => startsByItself(one) && !one.active)
+  const down = changedIn(await pve.node.network(node), readings).filter(
+    (iface) => startsByItself(iface) && !iface.active,
+  )
   return down.length === 0 ? null : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
 }
 
@@ -87,7 +89,8 @@ async function checkActive(
 const autostartChecks = (readings: NetworkReadings): RunCheck[] =>
   changedIn(readings, readings)
     .filter(
-      (one) => !startsByItself(one) && !one.active && (one.settings['cidr'] ?? one.settings['cidr6']) !== undefined,
+      (iface) =>
+        !startsByItself(iface) && !iface.active && (iface.settings['cidr'] ?? iface.settings['cidr6']) !== undefined,
     )
     .map(({ name }) => warn(`autostart-${name}`, say('network.no-autostart', { name })))
 

@@ -142,7 +142,7 @@ export function removeInterfaceChecks({ node, name }: Removing, readings: Networ
   const now = findInterface(name, readings)
   if (now === null) return [block('name', say('network.missing', { name }))]
   if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
-  const users = dependentInterfaces(name, readings.interfaces).map((one) => one.name)
+  const users = dependentInterfaces(name, readings.interfaces).map((iface) => iface.name)
   const guests = getOwnProperty(readings.guests, name) ?? []
   return listChecks(
     corosyncAddressChecks({ node, name, had: [now.settings['cidr'], now.settings['cidr6']], to: {} }, readings),

@@ -40,7 +40,7 @@ type Lines = { settings: [string, string][]; isWhole: boolean }
 function readLines(lines: readonly string[]): Lines {
   const read = lines.map(readLine)
   return {
-    settings: read.filter((one) => one !== null && one !== undefined),
+    settings: read.filter((settings) => settings !== null && settings !== undefined),
     isWhole: !read.includes(undefined),
   }
 }
@@ -73,7 +73,7 @@ function stepBack(node: string, change: InterfaceChange, network: NetworkNow): S
   const from = kind === 'gone' ? null : (now?.settings ?? null)
   return {
     command: commandOf(writeInterface({ node, name, type, from, to })),
-    takes: takenBack(before).some((one) => !takenBack(after).includes(one)),
+    takes: takenBack(before).some((command) => !takenBack(after).includes(command)),
   }
 }
 

@@ -26,10 +26,10 @@ type Place = { node: string; storage: string; gib: number; newid?: number | unde
 type Machine = { node: string; cores: number }
 
 export async function readPlacement({ node, storage, newid }: Place, pve: PveReader): Promise<PlacementReadings> {
-  const at = (await pve.cluster.nodes()).find((one) => one.name === node)
+  const at = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
   const online = at?.online ?? false
   const [storages, quorate] = await Promise.all([online ? pve.storage.on(node) : [], pve.cluster.quorate(node)])
-  const to = storages.find((one) => one.storage === storage)
+  const to = storages.find((candidate) => candidate.storage === storage)
   return {
     online,
     threads: at?.cpus ?? null,

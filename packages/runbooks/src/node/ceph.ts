@@ -127,7 +127,7 @@ const recoveryStep = (node: string, { osds, degraded, others }: CephBeforeReboot
   },
   // Ceph cannot recover either while another of its nodes is down.
   abortReason: async (pve) =>
-    (await Promise.all([node, ...others].map((one) => nodeFailedReason(pve, one)))).find((says) => says !== null) ??
+    (await Promise.all([node, ...others].map((other) => nodeFailedReason(pve, other)))).find((says) => says !== null) ??
     null,
   waitSec: recoverySec,
   undo: 'nothing-to-undo',

@@ -18,7 +18,7 @@ export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Readings>({
   input: Input,
   subject: ({ upid }) => ({ kind: 'node', id: nodeOf(upid) }),
   async read({ upid }, pve) {
-    const task = (await pve.node.activeTasks(nodeOf(upid))).find((one) => one.upid === upid) ?? null
+    const task = (await pve.node.activeTasks(nodeOf(upid))).find((candidate) => candidate.upid === upid) ?? null
     return { task: task && { ...task }, own: task?.user.split('!')[0] === pve.user }
   },
   title: ({ upid }) => say('end.title-node', { type: typeOf(upid), node: nodeOf(upid) }),
@@ -30,7 +30,8 @@ export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Readings>({
 })
 
 function endStep(upid: string): Step {
-  const isAlive = async (pve: PveReader) => (await pve.node.activeTasks(nodeOf(upid))).some((one) => one.upid === upid)
+  const isAlive = async (pve: PveReader) =>
+    (await pve.node.activeTasks(nodeOf(upid))).some((task) => task.upid === upid)
   return {
     id: 'end',
     title: say('end.step', { type: typeOf(upid) }),

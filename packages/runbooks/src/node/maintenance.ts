@@ -33,7 +33,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, on }, pve) {
     const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
-    const node = nodes.find((one) => one.name === name) ?? null
+    const node = nodes.find((candidate) => candidate.name === name) ?? null
     const readings = { node: node && { ...node }, quorate, guests: [], staying: [], returning: [] }
     if (!node?.online) return readings
     if (!on) {
@@ -41,7 +41,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
       return { ...readings, returning: away.filter((guest) => guest !== null) }
     }
     const managed = (await pve.node.guests(name)).filter(({ ha }) => ha.managed)
-    const others = nodes.filter((one) => one !== node && one.online && !one.maintenance)
+    const others = nodes.filter((candidate) => candidate !== node && candidate.online && !candidate.maintenance)
     const { moving, staying } = await findHaMoves(managed, others, pve)
     return { ...readings, guests: moving, staying }
   },

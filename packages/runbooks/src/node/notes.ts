@@ -79,4 +79,4 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
 
 const textOf = (before: Json): string => (typeof before === 'string' ? before : '')
 /** PVE ends notes with a line feed. */
-const isSame = (one: string, other: string): boolean => one.trim() === other.trim()
+const isSame = (text: string, other: string): boolean => text.trim() === other.trim()

@@ -38,7 +38,7 @@ export const nodePower = defineRunbook<Wanted, Readings>({
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, command }, pve) {
-    const node = (await pve.cluster.nodes()).find((one) => one.name === name) ?? null
+    const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === name) ?? null
     if (!node?.online)
       return {
         node: node && { ...node },
@@ -172,6 +172,6 @@ async function cameBack(pve: PveReader, node: string, before: Json) {
 
 async function isGone(pve: PveReader, node: string) {
   if ((await pve.node.uptime(node)) !== null) return say('node-power.not-yet', { node })
-  const row = (await pve.cluster.nodes()).find((one) => one.name === node)
+  const row = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
   return row && !row.online ? null : say('node-power.not-yet', { node })
 }

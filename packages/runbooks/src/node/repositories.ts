@@ -35,7 +35,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   form: { title: 'sources.form' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
-    const online = (await pve.cluster.nodes()).some((one) => one.name === node && one.online)
+    const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
     const now = online ? await pve.node.repositories(node) : null
     return {
       online,
@@ -69,7 +69,11 @@ function disable(node: string, entry: RepositoryNow): Step {
   const { file, index, components } = entry
   const isOn = async (pve: PveReader) =>
     (await pve.node.repositories(node))?.entries.some(
-      (one) => one.enabled && one.file === file && one.components.join() === components.join() && isPaid(one),
+      (candidate) =>
+        candidate.enabled &&
+        candidate.file === file &&
+        candidate.components.join() === components.join() &&
+        isPaid(candidate),
     ) ?? true
   const act = (enabled: '0' | '1', at: number) =>
     pveshAct(
@@ -86,11 +90,11 @@ function disable(node: string, entry: RepositoryNow): Step {
     const entries = (await pve.node.repositories(node))?.entries ?? []
     place =
       entries.find(
-        (one) =>
-          !one.enabled &&
-          one.file === file &&
-          one.components.join() === components.join() &&
-          one.uris.join() === entry.uris.join(),
+        (candidate) =>
+          !candidate.enabled &&
+          candidate.file === file &&
+          candidate.components.join() === components.join() &&
+          candidate.uris.join() === entry.uris.join(),
       )?.index ?? null
   }
   return {
@@ -113,7 +117,7 @@ function disable(node: string, entry: RepositoryNow): Step {
 
 function enableFree(node: string): Step {
   const isOn = async (pve: PveReader) =>
-    (await pve.node.repositories(node))?.entries.some((one) => one.enabled && isFree(one)) ?? false
+    (await pve.node.repositories(node))?.entries.some((entry) => entry.enabled && isFree(entry)) ?? false
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),

@@ -25,7 +25,7 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, service }, pve) {
-    const node = (await pve.cluster.nodes()).find((one) => one.name === name) ?? null
+    const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === name) ?? null
     if (!node) return { node, state: 'unknown', log: null }
     const state = await pve.node.service(name, service)
     return { node: { ...node }, state, log: state === 'running' ? null : await pve.node.lastLogLine(name, service) }

@@ -123,7 +123,7 @@ const addressesOf = async (guest: GuestNow, pve: PveReader): Promise<readonly st
   (await (guest.kind === 'qemu' ? pve.guest.addresses(guest) : pve.guest.containerAddresses(guest))) ?? []
 
 const contains = (addresses: readonly string[], address: string): boolean =>
-  addresses.some((one) => normalizeAddress(one) === normalizeAddress(address))
+  addresses.some((candidate) => normalizeAddress(candidate) === normalizeAddress(address))
 
 const reports = async (guest: GuestNow | null, address: string, pve: PveReader): Promise<boolean> =>
   guest?.status === 'running' && contains(await addressesOf(guest, pve), address)
@@ -133,7 +133,7 @@ const newAddressStep = (guest: GuestNow, address: string): Step => ({
   title: say('own-address.wait'),
   act: null,
   async verify(pve) {
-    const now = (await addressesOf(guest, pve)).filter((one) => one.includes(':') === address.includes(':'))
+    const now = (await addressesOf(guest, pve)).filter((candidate) => candidate.includes(':') === address.includes(':'))
     if (now.length === 0) return say('own-address.none')
     return contains(now, address) ? say('own-address.still', { address }) : null
   },

@@ -42,7 +42,10 @@ export const corosyncRepair = defineRunbook<Wanted, Readings>({
     ])
     const isSure = membership?.quorate ?? false
     const members =
-      membership?.members.map((one) => ({ ...one, online: one.online && (isSure || one.name !== node) })) ?? null
+      membership?.members.map((candidate) => ({
+        ...candidate,
+        online: candidate.online && (isSure || candidate.name !== node),
+      })) ?? null
     const member = members?.find(({ name }) => name === node)
     const foreign = member && !member.online ? await findForeign(member, pve) : []
     return { members, quorate, files: files && { ...files }, foreign }

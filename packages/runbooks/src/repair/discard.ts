@@ -62,7 +62,10 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
       .flatMap(({ storage }) => (guest?.disks?.some(({ volid }) => volid.startsWith(`${storage}:`)) ? [storage] : []))
     // All shared storages are searched, because the template's disks may not be known.
     const shared = storages
-      .filter((one) => one.shared && one.active && one.content.includes(guest?.kind === 'lxc' ? 'rootdir' : 'images'))
+      .filter(
+        (storage) =>
+          storage.shared && storage.active && storage.content.includes(guest?.kind === 'lxc' ? 'rootdir' : 'images'),
+      )
       .map(({ storage }) => storage)
     const neededBy = guest?.template ? await findLinkedClones({ ...guest, node: by }, shared, pve) : []
     return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable, neededBy }

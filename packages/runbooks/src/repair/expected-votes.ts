@@ -55,7 +55,9 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
         .flat()
         .filter((guest) => isMovable(guest, shared))
         .map((guest) => ({ vmid: guest.vmid, node: guest.node })),
-      inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
+      inMaintenance: side.online.every((name) =>
+        nodes.some((candidate) => candidate.name === name && candidate.maintenance),
+      ),
     }
   },
   stored: upgradeWithDefaults(3, { inMaintenance: null, movable: [] }),
@@ -114,7 +116,7 @@ export async function votesOfDevice(pve: PveReader, node: string, { members }: C
 function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: ClusterPartition): RunCheck[] {
   if (side.quorate) return [block('quorum', say('expected.quorate'))]
   if (missing.length === 0) return [block('members', say('expected.complete'))]
-  const total = side.members.reduce((sum, one) => sum + one.votes, 0)
+  const total = side.members.reduce((sum, member) => sum + member.votes, 0)
   const gone = missing.map(({ node }) => node)
   const recovered = side.ha.filter(({ node }) => gone.includes(node)).map(({ sid }) => sid)
   const guarded = side.ha.filter(({ node }) => !gone.includes(node)).map(({ sid }) => sid)
@@ -139,7 +141,7 @@ export function expectedStep(
   { missing, votes }: Pick<Readings, 'missing' | 'votes'>,
   planned: ClusterPartition,
 ): Step {
-  const gone = missing.map((one) => one.node)
+  const gone = missing.map((other) => other.node)
   const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
   return {
     id: 'expected',

@@ -30,10 +30,10 @@ export function removeNodeReferenceSteps(
         id: `storage-${id}`,
         title: say(nodes.length > 1 ? 'remove.storage' : 'remove.storage-only', { id }),
         act: withoutNode('/storage/{storage}', id, {
-          others: nodes.filter((one) => one !== node),
+          others: nodes.filter((candidate) => candidate !== node),
           shell: (rest) => (rest === null ? ['pvesm', 'remove', id] : ['pvesm', 'set', id, '--nodes', rest]),
         }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).storages.some((one) => one.id === id),
+        isNamed: async (pve) => (await pve.node.mentions(node)).storages.some((storage) => storage.id === id),
       }),
     ),
     ...backups.map((id) =>
@@ -56,14 +56,14 @@ export function removeNodeReferenceSteps(
         id: `rule-${id}`,
         title: say('remove.rule', { id }),
         act: withoutNode('/cluster/ha/rules/{rule}', id, {
-          others: nodes.filter((one) => nameOf(one) !== node),
+          others: nodes.filter((candidate) => nameOf(candidate) !== node),
           more: { type: 'node-affinity' },
           shell: (rest) =>
             rest === null
               ? ['ha-manager', 'rules', 'remove', id]
               : ['ha-manager', 'rules', 'set', 'node-affinity', id, '--nodes', rest],
         }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).rules.some((one) => one.id === id),
+        isNamed: async (pve) => (await pve.node.mentions(node)).rules.some((rule) => rule.id === id),
       }),
     ),
     ...groups.map(({ id, nodes }) =>
@@ -71,11 +71,11 @@ export function removeNodeReferenceSteps(
         id: `group-${id}`,
         title: say('remove.group', { id }),
         act: withoutNode('/cluster/ha/groups/{group}', id, {
-          others: nodes.filter((one) => nameOf(one) !== node),
+          others: nodes.filter((candidate) => nameOf(candidate) !== node),
           shell: (rest) =>
             rest === null ? ['ha-manager', 'groupremove', id] : ['ha-manager', 'groupset', id, '--nodes', rest],
         }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).groups.some((one) => one.id === id),
+        isNamed: async (pve) => (await pve.node.mentions(node)).groups.some((group) => group.id === id),
       }),
     ),
   ]

@@ -54,7 +54,7 @@ export const nodeDirectoryRemove = defineRunbook<Wanted, Readings>({
       life,
       folder: folder && { ...folder },
       keys,
-      left: left.map((one) => ({ ...one })),
+      left: left.map((guest) => ({ ...guest })),
     }
   },
   stored: {

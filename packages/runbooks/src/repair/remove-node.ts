@@ -61,11 +61,11 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
     return {
       hasHa: (side?.ha.length ?? 0) > 0,
       minority: await readMinority(node, side, pve),
-      members: membership && membership.members.map((one) => ({ ...one })),
+      members: membership && membership.members.map((member) => ({ ...member })),
       quorate,
       life,
       mentions,
-      left: left.map((one) => ({ ...one })),
+      left: left.map((guest) => ({ ...guest })),
       withoutDisks,
       withoutBackup,
       qdevice: qdevice !== null,

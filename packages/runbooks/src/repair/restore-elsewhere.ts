@@ -75,7 +75,7 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
       pve.cluster.quorate(name),
       pve.cluster.freeVmid(),
     ])
-    const target = nodes.find((one) => one.name === name) ?? null
+    const target = nodes.find((candidate) => candidate.name === name) ?? null
     const backup = target?.online ? await pve.guest.lastBackup(vmid, name) : null
     // The guest's own configuration is on the node that does not answer.
     const own = guest && { name: guest.name }

@@ -23,7 +23,7 @@ type Readings = {
 }
 
 const startedOf = ({ guests }: Wanted, { left }: Readings): Wanted['guests'] =>
-  guests.filter(({ vmid }) => !left.some((one) => one.vmid === vmid))
+  guests.filter(({ vmid }) => !left.some((guest) => guest.vmid === vmid))
 
 /**
  * Starts the guests of a node that is off on other nodes: a user confirms once that it is off, and the check is

@@ -121,7 +121,7 @@ async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Pro
     pve.cluster.nodes(),
     pve.cluster.quorate(name),
   ])
-  const target = nodes.find((one) => one.name === name) ?? null
+  const target = nodes.find((candidate) => candidate.name === name) ?? null
   if (!guest || !target?.online)
     return {
       guest: guest && { ...guest },
@@ -140,10 +140,10 @@ async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Pro
     isLastGuestOfRemovedNode(pve, guest),
     pve.storage.on(name),
   ])
-  const job = replicas.find((one) => one.target === name)
+  const job = replicas.find((replica) => replica.target === name)
   // Removing a node deletes its replication jobs but not the copies: a disk on the target's own storage is one.
   const isCopy = (guest.disks ?? []).some(
-    (disk) => !disk.cdrom && storages.some((one) => one.storage === storageOf(disk) && !one.shared),
+    (disk) => !disk.cdrom && storages.some((storage) => storage.storage === storageOf(disk) && !storage.shared),
   )
   const ageSec = job && job.syncedAt !== null ? pve.now() - job.syncedAt : null
   return {

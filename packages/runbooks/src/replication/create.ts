@@ -67,7 +67,7 @@ export const replicationCreate = defineRunbook<Input, Readings>({
     const isReadable = cluster.guest !== null && !cluster.offline.includes(cluster.guest.node)
     const volumes = isReadable ? await readVolumes(vmid, pve) : null
     const disabled = new Set(
-      (await pve.storage.configs()).flatMap((one) => (one.settings['disable'] === '1' ? one.id : [])),
+      (await pve.storage.configs()).flatMap((config) => (config.settings['disable'] === '1' ? config.id : [])),
     )
     return {
       ...cluster,

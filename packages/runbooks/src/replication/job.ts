@@ -62,7 +62,7 @@ export type ClusterReadings = {
 
 export async function readCluster(vmid: number, pve: PveReader): Promise<ClusterReadings> {
   const [guest, nodes, quorate] = await Promise.all([pve.guest.filed(vmid), pve.cluster.nodes(), pve.cluster.quorate()])
-  const version = nodes.find(({ name }) => name === guest?.node)?.version ?? nodes.find((one) => one.version)?.version
+  const version = nodes.find(({ name }) => name === guest?.node)?.version ?? nodes.find((node) => node.version)?.version
   return {
     quorate,
     guest: guest && { name: guest.name, node: guest.node },

@@ -116,7 +116,7 @@ function chooseStorage(
   const rank = ({ storage }: StorageWithUsage) =>
     2 * Number(pve.may(`/storage/${storage}`, 'Datastore.AllocateSpace')) + Number(storage === usual)
   const [best] = storages
-    .filter((one) => one.active && one.content.includes(diskContentType(kind)) && hasRoom(one))
+    .filter((storage) => storage.active && storage.content.includes(diskContentType(kind)) && hasRoom(storage))
     .toSorted((a, b) => rank(b) - rank(a) || (b.free ?? 0) - (a.free ?? 0))
   return best?.storage ?? null
 }

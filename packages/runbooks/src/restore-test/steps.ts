@@ -84,7 +84,9 @@ function allocateStep({ original }: Test): Step {
 function protection({ original: { node }, backup: { volid } }: Test, isProtected: boolean) {
   const storage = parseVolume(volid)?.storage ?? ''
   const isDone = async (pve: PveReader) => {
-    const file = (await pve.storage.files({ node, storage, content: 'backup' })).find((one) => one.volid === volid)
+    const file = (await pve.storage.files({ node, storage, content: 'backup' })).find(
+      (candidate) => candidate.volid === volid,
+    )
     return (file?.protected ?? false) === isProtected
   }
   const parameters = { protected: isProtected ? '1' : '0' }

@@ -68,7 +68,9 @@ const stockService =
 
 /** The names of the services among the processes that were seen both times. */
 export function steadyServices(before: readonly ProcessNow[], now: readonly ProcessNow[]): string[] {
-  const steady = now.filter(({ pid, name }) => pid !== 1 && before.some((one) => one.pid === pid && one.name === name))
+  const steady = now.filter(
+    ({ pid, name }) => pid !== 1 && before.some((process) => process.pid === pid && process.name === name),
+  )
   return [
     ...new Set(steady.map(({ name }) => name).filter((name) => !systemProcess.test(name) && !stockService.test(name))),
   ].toSorted()

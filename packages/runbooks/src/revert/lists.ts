@@ -36,7 +36,7 @@ export const settingsLists = {
     // A job deletes old backups on its storage (pve-manager: PVE/API2/Backup.pm).
     needs: (settings) => [
       { path: '/', privilege: 'Sys.Modify' },
-      ...[...new Set(settings.map((one) => one['storage'] ?? 'local'))].map((storage) => ({
+      ...[...new Set(settings.map((setting) => setting['storage'] ?? 'local'))].map((storage) => ({
         path: `/storage/${storage}`,
         privilege: 'Datastore.Allocate',
       })),

@@ -149,18 +149,18 @@ function inTurn(node: string, changes: readonly Change[], readings: NetworkReadi
   let { interfaces } = readings
   const checks = changes.flatMap(({ name, to }) => {
     const then = { ...readings, interfaces }
-    interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
+    interfaces = [...interfaces.filter((iface) => iface.name !== name), ...(to ? [to] : [])]
     const own = to
       ? interfaceSettingsChecks({ name, type: to.type, to: to.settings }, then)
       : // A bridge may name a port that is gone until its own turn comes.
         removeInterfaceChecks(
           { node, name },
-          { ...then, interfaces: then.interfaces.filter((one) => one.name === name || !isChanged(one)) },
+          { ...then, interfaces: then.interfaces.filter((iface) => iface.name === name || !isChanged(iface)) },
         )
     return own.map((check) => (check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` }))
   })
-  function isChanged(one: NodeInterface) {
-    return changes.some(({ name }) => name === one.name)
+  function isChanged(iface: NodeInterface) {
+    return changes.some(({ name }) => name === iface.name)
   }
   return [...new Map(checks.map((check) => [check.id, check])).values()]
 }

@@ -108,7 +108,8 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
     says: input.kind === 'ha' ? haCosts(formerOf(input, now)) : null,
   }),
   permissions: [
-    (input, { now }) => settingsLists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
+    (input, { now }) =>
+      settingsLists[input.kind].needs([now, formerOf(input, now)].filter((settings) => settings !== null)),
   ],
 })
 
@@ -126,7 +127,9 @@ const isForRoot = (key: string) => ['script', 'tmpdir', 'dumpdir'].includes(key)
 async function findUnrecorded({ id, lines }: Wanted, pve: PveReader): Promise<string[]> {
   const wanted = Object.entries(lines).filter(([key, line]) => isForRoot(key) && line !== null)
   const changes = wanted.length === 0 ? [] : await pve.cluster.changesOf('job', id)
-  return wanted.flatMap(([key, line]) => (changes.some((one) => one.key === key && one.from === line) ? [] : [key]))
+  return wanted.flatMap(([key, line]) =>
+    changes.some((change) => change.key === key && change.from === line) ? [] : [key],
+  )
 }
 
 /** With other values, a storage shows other volumes. */

@@ -73,6 +73,6 @@ export function allSkippedChecks(leftOut: readonly SkippedGuest[], says: Transla
   if (overridable.length === 0) return [block('able', says), ...skippedGuestChecks(leftOut)]
   return [
     ...skippedGuestChecks(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
-    ...skippedGuestChecks(leftOut.filter((one) => !isOverridable(one))),
+    ...skippedGuestChecks(leftOut.filter((entry) => !isOverridable(entry))),
   ]
 }

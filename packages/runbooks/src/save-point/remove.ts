@@ -36,7 +36,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   async read({ name, vmids, evenIfKept }, pve) {
     const judged = await checkEachGuest(vmids, pve, async (vmid) => {
       const readings = await readSnapshots(vmid, pve)
-      const own = readings.snapshots.find((one) => one.name === name)
+      const own = readings.snapshots.find((snapshot) => snapshot.name === name)
       const point = own ? savePointOf(own) : null
       if (point?.isKept && !evenIfKept)
         return { found: { point: null }, checks: [block('kept', say('savepoint.is-kept', { snapshot: name }))] }
@@ -68,9 +68,9 @@ export const savePointRemove = defineRunbook<Input, Readings>({
     vmids.length === 0
       ? block('able', say('savepoint.none-there'))
       : ok('able', say('savepoint.removed-from', { count: vmids.length })),
-    ...leftOut.flatMap((one) =>
-      skippedGuestChecks([one]).map((check) =>
-        later.includes(one.vmid) ? { ...check, passes: true as const } : check,
+    ...leftOut.flatMap((entry) =>
+      skippedGuestChecks([entry]).map((check) =>
+        later.includes(entry.vmid) ? { ...check, passes: true as const } : check,
       ),
     ),
   ],

@@ -62,7 +62,7 @@ export const savePointRollback = defineRunbook<Input, Readings>({
     )
     const points = judged.flatMap(({ found }) => found?.point ?? [])
     const takenAt = judged.flatMap(
-      ({ found }) => found?.facts.snapshots.find((one) => one.name === name)?.takenAt ?? [],
+      ({ found }) => found?.facts.snapshots.find((snapshot) => snapshot.name === name)?.takenAt ?? [],
     )
     return {
       label: points[0]?.label ?? null,
@@ -91,18 +91,18 @@ export const savePointRollback = defineRunbook<Input, Readings>({
     upgrade: (old: WithOptional<Readings, 'networks'>) => ({
       networks: [],
       ...old,
-      able: old.able.map((one: WithOptional<Able, 'ran' | 'notes'>) => ({
+      able: old.able.map((entry: WithOptional<Able, 'ran' | 'notes'>) => ({
         ran: null,
         notes: [],
-        ...one,
-        facts: { ...rollbackReadingDefaults, ...one.facts },
+        ...entry,
+        facts: { ...rollbackReadingDefaults, ...entry.facts },
       })),
     }),
   },
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
   checks: checksOf,
   steps: () => [],
-  batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => childRunsFor(name, one)) }),
+  batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((entry) => childRunsFor(name, entry)) }),
   remainder: (input, left) => ({ runbook: 'save-point-return', input: { ...input, vmids: vmidsOf(left) } }),
   impact: (_, { able, at }) => ({
     downtime: able.some(({ runs }) => runs) ? 'restart' : 'none',
@@ -120,19 +120,20 @@ type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly s
 async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyContext) {
   const { pve } = context
   const readings = await readRollback(vmid, pve)
-  const own = readings.snapshots.find((one) => one.name === name)
+  const own = readings.snapshots.find((snapshot) => snapshot.name === name)
   const point = own ? savePointOf(own) : null
-  const later = readings.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
+  const later = readings.snapshots.filter((snapshot) => own && (snapshot.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots that users took are never removed: such a guest is left out, with the reason.
-  const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null && !savePointOf(one)?.isKept)
+  const mayGo =
+    later.length > 0 && later.every((snapshot) => savePointOf(snapshot) !== null && !savePointOf(snapshot)?.isKept)
   const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
-  const without = { ...readings, snapshots: readings.snapshots.filter((one) => !mustGo.includes(one)) }
+  const without = { ...readings, snapshots: readings.snapshots.filter((snapshot) => !mustGo.includes(snapshot)) }
   const against: RunCheck[] = listChecks(
     own && !point && block('foreign', say('savepoint.foreign', { snapshot: name })),
     // Steward would return to that moment too, and forget this change in the middle of it.
     readings.self && block('self', say('savepoint.self')),
   )
-  const newer = mustGo.map((one) => one.name)
+  const newer = mustGo.map((snapshot) => snapshot.name)
   const checks = [...against, ...rollbackChecks({ name }, without)]
   const start = ran || readings.guest?.status === 'running'
   const steps = checks.some(({ level }) => level === 'block') ? [] : rollbackSteps({ vmid, name, start }, without)
@@ -152,7 +153,7 @@ function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
       ? allSkippedChecks(leftOut, say('savepoint.none-there'))
       : [ok('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)],
     networks.map(changedNetworkCheck),
-    able.flatMap((one) => guestWarnings(one.vmid, [...lossesOf(one), ...one.notes])),
+    able.flatMap((entry) => guestWarnings(entry.vmid, [...lossesOf(entry), ...entry.notes])),
   )
 }
 

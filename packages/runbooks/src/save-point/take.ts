@@ -88,7 +88,7 @@ export const savePoint = defineRunbook<Input, Readings>({
       const safety = await checkEffects(effects, pve, { context, overrides })
       return { found: { facts: readings, safety }, checks: [...own, ...safety.checks] }
     })
-    const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((one) => one.name) ?? []))
+    const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((snapshot) => snapshot.name) ?? []))
     const saved = judged.flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
     return {
       name: chooseName(name, taken, pve),
@@ -115,7 +115,7 @@ export const savePoint = defineRunbook<Input, Readings>({
     upgrade: (old: WithOptional<Readings, 'claims' | 'networks'>) => ({
       networks: {},
       ...old,
-      able: old.able.map((one) => ({ ...one, facts: { ...snapshotReadingDefaults, ...one.facts } })),
+      able: old.able.map((entry) => ({ ...entry, facts: { ...snapshotReadingDefaults, ...entry.facts } })),
       claims: old.claims?.map(upgradeSpaceClaim) ?? null,
     }),
   },

@@ -92,7 +92,9 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
 
 async function readTied(guest: GuestNow, pve: PveReader): Promise<string[]> {
   const { values } = await pve.guest.config(guest)
-  const shared = new Set((await pve.storage.on(guest.node)).flatMap((one) => (one.shared ? [one.storage] : [])))
+  const shared = new Set(
+    (await pve.storage.on(guest.node)).flatMap((storage) => (storage.shared ? [storage.storage] : [])),
+  )
   const isReplicated = (await pve.guest.replicatedTo(guest)).length > 0
   const disks = parseDisks(values).filter((disk) =>
     isHostPath(disk)

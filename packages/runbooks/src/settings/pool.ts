@@ -80,8 +80,8 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   permissions: [
     { privilege: 'Pool.Allocate' },
     ({ vmid, pool }, { from }) => [
-      ...[...new Set([from, pool])].flatMap((one) =>
-        one ? [{ path: `/pool/${one}`, privilege: 'Pool.Allocate' }] : [],
+      ...[...new Set([from, pool])].flatMap((other) =>
+        other ? [{ path: `/pool/${other}`, privilege: 'Pool.Allocate' }] : [],
       ),
       { path: `/vms/${vmid}`, privilege: 'VM.Allocate', or: 'Permissions.Modify' },
     ],

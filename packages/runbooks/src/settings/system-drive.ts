@@ -63,7 +63,7 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
     if (guest?.kind !== 'qemu') return { ...readings, digest: '', to: null, slot: null, hasOne: false, isUefi: false }
     const config = await pve.guest.config(guest)
     const next = linesAtNextStart(config)
-    const to = (await pve.storage.on(guest.node)).find((one) => one.storage === storage)
+    const to = (await pve.storage.on(guest.node)).find((other) => other.storage === storage)
     return {
       ...readings,
       digest: config.digest,

@@ -110,7 +110,7 @@ function fileSystemChecks({ mount = '/' }: Input, { isSilent, found, growth }: R
     system ? ok('usage', usageMessage(system)) : warn('usage', say('grow-fs.unmeasured', params)),
     system &&
       !system.isMapped &&
-      siblings.some((one) => /^\/(?!boot|efi)/.test(one.mount)) &&
+      siblings.some((sibling) => /^\/(?!boot|efi)/.test(sibling.mount)) &&
       warn('siblings', say('grow-fs.siblings', params)),
   )
 }
@@ -125,7 +125,8 @@ const usageMessage = (system: FileSystemNow) =>
 function insideSteps(guest: GuestNow, before: FileSystemNow, { usesAgent }: Growth): Step[] {
   const { node, vmid, kind } = guest
   const { mount } = before
-  const measure = async (pve: PveReader) => (await measureFileSystems(pve, guest))?.find((one) => one.mount === mount)
+  const measure = async (pve: PveReader) =>
+    (await measureFileSystems(pve, guest))?.find((filesystem) => filesystem.mount === mount)
   // The reported size is used plus available space, which wavers by the reserved blocks.
   const hasGrown = async (pve: PveReader) => ((await measure(pve))?.bytes ?? 0) > before.bytes * 1.02
   const verify = async (pve: PveReader) => ((await hasGrown(pve)) ? null : say('grow-fs.not-grown', { mount }))

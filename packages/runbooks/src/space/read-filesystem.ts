@@ -34,18 +34,23 @@ export function findFileSystem(
   if (kind === 'lxc') {
     const path = mount ?? '/'
     const disk = disks.find(({ role, options }) => (role === 'root' ? '/' : options['mp']) === path)?.key
-    return disk ? { mount: path, disk, system: all.find((one) => one.disk === disk) ?? null, siblings: [] } : null
+    return disk
+      ? { mount: path, disk, system: all.find((filesystem) => filesystem.disk === disk) ?? null, siblings: [] }
+      : null
   }
   const writable = all.filter(({ type }) => !readOnlyTypes.test(type))
   const [system] = writable
-    .filter((one) => mount === undefined || one.mount === mount)
+    .filter((filesystem) => mount === undefined || filesystem.mount === mount)
     .toSorted((a, b) => usedShareInside(b) - usedShareInside(a))
   if (!system) return null
   // Only SCSI disks carry PVE's name into the guest.
   const unnamed = disks.filter(({ key }) => !all.some(({ disk }) => disk === key))
   const disk = system.disk ?? (unnamed.length === 1 && system.device !== null ? (unnamed[0]?.key ?? null) : null)
   const siblings = writable.filter(
-    (one) => one !== system && one.disk === system.disk && (one.isMapped || one.device !== system.device),
+    (filesystem) =>
+      filesystem !== system &&
+      filesystem.disk === system.disk &&
+      (filesystem.isMapped || filesystem.device !== system.device),
   )
   return { mount: system.mount, disk, system, siblings }
 }

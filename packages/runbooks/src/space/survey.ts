@@ -55,14 +55,14 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
     active.some((row) => row.storage === id),
   )
   const pooled = onRoot.flatMap(({ id, isDataset }) => (isDataset ? [{ node, storage: id }] : []))
-  const beside = sum(await Promise.all(pooled.map(async (one) => (await pve.space.usage(one))?.used ?? null)))
+  const beside = sum(await Promise.all(pooled.map(async (other) => (await pve.space.usage(other))?.used ?? null)))
   const usage = { ...own, used: own.used + beside, total: own.total + beside }
   const names = storage === undefined ? onRoot.map(({ id }) => id) : [storage]
   const system = storage === undefined ? await surveySystem(pve, node, onRoot) : null
   const inventories: Inventory[] = []
   const found: (Proposal[] | null)[] = [system?.proposals ?? []]
   const configurations = await readConfigurations(pve)
-  for (const row of active.filter((one) => names.includes(one.storage))) {
+  for (const row of active.filter((other) => names.includes(other.storage))) {
     const inventory = await readInventory(pve, row, configurations)
     inventories.push(inventory)
     for (const proposer of proposers) found.push(await proposer(pve, inventory, usage).catch(nullIfUnreadable))
@@ -81,15 +81,17 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
     nextBackup: inventories.map(largestNextBackup).find((next) => next !== null) ?? null,
     parts: addUpParts(parts, usage.used, !system && inventories[0] ? restKindOf(inventories[0]) : 'system'),
     proposals: allowed
-      .map((one) => (one.gain && !one.addsCapacity ? { ...one, gain: Math.floor(one.gain * scale) } : one))
+      .map((proposal) =>
+        proposal.gain && !proposal.addsCapacity ? { ...proposal, gain: Math.floor(proposal.gain * scale) } : proposal,
+      )
       .toSorted((a, b) => rank(b) - rank(a)),
     notes: [
       ...(system ? [] : inventories.flatMap((inventory) => notesOf(inventory, usage))),
       ...(system && inventories.length > 0
-        ? [say('space.note-on-root', { names: inventories.map((one) => one.storage).join(', ') })]
+        ? [say('space.note-on-root', { names: inventories.map((inventory) => inventory.storage).join(', ') })]
         : []),
       ...(pooled.length > 0 ? [say('space.note-root-pool')] : []),
-      ...(inventories.every((one) => pve.may(`/storage/${one.storage}`, 'Datastore.Allocate'))
+      ...(inventories.every((inventory) => pve.may(`/storage/${inventory.storage}`, 'Datastore.Allocate'))
         ? []
         : [say('space.note-hidden')]),
       ...(system?.isMeasured === false ? [say('space.note-unmeasured')] : []),
@@ -112,7 +114,7 @@ export async function reportSpace(
   if (!survey) return null
   const { usage, pooled, inventories, parts, proposals, notes } = survey
   const usedYesterday = sumIfKnown(
-    await Promise.all([place, ...pooled].map((one) => pve.space.usedYesterday(one).catch(nullIfUnreadable))),
+    await Promise.all([place, ...pooled].map((storage) => pve.space.usedYesterday(storage).catch(nullIfUnreadable))),
   )
   const grownDisks = await readDiskGrowthLines(pve, inventories, growthInside)
   const affected = inventories

@@ -20,7 +20,7 @@ export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   input: Input,
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
   async read({ node: at, storage: id }, pve) {
-    const now = (await pve.storage.on(at)).find((one) => one.storage === id)
+    const now = (await pve.storage.on(at)).find((other) => other.storage === id)
     return {
       now: now ? { ...now, content: [...now.content] } : null,
       content: (await pve.storage.content(id))?.toSorted() ?? null,

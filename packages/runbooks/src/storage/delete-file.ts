@@ -41,7 +41,7 @@ async function find(pve: PveReader, { node: at, volid }: z.infer<typeof Input>):
     : disk
       ? await listGuestVolumes(pve, { node: at, storage: disk.storage }, disk.vmid)
       : []
-  return files.find((one) => one.volid === volid) ?? null
+  return files.find((candidate) => candidate.volid === volid) ?? null
 }
 
 async function ownerOf(pve: PveReader, volid: string): Promise<number | null> {

@@ -196,7 +196,7 @@ export async function readDownload(input: DownloadInput, pve: PveReader): Promis
   ])
   // A short link may not contain the name of the file.
   const file = input.name ?? downloadFileName(input.url, content) ?? downloadFileName(end, content)
-  const now = storages.find((one) => one.storage === to)
+  const now = storages.find((candidate) => candidate.storage === to)
   const place = downloadLocation(input, { file })
   return {
     found,

@@ -118,7 +118,9 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
       overwrites: {
         now: async (pve) => {
           const volid = volidOf(now())
-          const found = (await pve.storage.files({ node, storage, content })).find((one) => one.volid === volid)
+          const found = (await pve.storage.files({ node, storage, content })).find(
+            (candidate) => candidate.volid === volid,
+          )
           return { [known(name)]: found ? `${found.bytes ?? '?'} B, ${timeParameter(found.takenAt)}` : null }
         },
         wrote: {},

@@ -89,10 +89,10 @@ function cpuChecks({ image: id, node }: TemplateInput, { cpus }: TemplateReading
   if (!image || image.cpu === 1) return []
   const level = `x86-64-v${image.cpu}`
   const { name } = image
-  const here = cpus.find((one) => one.node === node)
+  const here = cpus.find((other) => other.node === node)
   if (!here) return [warn('cpu', say('template.cpu-unknown', { name, level, node }))]
   if (here.level < image.cpu) return [block('cpu', say('template.cpu-old', { name, level, node }))]
-  const lacking = cpus.filter((one) => one.level < image.cpu).map((one) => one.node)
+  const lacking = cpus.filter((other) => other.level < image.cpu).map((other) => other.node)
   return lacking.length === 0
     ? [ok('cpu', say('template.cpu-fits', { level }))]
     : [warn('cpu', say('template.cpu-some', { level, nodes: lacking.join(', ') }))]

@@ -38,7 +38,7 @@ const like = (more: Record<string, string>, name = 'debian-13', others: string[]
   formValuesFromTemplate({
     guest: { name, node: 'ash' },
     config: { ...config, ...more },
-    guests: [name, ...others].map((one) => ({ name: one })),
+    guests: [name, ...others].map((other) => ({ name: other })),
   })
 
 test('a new template gets the settings of the old one, on the same storage and with a new name', () => {

@@ -55,8 +55,8 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
   const online = nodes.filter((node) => node.online).map(({ name }) => name)
   const isOnline = online.includes(input.node)
   const storageNow = (name: string) => {
-    const one = storages.find(({ storage }) => storage === name)
-    return one ? { ...one, content: [...one.content] } : null
+    const other = storages.find(({ storage }) => storage === name)
+    return other ? { ...other, content: [...other.content] } : null
   }
   const missingFiles: string[] = []
   for (const volid of isOnline ? snippetVolumes(input.cicustom) : [])
@@ -128,7 +128,7 @@ export function chooseCpuType(
   if (cpu === 'host' && kvm) return 'host'
   const needed = findImage(image)?.cpu ?? 1
   if (needed === 3) return 'x86-64-v3'
-  const levelHere = cpus.find((one) => one.node === node)?.level ?? 2
+  const levelHere = cpus.find((other) => other.node === node)?.level ?? 2
   const isOld = cpus.some(({ level }) => level < 2)
   if (isOld && (needed === 1 || levelHere < 2)) return 'kvm64'
   return cpus.every(({ aes, level }) => aes || level < 2) ? 'x86-64-v2-AES' : 'x86-64-v2'

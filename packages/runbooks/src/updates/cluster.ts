@@ -55,7 +55,7 @@ async function readClusterUpdate({ nodes: wanted }: Input, pve: PveReader): Prom
   const read = await Promise.all(
     online.map(async ({ name, version }) => {
       const updates = await pve.node.updates(name)
-      const manager = updates.find((one) => one.name === 'pve-manager')?.to ?? version ?? ''
+      const manager = updates.find((update) => update.name === 'pve-manager')?.to ?? version ?? ''
       return { name, manager, hasWork: updates.length > 0 || (await pve.node.rebootNeeded(name)) === true }
     }),
   )

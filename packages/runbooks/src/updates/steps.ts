@@ -22,7 +22,7 @@ const healthySec = 900
 /** The steps of a node's update. Only the installed packages show whether the node has to reboot. */
 export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): Step[] {
   const { passengers: movingGuests, managed, ssh } = readings
-  const moving = movingGuests.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
+  const moving = movingGuests.flatMap(({ target, ...guest }) => (target === null ? [] : [{ ...guest, target }]))
   const stopping = movingGuests.filter(({ target }) => target === null).map(({ guest }) => guest)
   // In maintenance mode, HA would try to migrate these guests again and again.
   const pinned = stopping.filter(({ vmid }) => readings.pinned?.includes(vmid))
@@ -34,7 +34,7 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
     ...(managed.length > 0
       ? [maintenanceModeStep({ node, on: true }), awaitHaMovedAwayStep({ node, on: true }, managed)]
       : []),
-    ...moving.map((one) => away(node, one)),
+    ...moving.map((guest) => away(node, guest)),
     ...(ssh ? [listStep(node), upgradeStep(node)] : [byHandStep(node)]),
     ...stopping.flatMap((guest) => (pinned.includes(guest) ? [] : [off(guest, boots)])),
     ...ceph.before,
@@ -42,7 +42,7 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
     healthyStep(node, readings),
     ...ceph.after,
     ...(managed.length > 0 ? [{ ...maintenanceModeStep({ node, on: false }), id: 'mode-end' }] : []),
-    ...moving.map((one) => home(node, one)),
+    ...moving.map((guest) => home(node, guest)),
     ...stopping.map((guest) => ({
       ...powerStep('start', guest, { config: 'present', optional: true }),
       id: `on-${guest.vmid}`,

@@ -171,7 +171,7 @@ export function createBoardService(deps: Deps): BoardService {
   }
 
   async function find(id: string | null): Promise<StoredBoard> {
-    const board = (await readBoards()).find((one) => one.id === id)
+    const board = (await readBoards()).find((candidate) => candidate.id === id)
     if (!board) throw new AppError('not-found', 'There is no such board.')
     return board
   }
@@ -220,7 +220,7 @@ export function createBoardService(deps: Deps): BoardService {
       if (device.isLocked || device.board === null) throw new AppError('signed-out', 'This device shows no board.')
       const board = await find(device.board)
       const { pinHash } = board
-      const tile = board.tiles.find((one) => one.id === id)
+      const tile = board.tiles.find((candidate) => candidate.id === id)
       if (pinHash === null || !tile || !isAllowed(tile, action)) return { result: 'not-now' }
       const by = { user: device.name, address }
       const answer = await devices.tryPin(device.id, () => verifyPin(pin, pinHash))
@@ -294,7 +294,7 @@ export function createBoardService(deps: Deps): BoardService {
       return shownDevice(device)
     },
     async removeDevice(id, actor) {
-      const device = (await store.devices()).find((one) => one.id === id)
+      const device = (await store.devices()).find((candidate) => candidate.id === id)
       if (!device) throw new AppError('not-found', 'There is no such device.')
       await devices.remove(id)
       await note('board-device-removed', actor, device.name)

@@ -59,7 +59,8 @@ export function createBoardServices(deps: Deps) {
       service: runs.service,
       live: (id) => runs.executor.live(id),
     }),
-    isStopping: (cluster, node) => runs.executor.stoppingNodes(cluster).value.some((one) => one.node === node),
+    isStopping: (cluster, node) =>
+      runs.executor.stoppingNodes(cluster).value.some((candidate) => candidate.node === node),
     async downtimeOf({ cluster, kind, id }) {
       // A run with a shared lock only relies on the object, as a guest's update does on its node.
       const run = await runs.store.busy(cluster, [{ kind, id, shared: true }])

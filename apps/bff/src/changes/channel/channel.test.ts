@@ -16,8 +16,8 @@ afterEach(() => world.end())
 
 const at = (node: string) => ({ params: { cluster, node } })
 const nodeOf = (reply: { nodes: ChannelNode[] }, name: string) =>
-  reply.nodes.find((one) => one.node === name) ?? expect.fail(`no node ${name}`)
-const portOf = (node: string) => world.simulator.nodes.find((one) => one.name === node)?.sshPort ?? 0
+  reply.nodes.find((node) => node.node === name) ?? expect.fail(`no node ${name}`)
+const portOf = (node: string) => world.simulator.nodes.find((candidate) => candidate.name === node)?.sshPort ?? 0
 
 async function setUp(node: string, port = portOf(node)): Promise<ChannelNode> {
   const seen = nodeOf(await world.root.call('setUpChannel', { ...at(node), body: { host: '127.0.0.1', port } }), node)
@@ -164,7 +164,9 @@ describe('a run', () => {
     expect(run).toMatchObject({ state: 'succeeded', steps: [{ act }] })
     const sent = run.log.filter((line) => line.kind === 'call' || line.kind === 'answer').map((line) => line.text)
     expect(sent).toEqual(['SHELL attic pct unlock 108', '0'])
-    const row = (await world.root.call('listAudit', { query: {} })).find((one) => one.action === 'run-guest-clear-lock')
+    const row = (await world.root.call('listAudit', { query: {} })).find(
+      (entry) => entry.action === 'run-guest-clear-lock',
+    )
     expect(row?.calls).toEqual([
       { method: 'SHELL', path: 'attic', parameters: { command: 'pct unlock 108' }, status: 0, result: '' },
     ])

@@ -9,7 +9,7 @@ test('every new key can be used', () => {
 })
 
 test('an unreadable key, or one of another pair, does not sign', () => {
-  const [one, other] = [makeKeyPair('one'), makeKeyPair('other')]
-  expect(isMatchingKeyPair('no key', one.publicKey)).toBe(false)
-  expect(isMatchingKeyPair(one.privateKey, other.publicKey)).toBe(false)
+  const [first, other] = [makeKeyPair('one'), makeKeyPair('other')]
+  expect(isMatchingKeyPair('no key', first.publicKey)).toBe(false)
+  expect(isMatchingKeyPair(first.privateKey, other.publicKey)).toBe(false)
 })

@@ -136,7 +136,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       publicKey,
       ...sshSetupCommands(publicKey),
       nodes: [...names].toSorted().map((node) => {
-        const channel = stored.find((one) => one.node === node)
+        const channel = stored.find((entry) => entry.node === node)
         return channel ? toNode(channel) : offNode(node, guess(cluster, node))
       }),
     }

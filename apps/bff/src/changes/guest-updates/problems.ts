@@ -59,9 +59,9 @@ export function updateProblemsOf(
   return {
     failed: enabled.flatMap(({ vmid, count }) => {
       // While another update runs, the result of the one before it stands.
-      const reports = records.reports(cluster, vmid).filter((one) => !records.isRunning(one))
-      const report = lastInstalling(reports.map((one) => one.report))
-      const stored = reports.find((one) => one.report === report)
+      const reports = records.reports(cluster, vmid).filter((candidate) => !records.isRunning(candidate))
+      const report = lastInstalling(reports.map((candidate) => candidate.report))
+      const stored = reports.find((candidate) => candidate.report === report)
       if (!report || !stored) return []
       const { outcome, says } = resultOfUpdate(report)
       const isHeldBack = outcome === 'rolled-back' && wouldRepeat(report, count?.packages ?? report.packages)

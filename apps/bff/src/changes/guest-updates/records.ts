@@ -48,10 +48,10 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       .slice(keptReports)
       .filter(({ at, report }) => report !== installing && at < unixSeconds(clock) - keptAtLeastSec)
     await store.saveReport(saved)
-    for (const one of expired) await store.removeReport(one)
+    for (const report of expired) await store.removeReport(report)
     reports.set(
       keyOf(saved),
-      all.filter((one) => !expired.includes(one)),
+      all.filter((report) => !expired.includes(report)),
     )
     cluster.publishChange('guest-updates')
   }
@@ -81,10 +81,11 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       reports: async (vmid) => records.reports(cluster, vmid).map(({ report }) => report),
       async saveReport(vmid, report) {
         if (run === null) throw new TypeError('a plan saves no report')
-        const known = records.reports(cluster, vmid).find((one) => one.report.label === report.label)
+        const known = records.reports(cluster, vmid).find((candidate) => candidate.report.label === report.label)
         await saveReport(cluster, { cluster: cluster.record.id, vmid, run, at: unixSeconds(clock), ...known, report })
       },
-      isUpdating: (vmid) => records.reports(cluster, vmid).some((one) => one.run !== run && records.isRunning(one)),
+      isUpdating: (vmid) =>
+        records.reports(cluster, vmid).some((report) => report.run !== run && records.isRunning(report)),
     }),
     async forget(cluster) {
       await store.forget(cluster)

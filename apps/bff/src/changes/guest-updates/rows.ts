@@ -40,7 +40,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
   const reports = records.reports(viewer.cluster, vmid)
   // An update that had nothing to install must not hide what the one before has left behind.
   const installing = lastInstalling(reports.map(({ report }) => report))
-  const last = reports.find((one) => records.isRunning(one) || one.report === installing) ?? reports[0]
+  const last = reports.find((report) => records.isRunning(report) || report.report === installing) ?? reports[0]
   const isMarked = count !== null && count.manager !== 'apk' && count.manager !== 'pacman'
   return {
     vmid,
@@ -57,7 +57,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
       packages: count.packages.length,
       security:
         isMarked && maySeePackages(viewer, vmid) && count.packages.every(({ isSecurity }) => isSecurity !== null)
-          ? count.packages.flatMap((one) => (one.isSecurity ? one.name : []))
+          ? count.packages.flatMap((pkg) => (pkg.isSecurity ? pkg.name : []))
           : null,
       needsReboot: count.needsReboot,
       needsReview: needsReview(count),

@@ -143,7 +143,7 @@ test('a container with a bind mount gets a backup that prunes nothing, and is on
   const run = await ended(world, id)
   expect([run.state, ranSteps(run)]).toEqual(['partly', ['backup', 'install', 'restart']])
   const backups = await backupsIn(world)
-  expect(backups.map((one) => one.protected === 1)).toEqual([false, true])
+  expect(backups.map((backup) => backup.protected === 1)).toEqual([false, true])
   expect(run.next).toMatchObject([{ runbook: 'guest-restore', input: { archive: backups[1]?.volid, over: true } }])
   const restore = await world.start('guest-restore', run.next[0]?.input, { confirm: 'media' })
   expect(await ended(world, restore.id)).toMatchObject({ state: 'succeeded' })

@@ -37,9 +37,11 @@ export async function readNodeRecoveryOptions({
   const seen = [...clusterState.guests.values()].flatMap((row) =>
     row.node === node ? (view.access.row.guests(row) ?? []) : [],
   )
-  const others = [...clusterState.nodes.values()].filter((one) => one.state === 'online' && one.name !== node)
+  const others = [...clusterState.nodes.values()].filter(
+    (candidate) => candidate.state === 'online' && candidate.name !== node,
+  )
   // A node in HA's maintenance mode is better than none: it may be the only one left to repair the cluster from.
-  const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((one) => !one.maintenance))
+  const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((other) => !other.maintenance))
     .toSorted((a, b) => free(b) - free(a))
     .map(({ name }) => name)
   const storages = [...clusterState.storages.values()].filter(
@@ -59,7 +61,7 @@ export async function readNodeRecoveryOptions({
     }),
   ])
   const { state } = clusterState.quorum
-  const answer = clusterState.quorum.views.find((one) => one.node === node)?.notAsked
+  const answer = clusterState.quorum.views.find((candidate) => candidate.node === node)?.notAsked
   return {
     life,
     ...(answer === 'no-file-system' && { stopped: 'pve-cluster' }),
@@ -112,10 +114,13 @@ type About = {
 
 function lostGuest(row: GuestRow, { disks, ran, alive, storages, replicas, backup }: About): LostGuest {
   const storageOf = ({ volid }: ConfiguredDisk) => volid.split(':')[0] ?? ''
-  const isShared = (disk: ConfiguredDisk) => storages.some((one) => one.storage === storageOf(disk) && one.shared)
+  const isShared = (disk: ConfiguredDisk) =>
+    storages.some((storage) => storage.storage === storageOf(disk) && storage.shared)
   const local = disks?.filter((disk) => !isShared(disk)) ?? null
   const reaches = (node: string) =>
-    (disks ?? []).every((disk) => storages.some((one) => one.node === node && one.storage === storageOf(disk)))
+    (disks ?? []).every((disk) =>
+      storages.some((storage) => storage.node === node && storage.storage === storageOf(disk)),
+    )
   const targets = alive.flatMap((node): LostGuest['targets'] => {
     if (local === null || !reaches(node)) return []
     if (local.length === 0) return [{ node, replica: null }]

@@ -28,7 +28,7 @@ export async function listSavePoints({
   const stored = await storedSavePoints(store, cluster.record.id, clusterView)
   for (const { point, vmids } of stored) add(point, vmids)
   for (const [id, { value }] of clusterView.poller.gathered().inputs.snapshots.read)
-    for (const point of value.flatMap((one) => savePointOf(one) ?? [])) add(point, [Number(id)])
+    for (const point of value.flatMap((snapshot) => savePointOf(snapshot) ?? [])) add(point, [Number(id)])
 
   const { guests } = clusterView.poller.clusterState()
   const rows = [...new Set([...chosen.values()].flatMap(({ vmids }) => [...vmids]))].flatMap((vmid) => {
@@ -43,9 +43,9 @@ export async function listSavePoints({
   const storagesOf = (name: string) =>
     stored.findLast(({ point }) => point.name === name)?.storages.filter((storage) => seen.has(storage)) ?? []
   return [...chosen.values()]
-    .flatMap((one) => toRow(one, read) ?? [])
+    .flatMap((point) => toRow(point, read) ?? [])
     .map((row) => ({ ...row, storages: storagesOf(row.name) }))
-    .toSorted((one, other) => other.at - one.at)
+    .toSorted((point, other) => other.at - point.at)
 }
 
 type Chosen = { point: SavePoint; vmids: ReadonlySet<number> }
@@ -65,7 +65,9 @@ async function readAll(rows: readonly GuestRow[], api: PveApi): Promise<Read[]> 
 
 async function readOne({ kind, node, vmid }: GuestRow, api: PveApi): Promise<SavePoint[] | null> {
   const answer = await api.call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid }).catch(() => null)
-  return answer && answer.data.flatMap((one) => (one.snapstate === undefined ? (savePointOf(one) ?? []) : []))
+  return (
+    answer && answer.data.flatMap((snapshot) => (snapshot.snapstate === undefined ? (savePointOf(snapshot) ?? []) : []))
+  )
 }
 
 /** Builds a save point's row; null if none of its snapshots is left. */

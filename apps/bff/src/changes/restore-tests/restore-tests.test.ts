@@ -35,7 +35,7 @@ async function press(vmid: number, browser: TestBrowser = world.root): Promise<n
 
 async function resultOf(run: number) {
   await world.settled(run)
-  return eventually(async () => (await listed()).tests.find((one) => one.run === run), 'the result')
+  return eventually(async () => (await listed()).tests.find((restoreTest) => restoreTest.run === run), 'the result')
 }
 
 const remarkOnRemoval = async (run: number) =>
@@ -54,7 +54,7 @@ test.each([
   await openWithToken('home-lab')
   const before = await guestsInPve()
   expect(await resultOf(await press(vmid))).toMatchObject({ vmid, result: 'proven', says: { key } })
-  expect((await guestsInPve()).map((one) => one.vmid)).toEqual(before.map((one) => one.vmid))
+  expect((await guestsInPve()).map((guest) => guest.vmid)).toEqual(before.map((guest) => guest.vmid))
   expect((await listed()).leftovers).toEqual([])
 })
 

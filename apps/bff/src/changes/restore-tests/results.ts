@@ -124,7 +124,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
       }
     },
     async screenshot(viewer, id) {
-      const test = (await results.list(viewer)).tests.find((one) => one.id === id)
+      const test = (await results.list(viewer)).tests.find((restoreTest) => restoreTest.id === id)
       // The picture shows what the guest's console would.
       const mayView =
         test && hasPrivilege(viewer, { path: `/vms/${test.vmid}`, privilege: 'VM.Console', or: 'VM.Backup' })

@@ -104,7 +104,7 @@ function canUndoCompletedStep(record: RunRecord): boolean {
   const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
   // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
   const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
-  const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
+  const wasPermanent = record.steps.some((step) => step.id === steps[lastPermanent]?.id && mayHaveChanged(step))
   return !isLasting && canUndoAnyStep(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
 }
 
@@ -114,7 +114,7 @@ function canUndoAnyStep(
   steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? [],
 ): boolean {
   return steps.some(({ id, undo }) => {
-    const held = record.steps.find((one) => one.id === id)
+    const held = record.steps.find((step) => step.id === id)
     return typeof undo === 'object' && 'act' in undo && held !== undefined && mayHaveChanged(held)
   })
 }

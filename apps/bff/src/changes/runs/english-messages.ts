@@ -7,6 +7,6 @@ const texts: Readonly<Record<string, string>> = en.runs
 export function inEnglish({ key, params = {} }: TranslatableMessage): string {
   const form = Number(params['count']) === 1 ? 'one' : 'other'
   const keys = params['context'] === undefined ? [key] : [`${key}_${params['context']}`, key]
-  const text = keys.flatMap((one) => texts[`${one}_${form}`] ?? texts[one] ?? [])[0] ?? key
+  const text = keys.flatMap((candidate) => texts[`${candidate}_${form}`] ?? texts[candidate] ?? [])[0] ?? key
   return text.replaceAll(/\{\{(\w+)[^}]*\}\}/g, (_, name: string) => String(params[name] ?? ''))
 }

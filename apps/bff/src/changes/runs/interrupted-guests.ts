@@ -37,7 +37,7 @@ export function locateInterruptedGuests(
   })
   if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
   const ran = (row: GuestRow) =>
-    !records.some((one) => mayLackData(row, one)) &&
+    !records.some((candidate) => mayLackData(row, candidate)) &&
     (row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did))
   const migrationOf = ({ id }: GuestRow) =>
     [...tasks.values()].find(
@@ -48,7 +48,8 @@ export function locateInterruptedGuests(
   const homeOf = ({ id, vmid, node }: GuestRow) =>
     memory.failedToStart?.has(id)
       ? named.find(
-          (one) => one.vmid === vmid && one.ran && one.node !== node && nodes.get(one.node)?.state === 'online',
+          (guest) =>
+            guest.vmid === vmid && guest.ran && guest.node !== node && nodes.get(guest.node)?.state === 'online',
         )?.node
       : undefined
   return {
@@ -62,7 +63,7 @@ export function locateInterruptedGuests(
  * configuration was moved by hand, and the disks there may be half-written.
  */
 function mayLackData({ vmid, node }: GuestRow, { runbook, input, problem, steps }: RunRecord): boolean {
-  if (runbook === 'guest-discard') return guestsIn(input).some((one) => one.vmid === vmid)
+  if (runbook === 'guest-discard') return guestsIn(input).some((guest) => guest.vmid === vmid)
   return steps.some(({ proven, intent }) => {
     if (proven || intent?.act.kind !== 'pve' || problem?.key !== 'engine.node-offline') return false
     const { path, parameters, node: source } = intent.act

@@ -81,7 +81,9 @@ function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   if (record.state !== 'running' && record.state !== 'paused') return {}
   const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
-  const asks = steps.find(({ id, confirmation: one }) => one && isDone(one.since) && !isDone(id))?.confirmation
+  const asks = steps.find(
+    ({ id, confirmation: confirmation }) => confirmation && isDone(confirmation.since) && !isDone(id),
+  )?.confirmation
   return asks ? { returnsAt: confirmationDeadline(asks, record) } : {}
 }
 
@@ -113,7 +115,7 @@ export async function toRunReply(
     act: step.act && resolveKnownOutputs(record, step.act),
   }))
   const may = decisionsFor(record, viewer)
-  const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStepRecord(id)
+  const heldOf = (id: string) => record.steps.find((step) => step.id === id) ?? newStepRecord(id)
   const children = book?.batch ? await store.childrenOf(record.id) : []
   const whereabouts = locateInterruptedGuests(record, children, viewer)
   const batch = await readBatchProgress(stored, children, { store, canSee: (run) => canSeeRun(viewer, run) })
@@ -149,10 +151,12 @@ export async function toRunReply(
     ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
     runs: await Promise.all(children.map((child) => toRunRow(child, store))),
-    next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
-      ...next,
-      input: resolveInputRefs(next.input, (of) => heldOf(of).outputs),
-    })),
+    next: [...new Map(offers.map((offer) => [JSON.stringify([offer.runbook, offer.input]), offer])).values()].map(
+      (next) => ({
+        ...next,
+        input: resolveInputRefs(next.input, (of) => heldOf(of).outputs),
+      }),
+    ),
   }
 }
 
@@ -170,7 +174,7 @@ function hasMoreToCome(record: RunRecord): boolean {
   const book = findRunbook(record.runbook)
   if (record.state !== 'running' || !book || book.batch) return true
   const steps = book.steps(record.input, record.facts, outputLookupFor(record))
-  const at = steps.findIndex(({ id }) => record.steps.find((one) => one.id === id)?.state === 'doing')
+  const at = steps.findIndex(({ id }) => record.steps.find((step) => step.id === id)?.state === 'doing')
   return at < 0 || at < steps.length - 1 || steps[at]?.stopTask !== undefined
 }
 
@@ -221,7 +225,7 @@ function revertRunOf(record: RunRecord): NextRun[] {
 function leftIn(record: RunRecord): NextRun[] {
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
   return steps.flatMap(({ id, createsGuest: makes }) => {
-    const held = record.steps.find((one) => one.id === id)
+    const held = record.steps.find((step) => step.id === id)
     const brokeOff = held && ['failed', 'undo-failed'].includes(held.state) && mayHaveChanged(held)
     if (!makes || !brokeOff) return []
     const { vmid, name } = makes

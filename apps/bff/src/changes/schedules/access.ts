@@ -32,7 +32,7 @@ export function createAccessCheck({ clock, credentials }: Deps): AccessCheck {
   /** null if the user can no longer sign in. PVE still lists the permissions of a disabled user. */
   async function readPermissionsOf(owner: string, cluster: Cluster): Promise<PermissionMap | null> {
     const api = cluster.reader()
-    const account = (await api?.call('users', {}))?.data.find((one) => one.userid === owner)
+    const account = (await api?.call('users', {}))?.data.find((user) => user.userid === owner)
     if (!api || !account || account.enable === 0 || (account.expire && account.expire < unixSeconds(clock))) return null
     return (await api.call('accessPermissions', { userid: owner })).data
   }

@@ -74,7 +74,9 @@ function needsAction({ id, state }: GuestRow, { kind }: GuestAction, { schedule,
   if (state === 'unknown') return true
   if (kind !== 'snapshot') return (kind === 'start') === (state === 'stopped')
   // Identical snapshots of a stopped guest would push out the useful ones.
-  const last = schedule.recurring.results.find((one) => one.state === 'succeeded' || one.state === 'nothing-to-do')
+  const last = schedule.recurring.results.find(
+    (result) => result.state === 'succeeded' || result.state === 'nothing-to-do',
+  )
   const stoppedSince = state === 'stopped' ? actor.clusterView.diagnosis.stoppedSince(id) : null
   return !last || stoppedSince === null || stoppedSince > last.dueAt + last.lateSec
 }

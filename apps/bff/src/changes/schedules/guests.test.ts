@@ -33,14 +33,14 @@ const tokensOf = async (user: string) =>
   (await namesIn(`/access/users/${user}/token`, 'tokenid')).flatMap((name) =>
     name.startsWith('steward-schedule') ? `${user}!${name}` : [],
   )
-const guest = async (vmid: number) => (await guestsOf(world.root, cluster)).find((one) => one.vmid === vmid)
+const guest = async (vmid: number) => (await guestsOf(world.root, cluster)).find((candidate) => candidate.vmid === vmid)
 const snapshots = (guests: GuestSelector): ScheduleAction => ({
   kind: 'snapshot',
   guests,
   keepCount: 2,
   keepDays: null,
 })
-const one = { vmids: [101] }
+const single = { vmids: [101] }
 const setPaused = (id: number, paused: boolean, by = world.root) =>
   by.call('pauseSchedule', { params: scheduleParams(id), body: { paused } })
 const decide = (run: number | undefined, what: 'start-now' | 'cancel') =>
@@ -67,7 +67,7 @@ async function signInAsNoor() {
 test('snapshots go through their retention and a restart, and others are left alone', async () => {
   await pve('POST', '/nodes/pve/qemu/101/snapshot', { snapname: 'mine' })
   await passTime(world, 30)
-  const { id, plan, body } = await saveHourly(world, snapshots(one))
+  const { id, plan, body } = await saveHourly(world, snapshots(single))
   expect(plan.token?.permissions[0]).toEqual({ path: '/vms/101', privileges: ['VM.Audit', 'VM.Snapshot'] })
   expect(await world.root.call('saveSchedule', { params, body })).toMatchObject({ id })
   const { run } = await fire(world, id)
@@ -94,7 +94,7 @@ test('two schedules of the same minute both reach every guest, and a locked one 
 })
 
 test('removing a cluster removes the tokens of its schedules', async () => {
-  await saveHourly(world, snapshots(one))
+  await saveHourly(world, snapshots(single))
   await world.root.call('removeConnection', { params, body: { removeReader: false } })
   expect(await tokensOf('root@pam')).toEqual([])
 })
@@ -110,8 +110,8 @@ test('a guest that is tagged later joins the schedule', async () => {
 })
 
 test('a guest that is shut down by schedule is stopped on purpose, until its start', async () => {
-  const shutdown = await saveHourly(world, { kind: 'shutdown', guests: one })
-  const start = await saveHourly(world, { kind: 'start', guests: one }, { inMinutes: 40 })
+  const shutdown = await saveHourly(world, { kind: 'shutdown', guests: single })
+  const start = await saveHourly(world, { kind: 'start', guests: single }, { inMinutes: 40 })
   expect(await fire(world, shutdown.id)).toMatchObject({ state: 'succeeded' })
   await expectEventually(() => guest(101)).toMatchObject({ state: 'stopped', offOnPurpose: expect.anything() })
   expect(await fire(world, start.id)).toMatchObject({ state: 'succeeded' })
@@ -120,9 +120,9 @@ test('a guest that is shut down by schedule is stopped on purpose, until its sta
 
 test('after downtime a snapshot is caught up once, but not a shutdown whose start is due, nor a late reboot', async () => {
   const snapshot = await saveHourly(world, snapshots({ vmids: [102] }))
-  const shutdown = await saveHourly(world, { kind: 'shutdown', guests: one })
-  await saveHourly(world, { kind: 'start', guests: one }, { inMinutes: 30 })
-  const daily = hourly(world, { kind: 'reboot', guests: one })
+  const shutdown = await saveHourly(world, { kind: 'shutdown', guests: single })
+  await saveHourly(world, { kind: 'start', guests: single }, { inMinutes: 30 })
+  const daily = hourly(world, { kind: 'reboot', guests: single })
   const due = new Date((nowOf(world) + 1200) * 1000)
   daily.recurrence.cron = `${due.getUTCMinutes()} ${due.getUTCHours()} * * *`
   const { hash } = await world.root.call('planSchedule', { params, body: daily })
@@ -139,7 +139,7 @@ test('after downtime a snapshot is caught up once, but not a shutdown whose star
 })
 
 test('the next time can be skipped or started now, and a paused schedule does not fire', async () => {
-  const { id, next } = await saveHourly(world, snapshots(one))
+  const { id, next } = await saveHourly(world, snapshots(single))
   await decide(next?.run, 'start-now')
   expect(await resultFrom(world, id, 0)).toMatchObject({ state: 'succeeded', run: next?.run })
   const waiting = await readSchedule(world, id)
@@ -157,8 +157,8 @@ test('the next time can be skipped or started now, and a paused schedule does no
 })
 
 test('an edit replaces the token only if the permissions change, and removal takes it away', async () => {
-  const { id, token } = await saveHourly(world, snapshots(one))
-  const later = await saveHourly(world, snapshots(one), { id, inMinutes: 30 })
+  const { id, token } = await saveHourly(world, snapshots(single))
+  const later = await saveHourly(world, snapshots(single), { id, inMinutes: 30 })
   expect(later).toMatchObject({ id, token, plan: { token: { calls: [] } } })
   const other = await saveHourly(world, snapshots({ vmids: [102] }), { id })
   expect(other.token).not.toBe(token)
@@ -182,7 +182,7 @@ test('users schedule only what they may do, see only their own, and pause when t
     expect([blocked, code]).toEqual([true, 'run-blocked'])
   }
   expect(await noor.refusal('removeSchedule', { params: scheduleParams(roots.id) })).toMatchObject({ status: 404 })
-  const { id } = await saveHourly(world, { kind: 'reboot', guests: one }, { by: noor })
+  const { id } = await saveHourly(world, { kind: 'reboot', guests: single }, { by: noor })
   expect(await noor.call('listSchedules', { params })).toMatchObject([{ id, owner: 'noor@pve', paused: null }])
 
   await pve('PUT', '/access/acl', { ...noorsRole, delete: 1 })
@@ -199,7 +199,7 @@ test('users schedule only what they may do, see only their own, and pause when t
 })
 
 test('a schedule waits for the commands that only an administrator may run', async () => {
-  const { id, plan, token, paused } = await saveHourly(world, snapshots(one), { by: await signInAsNoor() })
+  const { id, plan, token, paused } = await saveHourly(world, snapshots(single), { by: await signInAsNoor() })
   expect(paused).not.toBeNull()
   expect(plan.token?.adminCommands).toEqual([
     'pveum role add StewardSnapshot --privs VM.Audit,VM.Snapshot',
@@ -212,16 +212,16 @@ test('a schedule waits for the commands that only an administrator may run', asy
 })
 
 test('a revoked token pauses the schedule, and saving it again creates a new one', async () => {
-  const { id, token } = await saveHourly(world, snapshots(one))
+  const { id, token } = await saveHourly(world, snapshots(single))
   await pve('DELETE', `/access/users/${token.replace('!', '/token/')}`)
   await passToNextTime(world, id)
   await expectEventually(() => readSchedule(world, id)).toMatchObject({ problem: { key: 'schedule.token-refused' } })
-  expect(await saveHourly(world, snapshots(one), { id })).toMatchObject({ paused: null, problem: null })
+  expect(await saveHourly(world, snapshots(single), { id })).toMatchObject({ paused: null, problem: null })
   expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
 })
 
 test('a new guest does not inherit the schedule of its VMID', async () => {
-  const { id } = await saveHourly(world, { kind: 'start', guests: one })
+  const { id } = await saveHourly(world, { kind: 'start', guests: single })
   await pve('POST', '/nodes/pve/qemu/101/status/stop')
   await passTime(world, 60)
   await pve('DELETE', '/nodes/pve/qemu/101')

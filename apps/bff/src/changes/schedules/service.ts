@@ -61,11 +61,11 @@ export function createScheduleService(deps: Deps): ScheduleService {
     scheduler
       .all()
       .filter(isRecurring)
-      .filter((one) => maySee(viewer, one))
+      .filter((schedule) => maySee(viewer, schedule))
   const rowOf = (viewer: Viewer, id: number) => toScheduleRow(find(viewer, id), viewer, unixSeconds(clock))
 
   function find(viewer: Viewer, id: number): RecurringSchedule {
-    const schedule = visibleTo(viewer).find((one) => one.id === id)
+    const schedule = visibleTo(viewer).find((other) => other.id === id)
     if (!schedule) throw new AppError('not-found', `There is no schedule ${id}.`, { reason: { key: 'schedule-gone' } })
     return schedule
   }
@@ -159,7 +159,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
   async function handOverCleanUps({ cluster, user }: RecurringSchedule, to: Pick<RecurringSchedule, 'user' | 'actor'>) {
     const cleanUps = scheduler
       .all()
-      .filter((one) => one.follows !== null && one.cluster === cluster && one.user === user)
+      .filter((schedule) => schedule.follows !== null && schedule.cluster === cluster && schedule.user === user)
     for (const cleanUp of cleanUps) await scheduler.edit(cleanUp, to, () => Promise.resolve())
   }
 

@@ -23,7 +23,7 @@ export async function saveHourly(world: RunWorld, action: ScheduleAction, option
 }
 
 export async function readSchedule({ root }: RunWorld, id: number): Promise<ScheduleRow> {
-  const row = (await root.call('listSchedules', { params })).find((one) => one.id === id)
+  const row = (await root.call('listSchedules', { params })).find((schedule) => schedule.id === id)
   if (!row) throw new Error(`there is no schedule ${id}`)
   return row
 }

@@ -119,7 +119,7 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
     async announce(actor, wish) {
       const { cluster, user } = actor
       const open = [...all.values()].filter(({ upload }) => !isOver(upload))
-      if (open.length >= inAll || open.filter((one) => one.user === user).length >= perUser)
+      if (open.length >= inAll || open.filter((other) => other.user === user).length >= perUser)
         throw new AppError('too-many-requests', 'Other files are being uploaded. Wait until they have arrived.', {
           reason: { key: 'too-many-uploads' },
         })

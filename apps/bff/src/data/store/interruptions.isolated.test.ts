@@ -149,7 +149,7 @@ test('a downgrade can be interrupted and repeated', async () => {
   await createTestData(placeIn(template), 'old')
   await (await openDatabase(placeIn(template).dataDir, migrations, 'next')).destroy()
   await createTestData(placeIn(template), 'new')
-  for (const { root, how } of await interrupt(template, (one) => downgradeData(placeIn(one)))) {
+  for (const { root, how } of await interrupt(template, (directory) => downgradeData(placeIn(directory)))) {
     const expected = { finished: /^old$/, failed: /^new$/, killed: /^(old|new)$/ }[how]
     expect(await tokenAfterStart(placeIn(root))).toMatch(expected)
     expect(temporaryFiles(root)).toEqual([])

@@ -17,7 +17,7 @@ export function discardUnreadableSecrets(sqlite: SQLite.Database, seal: SecretCi
       ...lostSecrets(sqlite),
       ...undecryptableValues(sqlite, seal).flatMap((value) => discard(sqlite, seal, value)),
     ]
-    const lost = [...new Map(all.map((one) => [`${one.kind}/${one.id}`, one])).values()]
+    const lost = [...new Map(all.map((secret) => [`${secret.kind}/${secret.id}`, secret])).values()]
     sqlite
       .prepare('insert or replace into settings (key, value) values (?, ?)')
       .run(lostSecretsKey, JSON.stringify(lost))

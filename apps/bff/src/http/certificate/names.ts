@@ -44,8 +44,8 @@ export function nameConstraintsFor(names: readonly string[]): string[] {
 /** Whether the name constraints allow a name. As in browsers, a domain covers itself and all its subdomains. */
 export function permitsName(permitted: readonly string[], name: string): boolean {
   const kind = isIP(name)
-  if (kind === 0) return permitted.some((one) => name === one || name.endsWith(`.${one}`))
-  const ranges = permitted.filter((one) => one.includes('/'))
+  if (kind === 0) return permitted.some((suffix) => name === suffix || name.endsWith(`.${suffix}`))
+  const ranges = permitted.filter((suffix) => suffix.includes('/'))
   return rangesOf(ranges).check(name, kind === 4 ? 'ipv4' : 'ipv6')
 }
 

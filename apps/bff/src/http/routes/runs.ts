@@ -101,7 +101,7 @@ export function runHandlers({
       const own = cluster.userAccess.get(user)?.permissions
       const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
       const has = (privilege: string) =>
-        !held || held.has(privilege) || [...held].some((one) => one.startsWith(`${privilege}.`))
+        !held || held.has(privilege) || [...held].some((lock) => lock.startsWith(`${privilege}.`))
       return runbooks.filter((book) => isRunbookOffered(book, has)).map(({ id }) => id)
     },
     listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {

@@ -126,17 +126,17 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
     },
     listSessions(_args, { request }) {
       const session = requestAuth.require(request)
-      return [session, ...sessions.others(session)].map((one) => ({
-        id: shortId(one),
-        current: one === session,
-        ...one.place,
-        createdAt: Math.floor(one.createdAtMs / 1000),
-        lastSeenAt: Math.floor(one.lastSeenAtMs / 1000),
-        run: one.run,
+      return [session, ...sessions.others(session)].map((other) => ({
+        id: shortId(other),
+        current: other === session,
+        ...other.place,
+        createdAt: Math.floor(other.createdAtMs / 1000),
+        lastSeenAt: Math.floor(other.lastSeenAtMs / 1000),
+        run: other.run,
       }))
     },
     async endSession({ body }, { request }) {
-      const ended = sessions.others(requestAuth.require(request)).find((one) => shortId(one) === body.id)
+      const ended = sessions.others(requestAuth.require(request)).find((session) => shortId(session) === body.id)
       if (ended) await sessions.end(ended)
       return { ok: true }
     },

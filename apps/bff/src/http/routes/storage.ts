@@ -61,7 +61,7 @@ export function installBackupFileRoute(app: FastifyInstance, { requestAuth, cloc
       const { volume, path } = request.query
       const bytes = request.query.bytes === undefined ? null : Number(request.query.bytes)
       const { cluster, user, auth } = requestAuth.ticket(request, request.params.cluster)
-      const own = [...active].filter((one) => one.user === user)
+      const own = [...active].filter((task) => task.user === user)
       if (own.length >= mostDownloads.perUser || active.size >= mostDownloads.inAll)
         throw new TooManyAttempts('Other downloads from backups are still running. Wait until one has ended.')
 

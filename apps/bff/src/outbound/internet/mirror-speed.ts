@@ -22,7 +22,7 @@ export async function measureMirror(
   id: string,
   { requestFromNode: lookFromNode, outside }: Asked,
 ): Promise<MirrorSpeed> {
-  const mirror = packageMirrors.find((one) => one.id === id)
+  const mirror = packageMirrors.find((candidate) => candidate.id === id)
   if (!mirror) throw new AppError('not-found', 'There is no such mirror.')
   const url = mirrorIndexUrl(mirror)
   const { hostname } = new URL(url)

@@ -135,4 +135,4 @@ function releaseIn(text: string): { newest: Release } | { trouble: { answer: nul
   }
 }
 
-const compare = (one: string, other: string) => one.localeCompare(other, 'en', { numeric: true })
+const compare = (text: string, other: string) => text.localeCompare(other, 'en', { numeric: true })

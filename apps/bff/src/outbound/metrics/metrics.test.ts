@@ -47,7 +47,7 @@ test('Prometheus signs in with a PVE token and sees what that token may see', as
 })
 
 const valueOf = (body: string, sample: string) => {
-  const line = body.split('\n').find((one) => one.startsWith(`${sample} `))
+  const line = body.split('\n').find((other) => other.startsWith(`${sample} `))
   return line === undefined ? null : Number(line.slice(sample.length + 1))
 }
 

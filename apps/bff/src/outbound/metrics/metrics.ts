@@ -20,7 +20,7 @@ const worksValues = { works: 1, down: 0, off: null, changing: null, unknown: nul
 function ownMetrics(measured: MetricsSource, now: number): Metric[] {
   const { clusterStatus, findings, readAt } = measured
   const { version, quorum, connection, requestsPerMinute } = clusterStatus
-  const one = (name: string, help: string, value: number | null): Metric => ({ name, help, samples: [[{}, value]] })
+  const gauge = (name: string, help: string, value: number | null): Metric => ({ name, help, samples: [[{}, value]] })
   const open = findings.filter((row) => row.state === 'open' && row.onPurpose === null && row.under === null)
   return [
     {
@@ -28,16 +28,16 @@ function ownMetrics(measured: MetricsSource, now: number): Metric[] {
       help: 'Release of PVE',
       samples: version === null ? [] : [[{ release: version.split('.').slice(0, 2).join('.'), version }, 1]],
     },
-    one('steward_quorate', 'Whether the cluster has quorum', quorateValue(measured)),
-    one('steward_votes_present', 'Votes present', quorum.present),
-    one('steward_votes_needed', 'Votes needed for quorum', quorum.needed),
-    one('steward_connected', 'Whether Steward can read the cluster', connection.state === 'connected' ? 1 : 0),
-    one(
+    gauge('steward_quorate', 'Whether the cluster has quorum', quorateValue(measured)),
+    gauge('steward_votes_present', 'Votes present', quorum.present),
+    gauge('steward_votes_needed', 'Votes needed for quorum', quorum.needed),
+    gauge('steward_connected', 'Whether Steward can read the cluster', connection.state === 'connected' ? 1 : 0),
+    gauge(
       'steward_data_age_seconds',
       'Time since the cluster was last read',
       readAt === null ? null : Math.max(0, now - readAt),
     ),
-    one('steward_requests_per_minute', 'Requests that Steward sends to PVE', requestsPerMinute),
+    gauge('steward_requests_per_minute', 'Requests that Steward sends to PVE', requestsPerMinute),
     {
       name: 'steward_guest_works',
       help: 'Whether a guest runs and its web page answers. Absent while it is off on purpose, being changed or unknown',

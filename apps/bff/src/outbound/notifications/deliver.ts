@@ -96,7 +96,7 @@ function shown(responseText: string, typed: TargetFieldValues): string {
   const fragments = Object.values(typed).flatMap((text) => [text, ...text.split(/[/?&=]/)])
   const secrets = fragments.filter((text) => text.length >= 8).toSorted((a, b) => b.length - a.length)
   return toPrintableText(
-    secrets.reduce((text, one) => text.replaceAll(one, '…'), responseText),
+    secrets.reduce((text, secret) => text.replaceAll(secret, '…'), responseText),
     300,
   )
 }

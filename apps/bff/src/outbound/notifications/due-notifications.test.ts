@@ -11,7 +11,7 @@ const quietNight = { from: '22:00', to: '07:00', timeZone: 'UTC' }
 
 const row = (id: string, more: Partial<FindingRow> = {}): FindingRow =>
   testProblem(id, { firstSeenAt: noon - 60, since: noon - 60, confirmedAt: noon, ...more })
-const toldOf = (one: FindingRow, at = noon): NotifiedProblem => ({ ...one, at })
+const toldOf = (finding: FindingRow, at = noon): NotifiedProblem => ({ ...finding, at })
 
 type More = {
   told?: NotifiedProblem[]
@@ -24,8 +24,8 @@ function due(rows: FindingRow[], more: More = {}) {
   const found = findDueNotifications({
     concerns,
     choices: { severity: 'warning', quiet: null, repeatHours: null, ...choices },
-    told: new Map(told.map((one) => [one.id, one])),
-    rows: new Map(rows.map((one) => [one.id, one])),
+    told: new Map(told.map((problem) => [problem.id, problem])),
+    rows: new Map(rows.map((other) => [other.id, other])),
     now,
   })
   return { problems: found.problems.map(({ id }) => id), resolved: found.resolved.map(({ id }) => id) }
@@ -35,7 +35,7 @@ test('each problem is reported once, the worst first, and again only when it get
   const rows = [row('a'), row('b', { severity: 'critical' }), row('c', { severity: 'notice' })]
   expect(due(rows).problems).toEqual(['b', 'a'])
   expect(due(rows, { told: [toldOf(row('a')), toldOf(row('b'))] }).problems).toEqual(['b'])
-  expect(due(rows, { told: rows.map((one) => toldOf(one)) }).problems).toEqual([])
+  expect(due(rows, { told: rows.map((other) => toldOf(other)) }).problems).toEqual([])
 })
 
 test('problems that are unconfirmed, follow from another, or are snoozed or ignored are not reported', () => {

@@ -63,7 +63,7 @@ export function findDueNotifications(question: DueQuery): DueNotifications {
       .filter((row) => row.state === 'open' && fateOf(row).fate === 'due')
       .toSorted((a, b) => problemRankOf(a) - problemRankOf(b) || a.since - b.since || (a.id < b.id ? -1 : 1)),
     resolved: over.filter(
-      (one) => !silenced.has(one) && (isUrgentProblem({ ...rows.get(one.id), ...one }) || !isQuiet),
+      (problem) => !silenced.has(problem) && (isUrgentProblem({ ...rows.get(problem.id), ...problem }) || !isQuiet),
     ),
     dropped: [...silenced],
   }
@@ -102,11 +102,14 @@ export function deliveryStatusResolver({
     repair?.kind === 'plan'
       ? sentByCause
           .get(id)
-          ?.find((one) => weight[one.severity] <= weight[severity] && isDeepStrictEqual(one.row.repairs?.[0], repair))
+          ?.find(
+            (problem) =>
+              weight[problem.severity] <= weight[severity] && isDeepStrictEqual(problem.row.repairs?.[0], repair),
+          )
       : undefined
   /** Whether the problem was left out of the message about one that has just ended. */
   const mayBeAftermath = ({ since, severity }: FindingRow) =>
-    justEnded.some((one) => since <= one.at && weight[one.severity] <= weight[severity])
+    justEnded.some((problem) => since <= problem.at && weight[problem.severity] <= weight[severity])
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
     (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||

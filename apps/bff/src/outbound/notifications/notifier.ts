@@ -110,7 +110,7 @@ export async function createNotifier({
 
   async function reload() {
     const targets = await store.targets()
-    for (const one of recipients) if (!targets.some(({ id }) => id === one.id)) removed.add(one)
+    for (const recipient of recipients) if (!targets.some(({ id }) => id === recipient.id)) removed.add(recipient)
     recipients = await Promise.all(
       targets.map(async (target) => {
         const before = recipients.find(({ id }) => id === target.id)
@@ -144,7 +144,7 @@ export async function createNotifier({
   async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, NotifiedProblem>> {
     const known = recipient.told.get(cluster)
     if (known) return known
-    const told = new Map((await store.told(recipient.id, cluster)).map((one) => [one.id, one]))
+    const told = new Map((await store.told(recipient.id, cluster)).map((problem) => [problem.id, problem]))
     recipient.told.set(cluster, told)
     return told
   }
@@ -208,7 +208,7 @@ export async function createNotifier({
       const told = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
       const over = due.resolved.map(({ id }) => id)
       for (const id of over) known.delete(id)
-      for (const one of told) known.set(one.id, one)
+      for (const problem of told) known.set(problem.id, problem)
       return { target, cluster: cluster.id, told, over }
     })
   }
@@ -230,9 +230,12 @@ export async function createNotifier({
   }
 
   function reachesNobody(): boolean {
-    const targets = recipients.filter((one) => one.choices.enabled && !isMachineReadTarget(one.choices.kind))
+    const targets = recipients.filter(
+      (recipient) => recipient.choices.enabled && !isMachineReadTarget(recipient.choices.kind),
+    )
     return (
-      targets.length > 0 && targets.every((one) => one.choices.isExpired || (one.failing?.tries ?? 0) >= failingAfter)
+      targets.length > 0 &&
+      targets.every((target) => target.choices.isExpired || (target.failing?.tries ?? 0) >= failingAfter)
     )
   }
 

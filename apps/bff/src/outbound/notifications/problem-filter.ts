@@ -13,7 +13,7 @@ export function createProblemFilter({ target, route, cluster }: FilterOptions): 
     if (subject.kind === 'steward' && subject.id === `notifications/${target}`) return false
     // An unreadable cluster hides all other problems, so it is notified whatever the filter says.
     if (rule.startsWith('blind-')) return true
-    if (areas.length > 0 && !areas.some((one) => one === area)) return false
+    if (areas.length > 0 && !areas.some((candidate) => candidate === area)) return false
     return tags.length === 0 || tagsOf(subject, cluster.guests).some((tag) => tags.includes(tag))
   }
 }

@@ -120,8 +120,8 @@ describe.skipIf(mosquitto === null)('with a real broker', () => {
     await new Promise((done) => broker.once('exit', done))
     await save()
     const failed = await eventually(async () => {
-      const [one] = await world.root.call('listTargets')
-      return one?.last?.state === 'failed' ? one.last : null
+      const [other] = await world.root.call('listTargets')
+      return other?.last?.state === 'failed' ? other.last : null
     }, 'the failure')
     expect(failed.answer).toContain('ECONNREFUSED')
   })

@@ -56,7 +56,7 @@ export function createTargetService({
   linkOf,
   clusterOf,
 }: Deps): TargetService {
-  const find = async (id: string) => (await store.targets()).find((one) => one.id === id) ?? null
+  const find = async (id: string) => (await store.targets()).find((target) => target.id === id) ?? null
   const noteTarget = (action: string, actor: Requester, { choices: { name, kind, settings } }: StoredTarget) =>
     note(action, actor, [name, kind, settings['server'] ?? settings['host'] ?? ''].filter(Boolean).join(' · '))
   const shown = async ({ id, choices, secrets }: StoredTarget): Promise<NotificationTarget> => ({

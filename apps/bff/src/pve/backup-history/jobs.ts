@@ -32,7 +32,7 @@ export function toBackupJobRow(
     return values.size === 1 ? ([...values][0] ?? null) : null
   }
   const storage = job.storage ?? ('dumpdir' in job ? null : commonDefault('storage'))
-  const settings = storages.find((one) => one.storage === storage)
+  const settings = storages.find((candidate) => candidate.storage === storage)
   return {
     id: job.id,
     comment: job.comment?.trim() ?? '',

@@ -17,7 +17,11 @@ const heapMib = Math.floor(getHeapStatistics().heap_size_limit / 1024 ** 2)
 /** The server's current load. A connection whose setup was not finished reads nothing, and does not count. */
 export function serverLoadOf(all: readonly Counted[]): ServerLoad {
   const connected = all.filter(({ record }) => record.reading !== null)
-  return { clusters: connected.length, guests: connected.reduce((sum, one) => sum + one.guestCount(), 0), heapMib }
+  return {
+    clusters: connected.length,
+    guests: connected.reduce((sum, cluster) => sum + cluster.guestCount(), 0),
+    heapMib,
+  }
 }
 
 /** The limit that this load exceeds; null if there is none. Too little memory comes first, because it ends in a crash. */

@@ -29,7 +29,10 @@ export function createConnectionService(deps: ConnectionDeps): ConnectionService
     )
     if (record !== cluster.record) return acceptRenewed(cluster)
     if (renewed.size === 0) return
-    const endpoints = record.endpoints.map((one) => ({ ...one, fingerprint: renewed.get(one) ?? one.fingerprint }))
+    const endpoints = record.endpoints.map((endpoint) => ({
+      ...endpoint,
+      fingerprint: renewed.get(endpoint) ?? endpoint.fingerprint,
+    }))
     await registry.change(record.id, { endpoints })
     for (const [{ host, port }, fingerprint] of renewed) {
       const detail = `${host}:${port} ${fingerprint}`

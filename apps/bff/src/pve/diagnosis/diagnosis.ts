@@ -357,7 +357,7 @@ function runOnce(inputs: RuleInputs, settings: RuleRunSettings): (rule: AnyRule)
 function isStillFine(last: RuleOutcome, next: RuleOutcome): boolean {
   if (last.state === 'off') return next.state === 'off'
   if (last.state !== 'ok' || next.state !== 'ok' || againAtOf(last) !== againAtOf(next)) return false
-  return last.unseen.length === next.unseen.length && last.unseen.every((one, index) => one === next.unseen[index])
+  return last.unseen.length === next.unseen.length && last.unseen.every((part, index) => part === next.unseen[index])
 }
 
 const againAtOf = (outcome: RuleOutcome | undefined) =>

@@ -19,6 +19,8 @@ export function withoutProblemsCausedByRuns(
   const expected = new Set(found.filter(isIntended).flatMap(({ explains }) => explains.map(subjectKey)))
   if (expected.size === 0) return found
   const isExpected = ({ subject: { kind, id } }: DetectedProblem) =>
-    [id, id.split('/')[0] ?? id].some((one) => expected.has(subjectKey({ kind, id: one })))
-  return found.filter((one) => isIntended(one) || before.get(one.id)?.state === 'open' || !isExpected(one))
+    [id, id.split('/')[0] ?? id].some((subjectId) => expected.has(subjectKey({ kind, id: subjectId })))
+  return found.filter(
+    (finding) => isIntended(finding) || before.get(finding.id)?.state === 'open' || !isExpected(finding),
+  )
 }

@@ -228,7 +228,7 @@ test('an ignored problem stays ignored after days without it', () => {
 
 describe('a problem that cannot pass by itself', () => {
   const id = 'cloud-init-disk-tiny'
-  const ruleOf = () => rules.find((one) => one.id === id)
+  const ruleOf = () => rules.find((candidate) => candidate.id === id)
   const there: RuleOutcome[] = [{ rule: id, state: 'found', findings: [judged('alder', { rule: id })], unseen: [] }]
   const gone: RuleOutcome[] = [{ rule: id, state: 'ok', unseen: [] }]
   const next = (before: FindingsState, now: number, outcomes: RuleOutcome[]) =>

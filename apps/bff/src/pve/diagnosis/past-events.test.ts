@@ -30,7 +30,7 @@ function advance(
     unseen: [],
     findings: began === undefined ? [] : [{ ...problem, began }],
   }
-  const ruleOf = () => rules.find((one) => one.id === rule)
+  const ruleOf = () => rules.find((candidate) => candidate.id === rule)
   return advanceFindings(state, {
     now,
     outcomes: [withoutSeenEvents(outcome, state.rows)],

@@ -107,7 +107,7 @@ export function ruleInputsOf(
       clusterState.tasks,
     ]
     const held = memory.readings.get(name)
-    if (held?.basis.every((one, index) => one === basis[index]))
+    if (held?.basis.every((part, index) => part === basis[index]))
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a name always caches the same reading set
       return held.value as KeyedReadings<Value> | MissingInput
     const value = eachOf(name, readingSet)

@@ -106,7 +106,7 @@ export async function readStuckDiagnosis({
     elsewhere: tasks.filter((task) => task.state === 'running' && task.node !== guest.node),
     seesElsewhere: hasPrivilegeAt(permissions, '/', 'Sys.Audit'),
     awayNodes: [...clusterState.nodes.values()]
-      .filter((one) => one.state !== 'online' && !one.ghost)
+      .filter((candidate) => candidate.state !== 'online' && !candidate.ghost)
       .map(({ name }) => name),
     lockSince: clusterView.diagnosis.lockSince(vmid, guest.lock),
     lockHolders: null,

@@ -135,15 +135,15 @@ test('an input without any reading counts as not read yet, unless there is nothi
 })
 
 test('once all configurations were read, it is known that no guest has an agent or cloud-init', () => {
-  const one = clusterStateOf(node('alder'), guest(100, 'alder'))
-  expect(isNothingToRead('agents', gatheredWith({}), one)).toBe(false)
-  expect(isNothingToRead('agents', gatheredWith({ 100: config() }), one)).toBe(true)
-  expect(isNothingToRead('cloudInit', gatheredWith({ 100: config() }), one)).toBe(true)
+  const first = clusterStateOf(node('alder'), guest(100, 'alder'))
+  expect(isNothingToRead('agents', gatheredWith({}), first)).toBe(false)
+  expect(isNothingToRead('agents', gatheredWith({ 100: config() }), first)).toBe(true)
+  expect(isNothingToRead('cloudInit', gatheredWith({ 100: config() }), first)).toBe(true)
   const withDrive = gatheredWith({ 100: config({ ide2: 'local-lvm:vm-100-cloudinit,media=cdrom' }) })
-  expect(isNothingToRead('cloudInit', withDrive, one)).toBe(false)
+  expect(isNothingToRead('cloudInit', withDrive, first)).toBe(false)
   const withAgent = gatheredWith({ 100: config() })
   withAgent.agentEnabled.add('100')
-  expect(isNothingToRead('agents', withAgent, one)).toBe(false)
+  expect(isNothingToRead('agents', withAgent, first)).toBe(false)
 })
 
 test('deleted guests and removed nodes are neither in an input nor missing from one', () => {
@@ -168,8 +168,8 @@ test('a backup server is read under its name from any node, and is not checked i
     node,
     status,
   })
-  const one = clusterStateOf(node('alder'), node('birch'), on('alder', 'unknown'), on('birch', 'available'))
-  expect([...findUnreadTargets('brokenBackups', emptyRoundResults(), one)]).toEqual([
+  const first = clusterStateOf(node('alder'), node('birch'), on('alder', 'unknown'), on('birch', 'available'))
+  expect([...findUnreadTargets('brokenBackups', emptyRoundResults(), first)]).toEqual([
     ['attic', { reason: 'not-read-yet', message: 'not read yet' }],
   ])
   const none = clusterStateOf(node('alder'), on('alder', 'unknown'))

@@ -54,8 +54,10 @@ function sightOf(clusterView: HistoryDeps['clusterView']): Sees {
       .filter((row) => view.access.row.nodes(row) === row)
       .map(({ name }) => historyKeyOf('node', name)),
   ])
-  return (one) =>
-    one.goneAt === null && seen.has(historyKeyOf(one.kind, one.subject)) && belongsToCurrentObject(clusterView, one)
+  return (event) =>
+    event.goneAt === null &&
+    seen.has(historyKeyOf(event.kind, event.subject)) &&
+    belongsToCurrentObject(clusterView, event)
 }
 
 type Times = { since: number; arrived: number }
@@ -75,7 +77,7 @@ export function summarizeStateChanges(
   const last = begun.at(-1)
   if (!first || !last) return []
   const found: HistoryEvent[] = []
-  const move = begun.findLast((one) => one.beforeNode !== one.node)
+  const move = begun.findLast((event) => event.beforeNode !== event.node)
   if (move && first.beforeNode !== last.node)
     found.push({ ...about, what: 'moved', at: move.at, from: first.beforeNode, to: last.node })
   if (sameState(first.before, last.state)) {
@@ -100,12 +102,13 @@ export function summarizeStateChanges(
 /** Removes times without readings after which the state was the same. */
 function withoutGaps(states: readonly StateChange[]): StateChange[] {
   const kept: StateChange[] = []
-  for (const one of states) {
+  for (const state of states) {
     const gap = kept.at(-1)
-    if (!gap || !unseen.has(gap.state)) kept.push(one)
-    else if (unseen.has(one.state)) kept.splice(-1, 1, { ...one, before: gap.before, beforeNode: gap.beforeNode })
-    else if (one.node === gap.beforeNode && one.state !== 'restarted' && sameState(one.state, gap.before)) kept.pop()
-    else kept.push(one)
+    if (!gap || !unseen.has(gap.state)) kept.push(state)
+    else if (unseen.has(state.state)) kept.splice(-1, 1, { ...state, before: gap.before, beforeNode: gap.beforeNode })
+    else if (state.node === gap.beforeNode && state.state !== 'restarted' && sameState(state.state, gap.before))
+      kept.pop()
+    else kept.push(state)
   }
   return kept
 }
@@ -117,7 +120,7 @@ function outagesOf(states: readonly StateChange[], now: string): { state: string
   for (const [index, { state, at }] of states.entries()) {
     if (sameState(state, now)) {
       // A node that merely dropped out of the cluster appears offline at first.
-      const word = during.find((one) => wasOn.has(one)) ?? during.at(-1)
+      const word = during.find((other) => wasOn.has(other)) ?? during.at(-1)
       if (word !== undefined) outages.push({ state: word, at })
       during = []
     } else if (!passing.has(state) && (states[index + 1]?.at ?? Infinity) - at >= briefSec) during.push(state)
@@ -133,7 +136,7 @@ const briefSec = 10
 const unseen = new Set(['unknown', 'node-offline'])
 /** States that do not show a stop: unknown or in transition. */
 const passing = new Set([...unseen, 'migrating', 'prelaunch'])
-const sameState = (one: string | null, other: string | null) => plain(one) === plain(other)
+const sameState = (first: string | null, other: string | null) => plain(first) === plain(other)
 const isUp = (state: string | null) => plain(state) === 'running'
 const plain = (state: string | null) => (state === 'restarted' || state === 'online' ? 'running' : state)
 
@@ -157,10 +160,10 @@ async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<
       return before === undefined || last === undefined ? [] : [{ id: subject, name, before, now: last, max: used.max }]
     }),
   )
-  const by = (one: RecentEvents['storages'][number]) => Math.abs(one.now - one.before)
+  const by = (event: RecentEvents['storages'][number]) => Math.abs(event.now - event.before)
   return grown
     .flat()
-    .filter((one) => by(one) >= (one.max ?? one.now) / 100)
+    .filter((growth) => by(growth) >= (growth.max ?? growth.now) / 100)
     .toSorted((a, b) => by(b) - by(a))
     .slice(0, mostStorages)
 }

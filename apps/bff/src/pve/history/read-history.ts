@@ -52,7 +52,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
       .filter(({ at }) => at >= from)
       .toReversed()
       .slice(0, mostStates),
-    series: series.flatMap((one) => seriesOf(one, { from, to, isGone: subject.goneAt !== null })),
+    series: series.flatMap((metric) => seriesOf(metric, { from, to, isGone: subject.goneAt !== null })),
     problems,
   } satisfies ObjectHistory
 }
@@ -72,7 +72,7 @@ function visibleId({ view, poller }: VisibleHistory, kind: HistoryKind, id: stri
     const node = poller.clusterState().nodes.get(id)
     return all || (node && view.access.row.nodes(node) === node) ? id : null
   }
-  const row = view.rows('storages').find((one) => one.id === id)
+  const row = view.rows('storages').find((other) => other.id === id)
   return row ? storageHistoryId(row) : all ? id : null
 }
 

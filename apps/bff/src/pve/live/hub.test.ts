@@ -27,9 +27,9 @@ test('a compressed stream shows each message as soon as it is sent, and ends wit
   const messages = (of: AsyncIterable<string>) => of[Symbol.asyncIterator]()
   const [packed, other] = [messages(stream), messages(plain)]
   const next = async () => {
-    const [one, two] = await Promise.all([packed.next(), other.next()])
-    expect(one).toEqual(two)
-    return one.value
+    const [first, two] = await Promise.all([packed.next(), other.next()])
+    expect(first).toEqual(two)
+    return first.value
   }
   expect(await next()).toBe('data: {"type":"read","readAt":0}\n\n')
   for (let readAt = 1; readAt < 50; readAt += 1) {

@@ -45,11 +45,11 @@ export function createRedactor(all: Rows, seen: Rows, nodes: Iterable<string>): 
       return {
         ...row,
         params: Object.fromEntries(params),
-        evidence: row.evidence.map((one) => ({
-          ...one,
-          what: plain(one.what),
-          value: plain(one.value),
-          call: plain(one.call),
+        evidence: row.evidence.map((entry) => ({
+          ...entry,
+          what: plain(entry.what),
+          value: plain(entry.value),
+          call: plain(entry.call),
         })),
         ...(row.repairs && { repairs: row.repairs.filter((repair) => !namesHidden(repair)) }),
         ...(row.explanation && { explanation: redactExplanation(row.explanation, plain) }),

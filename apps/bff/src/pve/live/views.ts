@@ -102,7 +102,7 @@ export function createFilteredCollections(
     const shown = new Map<string, FindingRow>()
     for (const [id, row] of filter('findings', source.findings))
       if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`) && !isOfAnother(vmidOfFinding(row))) {
-        const bare = onceARow(unnamed.rows, row, (one) => names.finding(one))
+        const bare = onceARow(unnamed.rows, row, (finding) => names.finding(finding))
         if (bare) shown.set(id, bare)
       }
     // The id of a finding's cause names the subject of that cause.

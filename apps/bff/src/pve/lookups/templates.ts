@@ -22,7 +22,7 @@ export async function listTemplates({ clusterView, api }: Asked): Promise<Templa
     return config ? [{ row, values: config.value.values }] : []
   })
   const templates = await readAll(
-    seen.filter(({ template }) => template).toSorted((one, other) => one.vmid - other.vmid),
+    seen.filter(({ template }) => template).toSorted((guest, other) => guest.vmid - other.vmid),
     api,
   )
   const thin = new Set([...storages.values()].flatMap(({ storage, kind }) => (kind === 'lvmthin' ? [storage] : [])))
@@ -75,8 +75,10 @@ function findClones(configs: readonly Config[], { templates, thin }: Among): (te
     // If two templates share an identity, the origin of a copy is not known.
     const isOnly = identity !== null && identities.get(identity)?.length === 1
     return [
-      ...(linked.get(row.vmid) ?? []).map((one) => toClone(one, 'linked')),
-      ...((isOnly && copies.get(identity)) || []).map((one) => toClone(one, isOnThin(one, thin) ? 'unknown' : 'full')),
+      ...(linked.get(row.vmid) ?? []).map((guest) => toClone(guest, 'linked')),
+      ...((isOnly && copies.get(identity)) || []).map((guest) =>
+        toClone(guest, isOnThin(guest, thin) ? 'unknown' : 'full'),
+      ),
     ]
   }
 }

@@ -16,7 +16,10 @@ export function parseJournalLine(line: string, { offset, near }: NodeClock): Log
   if (month < 0) return { at: null, source: '', text: line.trim().slice(0, longest) }
   const year = new Date(near * 1000).getUTCFullYear()
   const [at = null] = [year - 1, year, year + 1]
-    .map((one) => Date.UTC(one, month, Number(date), Number(hour), Number(minute), Number(second)) / 1000 - offset)
+    .map(
+      (candidateYear) =>
+        Date.UTC(candidateYear, month, Number(date), Number(hour), Number(minute), Number(second)) / 1000 - offset,
+    )
     .toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near))
   return { at, source, text: text.trimEnd() }
 }

@@ -51,7 +51,7 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
     async open(asked) {
       const { api, session, subject } = asked
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
-      const waiting = [...offered.values()].filter((one) => one.session === session)
+      const waiting = [...offered.values()].filter((other) => other.session === session)
       if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
         throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`, {
           reason: { key: 'too-many-consoles', params: { max: perSession } },
@@ -65,13 +65,13 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
       return { console: id, password }
     },
     connect(id, session, browser) {
-      const one = offered.get(id)
+      const offer = offered.get(id)
       offered.delete(id)
-      if (one?.session !== session) return browser.close(1008, 'there is no such console')
+      if (offer?.session !== session) return browser.close(1008, 'there is no such console')
       const all = shown.get(session) ?? new Set()
       // Check the limit again: several consoles may have been opened at the same moment.
       if (all.size >= perSession) return browser.close(1013, 'too many consoles')
-      const { api, via, path, port, ticket, login } = one
+      const { api, via, path, port, ticket, login } = offer
       const pve = api.socket(via, `${path}/vncwebsocket`, { port: String(port), vncticket: ticket })
       const end = () => {
         pve.close(normalClosure)

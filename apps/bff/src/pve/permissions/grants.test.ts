@@ -78,10 +78,10 @@ test('the lines on the permissions page turn on each feature and remove no permi
     for (const { feature } of (await judge()).features) {
       const before = await all(api)
       // Each line may also have turned on other features, so the lines are read again.
-      const lines = (await judge()).features.find((one) => one.feature === feature)?.commands ?? []
+      const lines = (await judge()).features.find((candidate) => candidate.feature === feature)?.commands ?? []
       for (const line of lines) await run(line)
       await losesNothing(api, before)
-      expect((await judge()).features.find((one) => one.feature === feature)?.state, feature).toBe('on')
+      expect((await judge()).features.find((candidate) => candidate.feature === feature)?.state, feature).toBe('on')
     }
   }
 })

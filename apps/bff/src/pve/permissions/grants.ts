@@ -45,7 +45,9 @@ function rolesWithin(held: ReadonlySet<string>, roles: RolePrivileges): string[]
   const chosen: string[] = []
   const left = new Set(held)
   const within = [...roles].filter(([, all]) => all.size > 0 && [...all].every((name) => held.has(name)))
-  const largestFirst = within.toSorted(([a, one], [b, other]) => other.size - one.size || (a < b ? -1 : 1))
+  const largestFirst = within.toSorted(
+    ([a, privileges], [b, other]) => other.size - privileges.size || (a < b ? -1 : 1),
+  )
   for (const [role, privileges] of largestFirst) {
     if (![...privileges].some((name) => left.has(name))) continue
     chosen.push(role)

@@ -142,11 +142,11 @@ export function createClusterListReader(
       if (hasNodeLeft()) await readAll(sectionReaders.filter(({ section }) => section === 'tasks'))
       if (signal.aborted) return
       followMembership()
-      publish(done.some(Boolean) || news.some((one) => one.of === 'clusterState'))
+      publish(done.some(Boolean) || news.some((update) => update.of === 'clusterState'))
       if (connection.isUp() && (await readMissingNames(api, gathered, clusterState.latest())) && !signal.aborted)
         publish(true)
     } else if (news.some(({ canWait }) => !canWait || (deps.awaited() && performance.now() >= restsUntilMs)))
-      publish(news.some((one) => one.of === 'clusterState'))
+      publish(news.some((update) => update.of === 'clusterState'))
   }
 
   const hasNodeLeft = () =>
@@ -334,8 +334,8 @@ export function createClusterListReader(
     clusterState,
     readings: () => readings,
     readDue,
-    noteNews(one: News) {
-      if (!news.some(({ of, canWait }) => of === one.of && canWait === one.canWait)) news.push(one)
+    noteNews(update: News) {
+      if (!news.some(({ of, canWait }) => of === update.of && canWait === update.canWait)) news.push(update)
     },
     /** A reply from which no cluster state could be built must not count as a fresh reading. */
     notUnderstood() {

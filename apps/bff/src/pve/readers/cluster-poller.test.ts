@@ -239,7 +239,7 @@ describe('while no page is open', () => {
     const { poller, asked, readIn, look } = await setUp({ watched: false })
     await readIn(120)
     await readIn(300)
-    const count = (name: string) => asked.filter((one) => one === name).length
+    const count = (name: string) => asked.filter((call) => call === name).length
     expect(count('clusterResources')).toBeGreaterThanOrEqual(23)
     expect(count('clusterStatus')).toBeLessThanOrEqual(5)
     expect(asked.length / 5).toBeLessThanOrEqual(20)

@@ -85,8 +85,8 @@ export async function readClusterOnce(deps: ReadOnceDeps): Promise<ReadingsSourc
 async function readSection(reader: SectionReader, { api, clock }: ReadOnceDeps, state: State) {
   const { section } = reader
   let via: string | null = null
-  const noting = withEndpointTracking(api, (one) => {
-    via = one
+  const noting = withEndpointTracking(api, (node) => {
+    via = node
   })
   try {
     const brought = await reader.read({ api: noting, signal: never, nowSec: () => unixSeconds(clock) })

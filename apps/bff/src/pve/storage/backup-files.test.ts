@@ -57,7 +57,7 @@ function download(which: keyof typeof names, path: string, bytes?: number, brows
   })
 }
 const isComplete = async (response: Promise<Response>) =>
-  response.then(async (one) => one.ok && (await one.arrayBuffer()).byteLength > 0).catch(() => false)
+  response.then(async (reply) => reply.ok && (await reply.arrayBuffer()).byteLength > 0).catch(() => false)
 
 test('a file is listed and downloaded, and the audit log has the download', async () => {
   expect(await list('good')).toMatchObject([{ name: 'root.pxar.didx', kind: 'directory' }])

@@ -42,6 +42,9 @@ export function downloadName(path: string, isDirectory: boolean): string {
 
 /** RFC 6266, with a plain ASCII name for clients that know no other. */
 export function attachmentHeader(name: string): string {
-  const encoded = encodeURIComponent(name).replaceAll(/['()]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)
+  const encoded = encodeURIComponent(name).replaceAll(
+    /['()]/g,
+    (character) => `%${character.charCodeAt(0).toString(16)}`,
+  )
   return `attachment; filename="${name.replaceAll(/[^\w. -]/g, '_')}"; filename*=UTF-8''${encoded}`
 }

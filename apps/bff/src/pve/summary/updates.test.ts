@@ -21,7 +21,7 @@ function open(packages: number, { isOffline = false } = {}) {
   const watch = createUpdatesWatch({ ...systemClock, now: () => nowSec * 1000 })
   const nodes = [nodeRow('alder'), nodeRow('birch')]
   return {
-    count: (name: string) => calls.filter((one) => one === name).length,
+    count: (name: string) => calls.filter((candidate) => candidate === name).length,
     /** Queries twice, because the first query only starts the reading. */
     ask: async (afterSec = 0, more: Partial<UpdatesQuery> = {}) => {
       nowSec += afterSec

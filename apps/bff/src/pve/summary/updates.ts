@@ -90,9 +90,9 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
     const now = unixSeconds(clock)
     if (now < pace.pausedUntil) return []
     const all = nodes.flatMap((node) => (lists.get(node)?.packages ?? []).map((update) => ({ node, update })))
-    return [...new Map(all.map((one) => [versionKey(one.update), one]))].flatMap(([key, one]) => {
+    return [...new Map(all.map((entry) => [versionKey(entry.update), entry]))].flatMap(([key, entry]) => {
       const known = changelogs.get(key)
-      return !known || (known.isSecurity === null && now - known.readAt >= changelogRetrySec) ? [one] : []
+      return !known || (known.isSecurity === null && now - known.readAt >= changelogRetrySec) ? [entry] : []
     })
   }
 

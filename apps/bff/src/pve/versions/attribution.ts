@@ -62,8 +62,8 @@ const isDevice = (key: string) => isDiskKey(key) || isNetworkKey(key)
 /** PVE changes these lines of a guest by itself when a device is added or removed. */
 const followsDevices = /^(unused\d+|boot)$/
 const follows = ({ key }: SettingChange, explained: readonly SettingChange[]) =>
-  (followsDevices.test(key) && explained.some((one) => isDevice(one.key))) ||
-  (key === 'bootdisk' && explained.some((one) => one.key === 'boot'))
+  (followsDevices.test(key) && explained.some((change) => isDevice(change.key))) ||
+  (key === 'bootdisk' && explained.some((change) => change.key === 'boot'))
 const concernsDisks = (key: string) => isDiskKey(key) || key === 'template'
 
 /** Whether such a call accounts for this changed setting. */
@@ -124,11 +124,13 @@ export function attributeChange(target: Target, change: Change, { tasks, runs, l
   const calls = runs.flatMap((run) => callsOf(run, target.kind, change, last))
   const own = new Set(runs.flatMap(({ steps }) => steps.flatMap(({ upid, back }) => [upid, back?.upid])))
   const others = tasks.filter(({ id }) => !own.has(id))
-  const causes = calls.filter(({ act }) => change.changes.some((one) => explains(act, target, one)))
+  const causes = calls.filter(({ act }) => change.changes.some((candidate) => explains(act, target, candidate)))
   const explained = change.changes.filter(
-    (one) => causes.some(({ act }) => explains(act, target, one)) || others.some((task) => taskExplains(task, one)),
+    (candidate) =>
+      causes.some(({ act }) => explains(act, target, candidate)) ||
+      others.some((task) => taskExplains(task, candidate)),
   )
-  if (!change.changes.every((one) => explained.includes(one) || follows(one, explained))) return null
+  if (!change.changes.every((candidate) => explained.includes(candidate) || follows(candidate, explained))) return null
   return onlyOne([
     ...newestFirst(causes.map(({ user, at, run }) => ({ user, at, run }))),
     ...newestFirst(others.map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null }))),
@@ -177,7 +179,9 @@ export function findAuthorsInClusterLog(
   }))
   const explained = named.map(({ change }) => change)
   const [first, ...others] = partlyBy
-  return first && others.length === 0 && changes.every((one) => explained.includes(one) || follows(one, explained))
+  return first &&
+    others.length === 0 &&
+    changes.every((change) => explained.includes(change) || follows(change, explained))
     ? { by: { user: first.user, at: first.at, run: null } }
     : { by: null, partlyBy }
 }

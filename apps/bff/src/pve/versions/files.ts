@@ -57,7 +57,7 @@ function toFile(kept: VersionSettings): string {
   return [
     ...notes.map((line) => `#${encoded(line)}`),
     ...lines
-      .flatMap(([key, line]) => (isRawLxcKey(key) ? line.split('\n') : [line]).map((one) => [key, one] as const))
+      .flatMap(([key, line]) => (isRawLxcKey(key) ? line.split('\n') : [line]).map((part) => [key, part] as const))
       .map(([key, line]) =>
         line === maskedValue ? `#Not kept, because it contains a password: ${key}` : `${key}: ${encoded(line)}`,
       ),

@@ -48,7 +48,7 @@ async function list() {
   return (await world.root.call('listVersions', { params, query: { fresh: '1' } })).versions
 }
 async function newest(subject: string): Promise<ObjectVersion> {
-  const found = (await list()).find((one) => one.subject === subject)
+  const found = (await list()).find((version) => version.subject === subject)
   if (!found) throw new Error(`no version of ${subject}`)
   return found
 }

@@ -22,7 +22,7 @@ export type SettingsSource<Value = unknown> = {
 
 /** Lets each source keep the type of its readings, while all are in one list. */
 const source = <Value>(given: SettingsSource<Value>): SettingsSource => given
-const one = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
+const subjectVersion = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
 const readingsOf = (poller: ClusterPoller) => poller.gathered().inputs
 
 /** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */
@@ -35,7 +35,10 @@ export const settingsSources: readonly SettingsSource[] = [
     // While changes are pending, PVE lists the settings that they would lead to.
     settings: ({ interfaces, changes }, node) =>
       changes === null
-        ? one(node, Object.assign({}, ...interfaces.map((row) => named(row.iface, storableSettingsOf(row, ofState)))))
+        ? subjectVersion(
+            node,
+            Object.assign({}, ...interfaces.map((row) => named(row.iface, storableSettingsOf(row, ofState)))),
+          )
         : null,
   }),
   source({
@@ -44,7 +47,7 @@ export const settingsSources: readonly SettingsSource[] = [
     isList: false,
     readings: (poller) => readingsOf(poller).nodePackages,
     settings: (rows, node) =>
-      one(
+      subjectVersion(
         node,
         Object.fromEntries(
           rows.flatMap(({ Package, OldVersion, Version, CurrentState }) => {
@@ -129,7 +132,7 @@ export const settingsSources: readonly SettingsSource[] = [
     isList: false,
     readings: (poller) => readingsOf(poller).clusterOptions,
     // PVE adds the tags that the asking account may use.
-    settings: (options) => one('datacenter.cfg', storableSettingsOf(options, /^(digest|allowed-tags)$/)),
+    settings: (options) => subjectVersion('datacenter.cfg', storableSettingsOf(options, /^(digest|allowed-tags)$/)),
   }),
   source({
     kind: 'corosync',
@@ -139,7 +142,7 @@ export const settingsSources: readonly SettingsSource[] = [
     settings: (rows) =>
       rows.length === 0
         ? null
-        : one(
+        : subjectVersion(
             'corosync.conf',
             Object.assign({}, ...rows.map((row) => named(row.node, storableSettingsOf(row, /^(node|name)$/)))),
           ),
@@ -150,7 +153,7 @@ export const settingsSources: readonly SettingsSource[] = [
     isList: false,
     readings: (poller) => readingsOf(poller).guestConfigs,
     settings: (config, vmid) =>
-      isUnfinished.test(config.values['lock'] ?? '') ? null : one(vmid, guestSettings(atNextStart(config))),
+      isUnfinished.test(config.values['lock'] ?? '') ? null : subjectVersion(vmid, guestSettings(atNextStart(config))),
   }),
 ]
 

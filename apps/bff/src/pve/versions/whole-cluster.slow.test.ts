@@ -29,7 +29,7 @@ async function list(about?: string, browser = world.root) {
   return (await browser.call('listVersions', { params, query: { fresh: '1', ...(about && { about }) } })).versions
 }
 async function newest(kind: VersionKind, subject: string): Promise<ObjectVersion> {
-  const found = (await list()).find((one) => one.kind === kind && one.subject === subject)
+  const found = (await list()).find((version) => version.kind === kind && version.subject === subject)
   if (!found) throw new Error(`no version of ${kind} ${subject}`)
   return found
 }

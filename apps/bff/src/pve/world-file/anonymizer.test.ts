@@ -51,19 +51,19 @@ const address = tuple(constantFrom('192.168', '10.0', '10.1', '172.16', '203.0',
 
 test('new addresses keep the relations of the old ones', () => {
   const isTogether = (a: string, b: string, prefix: number) => {
-    const [one, other] = [parseCidr(`${a}/${prefix}`), parseCidr(`${b}/${prefix}`)]
-    return one !== null && other !== null && isInNetwork(one.address, other)
+    const [first, other] = [parseCidr(`${a}/${prefix}`), parseCidr(`${b}/${prefix}`)]
+    return first !== null && other !== null && isInNetwork(first.address, other)
   }
   assert(
     property(uniqueArray(address, { minLength: 2, maxLength: 12 }), integer({ min: 16, max: 32 }), (old, prefix) => {
       const names = createAnonymizer(JSON.stringify(old))
-      const made = old.map((one) => names.address(`${one}/${prefix}`)?.split('/')[0] ?? '')
-      for (const [index, one] of made.entries()) {
-        expect(one).toMatch(/^10\./)
-        expect(old).not.toContain(one)
-        expect(names.address(old[index] ?? '')).toBe(one)
+      const made = old.map((other) => names.address(`${other}/${prefix}`)?.split('/')[0] ?? '')
+      for (const [index, candidate] of made.entries()) {
+        expect(candidate).toMatch(/^10\./)
+        expect(old).not.toContain(candidate)
+        expect(names.address(old[index] ?? '')).toBe(candidate)
         for (const [at, other] of made.entries())
-          expect(isTogether(one, other, prefix)).toBe(isTogether(old[index] ?? '', old[at] ?? '', prefix))
+          expect(isTogether(candidate, other, prefix)).toBe(isTogether(old[index] ?? '', old[at] ?? '', prefix))
       }
     }),
     { seed, numRuns: 300 },
@@ -72,8 +72,8 @@ test('new addresses keep the relations of the old ones', () => {
 
 test('IPv6 networks stay together, and hosts lose the part that comes from their network card', () => {
   const names = createAnonymizer('')
-  const [a, b, other] = ['fd00:1:2:7:dead:beff:feef:1/64', 'fd00:1:2:7::1/64', 'fd00:9:2:7::1/64'].map((one) =>
-    names.address(one),
+  const [a, b, other] = ['fd00:1:2:7:dead:beff:feef:1/64', 'fd00:1:2:7::1/64', 'fd00:9:2:7::1/64'].map((candidate) =>
+    names.address(candidate),
   )
   expect(a?.slice(0, 14)).toBe(b?.slice(0, 14))
   expect(b?.slice(0, 14)).not.toBe(other?.slice(0, 14))

@@ -47,7 +47,7 @@ export function anonymizeGuest(row: GuestRow, context: Context): WorldEntry {
       memoryUse: share(row.memory, row.memoryMax),
       diskUsed: kind === 'lxc' ? share(row.diskUsed, row.diskMax) : undefined,
     }),
-    ...(row.address !== null && { addresses: [names.address(row.address.text)].filter((one) => one !== null) }),
+    ...(row.address !== null && { addresses: [names.address(row.address.text)].filter((address) => address !== null) }),
     ...(snapshots.length > 0 && {
       snapshots: snapshots.map(({ name, snaptime, vmstate, parent, snapstate }) => ({
         name: names.name('snapshot', name),
@@ -91,7 +91,7 @@ function configOf(row: GuestRow, context: Context): WorldEntry {
 function usualConfig(row: GuestRow, { names, storages }: Context): WorldEntry {
   const { id, kind, node, memoryMax, cpuMax, diskMax, template, tags } = row
   const content = kind === 'lxc' ? 'rootdir' : 'images'
-  const storage = storages.find((one) => one.node === node && one.content.includes(content))
+  const storage = storages.find((candidate) => candidate.node === node && candidate.content.includes(content))
   const gibibytes = Math.max(1, Math.round((diskMax ?? 0) / 1024 ** 3))
   const disk = storage && `${names.name('storage', storage.storage)}:vm-${id}-disk-0,size=${gibibytes}G`
   const mac = names.mac(`of guest ${id}`)

@@ -101,7 +101,7 @@ export function anonymizeNode(row: NodeRow, context: Context): WorldEntry {
       metadataSize: pool.metadata_size ?? 0,
       metadataUsed: pool.metadata_used ?? 0,
     })),
-    network: network?.interfaces.map((one, index) => writeInterface(one, index, names)),
+    network: network?.interfaces.map((iface, index) => writeInterface(iface, index, names)),
     networkChanges: network && changesOf(network, names),
     repositories: repositories && repositoriesOf(repositories),
     subscription: subscriptionOf(name, context),
@@ -139,7 +139,7 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Cont
   // A node without one of these two services cannot return the list.
   const notAsked = source.clusterState().quorum.views.find((view) => view.node === node)?.notAsked
   const gone = notAsked === 'no-file-system' ? 'pve-cluster' : notAsked === 'no-daemon' ? 'pvedaemon' : null
-  const found = readings.pvestatd.read.get('*')?.value.find((one) => one.node === node)
+  const found = readings.pvestatd.read.get('*')?.value.find((entry) => entry.node === node)
   const silent = (found ? !found.runs : unknown === 'statistics-stalled') ? 'pvestatd' : null
   const services = Object.fromEntries([
     ...told,
@@ -148,27 +148,27 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Cont
   return Object.keys(services).length === 0 ? null : services
 }
 
-function writeInterface(one: NetworkInterface, index: number, names: Anonymizer): WorldEntry {
+function writeInterface(iface: NetworkInterface, index: number, names: Anonymizer): WorldEntry {
   const named = (text: string | undefined) =>
     text?.replaceAll(/[^\s,;]+/g, (token) => (token === 'none' ? token : anonymizeInterfaceName(token, names)))
   const address = (text: string | undefined) => (text === undefined ? null : names.address(text))
   return withoutEmptyValues({
-    iface: anonymizeInterfaceName(one.iface, names),
-    type: /^[A-Za-z]{2,12}$/.test(one.type) ? one.type : 'unknown',
-    active: one.active,
-    exists: one.exists,
-    autostart: one.autostart,
-    method: keepIfKnown(one.method, methods),
-    method6: keepIfKnown(one.method6, methods),
-    address: address(one.address),
-    cidr: address(one.cidr),
-    gateway: address(one.gateway),
-    address6: address(one.address6),
-    bridge_ports: named(one.bridge_ports),
-    bridge_vlan_aware: one.bridge_vlan_aware,
-    slaves: named(one.slaves),
-    'vlan-raw-device': named(one['vlan-raw-device']),
-    mtu: one.mtu,
+    iface: anonymizeInterfaceName(iface.iface, names),
+    type: /^[A-Za-z]{2,12}$/.test(iface.type) ? iface.type : 'unknown',
+    active: iface.active,
+    exists: iface.exists,
+    autostart: iface.autostart,
+    method: keepIfKnown(iface.method, methods),
+    method6: keepIfKnown(iface.method6, methods),
+    address: address(iface.address),
+    cidr: address(iface.cidr),
+    gateway: address(iface.gateway),
+    address6: address(iface.address6),
+    bridge_ports: named(iface.bridge_ports),
+    bridge_vlan_aware: iface.bridge_vlan_aware,
+    slaves: named(iface.slaves),
+    'vlan-raw-device': named(iface['vlan-raw-device']),
+    mtu: iface.mtu,
     priority: index + 3,
   })
 }
@@ -201,12 +201,15 @@ function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositor
   const all = files.flatMap(({ repositories }) => repositories)
   /** PVE recognises only its own servers as "standard"; a mirror is recognised by its content. */
   const on = (handle: string, component: RegExp) => {
-    const mirrors = all.filter(({ Components }) => Components?.some((one) => component.test(one)))
-    const isOn = standard.find((one) => one.handle === handle)?.status === 1 || mirrors.some((one) => one.Enabled !== 0)
+    const mirrors = all.filter(({ Components }) => Components?.some((candidate) => component.test(candidate)))
+    const isOn =
+      standard.find((repository) => repository.handle === handle)?.status === 1 ||
+      mirrors.some((mirror) => mirror.Enabled !== 0)
     return isOn || mirrors.length > 0 ? isOn : null
   }
   const debian = all.find(
-    (one) => one.Enabled !== 0 && one.URIs?.some((uri) => /^https?:\/\/[\w.]*debian\.org\//.test(uri)),
+    (repository) =>
+      repository.Enabled !== 0 && repository.URIs?.some((uri) => /^https?:\/\/[\w.]*debian\.org\//.test(uri)),
   )
   return withoutEmptyValues({
     enterprise: on('enterprise', /^pve-enterprise$/),
@@ -253,5 +256,5 @@ const flags = new Set(
 const isKnownFlag = (flag: string) => flags.has(flag)
 
 export const keepIfKnown = (text: string | undefined, known: readonly string[]) =>
-  known.find((one) => one === text) ?? null
+  known.find((name) => name === text) ?? null
 const round = (value: number) => Math.round(value * 100) / 100

@@ -40,5 +40,6 @@ export const isPveKeyword = (text: string): boolean =>
   text
     .split(/[;\s]+/)
     .every(
-      (token) => token === '' || keywords.has(token) || device.test(token) || numbers.some((one) => one.test(token)),
+      (token) =>
+        token === '' || keywords.has(token) || device.test(token) || numbers.some((number) => number.test(token)),
     )

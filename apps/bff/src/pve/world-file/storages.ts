@@ -44,7 +44,7 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
   return withoutEmptyValues({
     id: names.name('storage', storage),
     type: keepIfKnown(type, types) ?? (shared ? 'nfs' : 'dir'),
-    content: (config.content?.split(',') ?? rows[0]?.content ?? []).filter((one) => contents.includes(one)).join(','),
+    content: (config.content?.split(',') ?? rows[0]?.content ?? []).filter((kind) => contents.includes(kind)).join(','),
     shared,
     nodes: config.nodes?.split(',').map((node) => names.name('node', node)),
     ...(config.disable === 1 && { disabled: true }),

@@ -64,8 +64,8 @@ const secret = (what: string) => `zq${what}`
 
 const hostile = {
   cluster: { name: secret('cluster'), qdevice: { host: '203.0.113.77:5403' } },
-  nodes: ['a', 'b'].map((one, index) => ({
-    name: secret(`node${one}`),
+  nodes: ['a', 'b'].map((name, index) => ({
+    name: secret(`node${name}`),
     ip: `172.23.45.${index + 5}`,
     secondIp: `fd12:3456:789a:1::${index + 5}`,
     model: `${secret('cpu')} AMD`,

@@ -160,7 +160,7 @@ function haOf(source: ReadingsSource, now: number): WorldEntry | null {
     ...(rows.some((row) => row['armed-state'] === 'disarmed') && { disarmed: true }),
     ...(silentFor > 60 && { masterGoneFor: silentFor }),
     resources: [...sids].map((sid) => {
-      const resource = resources.find((one) => one.sid === sid)
+      const resource = resources.find((candidate) => candidate.sid === sid)
       return withoutEmptyValues({
         sid,
         state: word(resource?.state ?? known.get(sid)?.request_state),
@@ -210,8 +210,8 @@ function goneFrom(source: ReadingsSource, names: Anonymizer, ha: readonly PveHaR
       /^(vm|ct):\d+$/.test(sid ?? '') ? [Number(sid?.slice(3))] : [],
     ),
   ]
-  const without = <One>(named: readonly One[], isHere: (one: One) => boolean) => [
-    ...new Set(named.filter((one) => !isHere(one))),
+  const without = <One>(named: readonly One[], isHere: (item: One) => boolean) => [
+    ...new Set(named.filter((item) => !isHere(item))),
   ]
   const gone = {
     nodes: without(namedNodes, (node) => nodes.has(node)).map((node) => names.name('node', node)),

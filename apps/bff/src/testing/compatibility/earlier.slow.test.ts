@@ -38,7 +38,7 @@ test.each(releases)('scripts, variables, pages and flags of release %s still exi
   const now = Object.values(publicNamesOfRelease(join(import.meta.dirname, '../../../../..'))).flat()
   const former = Object.values(open(name).names)
   expect(former.every((names) => names.length > 5)).toBe(true)
-  expect(former.flat().filter((one) => !now.includes(one))).toEqual([])
+  expect(former.flat().filter((item) => !now.includes(item))).toEqual([])
 })
 
 test.each(releases)('every run stored by release %s builds the steps that it recorded', (name) => {

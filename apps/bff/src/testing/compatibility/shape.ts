@@ -42,26 +42,26 @@ function itemsOf(values: readonly unknown[], name: string): Pick<ResponseShape, 
   return first ? { items: others.reduce(mergeShapes, first) } : {}
 }
 
-const union = (one: readonly string[] = [], other: readonly string[] = []) =>
-  [...new Set([...one, ...other])].toSorted()
+const union = (first: readonly string[] = [], other: readonly string[] = []) =>
+  [...new Set([...first, ...other])].toSorted()
 
-export function mergeShapes(one: ResponseShape, other: ResponseShape): ResponseShape {
-  const merged: ResponseShape = { types: union(one.types, other.types) }
-  if (one.words ?? other.words) merged.words = union(one.words, other.words)
-  const items = one.items && other.items ? mergeShapes(one.items, other.items) : (one.items ?? other.items)
+export function mergeShapes(shape: ResponseShape, other: ResponseShape): ResponseShape {
+  const merged: ResponseShape = { types: union(shape.types, other.types) }
+  if (shape.words ?? other.words) merged.words = union(shape.words, other.words)
+  const items = shape.items && other.items ? mergeShapes(shape.items, other.items) : (shape.items ?? other.items)
   if (items) merged.items = items
-  if (!one.fields || !other.fields) {
-    const only = one.fields ? one : other
+  if (!shape.fields || !other.fields) {
+    const only = shape.fields ? shape : other
     return {
       ...merged,
       ...(only.fields && { fields: only.fields }),
       ...(only.sometimes && { sometimes: only.sometimes }),
     }
   }
-  const sometimes = union(one.sometimes, other.sometimes)
+  const sometimes = union(shape.sometimes, other.sometimes)
   merged.fields = {}
-  for (const name of union(Object.keys(one.fields), Object.keys(other.fields))) {
-    const [here, there] = [one.fields[name], other.fields[name]]
+  for (const name of union(Object.keys(shape.fields), Object.keys(other.fields))) {
+    const [here, there] = [shape.fields[name], other.fields[name]]
     if (here && there) merged.fields[name] = mergeShapes(here, there)
     else {
       const held = here ?? there

@@ -40,7 +40,7 @@ const proxies = [
         '/etc/ssl/steward.pem': join(directory, 'cert.pem'),
         '/etc/ssl/steward.key': join(directory, 'key.pem'),
       })
-      const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path tmp;`)
+      const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path tmp;`)
       const settings = `daemon off; pid nginx.pid; events {} http { access_log off; ${temporary.join(' ')}\n${site} }`
       writeFileSync(join(directory, 'nginx.conf'), settings)
       return spawn(file, ['-p', directory, '-e', 'stderr', '-c', 'nginx.conf'], { stdio: 'ignore' })
@@ -98,7 +98,7 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
     async () => {
       const own = join(directory, program)
       mkdirSync(join(own, 'tmp'), { recursive: true })
-      for (const one of ['cert.pem', 'key.pem']) writeFileSync(join(own, one), readFileSync(join(directory, one)))
+      for (const other of ['cert.pem', 'key.pem']) writeFileSync(join(own, other), readFileSync(join(directory, other)))
       const proxy = await freePort()
       const server: ChildProcess = start(file ?? program, own, { steward: port, proxy })
       onTestFinished(() => void server.kill())

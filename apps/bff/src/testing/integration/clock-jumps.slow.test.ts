@@ -17,7 +17,10 @@ afterEach(async () => {
 async function seesAGuestStop({ root, simulator, steward }: RunWorld) {
   const guests = () => guestsOf(root, cluster).catch(() => [])
   const guest = await eventually(
-    async () => (await guests()).find((one) => one.state === 'running' && one.kind === 'qemu' && one.ha === null),
+    async () =>
+      (await guests()).find(
+        (candidate) => candidate.state === 'running' && candidate.kind === 'qemu' && candidate.ha === null,
+      ),
     'a running guest',
   )
   await callAsRoot(simulator, {

@@ -55,10 +55,10 @@ async function statusesOf(access: readonly string[], headers: Record<string, str
       if (!access.includes(operation['x-access']) || !include(method, template)) continue
       const values = operation.parameters
         .filter(({ required }) => required)
-        .map((one) => ({ ...one, value: String(sampleOf(one.schema, one.name)) }))
+        .map((parameter) => ({ ...parameter, value: String(sampleOf(parameter.schema, parameter.name)) }))
       const path = template.replaceAll(/\{(\w+)\}/g, (_, key) => values.find(({ name }) => name === key)?.value ?? '')
       const query = values
-        .filter((one) => one.in === 'query')
+        .filter((parameter) => parameter.in === 'query')
         .map(({ name, value }) => [name, value] as [string, string])
       const body = sampleOf(operation.requestBody?.content['application/json']?.schema)
       const response = await world.steward.app.inject({

@@ -109,9 +109,9 @@ describe('a foreign name that resolves to this server (DNS rebinding)', () => {
 
   test('is accepted behind a trusted proxy while no names are listed, and over TLS, where it has no certificate', async () => {
     const isLetIn = async (env: Record<string, string>) => {
-      const one = await startSteward(env)
-      const answer = await one.app.inject({ url: '/api/session', headers: { host: 'steward.example.org' } })
-      await one.end()
+      const instance = await startSteward(env)
+      const answer = await instance.app.inject({ url: '/api/session', headers: { host: 'steward.example.org' } })
+      await instance.end()
       return answer.statusCode === 200
     }
     const proxy = { STEWARD_TRUSTED_PROXY: '127.0.0.1' }

@@ -87,7 +87,7 @@ test.each([
     void root.call('startRun', { params, body: start }).catch(() => null)
     const most = await browsePages(world, vmid)
     expect(most).toEqual(Object.fromEntries(simulator.nodes.map(({ name }) => [name, name === node ? 1 : 0])))
-    for (const { name } of simulator.nodes.filter((one) => one.name !== node))
+    for (const { name } of simulator.nodes.filter((candidate) => candidate.name !== node))
       expect((await root.get(`/api/clusters/${cluster}/pve/nodes/${name}/status`)).status, name).toBe(200)
 
     await simulator.event('pmxcfs-thaw', { node })

@@ -57,15 +57,15 @@ const readAt = async () => (await root.call('listNodes', { params: { cluster } }
 
 /** Advances PVE's and Steward's time and waits for a new reading. A call that was under way may have to be repeated. */
 async function pass(seconds: number) {
-  const one = async (length: number) => {
+  const measure = async (length: number) => {
     await simulator.advance(length)
     steward.clock.jump(length)
   }
-  await one(seconds)
+  await measure(seconds)
   const from = steward.clock.now() / 1000 - 1
   await eventually(async () => {
     if ((await readAt()) >= from) return true
-    await one(1)
+    await measure(1)
     return false
   }, 'a reading')
 }

@@ -49,7 +49,9 @@ test('the document lists exactly the routes of the server', () => {
   const described = listEndpoints().map(({ method, path }) => `${method} ${path}`.replace('/pve/*', '*'))
   expect(registered.toSorted()).toEqual(described.toSorted())
   const { paths }: OpenApiDocument = JSON.parse(served)
-  const ids = Object.values(paths).flatMap((operations) => Object.values(operations).map((one) => one.operationId))
+  const ids = Object.values(paths).flatMap((operations) =>
+    Object.values(operations).map((operation) => operation.operationId),
+  )
   expect(new Set(ids).size).toBe(registered.length)
 })
 

@@ -108,7 +108,9 @@ describe('a user with few permissions', () => {
 
   test('finds none in plans, exports and refusals', async () => {
     const node = (await guestsOf(mia, cluster))[0]?.node ?? ''
-    const others = (await mia.call('listNodes', { params })).rows.map(({ name }) => name).filter((one) => one !== node)
+    const others = (await mia.call('listNodes', { params })).rows
+      .map(({ name }) => name)
+      .filter((other) => other !== node)
     const inputs = (vmid: number): object[] =>
       ['start', 'shutdown', 'stop', 'reboot'].flatMap((action) =>
         [...others, node].map((target) => ({

@@ -236,7 +236,8 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
   /** How old the permissions of a user with an open page may be. `isTurn`: the permissions of another user are due. */
   function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
     const permissions = cluster.userAccess.get(user)?.permissions
-    const isEmpty = permissions && Object.values(permissions).every((one) => Object.keys(one).length === 0)
+    const isEmpty =
+      permissions && Object.values(permissions).every((permission) => Object.keys(permission).length === 0)
     // Refresh a little early, together with other users, to avoid a separate request later.
     if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs
     return isTurn ? togetherMs : accessLifeMs

@@ -17,22 +17,22 @@ const night = (node: string, vmid: string, storage = 'nas') => ({
 })
 
 test('a tile shows the last backup, and a job is broken after a failure or a missed night', async () => {
-  const [one, two] = await eventually(async () => {
+  const [first, two] = await eventually(async () => {
     const running = (await world.guests()).filter(({ state }) => state === 'running')
     // PVE lists them in any order.
     return [...Map.groupBy(running, ({ node }) => node).values()].find((here) => here.length > 1) ?? false
   }, 'two guests of a node')
-  if (!one || !two) throw new Error('too few guests run')
+  if (!first || !two) throw new Error('too few guests run')
   await callAsRoot(world.simulator, {
     method: 'POST',
     path: '/cluster/backup',
-    args: { id: job, schedule: '02:00', storage: 'nas', vmid: `${one.vmid},${two.vmid}` },
+    args: { id: job, schedule: '02:00', storage: 'nas', vmid: `${first.vmid},${two.vmid}` },
   })
   // Jobs that are created in PVE are read within half an hour.
   await passTime(world, 1800)
   const backup = { cluster: 'cluster', kind: 'backup' as const, id: job }
   await world.saveBoard({
-    tiles: [testTile('1', 'Films', one.id), testTile('2', 'Backups', '', { watches: [backup] })],
+    tiles: [testTile('1', 'Films', first.id), testTile('2', 'Backups', '', { watches: [backup] })],
   })
   const tablet = await world.paired('Kitchen')
   const until = (expected: string, after = 0) =>
@@ -45,7 +45,7 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
 
   const lastNight = Number(await until('works true'))
   // One task for both guests: only its log names them.
-  await callAsRoot(world.simulator, night(one.node, `${one.vmid},${two.vmid}`))
+  await callAsRoot(world.simulator, night(first.node, `${first.vmid},${two.vmid}`))
   const at = await until('works true', lastNight)
   expect(Math.abs(Number(at) - world.steward.clock.now() / 1000)).toBeLessThan(day)
 

@@ -125,7 +125,7 @@ export function createBoardDeviceService({ store, clock, seal, onRollback }: Dep
   }
 
   async function tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinCheckResult> {
-    const device = (await store.devices()).find((one) => one.id === id)
+    const device = (await store.devices()).find((candidate) => candidate.id === id)
     if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
     const now = unixSeconds(clock)
     // A clock that was set back must not lock a device forever.
@@ -161,9 +161,12 @@ export function createBoardDeviceService({ store, clock, seal, onRollback }: Dep
     }
     const waiting = (await store.devices()).filter(({ board }) => board === null)
     const old = waiting.filter(({ createdAt }) => now - createdAt > waitsSec)
-    for (const one of old) await store.removeDevice(one.id)
-    const left = waiting.filter((one) => !old.includes(one))
-    if (left.length >= waitingAtMost.all || left.filter((one) => one.address === address).length >= waitingAtMost.each)
+    for (const other of old) await store.removeDevice(other.id)
+    const left = waiting.filter((other) => !old.includes(other))
+    if (
+      left.length >= waitingAtMost.all ||
+      left.filter((other) => other.address === address).length >= waitingAtMost.each
+    )
       throw new TooManyAttempts('Too many devices are waiting to be paired. Try again in 15 minutes.')
     const device: StoredDevice = {
       id,
@@ -195,7 +198,7 @@ export function createBoardDeviceService({ store, clock, seal, onRollback }: Dep
   async function approve(code: string, name: string, board: string) {
     const typed = code.toUpperCase().replaceAll(/[^A-Z0-9]/g, '')
     const now = unixSeconds(clock)
-    const device = (await store.devices()).find((one) => one.board === null && one.code === typed)
+    const device = (await store.devices()).find((candidate) => candidate.board === null && candidate.code === typed)
     if (!device || now - device.createdAt > waitsSec)
       throw new AppError('not-found', 'No device shows this code. Open /board there again.', {
         reason: { key: 'device-code-unknown' },

@@ -42,12 +42,12 @@ test('the key of an address shows one board without a cookie, and opens nothing 
 })
 
 test('another key, or the key of another address, is refused, and a removed one stops at once', async () => {
-  const [one, other] = [await create(), await create()]
-  expect((await get(`/api/embeds/${one.id}`, other.key)).status).toBe(401)
-  expect((await get(`/api/embeds/${one.id}`, '')).status).toBe(401)
-  expect((await get(`/api/embeds/${one.id}/summary`, other.key)).status).toBe(401)
-  await world.root.call('removeEmbed', { params: { board: testBoardId, embed: one.id } })
-  expect((await get(`/api/embeds/${one.id}`, one.key)).status).toBe(401)
+  const [first, other] = [await create(), await create()]
+  expect((await get(`/api/embeds/${first.id}`, other.key)).status).toBe(401)
+  expect((await get(`/api/embeds/${first.id}`, '')).status).toBe(401)
+  expect((await get(`/api/embeds/${first.id}/summary`, other.key)).status).toBe(401)
+  await world.root.call('removeEmbed', { params: { board: testBoardId, embed: first.id } })
+  expect((await get(`/api/embeds/${first.id}`, first.key)).status).toBe(401)
   expect((await get(`/api/embeds/${other.id}`, other.key)).status).toBe(200)
 })
 

@@ -36,9 +36,9 @@ const shown = ({ id, name, origins, createdAt, lastSeenAt }: StoredEmbed): Board
 type Deps = { clock: Clock; note: SettingsAuditor; store: HouseholdBoardStore }
 
 export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbedService {
-  const find = async (id: string) => (await store.embeds()).find((one) => one.id === id) ?? null
+  const find = async (id: string) => (await store.embeds()).find((embed) => embed.id === id) ?? null
   return {
-    list: async (board) => (await store.embeds()).filter((one) => one.board === board).map(shown),
+    list: async (board) => (await store.embeds()).filter((embed) => embed.board === board).map(shown),
     async create({ board, name, origins }, actor) {
       if (!(await store.list()).some(({ id }) => id === board))
         throw new AppError('not-found', 'There is no such board.')

@@ -42,7 +42,7 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
   await until('the successor', async () => {
     const isListed = (await world.guests()).some(({ name, state }) => name === 'payroll' && state === 'running')
     if (isListed) expect(await shown()).toMatchObject({ state: 'unknown', actions: [] })
-    return isListed && (await savedTiles()).some(({ watches }) => watches.some((one) => 'isReplaced' in one))
+    return isListed && (await savedTiles()).some(({ watches }) => watches.some((watch) => 'isReplaced' in watch))
   })
   await world.saveBoard({ tiles: inOpenEditor })
   expect(await shown()).toMatchObject({ state: 'unknown', actions: [], backupAt: null })

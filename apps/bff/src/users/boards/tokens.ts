@@ -35,7 +35,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
   let held = await store.access()
   const newIds = new Map<string, string>()
   const find = (board: string, cluster: string) =>
-    held.find((one) => one.board === board && one.cluster === cluster) ?? null
+    held.find((entry) => entry.board === board && entry.cluster === cluster) ?? null
   const save = async (access: StoredBoardToken) => {
     await store.saveAccess(access)
     held = await store.access()
@@ -61,7 +61,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
 
   return {
     ticketOf(cluster, identity) {
-      const access = held.find((one) => one.cluster === cluster && one.identity === identity)
+      const access = held.find((entry) => entry.cluster === cluster && entry.identity === identity)
       return access ? { kind: 'token', token: access.token } : null
     },
     has: (board, cluster) => find(board, cluster) !== null,
@@ -130,7 +130,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
       return identity
     },
     async remove(board, adminOf) {
-      for (const access of held.filter((one) => one.board === board)) {
+      for (const access of held.filter((entry) => entry.board === board)) {
         const cluster = registry.find(access.cluster)
         const api = cluster && adminOf(cluster)
         if (api) await removeBoardToken(api, access.identity).catch(() => undefined)

@@ -81,7 +81,8 @@ export function createOpenIdService({ clock, registry }: { clock: Clock; registr
       }
       const { cluster, address, redirectUrl, from } = held
       const { transport } = registry.get(cluster)
-      const via = transport.endpoints().find((one) => `${one.host}:${one.port}` === address)?.name ?? held.via
+      const via =
+        transport.endpoints().find((endpoint) => `${endpoint.host}:${endpoint.port}` === address)?.name ?? held.via
       const done = await finishOpenIdSignIn(transport, { via, code, state, redirectUrl }).catch((failure: unknown) => {
         throw asRefused(failure, held)
       })

@@ -68,7 +68,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
       const asked = (askedOf.get(cluster) ?? []).filter(({ atMs }) => atMs > clock.monotonic() - 60_000)
-      const own = asked.filter((one) => one.address === address)
+      const own = asked.filter((entry) => entry.address === address)
       if (own.length >= maxNewPerMinute.address || asked.length >= maxNewPerMinute.cluster)
         throw new TooManyAttempts('Too many different tokens in the last minute.')
       askedOf.set(cluster, [...asked, { atMs: clock.monotonic(), address }])

@@ -183,7 +183,10 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'checklist': {
       const options = field
         .options(about)
-        .map(({ value: one, label }) => ({ value: one, label: label ? translateRunMessage(t, { key: label }) : one }))
+        .map(({ value: option, label }) => ({
+          value: option,
+          label: label ? translateRunMessage(t, { key: label }) : option,
+        }))
       return (
         <MultiSelectField
           {...frame}

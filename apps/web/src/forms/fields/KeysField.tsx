@@ -25,7 +25,7 @@ export function KeysField({ saved, value, onChange, ...rest }: Props) {
     const read = await Promise.all(files.map(async (file) => readKeyFile(file.name, await bytesOf(file))))
     const found = read.flatMap(({ keys }) => keys)
     // Users often select the private key together with the public one.
-    setProblems(read.flatMap((one) => one.problems).filter(({ kind }) => kind !== 'none' || found.length === 0))
+    setProblems(read.flatMap((key) => key.problems).filter(({ kind }) => kind !== 'none' || found.length === 0))
     if (found.length > 0) onChange([...new Set([...linesOf(value), ...found])].join('\n'))
   }
   return (

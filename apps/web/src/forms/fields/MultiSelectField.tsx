@@ -19,7 +19,7 @@ export function MultiSelectField({ label, hint, error, options, chosen, onChange
             label={name}
             checked={chosen.includes(value)}
             onChange={({ target }) =>
-              onChange(target.checked ? [...chosen, value] : chosen.filter((one) => one !== value))
+              onChange(target.checked ? [...chosen, value] : chosen.filter((option) => option !== value))
             }
           />
         ))}

@@ -52,7 +52,7 @@ export function PortsField({ node, of, onlyCards, label, hint, error, value, onC
                   all={all}
                   isChosen={chosen.includes(name)}
                   onChoose={(isOn) =>
-                    onChange((isOn ? [...chosen, name] : chosen.filter((one) => one !== name)).join(' '))
+                    onChange((isOn ? [...chosen, name] : chosen.filter((option) => option !== name)).join(' '))
                   }
                 />
               ))}
@@ -83,7 +83,7 @@ type PortProps = {
 function Port({ name, of, all, isChosen, onChoose }: PortProps) {
   const t = useT()
   const trouble = whyNotAPort(name, of, all)
-  const isActive = all.some((one) => one.name === name && one.active)
+  const isActive = all.some((iface) => iface.name === name && iface.active)
   return (
     <div>
       <CheckField

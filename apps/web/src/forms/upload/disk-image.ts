@@ -77,5 +77,5 @@ async function inflateStart(packedBytes: Uint8Array): Promise<Uint8Array<ArrayBu
     await writer.close()
   })()
   await Promise.allSettled([collect, feed])
-  return new Uint8Array(await new Blob(found.map((one) => new Uint8Array(one))).arrayBuffer())
+  return new Uint8Array(await new Blob(found.map((chunk) => new Uint8Array(chunk))).arrayBuffer())
 }

@@ -26,11 +26,11 @@ export function parseProgress(lines: readonly string[]): ParsedTaskProgress | nu
   if (at < 0) return null
   const line = lines[at] ?? ''
   const before = lines.slice(0, at + 1)
-  const guest = startsGuest.exec(before.findLast((one) => startsGuest.test(one)) ?? '')?.[1] ?? null
+  const guest = startsGuest.exec(before.findLast((other) => startsGuest.test(other)) ?? '')?.[1] ?? null
   const fraction = progressIn(line)
   if (fraction !== null) return { fraction, copied: null, guest }
   const copied = Number(copying.exec(line)?.[1])
-  const size = Number(formatting.exec(before.findLast((one) => formatting.test(one)) ?? '')?.[1])
+  const size = Number(formatting.exec(before.findLast((other) => formatting.test(other)) ?? '')?.[1])
   // The stream carries more than the disk's own bytes, so it may pass its end by a little.
   return { fraction: size > 0 ? Math.min(1, copied / size) : null, copied, guest }
 }

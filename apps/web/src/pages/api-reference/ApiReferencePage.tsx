@@ -76,7 +76,11 @@ function Endpoints({ document: { paths, tags, components } }: { document: OpenAp
   const [searchText, setSearchText] = useState('')
   const [access, setAccess] = useState<string>()
   const all = Object.entries(paths).flatMap(([path, operations]) =>
-    Object.entries(operations).map(([method, one]): ListedEndpoint => ({ ...one, path, method: method.toUpperCase() })),
+    Object.entries(operations).map(([method, operation]): ListedEndpoint => ({
+      ...operation,
+      path,
+      method: method.toUpperCase(),
+    })),
   )
   const terms = searchText.toLowerCase().split(/\s+/)
   const shown = all.filter((endpoint) => {

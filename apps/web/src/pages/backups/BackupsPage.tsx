@@ -23,8 +23,8 @@ export function BackupsPage() {
   const tab = useTab(backupTabs)
   const Content = tabContents[tab]
   const { history } = useBackupHistory()
-  const tabs = tabsOfBackups(t, cluster).map((one) =>
-    one.key === 'removed' ? { ...one, count: history?.removed.length } : one,
+  const tabs = tabsOfBackups(t, cluster).map((candidate) =>
+    candidate.key === 'removed' ? { ...candidate, count: history?.removed.length } : candidate,
   )
   return (
     <>

@@ -84,15 +84,17 @@ type Props = {
 function Consoles({ title, cluster, vmid, node, views, isOn, isStopped }: Props) {
   const t = useT()
   const { search, change } = useUrlSearch()
-  const view = views?.find((one) => one === search.view) ?? views?.[0]
+  const view = views?.find((candidate) => candidate === search.view) ?? views?.[0]
   const serial = serialPorts.find((port) => port === view)
   const mode = view === 'screen' ? 'screen' : 'text'
   const open = useCallback(
     () => api.openConsole({ params: { cluster }, body: { vmid, node, mode, serial } }),
     [cluster, vmid, node, mode, serial],
   )
-  const labelOf = (one: ConsoleView) =>
-    one === 'text' || one === 'screen' ? t(`console:view-${one}`) : t('console:view-serial', { number: one.slice(-1) })
+  const labelOf = (candidate: ConsoleView) =>
+    candidate === 'text' || candidate === 'screen'
+      ? t(`console:view-${candidate}`)
+      : t('console:view-serial', { number: candidate.slice(-1) })
   const options = (views ?? []).map((value) => ({ value, label: labelOf(value) }))
   const key = `${cluster}/${vmid ?? node}/${view}`
   return (

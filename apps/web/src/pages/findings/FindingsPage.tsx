@@ -35,7 +35,7 @@ const states = ['open', 'pending', 'snoozed', 'on-purpose', 'resolved'] as const
 export function FindingsPage() {
   const { id } = useUrlSearch().search
   const { rows } = useFindings()
-  const row = rows.find((one) => one.id === id)
+  const row = rows.find((finding) => finding.id === id)
   return (
     <WithRuleStrings rows={8}>
       {row?.explanation ? <CausePage row={row} explanation={row.explanation} all={rows} /> : <Findings />}

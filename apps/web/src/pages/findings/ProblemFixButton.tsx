@@ -15,11 +15,15 @@ type Props = {
 export function ProblemFixButton({ problem: { rows }, variant, otherwise }: Props) {
   const [row] = rows
   // A later one may be the forced way, which must not take the place of the first.
-  const [first, last] = [row, rows.at(-1)].map((one) => (one?.resolvedAt === null ? one.repairs?.slice(0, 1) : []))
+  const [first, last] = [row, rows.at(-1)].map((finding) =>
+    finding?.resolvedAt === null ? finding.repairs?.slice(0, 1) : [],
+  )
   const [repair] = useUsableRepairs(JSON.stringify(first) === JSON.stringify(last) ? first : [])
   const administers = useIsClusterAdmin(useClusterId())
   // One key at a time: the others stay in the row until they are confirmed too.
-  const key = rows.find((one) => one.fix === 'save-backup-key' && one.onPurpose === null && one.resolvedAt === null)
+  const key = rows.find(
+    (finding) => finding.fix === 'save-backup-key' && finding.onPurpose === null && finding.resolvedAt === null,
+  )
   if (key && administers) return <KeySavedButton key={key.id} row={key} variant={variant} />
   return repair && row ? <RepairButton repair={repair} name={subjectNameOf(row)} variant={variant} /> : otherwise
 }

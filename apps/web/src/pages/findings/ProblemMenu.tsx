@@ -22,7 +22,13 @@ export function ProblemMenu({ problem }: { problem: Problem }) {
       <Menu
         label={t('actions:moreOf', { name: title })}
         groups={() => [
-          { items: choices.map((one) => ({ label: t(`findings:${one}`), off, onChoose: () => setChoice(one) })) },
+          {
+            items: choices.map((candidate) => ({
+              label: t(`findings:${candidate}`),
+              off,
+              onChoose: () => setChoice(candidate),
+            })),
+          },
         ]}
       />
       {choice && (

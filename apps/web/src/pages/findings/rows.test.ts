@@ -57,7 +57,9 @@ describe.each(['en', 'zh-CN'] as const)('the rows of all rules in %s', (locale) 
     const repeats = rows.flatMap(({ title, cost, detail }) => {
       const known = new Set(wordsOf(title))
       const sentences = [cost, detail].flatMap((text) => text.split(/\. |。(?!$)/))
-      return sentences.filter((one) => wordsOf(one).every((word) => known.has(word))).map((one) => `${title} / ${one}`)
+      return sentences
+        .filter((sentence) => wordsOf(sentence).every((word) => known.has(word)))
+        .map((sentence) => `${title} / ${sentence}`)
     })
     expect(repeats).toEqual([])
   })

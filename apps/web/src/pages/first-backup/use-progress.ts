@@ -24,7 +24,9 @@ export function useProgress() {
   const nodes = rows.filter((row) => row.storage === chosen && acceptsData(row)).map(({ node }) => node)
   const storage = nodes.length > 0 ? chosen : undefined
 
-  const job = jobs.data?.data.find((one) => storage !== undefined && one.storage === storage && one.enabled !== 0)
+  const job = jobs.data?.data.find(
+    (candidate) => storage !== undefined && candidate.storage === storage && candidate.enabled !== 0,
+  )
 
   const { history } = useBackupHistory()
   const backedUp = new Set(
@@ -41,7 +43,7 @@ export function useProgress() {
     ...apiQuery('listBackups', { params: { cluster, vmid: guest?.id ?? '' } }),
     enabled: guest !== undefined && job !== undefined,
   })
-  const backup = job && backups.data?.rows.find((one) => one.storage === storage && one.formerVmid === undefined)
+  const backup = job && backups.data?.rows.find((other) => other.storage === storage && other.formerVmid === undefined)
 
   useAfterRuns(/^(backup-|guest-backup)/, () => {
     void jobs.refetch()

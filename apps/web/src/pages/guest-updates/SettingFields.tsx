@@ -29,7 +29,7 @@ export function SettingFields({ guest, settings, mayConfigure, canSnapshot }: Pr
   const { vmid, node } = guest
   const storages = useStorages().rows.filter((row) => row.node === node && row.content.includes('backup'))
   const submit = useSubmit(async (next: GuestUpdateSettings | null) => {
-    const others = daily.vmids.filter((one) => one !== vmid)
+    const others = daily.vmids.filter((candidate) => candidate !== vmid)
     if (!next && daily.vmids.includes(vmid)) await removeFromDailyCheck(cluster, daily.schedule, others)
     await api.saveGuestUpdateSettings({ params: { cluster }, body: { guests: [{ vmid, settings: next }] } })
     await invalidate('readGuestUpdates')

@@ -89,7 +89,7 @@ export function UpdateDetails({ update: { packages, log, error } }: { update: Gu
 /** On the page of an update's run, live while it installs. */
 export function UpdateOfRun({ vmid, run }: { vmid: string; run: number }) {
   const t = useT()
-  const update = useGuestUpdateDetails(vmid).data?.history.find((one) => one.run === run)
+  const update = useGuestUpdateDetails(vmid).data?.history.find((report) => report.run === run)
   if (!update || update.packages.length === 0) return null
   return (
     <Section label={t('guestUpdates:logAndPackages')}>

@@ -26,7 +26,7 @@ export function FilterMenu({ view }: { view: GuestView }) {
                 key={value}
                 checked={chosen.includes(value)}
                 onChange={({ target }) =>
-                  view.setValues(key, target.checked ? [...chosen, value] : chosen.filter((one) => one !== value))
+                  view.setValues(key, target.checked ? [...chosen, value] : chosen.filter((option) => option !== value))
                 }
                 label={
                   <>
@@ -67,4 +67,8 @@ function countChoices(guests: GuestView['all'], hasProblem: GuestView['hasProble
 }
 
 const inOrder = (key: FilterKey, counts: Counts) =>
-  sortRows([...counts], ([value]) => (key === 'state' ? stateFilters.findIndex((one) => one === value) : value), false)
+  sortRows(
+    [...counts],
+    ([value]) => (key === 'state' ? stateFilters.findIndex((filter) => filter === value) : value),
+    false,
+  )

@@ -6,6 +6,6 @@ import { type FilterKey, stateFilters } from './filter.ts'
 export function FilterValueLabel({ name, value }: { name: FilterKey; value: string }) {
   const t = useT()
   if (name === 'kind') return t(value === 'lxc' || value === 'ct' ? 'facts:kindLxc' : 'facts:kindQemu')
-  const state = name === 'state' ? stateFilters.find((one) => one === value) : undefined
+  const state = name === 'state' ? stateFilters.find((filter) => filter === value) : undefined
   return state ? t(`guests:state-${state}`) : <UntrustedText text={value} max={40} />
 }

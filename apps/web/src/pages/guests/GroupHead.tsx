@@ -41,7 +41,7 @@ function GroupName({ group, grouping }: { group: string; grouping: Grouping }) {
   const t = useT()
   const cluster = useClusterId()
   if (group === '') return <span className={nameClass}>{t(grouping === 'tag' ? 'guests:noTag' : 'guests:noPool')}</span>
-  const state = grouping === 'state' ? stateFilters.find((one) => one === group) : undefined
+  const state = grouping === 'state' ? stateFilters.find((filter) => filter === group) : undefined
   if (state) return <span className={nameClass}>{t(`guests:state-${state}`)}</span>
   if (grouping !== 'node')
     return (

@@ -21,7 +21,7 @@ function remembered(): readonly ColumnName[] {
 export function useColumnChoice(): ColumnChoice {
   const [chosen, setChosen] = useState(remembered)
   const toggle = (name: ColumnName) => {
-    const next = columnNames.filter((one) => chosen.includes(one) !== (one === name))
+    const next = columnNames.filter((candidate) => chosen.includes(candidate) !== (candidate === name))
     setChosen(next)
     try {
       localStorage.setItem(storageKey, next.join(','))
@@ -64,12 +64,13 @@ export function fitColumns(requested: ColumnLayout['names'], width: number): Col
   const { pick, name, state, acts } = columnWidths
   const fits = ({ names, isSlim }: ColumnLayout) =>
     names.reduce(
-      (sum, one) => sum + (isSlim && (one === 'cpu' || one === 'memory') ? slimWidth : columnWidths[one]),
+      (sum, candidate) =>
+        sum + (isSlim && (candidate === 'cpu' || candidate === 'memory') ? slimWidth : columnWidths[candidate]),
       pick + name + state + acts,
     ) <= width
   let layout: ColumnLayout = { names: requested, isSlim: false }
   if (!fits(layout)) layout = { names: requested, isSlim: true }
   for (const dropped of leastNeededFirst)
-    if (!fits(layout)) layout = { names: layout.names.filter((one) => one !== dropped), isSlim: true }
+    if (!fits(layout)) layout = { names: layout.names.filter((candidate) => candidate !== dropped), isSlim: true }
   return layout
 }

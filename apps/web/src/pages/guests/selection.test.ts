@@ -5,16 +5,16 @@ const order = ['a', 'b', 'c', 'd', 'e']
 const ids = (selection: { ids: ReadonlySet<string> }) => [...selection.ids].toSorted()
 
 test('a range follows the one that ends it, in both directions', () => {
-  const one = toggleSelection(emptySelection, order, { id: 'd', range: false })
-  expect(ids(toggleSelection(one, order, { id: 'b', range: true }))).toEqual(['b', 'c', 'd'])
+  const other = toggleSelection(emptySelection, order, { id: 'd', range: false })
+  expect(ids(toggleSelection(other, order, { id: 'b', range: true }))).toEqual(['b', 'c', 'd'])
   const all = toggleAll(emptySelection, order)
   const first = toggleSelection(all, order, { id: 'b', range: false })
   expect(ids(toggleSelection(first, order, { id: 'd', range: true }))).toEqual(['a', 'e'])
 })
 
 test('a range whose start is filtered away ticks only its end', () => {
-  const one = toggleSelection(emptySelection, order, { id: 'a', range: false })
-  expect(ids(toggleSelection(one, ['c', 'd', 'e'], { id: 'e', range: true }))).toEqual(['a', 'e'])
+  const first = toggleSelection(emptySelection, order, { id: 'a', range: false })
+  expect(ids(toggleSelection(first, ['c', 'd', 'e'], { id: 'e', range: true }))).toEqual(['a', 'e'])
 })
 
 test('all means all that are shown', () => {

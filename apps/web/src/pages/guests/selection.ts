@@ -13,9 +13,9 @@ export function toggleSelection(
   const to = order.indexOf(id)
   const touched = range && from >= 0 && to >= 0 ? order.slice(Math.min(from, to), Math.max(from, to) + 1) : [id]
   const next = new Set(ids)
-  for (const one of touched) {
-    if (on) next.add(one)
-    else next.delete(one)
+  for (const other of touched) {
+    if (on) next.add(other)
+    else next.delete(other)
   }
   return { ids: next, anchor: id }
 }

@@ -59,9 +59,16 @@ const toColumns = (t: T): Column<Certificate>[] => [
     head: t('node:certEnd'),
     onPhone: 'beside',
     width: '11rem',
-    cell: (one) => <Left notAfter={one.notafter} />,
+    cell: (certificate) => <Left notAfter={certificate.notafter} />,
   },
-  { id: 'until', head: '', from: 'lg', onPhone: 'never', width: '11rem', cell: (one) => <Until at={one.notafter} /> },
+  {
+    id: 'until',
+    head: '',
+    from: 'lg',
+    onPhone: 'never',
+    width: '11rem',
+    cell: (certificate) => <Until at={certificate.notafter} />,
+  },
   {
     id: 'subject',
     head: t('node:certSubject'),

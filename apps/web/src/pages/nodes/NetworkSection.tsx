@@ -37,10 +37,10 @@ export function NetworkSection({ queries, node, name }: { queries: NodeQueries; 
                 <NetworkChanges node={name} changes={changes} canChange={canChange} />
               )}
               <Entries>
-                {layout.roots.map((one) => (
-                  <Entry key={one.name} aside={canChange && <Acts one={one} node={name} />}>
-                    <Shown one={one} layout={layout} guests={getOwnProperty(guests, one.name) ?? []} />
-                    <Advice one={one} layout={layout} node={name} canChange={canChange} />
+                {layout.roots.map((root) => (
+                  <Entry key={root.name} aside={canChange && <Acts one={root} node={name} />}>
+                    <Shown one={root} layout={layout} guests={getOwnProperty(guests, root.name) ?? []} />
+                    <Advice one={root} layout={layout} node={name} canChange={canChange} />
                   </Entry>
                 ))}
               </Entries>
@@ -121,18 +121,18 @@ function Shown({ one, layout, guests }: ShownProps) {
 
 function Port({ name, layout }: { name: string; layout: NetworkLayout }) {
   const t = useT()
-  const one = layout.all.find((row) => row.name === name)
+  const iface = layout.all.find((row) => row.name === name)
   return (
     <div>
       <p className="flex flex-wrap items-center gap-x-4">
         <UntrustedText text={name} max={40} mono />
-        {one && <LinkState one={one} layout={layout} t={t} />}
-        {one && one.type !== 'eth' && <span className="text-ink-3">{kindLabels(one, t)}</span>}
+        {iface && <LinkState one={iface} layout={layout} t={t} />}
+        {iface && iface.type !== 'eth' && <span className="text-ink-3">{kindLabels(iface, t)}</span>}
       </p>
-      {one && one.ports.length > 0 && (
+      {iface && iface.ports.length > 0 && (
         <div className="ms-1.5 border-s-2 border-line ps-3.5">
           {/* A bond has only cards below it. */}
-          {one.ports.map((port) => {
+          {iface.ports.map((port) => {
             const card = layout.all.find((row) => row.name === port)
             return (
               <p key={port} className="flex flex-wrap items-center gap-x-4">

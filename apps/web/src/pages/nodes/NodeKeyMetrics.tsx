@@ -60,8 +60,8 @@ export function NodeKeyMetrics({ node, queries }: Props) {
 }
 
 const loadLabel = (load: readonly number[], t: ReturnType<typeof useT>): string => {
-  const [one, five, fifteen] = [0, 1, 2].map((index) => load[index]?.toFixed(2) ?? '?')
-  return t('node:load', { one: one ?? '?', five: five ?? '?', fifteen: fifteen ?? '?' })
+  const [oneMinute, five, fifteen] = [0, 1, 2].map((index) => load[index]?.toFixed(2) ?? '?')
+  return t('node:load', { one: oneMinute ?? '?', five: five ?? '?', fifteen: fifteen ?? '?' })
 }
 
 type ShareProps = {

@@ -40,7 +40,7 @@ export function NodePage() {
   const cluster = useClusterId()
   const { node: name = '' } = useParams({ strict: false })
   const nodes = useNodes()
-  const node = nodes.rows.find((one) => one.name === name)
+  const node = nodes.rows.find((other) => other.name === name)
   if (node) return <OneNode key={node.id} node={node} />
   const said = t('node:missing', { node: sanitizeInlineName(name) })
   return (
@@ -83,7 +83,10 @@ function OneNode({ node }: { node: NodeRow }) {
   const tab = useTab(nodeTabs)
   const queries = useNodeQueries(node, tab)
   const values = useTabValues(node)
-  const tabs = tabsOfNode(t, cluster, node.name).map((one) => ({ ...one, value: values.get(one.key) }))
+  const tabs = tabsOfNode(t, cluster, node.name).map((candidate) => ({
+    ...candidate,
+    value: values.get(candidate.key),
+  }))
   return (
     <>
       <NodeHead node={node} />

@@ -39,7 +39,7 @@ export function SoftwareSection({ queries, node }: { queries: NodeQueries; node:
 function Kernel({ packages, status }: { packages: readonly Package[]; status: PveNodeStatus | undefined }) {
   const t = useT()
   const { running, newest, rebootNeeded } = compareKernels(packages, status?.['current-kernel']?.release)
-  const manager = packages.find((one) => one.ManagerVersion !== undefined)?.ManagerVersion
+  const manager = packages.find((pkg) => pkg.ManagerVersion !== undefined)?.ManagerVersion
   const version = manager ?? status?.pveversion.split('/')[1]
   const quoted = (text: string | null | undefined) =>
     text ? <UntrustedText text={text} max={60} /> : <span className="text-ink-3">?</span>
@@ -114,8 +114,8 @@ function Packages({ packages }: { packages: readonly Package[] }) {
           dense
           columns={columns}
           rows={shown}
-          keyOf={(one) => one.Package}
-          isOld={(one) => one.CurrentState !== 'Installed'}
+          keyOf={(pkg) => pkg.Package}
+          isOld={(pkg) => pkg.CurrentState !== 'Installed'}
         />
       )}
     </div>
@@ -127,22 +127,22 @@ const toColumns = (t: T): Column<Package>[] => [
     id: 'package',
     head: t('node:packages'),
     width: '18rem',
-    sortBy: (one) => one.Package,
-    cell: (one) => <UntrustedText text={one.Package} max={80} mono />,
+    sortBy: (pkg) => pkg.Package,
+    cell: (pkg) => <UntrustedText text={pkg.Package} max={80} mono />,
   },
   {
     id: 'version',
     head: t('node:version'),
     onPhone: 'beside',
-    cell: (one) => <UntrustedText text={one.OldVersion ?? one.Version ?? '?'} max={60} mono />,
+    cell: (pkg) => <UntrustedText text={pkg.OldVersion ?? pkg.Version ?? '?'} max={60} mono />,
   },
   {
     id: 'title',
     head: '',
     onPhone: 'below',
-    cell: (one) => (
+    cell: (pkg) => (
       <span className="text-ink-2">
-        <UntrustedText text={one.Title ?? ''} max={100} />
+        <UntrustedText text={pkg.Title ?? ''} max={100} />
       </span>
     ),
   },
@@ -150,15 +150,15 @@ const toColumns = (t: T): Column<Package>[] => [
     id: 'state',
     head: t('node:link'),
     onPhone: 'never',
-    sortBy: (one) => one.CurrentState ?? null,
-    cell: (one) => (
+    sortBy: (pkg) => pkg.CurrentState ?? null,
+    cell: (pkg) => (
       <span className="text-ink-3">
-        {one.CurrentState === 'Installed' ? (
+        {pkg.CurrentState === 'Installed' ? (
           t('node:installed')
-        ) : one.CurrentState === 'NotInstalled' ? (
+        ) : pkg.CurrentState === 'NotInstalled' ? (
           t('node:notInstalled')
         ) : (
-          <UntrustedText text={one.CurrentState ?? '?'} max={24} />
+          <UntrustedText text={pkg.CurrentState ?? '?'} max={24} />
         )}
       </span>
     ),

@@ -14,7 +14,7 @@ test('ports are listed below their bridge, and an unused card is offered for it'
   const layout = networkLayoutOf(rows)
   expect(layout.roots.map(({ name }) => name)).toEqual(['vmbr1', 'vmbr0', 'vmbr0.20', 'enx00e04c680001', 'wlp3s0'])
   expect(layout.bridge?.name).toBe('vmbr0')
-  expect(layout.all.map((one) => [one.name, interfaceAdviceOf(one, layout)])).toEqual([
+  expect(layout.all.map((iface) => [iface.name, interfaceAdviceOf(iface, layout)])).toEqual([
     ['enp2s0', null],
     ['enx00e04c680001', 'free'],
     ['wlp3s0', 'wireless'],

@@ -33,11 +33,16 @@ export function networkLayoutOf(rows: readonly NetworkInterface[], changes = '')
 }
 
 /** `free`: a card that nothing uses, such as one that was just plugged in. */
-export function interfaceAdviceOf(one: NodeInterface, { all }: Pick<NetworkLayout, 'all'>): 'wireless' | 'free' | null {
-  if (isWireless(one.name)) return 'wireless'
+export function interfaceAdviceOf(
+  iface: NodeInterface,
+  { all }: Pick<NetworkLayout, 'all'>,
+): 'wireless' | 'free' | null {
+  if (isWireless(iface.name)) return 'wireless'
   const isUsed =
-    one.automatic || one.automatic6 || one.settings['cidr'] !== undefined || one.settings['cidr6'] !== undefined
-  return one.type !== 'eth' || one.missing || isUsed || dependentInterfaces(one.name, all).length > 0 ? null : 'free'
+    iface.automatic || iface.automatic6 || iface.settings['cidr'] !== undefined || iface.settings['cidr6'] !== undefined
+  return iface.type !== 'eth' || iface.missing || isUsed || dependentInterfaces(iface.name, all).length > 0
+    ? null
+    : 'free'
 }
 
 /** vmbr1 after vmbr0: the lowest number that is free. */

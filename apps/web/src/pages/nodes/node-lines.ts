@@ -39,7 +39,7 @@ export function toNodeLines(
     counts.set(guest.node, count)
   }
   const none = guests === null ? { running: null, all: null } : { running: 0, all: 0 }
-  const byNode = new Map(history.map((one) => [one.node, one]))
+  const byNode = new Map(history.map((row) => [row.node, row]))
   return nodes.map((node) => ({
     node,
     ...(counts.get(node.name) ?? none),

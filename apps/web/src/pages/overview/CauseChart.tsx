@@ -16,12 +16,12 @@ function useReadings({ row: { subject, params, rule }, clusterData }: Props) {
   const cluster = useClusterId()
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
   const [id = ''] = subject.id.split('/')
-  const guest = subject.kind === 'guest' ? clusterData.guests.find((one) => one.id === id) : undefined
+  const guest = subject.kind === 'guest' ? clusterData.guests.find((candidate) => candidate.id === id) : undefined
   const node = guest?.node ?? String(params['node'] ?? id)
   const mayAsk =
     isSignedIn &&
     rule in chartMetricByRule &&
-    clusterData.nodes.some((one) => one.name === node && !isOnUnreachableNode(one))
+    clusterData.nodes.some((candidate) => candidate.name === node && !isOnUnreachableNode(candidate))
   const day = { timeframe: 'day', cf: 'AVERAGE' }
   const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
   const storage = String(params['storage'])

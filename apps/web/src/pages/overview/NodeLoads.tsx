@@ -40,7 +40,7 @@ export function NodeLoads({ node, storages, isWide }: Props) {
     >
       <Load name={t('overview:cpu')} kind="cpu" fraction={node.cpu}>
         <Sparkline
-          values={history?.find((one) => one.node === node.name)?.cpu ?? unread}
+          values={history?.find((row) => row.node === node.name)?.cpu ?? unread}
           label={t('overview:cpuOf', { node: name })}
           height={16}
           wide

@@ -175,7 +175,7 @@ function StorageAnswer({
     ? undefined
     : known.find(({ storage, nodes }) => nodes.some((node) => `${node}/${storage}` === forecast?.id))
   const storage = growing ?? known[0]
-  const unknown = [...new Set(all.filter((one) => one.unknown !== null).map((one) => one.storage))]
+  const unknown = [...new Set(all.filter((other) => other.unknown !== null).map((other) => other.storage))]
   // A backup server that is off between its jobs is only a notice.
   const failedRows = clusterData.storages.filter(
     (row) => hasStorageFailed(row) && findings.storage(row).some(({ severity }) => severity !== 'notice'),

@@ -23,7 +23,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
     })),
   )
   const change = (name: string, to: Partial<Member>) =>
-    setMembers(members.map((one) => (one.name === name ? { ...one, ...to } : one)))
+    setMembers(members.map((member) => (member.name === name ? { ...member, ...to } : member)))
   const free = Array.from({ length: mostLinks }, (_, link) => String(link)).find((link) => !links.includes(link))
   return (
     <div className="grid content-start gap-5">

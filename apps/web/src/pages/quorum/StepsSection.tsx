@@ -68,8 +68,8 @@ function StepText({ step, total, place }: { step: QuorumAdvice; total: number | 
           why={t(`quorum:step-back${step.say}`, { missing: step.missing })}
         >
           <StatusList>
-            {step.returns.map((one) => (
-              <Return key={one.node ?? ''} step={one} total={total} />
+            {step.returns.map((move) => (
+              <Return key={move.node ?? ''} step={move} total={total} />
             ))}
           </StatusList>
         </Titled>

@@ -75,7 +75,7 @@ function BySsh({ node }: { node: string | null }) {
   if (!mayView || isPending) return null
   // A manual step stays manual even with SSH access.
   if (node === null && data?.nodes.every(({ state }) => state === 'proven')) return null
-  if (data?.nodes.some((one) => one.node === node && one.state === 'proven'))
+  if (data?.nodes.some((candidate) => candidate.node === node && candidate.state === 'proven'))
     return <p className="text-sm text-ink-2">{t('run:bySshNow')}</p>
   return (
     <p className="text-sm text-ink-2">

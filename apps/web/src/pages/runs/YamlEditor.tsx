@@ -48,13 +48,13 @@ export function YamlEditor({ text, wrong, onChange }: Props) {
       </div>
       {wrong.length > 0 && (
         <ul id={id} className="grid gap-1.5 text-sm" aria-live="polite">
-          {wrong.slice(0, shownAtMost).map((one) => (
-            <li key={`${one.offset} ${JSON.stringify(one.says)}`}>
+          {wrong.slice(0, shownAtMost).map((problem) => (
+            <li key={`${problem.offset} ${JSON.stringify(problem.says)}`}>
               <StatusLabel mark="critical" tone="critical" wrap>
-                <button type="button" className="link tap" onClick={() => show(one)}>
-                  {t('yaml:place', { line: one.line, column: one.column })}
+                <button type="button" className="link tap" onClick={() => show(problem)}>
+                  {t('yaml:place', { line: problem.line, column: problem.column })}
                 </button>{' '}
-                {translateRunMessage(t, one.says)}
+                {translateRunMessage(t, problem.says)}
               </StatusLabel>
             </li>
           ))}

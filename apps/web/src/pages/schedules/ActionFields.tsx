@@ -14,11 +14,13 @@ export function ActionFields({ draft, onChange }: Props) {
       <SelectField
         label={t('schedules:action')}
         value={kind}
-        onChange={({ target }) => onChange({ kind: actionKinds.find((one) => one === target.value) ?? kind })}
+        onChange={({ target }) =>
+          onChange({ kind: actionKinds.find((candidate) => candidate === target.value) ?? kind })
+        }
       >
-        {actionKinds.map((one) => (
-          <option key={one} value={one}>
-            {t(`schedules:action-${one}`)}
+        {actionKinds.map((candidate) => (
+          <option key={candidate} value={candidate}>
+            {t(`schedules:action-${candidate}`)}
           </option>
         ))}
       </SelectField>

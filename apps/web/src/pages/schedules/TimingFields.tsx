@@ -21,12 +21,12 @@ export function TimingFields({ draft, onChange, children }: Props) {
         label={t('schedules:repeat')}
         value={repeat}
         onChange={({ target }) =>
-          change({ repeat: repeats.find((one) => one === target.value) ?? repeat, cron: toCron(timing) ?? '' })
+          change({ repeat: repeats.find((option) => option === target.value) ?? repeat, cron: toCron(timing) ?? '' })
         }
       >
-        {repeats.map((one) => (
-          <option key={one} value={one}>
-            {t(`schedules:repeat-${one}`)}
+        {repeats.map((option) => (
+          <option key={option} value={option}>
+            {t(`schedules:repeat-${option}`)}
           </option>
         ))}
       </SelectField>

@@ -51,7 +51,7 @@ const usualTimes: Readonly<Record<Draft['kind'], string>> = {
 export const timingOf = ({ timing, kind }: Draft): Timing => timing ?? toTiming(usualTimes[kind])
 
 export function newDraft({ action, vmids, nodes, guests }: search.ScheduleSearch): Draft {
-  const kind = actionKinds.find((one) => one === action) ?? 'shutdown'
+  const kind = actionKinds.find((candidate) => candidate === action) ?? 'shutdown'
   return {
     kind,
     target: kind === 'restore-test' && vmids === undefined ? 'all' : 'vmids',
@@ -76,7 +76,7 @@ export function draftOf({ action, recurrence: { cron, timeZone } }: ScheduleDefi
     keepCount: String(action.keepCount ?? ''),
     keepDays: String(action.keepDays ?? ''),
   }
-  return { ...draft, ...keep, ...action.guests, target: targets.find((one) => one in action.guests) ?? 'all' }
+  return { ...draft, ...keep, ...action.guests, target: targets.find((target) => target in action.guests) ?? 'all' }
 }
 
 function selectorOf({ target, vmids, tag, pool }: Draft): GuestSelector | null {
@@ -138,4 +138,4 @@ export function onceRequestOf(action: ScheduleAction, rows: readonly GuestRow[])
 }
 
 export const toggled = <Item>(items: readonly Item[], item: Item): Item[] =>
-  items.includes(item) ? items.filter((one) => one !== item) : [...items, item]
+  items.includes(item) ? items.filter((candidate) => candidate !== item) : [...items, item]

@@ -15,7 +15,7 @@ function useChosenRealm(cluster: string, chosen: string | null): string {
 
 /** The user and realm to send for what was typed. */
 export function useTypedUser(cluster: string, { username, realm }: Credentials): ReturnType<typeof splitUser> {
-  const names = useRealms(cluster).realms.map((one) => one.realm)
+  const names = useRealms(cluster).realms.map((candidate) => candidate.realm)
   return splitUser(username, useChosenRealm(cluster, realm), names)
 }
 

@@ -39,8 +39,8 @@ export function StoragePage() {
   const cluster = useClusterId()
   const { node = '', storage = '' } = useParams({ strict: false })
   const source = useStorages()
-  const row = source.rows.find((one) => one.node === node && one.storage === storage)
-  const views = useMemo(() => source.rows.filter((one) => one.storage === storage), [source.rows, storage])
+  const row = source.rows.find((other) => other.node === node && other.storage === storage)
+  const views = useMemo(() => source.rows.filter((other) => other.storage === storage), [source.rows, storage])
   if (row) return <OneStorage key={row.id} row={row} views={views} />
   const said = t('storage:missing', { storage: sanitizeInlineName(storage), node: sanitizeInlineName(node) })
   return (
@@ -71,7 +71,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
     ['content', contentsOf(row, t)],
     ['options', storageTypeLabel(row.kind, t)],
   ])
-  const tabs = tabsOfStorage(t, cluster, row).map((one) => ({ ...one, value: values.get(one.key) }))
+  const tabs = tabsOfStorage(t, cluster, row).map((candidate) => ({ ...candidate, value: values.get(candidate.key) }))
   // Links from before the tabs filter the content at the storage's own address.
   if (tab === 'summary' && (search.q ?? search.content ?? search.guest) !== undefined)
     return <Navigate {...paths.storage(cluster, row.node, row.storage, 'content')} search={search} replace />
@@ -94,7 +94,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
 
 const contentsOf = ({ content }: StorageRow, t: T): string =>
   sortContentTypes(content)
-    .map((one) => contentTypeLabel(one, t))
+    .map((type) => contentTypeLabel(type, t))
     .join(t('comma'))
 
 function Head({ row }: { row: StorageRow }) {

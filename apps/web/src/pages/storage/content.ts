@@ -26,7 +26,7 @@ export function volumeOwnerOf(volume: StorageVolume, { node, shared, guests }: C
   if (volume.isOfFormerGuest) return { kind: 'former', id }
   // Until the guests have been read, none can be missing.
   if (guests === null) return { kind: 'unknown', id }
-  const guest = guests.find((one) => one.id === id)
+  const guest = guests.find((candidate) => candidate.id === id)
   if (!guest) return { kind: 'orphan', id }
   if (isDisk(volume) && !shared && guest.node !== node)
     return { kind: 'elsewhere', id, name: guest.name, node: guest.node }

@@ -29,7 +29,7 @@ export const uploadableContentKinds = ['iso', 'vztmpl', 'import'] as const
 /** The label of a storage type. An unknown type is shown as PVE's raw value. */
 export function storageTypeLabel(kind: string | null, t: T): string {
   if (kind === null) return t('overview:kindUnknown')
-  const known = storageKinds.find((one) => one === kind)
+  const known = storageKinds.find((candidate) => candidate === kind)
   return known ? t(`storage:kind-${known}`) : sanitizeInlineName(kind, 24)
 }
 
@@ -41,14 +41,14 @@ export function storageStateLabel(row: StorageFacts, t: T): string {
 }
 
 export function contentTypeLabel(content: string, t: T): string {
-  const known = contentKinds.find((one) => one === content)
+  const known = contentKinds.find((kind) => kind === content)
   return known ? t(`storage:content-${known}`) : sanitizeInlineName(content, 24)
 }
 
 /** Sorts content types into a fixed order, because PVE's own is arbitrary. */
 export function sortContentTypes(content: readonly string[]): string[] {
-  const rank = (one: string) => {
-    const at = contentKinds.findIndex((known) => known === one)
+  const rank = (other: string) => {
+    const at = contentKinds.findIndex((known) => known === other)
     return at < 0 ? contentKinds.length : at
   }
   return content.toSorted((a, b) => rank(a) - rank(b))

@@ -28,7 +28,9 @@ export function storageSettingRows(settings: StoredSettings, key: string | undef
     value: settings[name] ?? unset,
     fields,
   })
-  const content = sortContentTypes(settings['content']?.split(',') ?? []).map((one) => contentTypeLabel(one, t))
+  const content = sortContentTypes(settings['content']?.split(',') ?? []).map((candidate) =>
+    contentTypeLabel(candidate, t),
+  )
   const hasAccount = type === 'cifs' || type === 'pbs'
   const known: (StorageSettingRow | false)[] = [
     ...fixed.map(

@@ -78,7 +78,7 @@ export function storageColumns(t: T, cluster: string, findings: FindingsBySubjec
         ) : (
           <span className="text-ink-2">
             {sortContentTypes(content)
-              .map((one) => contentTypeLabel(one, t))
+              .map((type) => contentTypeLabel(type, t))
               .join(', ')}
           </span>
         ),

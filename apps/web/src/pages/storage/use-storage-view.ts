@@ -24,11 +24,11 @@ export function useStorageView() {
   const all = useMemo(() => toStorageLines(source.rows, findings), [source.rows, findings])
   const shown = useMemo(() => {
     const textOf = (line: StorageLine) =>
-      [storageTypeLabel(line.kind, t), ...line.content.map((one) => contentTypeLabel(one, t))].join('\n')
+      [storageTypeLabel(line.kind, t), ...line.content.map((content) => contentTypeLabel(content, t))].join('\n')
     return filterStorageLines(all, settled, textOf)
   }, [all, settled, t])
   const sort = useMemo(() => toSort(search.sort, isSortable) ?? fullestFirst, [search.sort])
-  const grouping = groupings.find((one) => one === search.group) ?? 'none'
+  const grouping = groupings.find((candidate) => candidate === search.group) ?? 'none'
   const rows = useMemo(() => sortAndGroupStorages(shown, sort, grouping), [shown, sort, grouping])
   return {
     source,

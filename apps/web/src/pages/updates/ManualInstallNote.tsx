@@ -14,7 +14,9 @@ export function ManualInstallNote({ nodes }: { nodes: readonly string[] }) {
     enabled: useIsClusterAdmin(cluster),
   })
   const hasAccess = (node: string) =>
-    data?.nodes.some((one) => one.node === node && (one.state === 'proven' || one.state === 'outdated'))
+    data?.nodes.some(
+      (candidate) => candidate.node === node && (candidate.state === 'proven' || candidate.state === 'outdated'),
+    )
   const manual = data ? nodes.filter((node) => !hasAccess(node)) : []
   if (manual.length === 0) return null
   return (

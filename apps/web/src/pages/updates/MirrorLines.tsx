@@ -18,15 +18,15 @@ export function MirrorLines({ release, node }: { release: string; node: string }
   const t = useT()
   const [id, setId] = useState('official')
   const [form, setForm] = useState<SourceForm>(release.startsWith('8') ? 'list' : 'sources')
-  const mirror = packageMirrors.find((one) => one.id === id)
+  const mirror = packageMirrors.find((candidate) => candidate.id === id)
   return (
     <div className="grid gap-3">
       <p className="text-ink-2">{t('node:mirrorsWhy')}</p>
       <div className="flex flex-wrap items-end gap-4">
         <SelectField label={t('node:mirror')} value={id} onChange={({ target }) => setId(target.value)}>
-          {packageMirrors.map((one) => (
-            <option key={one.id} value={one.id}>
-              {one.name}
+          {packageMirrors.map((candidate) => (
+            <option key={candidate.id} value={candidate.id}>
+              {candidate.name}
             </option>
           ))}
         </SelectField>

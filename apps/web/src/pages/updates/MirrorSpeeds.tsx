@@ -10,7 +10,7 @@ import { Button, QuantityText, sanitizeInlineName, Loading, WithRunStrings, Stat
 
 type Measured = { id: string; name: string; speed: MirrorSpeed }
 
-const byTime = (one: Measured, other: Measured) => (one.speed.ms ?? Infinity) - (other.speed.ms ?? Infinity)
+const byTime = (entry: Measured, other: Measured) => (entry.speed.ms ?? Infinity) - (other.speed.ms ?? Infinity)
 
 /** Measures each mirror once, one after another, and only on request. */
 export function MirrorSpeeds({ node }: { node: string }) {
@@ -35,8 +35,8 @@ export function MirrorSpeeds({ node }: { node: string }) {
       {measured.length > 0 && (
         <WithRunStrings fallback={<Loading rows={1} />}>
           <ul className="grid gap-1" aria-label={t('node:mirrorSpeeds')}>
-            {measured.map((one) => (
-              <Row key={one.id} measured={one} />
+            {measured.map((entry) => (
+              <Row key={entry.id} measured={entry} />
             ))}
           </ul>
           <p className="text-xs text-ink-3">

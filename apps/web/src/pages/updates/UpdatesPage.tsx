@@ -27,8 +27,8 @@ export function UpdatesPage() {
   const guests = useGuestUpdateList()
   const selection = useNodeSelection(nodes, found)
   const inGuests = guests.waiting.reduce((sum, { count }) => sum + (count?.packages ?? 0), 0)
-  const tabs = tabsOfUpdates(t, cluster).map((one) =>
-    one.key === 'packages' ? { ...one, count: found.updates.length + inGuests } : one,
+  const tabs = tabsOfUpdates(t, cluster).map((candidate) =>
+    candidate.key === 'packages' ? { ...candidate, count: found.updates.length + inGuests } : candidate,
   )
   return (
     <>

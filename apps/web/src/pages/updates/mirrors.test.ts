@@ -3,7 +3,7 @@ import { packageMirrors } from '@steward/images'
 import { sourceFiles } from './mirrors.ts'
 
 const textOf = (id: string, release: string, form: 'sources' | 'list') => {
-  const mirror = packageMirrors.find((one) => one.id === id) ?? expect.fail(id)
+  const mirror = packageMirrors.find((candidate) => candidate.id === id) ?? expect.fail(id)
   return sourceFiles(mirror, release, form).map(({ path, text }) => `${path}\n${text}`)
 }
 

@@ -16,7 +16,7 @@ export function checkRepositories(
   // PVE returns an empty list if it could not read the repositories, which must not be shown as "none is enabled".
   if (own.length === 0) return { issues: ['unread'], enabled: [] }
   const enabled = own.filter(({ status }) => status === 1)
-  const has = (handle: string) => enabled.some((one) => one.handle === handle)
+  const has = (handle: string) => enabled.some((repository) => repository.handle === handle)
   const issues: RepositoryIssue[] = []
   if (enabled.length === 0) issues.push('none')
   const isUnpaid = has('enterprise') && subscription !== undefined && subscription !== 'active'

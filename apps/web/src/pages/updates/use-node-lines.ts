@@ -49,7 +49,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
     retry: retriesIfPaused,
   }))
   // One after another: each plan asks about every guest of its node.
-  const plans = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })
+  const plans = useQueries({ queries: options.map((option) => ({ ...option, enabled: false })) })
   useQueries({ queries: options.slice(0, plans.filter(({ isPending }) => !isPending).length + 1) })
   const hasOthers = nodes.filter(({ state }) => state === 'online').length > 1
   const estimateOf = (node: NodeRow): UpdateEstimate | null => {
@@ -82,7 +82,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
       ],
       isReadingFixes: found.news.isReading && updatesOf(node).some(({ name }) => !found.news.found.has(name)),
       isUnread: found.failed.includes(node.name),
-      isOld: found.missed.some((one) => one.node === node.name),
+      isOld: found.missed.some((row) => row.node === node.name),
       hasRepositoryProblem: found.repositoryProblems.some(({ subject }) => subject.id === node.name),
       isUnrefreshed: found.unrefreshed.includes(node.name),
       hasWork: working.includes(node),

@@ -96,7 +96,7 @@ function useNews(updates: readonly MergedUpdate[]) {
     staleTime: Infinity,
     retry: false,
   }))
-  const known = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })
+  const known = useQueries({ queries: options.map((option) => ({ ...option, enabled: false })) })
   const settled = known.filter(({ data, error }) => data !== undefined || error !== null).length
   useQueries({ queries: options.slice(0, settled + readAtOnce) })
   const found = new Map<string, ChangelogExcerpt | null>(

@@ -31,7 +31,7 @@ export function VersionComparison({ found, kind }: { found: SettingsVersions; ki
       }),
     })),
   ]
-  const placeOf = (id: string | undefined) => names.findIndex((one) => one.id === id)
+  const placeOf = (id: string | undefined) => names.findIndex((name) => name.id === id)
   const newer = Math.min(Math.max(placeOf(search.newer), 0), versions.length - 1)
   const older = Math.min(Math.max(placeOf(search.older), newer + 1), versions.length)
   const [newerId, olderId] = [names[newer]?.id ?? 'now', names[older]?.id ?? 'now']

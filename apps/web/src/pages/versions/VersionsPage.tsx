@@ -43,7 +43,7 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
   const cluster = useClusterId()
   const now = useNow()
   const { search, change } = useUrlSearch()
-  const part = nodeParts.find((one) => one === search.part) ?? 'network'
+  const part = nodeParts.find((candidate) => candidate === search.part) ?? 'network'
   const kind = of === 'node' ? part : of
   const found = useFreshVersionsQuery(
     (fresh) => apiQuery('readVersions', { params: { cluster, kind }, query: { id, ...fresh } }),

@@ -16,7 +16,9 @@ import { disksOf, isBackOrUnused, withKeyOf } from '../../settings.ts'
 
 /** Without a debug log, LXC only says that a hook has failed. */
 function withMissingVolume(context: Context): Values | null {
-  const disk = disksOf(context).find((one) => !isHostPath(one) && context.exists?.[one.volume] === false)
+  const disk = disksOf(context).find(
+    (candidate) => !isHostPath(candidate) && context.exists?.[candidate.volume] === false,
+  )
   return disk ? { key: disk.key, volume: disk.volume } : null
 }
 

@@ -4,8 +4,8 @@ import { backupRetentionMissing } from './backup-retention-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
 
-const facts = (one: object, more: object = {}) => ({
-  backupJobs: testReading([job(one)]),
+const facts = (overrides: object, more: object = {}) => ({
+  backupJobs: testReading([job(overrides)]),
   storageConfig: testReading([{ storage: 'nas', type: 'nfs', ...more }]),
 })
 test('accepts a limit in the job or the storage, as text or as an object', () => {

@@ -4,8 +4,8 @@ import { backupStorageMissing } from './backup-storage-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
 
-const facts = (one: ReturnType<typeof job>, more = {}) => ({
-  backupJobs: testReading([one]),
+const facts = (type: ReturnType<typeof job>, more = {}) => ({
+  backupJobs: testReading([type]),
   storageConfig: testReading([{ storage: 'nas', type: 'nfs', ...more }]),
 })
 test('accepts an existing storage, and ignores disabled jobs', () => {

@@ -35,7 +35,7 @@ export const guestBackupOld = defineRule({
   alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   check: ({ guests, backupJobs, newestBackups, backupResults }, { settings }) => {
     const defaults = isMissingInput(backupResults) ? null : backupResults.value.defaultStorages
-    const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((one) => ({ ...one, part })))
+    const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((backup) => ({ ...backup, part })))
     const byGuest = Map.groupBy(
       all.filter(({ former }) => !former),
       ({ vmid }) => vmid,

@@ -17,7 +17,7 @@ export const restoreTestFailed = defineRule({
   alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit', 'restore-test'],
   check: ({ guests, restoreTests }) =>
     restoreTests.value.failed.flatMap(({ vmid, run, volume, reason }) => {
-      const guest = guests.value.find((one) => one.vmid === vmid)
+      const guest = guests.value.find((candidate) => candidate.vmid === vmid)
       if (!guest) return []
       return [
         {

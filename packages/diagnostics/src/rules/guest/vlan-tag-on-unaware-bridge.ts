@@ -37,7 +37,9 @@ export const vlanTagOnUnawareBridge = defineRule({
       const interfaces = nodeInterfacesForGuest(item, facts)
       if (!interfaces) return []
       const stuck = held.flatMap(({ net, bridge: name }): { net: GuestNetworkCard; bridge: NetworkInterface }[] => {
-        const vnet = isMissingInput(facts.vnets) ? undefined : facts.vnets.value.find((one) => one.vnet === name)
+        const vnet = isMissingInput(facts.vnets)
+          ? undefined
+          : facts.vnets.value.find((candidate) => candidate.vnet === name)
         if (vnet) return vnet.vlanaware ? [] : [{ net, bridge: { iface: name, type: 'vnet' } }]
         const bridge = interfaces.find(name)
         if (bridge?.type !== 'bridge' || bridge.bridge_vlan_aware) return []

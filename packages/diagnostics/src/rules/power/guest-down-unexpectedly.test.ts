@@ -29,7 +29,7 @@ const facts = (more: Partial<GuestRow> = {}, rest: More = {}) => {
     guests: testReading([guest(101, { state: 'stopped', ...more })]),
     guestConfigs: keyedTestReadings({ 101: config({ onboot }) }),
     nodes: testReading([node('alder', { startedAt: ago(bootedFor) })]),
-    tasks: testReading(tasks.map((one) => task({ subject: '101', ...one }))),
+    tasks: testReading(tasks.map((candidate) => task({ subject: '101', ...candidate }))),
     observed: testReading({
       lockSince: new Map([[`101:${more.lock}`, ago(lockedFor)]]),
       stateSince: new Map([['101:stopped', ago(offFor)]]),

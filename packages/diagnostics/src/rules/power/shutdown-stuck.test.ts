@@ -14,8 +14,11 @@ const waiting = (seconds: number, more = {}) =>
     startedAt: now - seconds,
     ...more,
   })
-const facts = (one: ReturnType<typeof task> | ReturnType<typeof task>[], state: 'running' | 'stopped' = 'running') => ({
-  tasks: testReading([one].flat()),
+const facts = (
+  type: ReturnType<typeof task> | ReturnType<typeof task>[],
+  state: 'running' | 'stopped' = 'running',
+) => ({
+  tasks: testReading([type].flat()),
   guests: testReading([guest(101, { state })]),
 })
 const givenUp = { state: 'failed', exit: 'VM quit/powerdown failed - got timeout' }

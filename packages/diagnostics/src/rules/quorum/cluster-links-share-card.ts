@@ -20,7 +20,7 @@ export const clusterLinksShareCard = defineRule({
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
   check: ({ clusterNodes, nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
-      const member = clusterNodes.value.find((one) => one.node === node.name)
+      const member = clusterNodes.value.find((candidate) => candidate.node === node.name)
       const links = member ? linksOf(member, part.value.interfaces) : []
       const [first] = links
       // A link whose card is unknown may be using a different one.

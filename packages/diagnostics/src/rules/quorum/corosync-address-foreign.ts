@@ -26,7 +26,7 @@ export const corosyncAddressForeign = defineRule({
       const network = nodeNetwork.read.get(node)
       const own = network && ownAddresses(network.value)
       const isApart = quorum.value.views.some((view) => view.node === node && view.quorate === false)
-      const address = corosyncAddressesOf(member).find((one) => own?.has(normalizeAddress(one)) === false)
+      const address = corosyncAddressesOf(member).find((candidate) => own?.has(normalizeAddress(candidate)) === false)
       if (!network || !isApart || address === undefined) return []
       return [
         {

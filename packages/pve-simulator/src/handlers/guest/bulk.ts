@@ -104,7 +104,7 @@ const pauser =
 function suspendAll(call: ApiCall): string {
   needRights(call)
   return nodeTask(call, 'suspendall', async (worker) => {
-    for (const guest of chosen(call).filter((one) => isRunning(one) && one.type === 'qemu')) {
+    for (const guest of chosen(call).filter((other) => isRunning(other) && other.type === 'qemu')) {
       worker.log(`Suspending VM ${guest.vmid}`)
       await each(call.world, guest, { verb: 'pause', authid: call.authid, body: pauser(guest) }, worker)
     }

@@ -123,8 +123,9 @@ function stub(call: ApiCall, source: Guest, wish: Plan): Guest {
     call.text('name') ??
     call.text('hostname') ??
     `Copy-of-${source.type === 'lxc' ? 'CT' : 'VM'}-${String(source.config[key] ?? source.vmid)}`
-  for (const one of Object.keys(config))
-    if (/^net\d+$/.test(one)) config[one] = freshMac(String(config[one]), hash(`${seed} ${one}`))
+  for (const candidate of Object.keys(config))
+    if (/^net\d+$/.test(candidate))
+      config[candidate] = freshMac(String(config[candidate]), hash(`${seed} ${candidate}`))
   const description = call.text('description')
   if (description !== undefined) config.description = description
   config.lock = source.type === 'lxc' ? 'create' : 'clone'
@@ -251,11 +252,11 @@ function template(call: ApiCall, guest: Guest): string | null {
     convert(call, guest)
     return null
   }
-  return startGuestTask(call, 'qmtemplate', async (worker, one) => {
-    await takeFlock(worker, one)
-    requireWritableConfig(call.world, one)
+  return startGuestTask(call, 'qmtemplate', async (worker, other) => {
+    await takeFlock(worker, other)
+    requireWritableConfig(call.world, other)
     await worker.sleep(0.5)
-    convert(call, one)
+    convert(call, other)
   })
 }
 

@@ -85,7 +85,7 @@ function networkData(guest: Guest): string {
   lines.push(
     '    - type: nameserver',
     '      address:',
-    ...dns.map((one) => `      - '${one}'`),
+    ...dns.map((address) => `      - '${address}'`),
     '      search:',
     `      - '${String(guest.config.searchdomain ?? 'home.arpa')}'`,
     '',

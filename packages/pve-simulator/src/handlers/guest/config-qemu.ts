@@ -51,7 +51,7 @@ const masked = (key: string, value: unknown): unknown => (key === 'cipassword' ?
 function config(call: ApiCall): Row {
   const guest = call.qemu()
   const name = call.text('snapshot')
-  const snapshot = name === undefined ? undefined : guest.snapshots.find((one) => one.name === name)
+  const snapshot = name === undefined ? undefined : guest.snapshots.find((candidate) => candidate.name === name)
   if (name !== undefined && !snapshot) throw serverError(`snapshot '${name}' does not exist`)
   const merged: Row = { ...(snapshot?.config ?? guest.config) }
   if (!call.flag('current') && !snapshot) {
@@ -127,11 +127,11 @@ function post(call: ApiCall): string {
   const wish = prepare(call)
   const guest = call.qemu()
   if (!call.flag('skiplock')) requireUnlocked(guest)
-  return startGuestTask(call, 'qmconfig', async (worker, one) => {
-    await takeFlock(worker, one)
-    worker.log(logged(call, one.vmid, wish))
+  return startGuestTask(call, 'qmconfig', async (worker, other) => {
+    await takeFlock(worker, other)
+    worker.log(logged(call, other.vmid, wish))
     try {
-      changeConfig(call, one, wish, (line) => worker.log(line))
+      changeConfig(call, other, wish, (line) => worker.log(line))
     } catch (error) {
       throw asWords(error)
     }

@@ -83,12 +83,12 @@ function metrics(call: ApiCall): Row {
       { id, timestamp, metric: 'cpu_current', type: 'gauge', value: figures.cpu },
       { id, timestamp, metric: 'mem_used', type: 'gauge', value: figures.mem },
     )
-    for (const [vmid, one] of metricsReceivedFrom(call.world, call.node, node.name)?.guests ?? []) {
+    for (const [vmid, other] of metricsReceivedFrom(call.world, call.node, node.name)?.guests ?? []) {
       const guest = `${call.world.guests.get(vmid)?.type ?? 'qemu'}/${vmid}`
       rows.push(
-        { id: guest, timestamp, metric: 'uptime', type: 'gauge', value: one.uptime },
-        { id: guest, timestamp, metric: 'net_in', type: 'derive', value: one.netin },
-        { id: guest, timestamp, metric: 'net_out', type: 'derive', value: one.netout },
+        { id: guest, timestamp, metric: 'uptime', type: 'gauge', value: other.uptime },
+        { id: guest, timestamp, metric: 'net_in', type: 'derive', value: other.netin },
+        { id: guest, timestamp, metric: 'net_out', type: 'derive', value: other.netout },
       )
     }
   }

@@ -211,7 +211,7 @@ function needMedia(call: ApiCall, config: Config): void {
   for (const volid of asked) {
     if (volid === undefined || volid === 'none' || isCloudInitVolume(volid) || !volid.includes(':')) continue
     const storage = call.world.storages.get(volid.split(':')[0] ?? '')
-    if (!storage || volumesOn(storage, call.node.name).every((one) => `${storage.id}:${one.name}` !== volid))
+    if (!storage || volumesOn(storage, call.node.name).every((volume) => `${storage.id}:${volume.name}` !== volid))
       throw new Error(`volume '${volid}' does not exist`)
   }
 }
@@ -220,7 +220,7 @@ function backupOf(call: ApiCall) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(/:(.*)/) ?? []
   if (call.world.storages.get(storage)?.disabled) throw serverError(`storage '${storage}' is disabled`)
-  return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
+  return call.world.storages.get(storage)?.volumes.find((volume) => volume.name === name)
 }
 
 /**
@@ -304,7 +304,7 @@ async function unpack(call: ApiCall, worker: TaskWorker): Promise<void> {
     worker.log(
       `extracting archive '${storage ? pathOf(storage) : ''}/template/cache/${template.split('/').at(-1) ?? ''}'`,
     )
-    const size = storage?.volumes.find((one) => `${storage.id}:${one.name}` === template)?.size ?? 0
+    const size = storage?.volumes.find((volume) => `${storage.id}:${volume.name}` === template)?.size ?? 0
     await worker.sleep(0.3 + size / (40 * 1024 ** 2))
     worker.log('Total bytes read: 530104320 (506MiB, 180MiB/s)')
   }
@@ -328,7 +328,7 @@ function destroy(call: ApiCall, guest: Guest): string {
     throw serverError(
       `unable to remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - used in HA resources and purge parameter not set.`,
     )
-  const job = world.replications.find((one) => one.guest === guest.vmid)
+  const job = world.replications.find((replication) => replication.guest === guest.vmid)
   if (job && !call.flag('purge'))
     throw serverError(`There is a replication job '${job.id}' for guest '${guest.vmid}' - Please remove that first.`)
   if (isRunning(guest))
@@ -347,8 +347,8 @@ function destroy(call: ApiCall, guest: Guest): string {
 function keepInBackups(world: World, { vmid, config }: Guest): void {
   const isOwn = (name: string) => new RegExp(`vzdump-(?:qemu|lxc)-${vmid}-|^backup/(?:vm|ct)/${vmid}/`).test(name)
   for (const storage of world.storages.values())
-    storage.volumes = storage.volumes.map((one) =>
-      isOwn(one.name) && !one.archived ? { ...one, archived: { ...config } } : one,
+    storage.volumes = storage.volumes.map((volume) =>
+      isOwn(volume.name) && !volume.archived ? { ...volume, archived: { ...config } } : volume,
     )
 }
 
@@ -372,10 +372,10 @@ async function destroyBody(call: ApiCall, guest: Guest, worker: TaskWorker): Pro
 
 function removeVolume(call: ApiCall, guest: Guest, volid: string, worker: TaskWorker): void {
   const user = [...call.world.guests.values()].find(
-    (one) =>
-      one !== guest &&
+    (candidate) =>
+      candidate !== guest &&
       volid.includes(`base-${guest.vmid}-`) &&
-      drivesOf(one.config).some((drive) => drive.volid.includes(`${volid.split(':')[1] ?? ''}/`)),
+      drivesOf(candidate.config).some((drive) => drive.volid.includes(`${volid.split(':')[1] ?? ''}/`)),
   )
   const storage = call.world.storages.get(volid.split(':')[0] ?? '')
   // PVE looks for clones among the volumes that this node sees.
@@ -402,7 +402,7 @@ function purge(call: ApiCall, guest: Guest, worker: TaskWorker): void {
     removeFromHaRules(world, sid)
     worker.log(`NOTE: removed ${lxc ? 'CT' : 'VM'} ${guest.vmid} from HA resource configuration.`)
   }
-  world.replications = world.replications.filter((one) => one.guest !== guest.vmid)
+  world.replications = world.replications.filter((replication) => replication.guest !== guest.vmid)
   world.jobs = world.jobs.map((job) =>
     job.vmid === undefined
       ? job

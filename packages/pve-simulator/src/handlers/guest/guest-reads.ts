@@ -215,7 +215,7 @@ const lxcList = (call: ApiCall): Row[] =>
 const features: readonly VolumeFeature[] = ['snapshot', 'clone', 'copy']
 
 const feature = (call: ApiCall, guest: Guest): Row => {
-  const name = features.find((one) => one === call.needed('feature'))
+  const name = features.find((candidate) => candidate === call.needed('feature'))
   const has = name !== undefined && guestSupportsFeature(call.world, guest, name)
   return { hasFeature: has ? 1 : 0, ...(guest.type === 'qemu' ? { nodes: [guest.node] } : {}) }
 }
@@ -242,9 +242,9 @@ const interfaces = (call: ApiCall): Row[] => {
       hwaddr: mac,
       'hardware-address': mac,
       inet: `${address}/24`,
-      'ip-addresses': [address, ...guest.addresses.slice(1)].map((one) => ({
-        'ip-address': one,
-        ...(one.includes(':')
+      'ip-addresses': [address, ...guest.addresses.slice(1)].map((other) => ({
+        'ip-address': other,
+        ...(other.includes(':')
           ? { 'ip-address-type': 'inet6', prefix: '64' }
           : { 'ip-address-type': 'inet', prefix: '24' }),
       })),

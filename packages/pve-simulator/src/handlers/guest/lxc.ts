@@ -56,10 +56,10 @@ function shutdown(call: ApiCall): string {
   const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
   const wish = { seconds: shutdownTimeoutSec(call, guest), force: call.flag('forceStop') }
-  return startGuestTask(call, 'vzshutdown', async (worker, one) => {
-    await takeFlock(worker, one)
-    requireUnlocked(one)
-    await shutDownContainer(call.world, one, worker, wish)
+  return startGuestTask(call, 'vzshutdown', async (worker, other) => {
+    await takeFlock(worker, other)
+    requireUnlocked(other)
+    await shutDownContainer(call.world, other, worker, wish)
   })
 }
 
@@ -69,17 +69,17 @@ function stop(call: ApiCall): string {
   needProcess(guest)
   const ha = requestHaPowerAction(call, guest, 'stop')
   if (ha !== undefined) return ha
-  return startGuestTask(call, 'vzstop', async (worker, one) => {
+  return startGuestTask(call, 'vzstop', async (worker, other) => {
     if (call.flag('overrule-shutdown')) {
-      const seconds = shutdownTimeoutSec(call, one)
-      const line = `command 'lxc-stop -n ${one.vmid} --nokill --timeout ${seconds}' failed: received interrupt`
+      const seconds = shutdownTimeoutSec(call, other)
+      const line = `command 'lxc-stop -n ${other.vmid} --nokill --timeout ${seconds}' failed: received interrupt`
       abortPendingShutdowns(call, worker, 'vzshutdown', line)
     }
-    await takeFlock(worker, one)
-    if (!call.flag('skiplock') && lockOf(one) !== undefined && lockOf(one) !== 'mounted')
-      throw new Error(lockedErrorMessage(one))
+    await takeFlock(worker, other)
+    if (!call.flag('skiplock') && lockOf(other) !== undefined && lockOf(other) !== 'mounted')
+      throw new Error(lockedErrorMessage(other))
     await worker.sleep(1.2)
-    handleGuestExit(call.world, one)
+    handleGuestExit(call.world, other)
   })
 }
 
@@ -88,17 +88,17 @@ function reboot(call: ApiCall): string {
   const guest = call.lxc()
   needProcess(guest, 'VM')
   const wish = { seconds: shutdownTimeoutSec(call, guest), force: true }
-  return startGuestTask(call, 'vzreboot', async (worker, one) => {
-    await takeFlock(worker, one)
-    await shutDownContainer(call.world, one, worker, wish)
-    if (lockOf(one) !== undefined || !call.world.isWritable(call.node)) {
+  return startGuestTask(call, 'vzreboot', async (worker, other) => {
+    await takeFlock(worker, other)
+    await shutDownContainer(call.world, other, worker, wish)
+    if (lockOf(other) !== undefined || !call.world.isWritable(call.node)) {
       worker.log('run_buffer: 571 Script exited with status 255')
-      worker.log(`lxc_init: 845 Failed to run lxc.hook.pre-start for container "${one.vmid}"`)
-      worker.log(`__lxc_start: 2039 Failed to initialize container "${one.vmid}"`)
-      throw new Error(`startup for container '${one.vmid}' failed`)
+      worker.log(`lxc_init: 845 Failed to run lxc.hook.pre-start for container "${other.vmid}"`)
+      worker.log(`__lxc_start: 2039 Failed to initialize container "${other.vmid}"`)
+      throw new Error(`startup for container '${other.vmid}' failed`)
     }
-    worker.unlock(one.flock)
-    await startContainer(call.world, one, worker)
+    worker.unlock(other.flock)
+    await startContainer(call.world, other, worker)
   })
 }
 
@@ -113,7 +113,7 @@ function config(call: ApiCall): Row {
   const guest = call.lxc()
   const name = call.text('snapshot')
   if (name !== undefined) {
-    const snapshot = guest.snapshots.find((one) => one.name === name)
+    const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
     if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
     return { ...withRawLxcPairs(snapshot.config), digest: configDigestOf(guest) }
   }

@@ -20,14 +20,14 @@ function preconditions(call: ApiCall): Row {
   const unavailable = (name: string): string[] =>
     [...world.storages.values()]
       .filter(
-        (one) =>
-          one.nodes &&
-          !isOnNode(one, name) &&
-          Object.values(guest.config).some((value) => String(value).startsWith(`${one.id}:`)),
+        (storage) =>
+          storage.nodes &&
+          !isOnNode(storage, name) &&
+          Object.values(guest.config).some((value) => String(value).startsWith(`${storage.id}:`)),
       )
-      .map((one) => one.id)
+      .map((storage) => storage.id)
   const devices = localDevices(guest)
-  const mapped = devices.filter((one) => one.mapping !== undefined)
+  const mapped = devices.filter((device) => device.mapping !== undefined)
   return {
     running: isRunning(guest) ? 1 : 0,
     'has-dbus-vmstate': 1,
@@ -56,10 +56,10 @@ function preconditions(call: ApiCall): Row {
     })),
     // Mapped PCI devices are listed only while the guest runs, mapped USB devices always.
     local_resources: devices
-      .filter((one) => one.mapping === undefined || isRunning(guest) || one.key.startsWith('usb'))
-      .map((one) => one.key),
-    'mapped-resources': mapped.map((one) => one.key),
-    'mapped-resource-info': Object.fromEntries(mapped.map((one) => [one.key, { name: one.mapping }])),
+      .filter((device) => device.mapping === undefined || isRunning(guest) || device.key.startsWith('usb'))
+      .map((device) => device.key),
+    'mapped-resources': mapped.map((device) => device.key),
+    'mapped-resource-info': Object.fromEntries(mapped.map((device) => [device.key, { name: device.mapping }])),
   }
 }
 
@@ -83,7 +83,7 @@ function checkStorages(call: ApiCall, guest: Guest, { target, given }: Places): 
   }
   if (given !== undefined) {
     if (given !== '1') call.need(`/vms/${guest.vmid}`, 'VM.Config.Disk')
-    for (const part of given.split(',').filter((one) => one !== '1')) {
+    for (const part of given.split(',').filter((other) => other !== '1')) {
       const storage = needEnabled(part.split(':').at(-1) ?? '', target)
       call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
       const [content, name] = guest.type === 'lxc' ? ['rootdir', 'container directories'] : ['images', 'vm images']
@@ -123,8 +123,8 @@ function migrate(call: ApiCall, guest: Guest): string {
     storage: storage?.split(',').map((part) => part.split(':').at(-1))[0],
     bwlimit: call.number('bwlimit'),
   }
-  return startGuestTask(call, lxc ? 'vzmigrate' : 'qmigrate', (worker, one) =>
-    runMigrationTask(world, one, worker, wish),
+  return startGuestTask(call, lxc ? 'vzmigrate' : 'qmigrate', (worker, other) =>
+    runMigrationTask(world, other, worker, wish),
   )
 }
 

@@ -16,12 +16,12 @@ function move(call: ApiCall, kind: Guest['type']): string {
     requireMatchingDigest(call, guest)
     check(call, guest, key, storage)
   }
-  return startGuestTask(call, kind === 'lxc' ? 'move_volume' : 'qmmove', async (worker, one) => {
-    await takeFlock(worker, one)
-    requireUnlocked(one)
-    if (kind === 'lxc' && isRunning(one)) throw new Error('cannot move volumes of a running container')
-    const before = check(call, one, key, storage)
-    requireWritableConfig(call.world, one)
+  return startGuestTask(call, kind === 'lxc' ? 'move_volume' : 'qmmove', async (worker, other) => {
+    await takeFlock(worker, other)
+    requireUnlocked(other)
+    if (kind === 'lxc' && isRunning(other)) throw new Error('cannot move volumes of a running container')
+    const before = check(call, other, key, storage)
+    requireWritableConfig(call.world, other)
     const gib = before.size / 1024 ** 3
     for (let percent = 0; percent <= 100; percent += 25) {
       worker.log(`transferred ${((gib * percent) / 100).toFixed(1)} GiB of ${gib.toFixed(1)} GiB (${percent}.00%)`)
@@ -30,9 +30,9 @@ function move(call: ApiCall, kind: Guest['type']): string {
     const options = before.options.split(',').filter((part) => part !== '' && !part.startsWith('size='))
     const format = guest.type === 'lxc' ? 'raw' : (call.text('format') ?? formatOfFile(before.volid) ?? 'raw')
     const wish = { [key]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
-    const made = allocateDrives(call, one, wish, (line) => worker.log(line))[key]
-    one.config[key] = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
-    if (!call.flag('delete')) keepAsUnusedDisk(one, before.volid)
+    const made = allocateDrives(call, other, wish, (line) => worker.log(line))[key]
+    other.config[key] = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
+    if (!call.flag('delete')) keepAsUnusedDisk(other, before.volid)
     call.world.touch()
   })
 }

@@ -66,7 +66,7 @@ function start(call: ApiCall): string {
   call.needQuorum()
   const guest = found(call)
   const ha = guest && requestHaPowerAction(call, guest, 'start')
-  return ha ?? startGuestTask(call, 'qmstart', (worker, one) => startVm(call.world, one, worker))
+  return ha ?? startGuestTask(call, 'qmstart', (worker, other) => startVm(call.world, other, worker))
 }
 
 function needProcess(guest: Guest): void {
@@ -94,7 +94,7 @@ async function shutdown(call: ApiCall): Promise<string> {
   const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
   const wish: ShutdownOptions = { seconds: shutdownTimeoutSec(call, guest), force }
-  return startGuestTask(call, 'qmshutdown', (worker, one) => runShutdownTask(call.world, one, worker, wish))
+  return startGuestTask(call, 'qmshutdown', (worker, other) => runShutdownTask(call.world, other, worker, wish))
 }
 
 export async function runShutdownTask(
@@ -141,15 +141,15 @@ function stop(call: ApiCall): string {
   const ha = guest && requestHaPowerAction(call, guest, 'stop')
   if (ha !== undefined) return ha
   const skip = call.flag('skiplock')
-  return startGuestTask(call, 'qmstop', async (worker, one) => {
+  return startGuestTask(call, 'qmstop', async (worker, other) => {
     if (overrules) {
       abortPendingShutdowns(call, worker, 'qmshutdown')
       await worker.sleep(0.5)
     }
-    await takeFlock(worker, one)
-    if (!isRunning(one)) return
-    if (!skip) requireUnlocked(one)
-    await quitVm(call.world, one, worker, call.number('timeout') ?? 60)
+    await takeFlock(worker, other)
+    if (!isRunning(other)) return
+    if (!skip) requireUnlocked(other)
+    await quitVm(call.world, other, worker, call.number('timeout') ?? 60)
   })
 }
 
@@ -174,15 +174,16 @@ async function reboot(call: ApiCall): Promise<string> {
   const guest = call.qemu()
   needProcess(guest)
   await refusePaused(call, guest)
-  return startGuestTask(call, 'qmreboot', async (worker, one) => {
-    await takeFlock(worker, one)
-    requireUnlocked(one)
-    await shutDownVm(call.world, one, worker, { seconds: shutdownTimeoutSec(call, one), force: false })
+  return startGuestTask(call, 'qmreboot', async (worker, other) => {
+    await takeFlock(worker, other)
+    requireUnlocked(other)
+    await shutDownVm(call.world, other, worker, { seconds: shutdownTimeoutSec(call, other), force: false })
     // The task ends when the VM is off. qmeventd then starts it again as root, which needs quorum.
     call.world.scheduler.after(0.8, () => {
       if (!call.world.isWritable(call.node)) return
-      call.world.tasks.start({ node: one.node, type: 'qmstart', id: String(one.vmid), authid: 'root@pam' }, (starter) =>
-        startVm(call.world, one, starter),
+      call.world.tasks.start(
+        { node: other.node, type: 'qmstart', id: String(other.vmid), authid: 'root@pam' },
+        (starter) => startVm(call.world, other, starter),
       )
     })
   })
@@ -192,7 +193,7 @@ function suspend(call: ApiCall): string {
   rejectRootOnlyParams(call, ['skiplock'])
   const guest = call.qemu()
   needProcess(guest)
-  if (!call.flag('todisk')) return startGuestTask(call, 'qmpause', (worker, one) => pause(one, worker))
+  if (!call.flag('todisk')) return startGuestTask(call, 'qmpause', (worker, other) => pause(other, worker))
   call.need(`/vms/${guest.vmid}`, 'VM.Config.Disk')
   const service = call.world.haManaged(guest)
   if (service && service.request !== 'ignored') throw serverError('Cannot suspend HA managed VM to disk')
@@ -201,7 +202,7 @@ function suspend(call: ApiCall): string {
       'cannot suspend VM to disk due to passed-through PCI device(s), which lack the possibility to save/restore their internal state',
     )
   call.need(`/storage/${stateStorage(call, guest)}`, 'Datastore.AllocateSpace')
-  return startGuestTask(call, 'qmsuspend', (worker, one) => hibernate(call, one, worker))
+  return startGuestTask(call, 'qmsuspend', (worker, other) => hibernate(call, other, worker))
 }
 
 /** Chooses the storage for a VM's saved memory (qemu-server: src/PVE/QemuConfig.pm, find_vmstate_storage). */
@@ -257,11 +258,11 @@ function resume(call: ApiCall): string {
   const guest = call.qemu()
   if (!isRunning(guest) && lockOf(guest) !== 'suspended') throw serverError(`VM ${guest.vmid} not running`)
   if (lockOf(guest) === 'suspended')
-    return startGuestTask(call, 'qmresume', (worker, one) => startVm(call.world, one, worker))
-  return startGuestTask(call, 'qmresume', async (worker, one) => {
-    await takeFlock(worker, one)
-    if (one.state === 'paused' || one.state === 'prelaunch') one.state = 'running'
-    if (one.state === 'io-error') continueWriting(call.world, one)
+    return startGuestTask(call, 'qmresume', (worker, other) => startVm(call.world, other, worker))
+  return startGuestTask(call, 'qmresume', async (worker, other) => {
+    await takeFlock(worker, other)
+    if (other.state === 'paused' || other.state === 'prelaunch') other.state = 'running'
+    if (other.state === 'io-error') continueWriting(call.world, other)
   })
 }
 

@@ -26,13 +26,13 @@ const list =
   (kind: Kind): Handler =>
   (call) => {
     const guest = guestOf(call, kind)
-    const rows: Row[] = guest.snapshots.map((one) => ({
-      name: one.name,
-      description: one.description,
-      snaptime: one.snaptime,
-      ...(kind === 'qemu' ? { vmstate: one.vmstate ? 1 : 0 } : {}),
-      ...(one.parent === undefined ? {} : { parent: one.parent }),
-      ...(one.snapstate === undefined ? {} : { snapstate: one.snapstate }),
+    const rows: Row[] = guest.snapshots.map((snapshot) => ({
+      name: snapshot.name,
+      description: snapshot.description,
+      snaptime: snapshot.snaptime,
+      ...(kind === 'qemu' ? { vmstate: snapshot.vmstate ? 1 : 0 } : {}),
+      ...(snapshot.parent === undefined ? {} : { parent: snapshot.parent }),
+      ...(snapshot.snapstate === undefined ? {} : { snapstate: snapshot.snapstate }),
     }))
     const current: Row = {
       name: 'current',
@@ -84,7 +84,8 @@ async function makeSnapshot(call: ApiCall, guest: Guest, worker: TaskWorker, nam
   await takeFlock(worker, guest)
   requireUnlocked(guest)
   if (Number(guest.config.template ?? 0) === 1) throw new Error("you can't take a snapshot if it's a template")
-  if (guest.snapshots.some((one) => one.name === name)) throw new Error(`snapshot name '${name}' already used`)
+  if (guest.snapshots.some((snapshot) => snapshot.name === name))
+    throw new Error(`snapshot name '${name}' already used`)
   needFeature(call, guest)
   requireDisksExist(world, guest)
   requireSnapshotSupport(world, guest, name)
@@ -112,11 +113,13 @@ async function makeSnapshot(call: ApiCall, guest: Guest, worker: TaskWorker, nam
   worker.unlock(guest.flock)
   await describe(call, guest, worker, made)
   await takeFlock(worker, guest)
-  const disk = nameOf(guest).startsWith(neverSaved) ? drivesOf(guest.config).findLast((one) => !one.cdrom) : undefined
+  const disk = nameOf(guest).startsWith(neverSaved)
+    ? drivesOf(guest.config).findLast((drive) => !drive.cdrom)
+    : undefined
   if (disk) {
     // PVE removes what it has made so far (pve-guest-common: src/PVE/AbstractConfig.pm, snapshot_create).
     worker.log('snapshot create failed: starting cleanup')
-    guest.snapshots = guest.snapshots.filter((one) => one !== made)
+    guest.snapshots = guest.snapshots.filter((snapshot) => snapshot !== made)
     clearLock(world, guest)
     const volume = disk.volid.split(':')[1] ?? disk.volid
     throw new Error(
@@ -151,7 +154,9 @@ async function describe(call: ApiCall, guest: Guest, worker: TaskWorker, made: S
   guest.frozen = !made.vmstate && guest.type === 'qemu' && isAgentResponsive(call.world, guest)
   call.world.scheduler.after(1, () => (guest.frozen = false))
   await worker.sleep(1)
-  for (const drive of drivesOf(guest.config).filter((one) => !one.cdrom && !one.key.startsWith('unused'))) {
+  for (const drive of drivesOf(guest.config).filter(
+    (candidate) => !candidate.cdrom && !candidate.key.startsWith('unused'),
+  )) {
     worker.log(`snapshotting 'drive-${drive.key}' (${drive.volid})`)
     if (drive.volid.endsWith('.qcow2') && isRunning(guest)) worker.log('internal qemu snapshot')
   }
@@ -164,7 +169,7 @@ const remove =
     const name = call.needed('snapname')
     return startGuestTask(call, `${prefix(kind)}delsnapshot`, async (worker, guest) => {
       await takeFlock(worker, guest)
-      const snapshot = guest.snapshots.find((one) => one.name === name)
+      const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
       if (!call.flag('force')) {
         requireUnlocked(guest)
@@ -174,9 +179,9 @@ const remove =
       snapshot.snapstate = 'delete'
       worker.unlock(guest.flock)
       await worker.sleep(2)
-      for (const one of guest.snapshots) if (one.parent === name) one.parent = snapshot.parent
+      for (const candidate of guest.snapshots) if (candidate.parent === name) candidate.parent = snapshot.parent
       if (guest.parent === name) guest.parent = snapshot.parent
-      guest.snapshots = guest.snapshots.filter((one) => one !== snapshot)
+      guest.snapshots = guest.snapshots.filter((candidate) => candidate !== snapshot)
       clearLock(call.world, guest)
     })
   }
@@ -188,7 +193,7 @@ const rollback =
     const name = call.needed('snapname')
     return startGuestTask(call, `${prefix(kind)}rollback`, async (worker, guest) => {
       await takeFlock(worker, guest)
-      const snapshot = guest.snapshots.find((one) => one.name === name)
+      const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
       requireUnlocked(guest)
       requireNewestSnapshot(call.world, guest, snapshot)
@@ -223,7 +228,7 @@ const rollback =
 
 function snapshotOf(call: ApiCall, kind: Kind): Snapshot {
   const name = call.needed('snapname')
-  const snapshot = guestOf(call, kind).snapshots.find((one) => one.name === name)
+  const snapshot = guestOf(call, kind).snapshots.find((candidate) => candidate.name === name)
   if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
   return snapshot
 }

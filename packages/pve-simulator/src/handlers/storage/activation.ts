@@ -31,11 +31,12 @@ export function activationError(call: ApiCall, { id, type, config }: Storage, no
     if (hasOnlyNfs4(server) && !setting('options').includes('vers=4')) return offline
     const path = setting('export')
     const isFirst = [...call.world.nodes.values()][0] === node
-    const isDenied = isUnknownExport(path) || (!isFirst && nfsExports.some((one) => one.path === path && one.oneClient))
+    const isDenied =
+      isUnknownExport(path) || (!isFirst && nfsExports.some((share) => share.path === path && share.oneClient))
     return isDenied ? `mount error: mount.nfs: access denied by server while mounting ${server}:${path}` : null
   }
   if (type === 'cifs') {
-    const share = smbShares.find((one) => one.share === config.share)
+    const share = smbShares.find((candidate) => candidate.share === config.share)
     if (config.username !== undefined && !acceptsPassword(call.text('password')))
       return `connection check for storage '${id}' failed - session setup failed: NT_STATUS_LOGON_FAILURE`
     if (!share) return offline

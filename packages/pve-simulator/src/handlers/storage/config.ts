@@ -58,7 +58,7 @@ function activateEverywhere(call: ApiCall, storage: Storage): void {
 async function add(call: ApiCall): Promise<Row> {
   const verb = 'create storage failed'
   const id = call.needed('storage')
-  const type = storageKinds.find((one) => one === call.text('type'))
+  const type = storageKinds.find((kind) => kind === call.text('type'))
   if (type === undefined)
     throw serverError(`${verb}: storage type '${call.needed('type')}' is not played by the simulator`)
   const missing = fixed[type]?.find((key) => call.text(key) === undefined)

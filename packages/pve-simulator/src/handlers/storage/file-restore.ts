@@ -17,7 +17,7 @@ function findBackup(call: ApiCall): Volume {
     call.need(`/vms/${vmid}`, 'VM.Backup')
   }
   if (storage.type !== 'pbs') throw badParamsError({ storage: 'Only PBS storages supported for file-restore.' })
-  const volume = storage.volumes.find((one) => one.name === name)
+  const volume = storage.volumes.find((candidate) => candidate.name === name)
   if (!volume) throw serverError(`snapshot ${name.replace('backup/', '')} does not exist.`)
   return volume
 }

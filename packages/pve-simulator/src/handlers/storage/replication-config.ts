@@ -122,12 +122,12 @@ function remove(call: ApiCall): null {
   const { world } = call
   needWrite(call)
   const id = call.needed('id')
-  const job = world.replications.find((one) => one.id === id)
+  const job = world.replications.find((replication) => replication.id === id)
   if (!job) throw serverError(`no such job '${id}'`)
   const drop = () => {
-    world.replications = world.replications.filter((one) => one.id !== id)
+    world.replications = world.replications.filter((replication) => replication.id !== id)
   }
-  replaceJob(world, id, (one) => ({ ...one, remove_job: call.flag('keep') ? 'local' : 'full' }))
+  replaceJob(world, id, (other) => ({ ...other, remove_job: call.flag('keep') ? 'local' : 'full' }))
   if (call.flag('force')) drop()
   else if (
     world.nodes.get(job.source)?.power === 'on' &&

@@ -85,7 +85,10 @@ const leftovers: readonly GuestDescription[] = [
     {},
     {
       snapshots: [
-        ...weekly.map((one, index) => ({ ...one, ...(index > 0 ? { parent: weekly[index - 1]?.name ?? '' } : {}) })),
+        ...weekly.map((backup, index) => ({
+          ...backup,
+          ...(index > 0 ? { parent: weekly[index - 1]?.name ?? '' } : {}),
+        })),
         { name: 'with-memory', age: day, vmstate: true, parent: 'week-7' },
       ],
     },

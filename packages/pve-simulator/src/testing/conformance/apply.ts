@@ -142,14 +142,14 @@ function configChange(guest: Guest, fact: GuestFact): Record<string, string | nu
 
 function applySnapshots(guest: Guest, fact: GuestFact, world: World): void {
   if (!fact.snapshots) return
-  const names = fact.snapshots.map((one) => one.name).join(' ')
-  if (names === guest.snapshots.map((one) => one.name).join(' ')) return
-  guest.snapshots = fact.snapshots.map((one) => ({
-    name: one.name,
+  const names = fact.snapshots.map((snapshot) => snapshot.name).join(' ')
+  if (names === guest.snapshots.map((snapshot) => snapshot.name).join(' ')) return
+  guest.snapshots = fact.snapshots.map((snapshot) => ({
+    name: snapshot.name,
     description: '',
     snaptime: world.seconds(),
-    vmstate: one.vmstate,
-    parent: one.parent,
+    vmstate: snapshot.vmstate,
+    parent: snapshot.parent,
     snapstate: undefined,
     system: guest.system,
     config: { ...guest.config },
@@ -177,7 +177,7 @@ function applyStorage(world: World, fact: StorageFact): number {
   if (fact.content !== undefined && sorted(fact.content) !== sorted(storage.content)) storage.content = fact.content
   if (fact.config) storage.config = { ...fact.config }
   for (const volume of fact.volumes ?? [])
-    if (!storage.volumes.some((one) => one.name === volume.name))
+    if (!storage.volumes.some((candidate) => candidate.name === volume.name))
       storage.volumes.push({ ...volume, ctime: world.seconds() })
   return before === JSON.stringify([storage.content, storage.config, storage.volumes]) ? 0 : 1
 }

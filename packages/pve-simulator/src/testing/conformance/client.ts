@@ -52,7 +52,7 @@ export class ReplayClient {
       headers['Content-Type'] = 'application/x-www-form-urlencoded'
       headers['Content-Length'] = String(Buffer.byteLength(text))
     }
-    const port = this.#simulator.ready().nodes.find((one) => one.name === asking.node)?.port
+    const port = this.#simulator.ready().nodes.find((node) => node.name === asking.node)?.port
     return new Promise((resolve, reject) => {
       const outgoing = request({ host: '127.0.0.1', port, method, path, headers, agent: this.#agent }, (response) => {
         const chunks: Buffer[] = []
@@ -94,7 +94,7 @@ export class ReplayClient {
 
 function encoded(params: JsonFields): string {
   const pairs = Object.entries(params).flatMap(([key, value]): [string, string][] =>
-    (Array.isArray(value) ? value : [value]).map((one) => [key, String(one)]),
+    (Array.isArray(value) ? value : [value]).map((item) => [key, String(item)]),
   )
   return new URLSearchParams(pairs).toString()
 }

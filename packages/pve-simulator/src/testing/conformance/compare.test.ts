@@ -94,15 +94,15 @@ describe('tasks', () => {
   })
 
   it('log the same lines, except for repeated progress', () => {
-    const one = lines('start', 'transferred 1.0 MiB of 4.0 MiB (25.00%)', 'TASK OK')
+    const first = lines('start', 'transferred 1.0 MiB of 4.0 MiB (25.00%)', 'TASK OK')
     const two = lines(
       'start',
       'transferred 1.0 MiB of 8.0 MiB (12.50%)',
       'transferred 8.0 MiB of 8.0 MiB (100.00%)',
       'TASK OK',
     )
-    expect(firstDifference(log, one, two)).toBeUndefined()
-    expect(firstDifference(log, one, lines('start', 'TASK OK'))).toMatch(/^log/)
+    expect(firstDifference(log, first, two)).toBeUndefined()
+    expect(firstDifference(log, first, lines('start', 'TASK OK'))).toMatch(/^log/)
     expect(firstDifference(log, lines('TASK OK'), lines('TASK ERROR: no'))).toMatch(/^log/)
   })
 

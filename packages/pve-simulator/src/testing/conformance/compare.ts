@@ -225,7 +225,7 @@ function kindOf(row: Row): string {
 
 function listDifference(where: string, recorded: readonly unknown[], replayed: readonly unknown[]): string | undefined {
   if (recorded.length === 0 && replayed.length === 0) return undefined
-  if (!recorded.every((one) => typeof one === 'object' && one !== null))
+  if (!recorded.every((item) => typeof item === 'object' && item !== null))
     return scalarDifference(where, recorded, replayed)
   const [a, b] = [recorded.map(jsonFieldsOf), replayed.map(jsonFieldsOf)]
   const kinds = kindDifference(where, a, b)

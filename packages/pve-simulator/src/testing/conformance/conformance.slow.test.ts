@@ -32,8 +32,8 @@ function summary(name: string, { inTable, compared, agreeing }: typeof total): s
 }
 
 function count(inTable: number, outcomes: readonly Outcome[]): typeof total {
-  const compared = outcomes.filter((one) => one.reached).length
-  const agreeing = outcomes.filter((one) => one.difference === undefined).length
+  const compared = outcomes.filter((outcome) => outcome.reached).length
+  const agreeing = outcomes.filter((outcome) => outcome.difference === undefined).length
   total.inTable += inTable
   total.compared += compared
   total.agreeing += agreeing
@@ -47,8 +47,8 @@ describe('the simulator responds as PVE did', () => {
     const counts = count(recordings.length, outcomes)
     print(`${summary(story, counts)} (${factsSet} facts set on the way)`)
     if (verbose)
-      for (const one of outcomes)
-        if (one.difference !== undefined) print(`  ${one.name} | ${one.call} | ${one.difference}`)
+      for (const outcome of outcomes)
+        if (outcome.difference !== undefined) print(`  ${outcome.name} | ${outcome.call} | ${outcome.difference}`)
     expect(counts.agreeing / counts.inTable).toBeGreaterThanOrEqual(minimumMatchRates[story] ?? 1)
   })
 

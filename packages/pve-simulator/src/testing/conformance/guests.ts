@@ -26,8 +26,11 @@ export class StoryGuests {
     this.#known = knownGuests(recordings)
     this.#created = new Set(
       recordings
-        .filter((one) => one.method === 'POST' && one.status === 200 && /\/(?:qemu|lxc|clone)$/.test(one.path))
-        .map((one) => Number(one.params.newid ?? one.params.vmid)),
+        .filter(
+          (recording) =>
+            recording.method === 'POST' && recording.status === 200 && /\/(?:qemu|lxc|clone)$/.test(recording.path),
+        )
+        .map((recording) => Number(recording.params.newid ?? recording.params.vmid)),
     )
   }
 
@@ -82,9 +85,9 @@ export class StoryGuests {
   #firstSeen(vmid: number): number {
     const about = new RegExp(`/(?:qemu|lxc)/${vmid}(?:/|$)`)
     const first = this.#recordings.find(
-      (one) =>
-        (about.test(one.path) && !/does not exist/.test(one.reason)) ||
-        recordedStateOf(one).guests.some((fact) => fact.vmid === vmid),
+      (recording) =>
+        (about.test(recording.path) && !/does not exist/.test(recording.reason)) ||
+        recordedStateOf(recording).guests.some((fact) => fact.vmid === vmid),
     )
     return (first?.at ?? 0) / 1000
   }

@@ -130,10 +130,10 @@ export function recordedStateOf(recording: Recording): RecordedState {
     return { guests: [], pools: rowsOf(data).map((row) => stringField(row, 'poolid') ?? '') }
   const list = /^\/nodes\/([^/]+)\/(qemu|lxc)$/.exec(recording.path)
   if (list) return nodeList(recording, list[1] ?? '', list[2] === 'lxc' ? 'lxc' : 'qemu', rowsOf(data))
-  const one = /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)\/(.*)$/.exec(recording.path)
-  if (!one) return { guests: [] }
-  const base = { vmid: Number(one[3]), node: one[1] ?? '', type: one[2] === 'lxc' ? 'lxc' : 'qemu' } as const
-  const fact = guestFact(one[4] ?? '', data)
+  const match = /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)\/(.*)$/.exec(recording.path)
+  if (!match) return { guests: [] }
+  const base = { vmid: Number(match[3]), node: match[1] ?? '', type: match[2] === 'lxc' ? 'lxc' : 'qemu' } as const
+  const fact = guestFact(match[4] ?? '', data)
   return { guests: fact ? [{ ...base, ...fact }] : [] }
 }
 

@@ -65,7 +65,7 @@ class Player {
     await this.#begin()
     for (const [index, recording] of this.#recordings.entries()) {
       await this.#advanceTo(recording.at)
-      for (const one of this.#setting.happenings) if (one.before === recording.name) await this.#happen(one)
+      for (const event of this.#setting.happenings) if (event.before === recording.name) await this.#happen(event)
       await this.#prepare(recording)
       const next = this.#recordings[index + 1]
       const overlaps = next !== undefined && next.at < recording.at + recording.elapsed - 1000
@@ -82,7 +82,7 @@ class Player {
     const tasks = tasksSeenInRecordings(this.#recordings).filter((task) => names.has(task.node))
     this.#missing = tasksWithUnrecordedStart(tasks, this.#recordings, begin, (upid) => this.#given(upid) !== undefined)
     this.#timed = happenings
-      .filter((one) => one.at !== undefined)
+      .filter((event) => event.at !== undefined)
       .toSorted((a, b) => timeOf(a, begin) - timeOf(b, begin))
     const guests = this.#guests.atBeginning(tasks, begin)
     await this.#simulator.change('story', {
@@ -104,7 +104,7 @@ class Player {
       const task = this.#missing[0]
       const happening = this.#timed[0]
       const due = [task && task.began * 1000, happening && timeOf(happening, begin) * 1000]
-      const next = Math.min(...due.filter((one) => one !== undefined))
+      const next = Math.min(...due.filter((time) => time !== undefined))
       if (!(next <= at)) break
       await this.#requests.moveTo(next)
       if (task && next === due[0]) {
@@ -159,7 +159,7 @@ class Player {
   }
 
   #given(upid: string): StartedTask | undefined {
-    return this.#setting.calls.find((one) => upid.includes(one.task))
+    return this.#setting.calls.find((call) => upid.includes(call.task))
   }
 
   /** Makes the world agree with the recording, as far as it describes the cluster. */
@@ -227,8 +227,8 @@ class Player {
 }
 
 /** Converts `HH:MM:SS` on the day of the story to Unix seconds. */
-function timeOf(one: UnrecordedEvent, sameDay: number): number {
+function timeOf(event: UnrecordedEvent, sameDay: number): number {
   const day = Math.floor(sameDay / 86_400) * 86_400
-  const [hours = 0, minutes = 0, seconds = 0] = (one.at ?? '').split(':').map(Number)
+  const [hours = 0, minutes = 0, seconds = 0] = (event.at ?? '').split(':').map(Number)
   return day + hours * 3600 + minutes * 60 + seconds
 }

@@ -93,8 +93,8 @@ export class RequestReplayer {
     const answer = this.#client.ask({ ...asking, params: this.#translated(asking.params) }).catch(() => undefined)
     let reply: Reply | undefined
     let over = false
-    void answer.then((one) => {
-      reply = one
+    void answer.then((other) => {
+      reply = other
       over = true
     })
     for (let left = 60; !over && left > 0; left -= 1) {

@@ -58,20 +58,20 @@ export function storySetupOf(story: string): StorySetup {
   const given = read(story)
   return {
     world: World.parse(given.world),
-    via: arrayField(given, 'via').map((one) => {
-      const [names, node] = Array.isArray(one) ? one.map(String) : []
+    via: arrayField(given, 'via').map((field) => {
+      const [names, node] = Array.isArray(field) ? field.map(String) : []
       return [new RegExp(names ?? ''), node ?? ''] as const
     }),
-    happenings: arrayField(given, 'happenings').map((one) => happeningOf(jsonFieldsOf(one))),
+    happenings: arrayField(given, 'happenings').map((field) => happeningOf(jsonFieldsOf(field))),
     usualConfig: jsonFieldsOf(given.usualConfig),
     configs: jsonFieldsOf(given.configs),
     calls: arrayField(given, 'calls')
       .map(jsonFieldsOf)
-      .map((one) => ({
-        task: stringField(one, 'task') ?? '',
-        method: stringField(one, 'method') ?? 'POST',
-        path: stringField(one, 'path') ?? '',
-        form: jsonFieldsOf(one.form),
+      .map((entry) => ({
+        task: stringField(entry, 'task') ?? '',
+        method: stringField(entry, 'method') ?? 'POST',
+        path: stringField(entry, 'path') ?? '',
+        form: jsonFieldsOf(entry.form),
       })),
     behaviours: jsonFieldsOf(given.behaviours),
     passwords: jsonFieldsOf(given.passwords),

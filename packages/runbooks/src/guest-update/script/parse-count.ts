@@ -28,7 +28,7 @@ function newReleaseOf({ id, name, version }: Release, packages: PlannedPackage[]
   // These number their releases with two parts. Elsewhere the second part is an ordinary update.
   const pattern = ['ubuntu', 'alpine', 'opensuse-leap'].includes(id) ? /^\d+\.\d+/ : /^\d+/
   const names = [`${id}-release`, `${id}-release-common`, 'base-files', 'openSUSE-release', 'redhat-release']
-  const marker = packages.find((one) => names.includes(one.name))
+  const marker = packages.find((pkg) => names.includes(pkg.name))
   if (!marker || /tumbleweed|slowroll/.test(id)) return null
   if (marker.name === 'base-files' && id !== 'debian' && id !== 'ubuntu') return null
   const offered = id === 'ubuntu' ? /Ubuntu:([\d.]+)/.exec(marker.origins ?? '')?.[1] : marker.to.replace(/^\d+:/, '')

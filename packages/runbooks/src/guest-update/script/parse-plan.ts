@@ -110,8 +110,8 @@ const pacman: Parser = (plan, frame) => {
   for (const [name, to, ...replaced] of plan.map(wordsOf)) {
     if (!name || !to) return null
     changes.packages.push({ name, from: installed.get(name) ?? null, to, isSecurity: null })
-    const names = installed.has(name) ? [] : replaced.map((one) => one.replace(/[<=>].*/, ''))
-    changes.removals.push(...names.filter((one) => installed.has(one)))
+    const names = installed.has(name) ? [] : replaced.map((other) => other.replace(/[<=>].*/, ''))
+    changes.removals.push(...names.filter((candidate) => installed.has(candidate)))
   }
   return changes
 }
@@ -129,11 +129,11 @@ export function parsePlan(frame: Frame): PackagePlan | null {
   const planned = new Set(changes.packages.map(({ name }) => name))
   return {
     manager,
-    packages: changes.packages.slice(0, maxPackages).map((one) => ({
-      ...one,
-      name: shortName(one.name),
-      from: one.from === null ? null : shortName(one.from),
-      to: shortName(one.to),
+    packages: changes.packages.slice(0, maxPackages).map((pkg) => ({
+      ...pkg,
+      name: shortName(pkg.name),
+      from: pkg.from === null ? null : shortName(pkg.from),
+      to: shortName(pkg.to),
     })),
     removals: namesOf(changes.removals),
     // Some package managers can only list everything that has a newer version.

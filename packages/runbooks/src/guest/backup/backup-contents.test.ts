@@ -10,11 +10,11 @@ import {
   restoreStorageChecks,
 } from './backup-contents.ts'
 
-const one = { rootfs: 'tank:vm-107-disk-0,size=8G', mp0: 'tank:vm-107-disk-1,mp=/data,size=512M,backup=1' }
-const two = { ...one, mp0: 'fast:vm-107-disk-1,mp=/data,size=512M,backup=1', mp1: '/srv/films,mp=/films' }
+const single = { rootfs: 'tank:vm-107-disk-0,size=8G', mp0: 'tank:vm-107-disk-1,mp=/data,size=512M,backup=1' }
+const two = { ...single, mp0: 'fast:vm-107-disk-1,mp=/data,size=512M,backup=1', mp1: '/srv/films,mp=/films' }
 
 test('a container’s disks are restored to their former storages, not to PVE’s default', () => {
-  expect(restoreStorageParameters('lxc', one)).toEqual({ storage: 'tank' })
+  expect(restoreStorageParameters('lxc', single)).toEqual({ storage: 'tank' })
   expect(restoreStorageParameters('lxc', two)).toEqual({
     rootfs: 'tank:8',
     mp0: 'fast:0.5,mp=/data,backup=1',
@@ -56,9 +56,9 @@ const blocks = (contents: Awaited<ReturnType<typeof look>>) =>
 test('a storage that does not accept containers is reported before anything is sent', async () => {
   const local = storage('local', ['backup', 'images'])
   const tank = storage('tank', ['rootdir'])
-  expect(blocks(await look(one, null, [local, tank]))).toEqual([])
-  expect(blocks(await look(one, null, [local]))).toEqual(['block storage-tank'])
-  expect(await look(one, null, [local, tank], 'local')).toMatchObject({
+  expect(blocks(await look(single, null, [local, tank]))).toEqual([])
+  expect(blocks(await look(single, null, [local]))).toEqual(['block storage-tank'])
+  expect(await look(single, null, [local, tank], 'local')).toMatchObject({
     places: { storage: 'local' },
     unfit: ['local'],
   })
@@ -78,8 +78,8 @@ test('if the former storage no longer exists, the disks go to the guest’s pres
 test('the backup of another guest never replaces this one', async () => {
   const net0 = (mac: string) => `name=eth0,hwaddr=BC:24:11:00:00:${mac}`
   const contents = await look(
-    { ...one, hostname: 'printer', net0: net0('01') },
-    { ...one, hostname: 'dns', net0: net0('02') },
+    { ...single, hostname: 'printer', net0: net0('01') },
+    { ...single, hostname: 'dns', net0: net0('02') },
     [storage('tank', ['rootdir'])],
   )
   expect(backupOwnerChecks(contents, 'dns', { isOver: true })).toMatchObject([
@@ -90,7 +90,7 @@ test('the backup of another guest never replaces this one', async () => {
 
 test('disks that backups leave out are not deleted with the guest, and are not reported as saved', async () => {
   const here = [storage('tank', ['rootdir', 'images'])]
-  const films = { ...one, mp1: 'tank:vm-107-disk-2,mp=/films,size=1T', unused0: 'tank:vm-107-disk-3' }
+  const films = { ...single, mp1: 'tank:vm-107-disk-2,mp=/films,size=1T', unused0: 'tank:vm-107-disk-3' }
   const inPlace = { name: 'media', kind: 'lxc' as const, snapshots: 2, snapshotNames: ['before-update', 'clean'] }
   const contents = await look(films, films, here)
   expect(contents.unsaved).toEqual(['/films', 'unused0'])
@@ -105,7 +105,7 @@ test('disks that backups leave out are not deleted with the guest, and are not r
 })
 
 test('it needs the permissions that PVE requires in addition to those for creating the guest', async () => {
-  const contents = await look({ ...one, unprivileged: '1' }, null, [storage('tank', ['rootdir'])])
+  const contents = await look({ ...single, unprivileged: '1' }, null, [storage('tank', ['rootdir'])])
   const archive = 'nas:backup/vzdump-lxc-107-x.tar'
   const needs = (vmid: number) =>
     restorePermissions(contents, { archive, owner: 107, vmid }).map(({ path, privilege }) => `${path} ${privilege}`)

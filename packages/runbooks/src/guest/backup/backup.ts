@@ -100,7 +100,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     if (!guest) return { ...readings, ...unread, storage: null, running: null }
     const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
     const storages = await pve.storage.on(guest.node)
-    const listed = storages.find((one) => one.storage === storage)
+    const listed = storages.find((candidate) => candidate.storage === storage)
     const error = listed?.active ? await pve.safety.storageError({ node: guest.node, storage }) : null
     const found = listed && { ...listed, active: listed.active && error === null }
     const { values } = await pve.guest.config(guest)
@@ -121,7 +121,9 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
         ...(mode === 'snapshot' && !suspends ? unmountableSnapshots(guest, values, pve) : []),
       ],
       // PVE mounts all volumes as for a start, including those that the backup leaves out.
-      refused: used.filter((id) => storages.some((one) => one.storage === id && !one.content.includes('rootdir'))),
+      refused: used.filter((id) =>
+        storages.some((candidate) => candidate.storage === id && !candidate.content.includes('rootdir')),
+      ),
     }
   },
   stored: {

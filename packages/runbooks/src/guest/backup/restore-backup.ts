@@ -109,10 +109,10 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       pve.cluster.quorate(name),
       pve.storage.on(name),
     ])
-    const target = nodes.find((one) => one.name === name) ?? null
-    const isInReach = storages.some((one) => one.storage === id && one.active)
+    const target = nodes.find((candidate) => candidate.name === name) ?? null
+    const isInReach = storages.some((candidate) => candidate.storage === id && candidate.active)
     const files = isInReach ? await pve.storage.files({ node: name, storage: id, content: 'backup' }) : []
-    const backup = files.find((one) => one.volid === archive)
+    const backup = files.find((file) => file.volid === archive)
     const { vmid: number = 0, kind = 'qemu' } = ownerOf(archive) ?? {}
     const owner = await pve.guest.find(number)
     const own = owner && (await pve.guest.config(owner)).values

@@ -82,10 +82,10 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     const readings = await readGuest(vmid, pve)
     const [storage = ''] = archive.split(':')
     const node = over && readings.guest ? readings.guest.node : from
-    const isInReach = (await pve.storage.on(node)).some((one) => one.storage === storage && one.active)
+    const isInReach = (await pve.storage.on(node)).some((other) => other.storage === storage && other.active)
     const files = isInReach ? await pve.storage.files({ node, storage, content: 'backup' }) : []
     // The link to a plan could name another guest's backup, which would replace this guest.
-    const backup = files.find((one) => one.volid === archive && one.vmid === vmid) ?? null
+    const backup = files.find((file) => file.volid === archive && file.vmid === vmid) ?? null
     const now = readings.guest && (await pve.guest.config(readings.guest))
     const config = now?.values ?? {}
     const asked = readings.guest && backup ? { kind: readings.guest.kind, node, volid: archive, own: config } : null
@@ -238,8 +238,8 @@ async function readLostSnapshots(
   pve: PveReader,
 ): Promise<Pick<Readings, 'snapshots' | 'snapshotNames' | 'savePoints'>> {
   const all = await pve.guest.snapshots(guest)
-  const savePoints = all.flatMap((one) => savePointOf(one)?.label ?? [])
-  const snapshotNames = all.flatMap((one) => (savePointOf(one) ? [] : [one.name]))
+  const savePoints = all.flatMap((snapshot) => savePointOf(snapshot)?.label ?? [])
+  const snapshotNames = all.flatMap((snapshot) => (savePointOf(snapshot) ? [] : [snapshot.name]))
   return { snapshots: snapshotNames.length, snapshotNames, savePoints }
 }
 

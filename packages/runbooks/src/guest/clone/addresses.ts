@@ -38,13 +38,13 @@ export async function readAddressConflicts(
   const spelled = new Map(wanted.map((address) => [normalizeAddress(address), address.split('/')[0] ?? '']))
   const { used: inUse, unread } = await pve.cluster.usedAddresses()
   const all = inUse.filter(({ address }) => spelled.has(address))
-  const used = all.filter((one) => !('vmid' in one && one.vmid === own))
+  const used = all.filter((address) => !('vmid' in address && address.vmid === own))
   const known = new Set(all.map(({ address }) => address))
   const others = [...spelled].flatMap(([plain, address]) => (plain === null || known.has(plain) ? [] : [address]))
   const words = await Promise.all(others.map((address) => pve.outside.greeting(address, greetsWithinMs)))
   return {
     // The addresses are reported as the user spelled them.
-    used: used.map((one) => ({ ...one, address: spelled.get(one.address) ?? one.address })),
+    used: used.map((address) => ({ ...address, address: spelled.get(address.address) ?? address.address })),
     strangers: others.filter((_, at) => words[at] !== null),
     unread,
   }
@@ -57,7 +57,7 @@ export function addressChecks({ used, strangers: unknownHosts, unread }: Address
   const reported = listed(true)
     .filter((text) => !ofGuests.has(text))
     .toSorted()
-  const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
+  const ofNodes = new Map(used.flatMap((address) => ('vmid' in address ? [] : [[address.address, address] as const])))
   return listChecks(
     ofGuests.size > 0
       ? block('address', say('clone.address-taken', { addresses: [...ofGuests].join(', ') }))

@@ -124,7 +124,7 @@ const installed = { scsi0: 'nas:vm-101-disk-0,size=2G' }
 function remarkOf(runbook: string, name: string, value: string, config: FormContext['config']) {
   const book = findRunbook(runbook)
   const form = book && formOf(book)
-  const field = form && fieldsOf(form).find((one) => one.name === name)
+  const field = form && fieldsOf(form).find((candidate) => candidate.name === name)
   if (!field) throw new Error(`${runbook} has no field ${name}`)
   return (
     field.remark?.(value, { typed: {}, inside: null, nodes: [], guests: [], storages: [], guest: null, config }) ?? null

@@ -170,7 +170,7 @@ export async function readConfigChange(
       hostname: null,
     }
   const config = await pve.guest.config(guest)
-  const node = (await pve.cluster.nodes()).find((one) => one.name === guest.node)
+  const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === guest.node)
   const change = { ...noChange, ...make(config.values, guest, configKeysInUse(config), linesAtNextStart(config)) }
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }

@@ -181,7 +181,7 @@ const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: DiskGrowthRe
 
 /** Small boot partitions are ignored, because they keep their size. */
 const largestOn = (disk: string, all: readonly FileSystemNow[]): FileSystemNow | undefined =>
-  all.filter((one) => one.disk === disk).toSorted((one, other) => other.bytes - one.bytes)[0]
+  all.filter((other) => other.disk === disk).toSorted((candidate, other) => other.bytes - candidate.bytes)[0]
 
 export const growAct = (
   { node, kind, vmid }: GuestNow,

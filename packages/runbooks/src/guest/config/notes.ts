@@ -55,4 +55,4 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
  * or nothing is lost.
  */
 export const notesUnchangedChecks = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
-  [before, notes].some((one) => one.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]
+  [before, notes].some((text) => text.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]

@@ -63,7 +63,7 @@ export const extraRevertPermissions = ({ kind, vmid }: Guest, { before, wanted }
     const right = privileges.find(([keys]) => keys.test(key))?.[1] ?? { privilege: 'VM.Config.Options' }
     return [
       ...(privilegeForKey(kind, key) === null ? [{ path: `/vms/${vmid}`, ...right }] : []),
-      ...[before[key], line].flatMap((one) => (one ? needsOfLine(key, one) : [])),
+      ...[before[key], line].flatMap((other) => (other ? needsOfLine(key, other) : [])),
     ]
   })
 

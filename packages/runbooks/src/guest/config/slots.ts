@@ -11,7 +11,7 @@ export const isWindows = (ostype: string): boolean => /^(win|w2k|wxp|wvista)/.te
 /** The bus that a VM certainly has a driver for, since it boots from it; Windows does not include one for VirtIO. */
 export function bootBusOf(config: ConfigValues): Bus {
   const [first = ''] = bootDevices(config)
-  const used = buses.find((one) => first.startsWith(one) && config[first]?.includes('media=cdrom') !== true)
+  const used = buses.find((bus) => first.startsWith(bus) && config[first]?.includes('media=cdrom') !== true)
   return used ?? (isWindows(config['ostype'] ?? '') ? 'sata' : 'scsi')
 }
 

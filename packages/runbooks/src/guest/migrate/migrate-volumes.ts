@@ -43,7 +43,7 @@ export async function readMigrationVolumes(
   { pve, disks }: { pve: PveReader; disks: readonly LocalDisk[] | null },
 ): Promise<VolumeReadings> {
   const [here, there] = await Promise.all([pve.storage.on(guest.node), pve.storage.on(target)])
-  const places = { here: here.map((one) => ({ ...one })), there: there.map((one) => ({ ...one })) }
+  const places = { here: here.map((other) => ({ ...other })), there: there.map((other) => ({ ...other })) }
   if (disks !== null) {
     const replicatedTo = guest.status === 'running' ? [...(await pve.guest.replicatedTo(guest))] : []
     return {
@@ -56,23 +56,25 @@ export async function readMigrationVolumes(
     }
   }
   const now = mountPoints((await pve.guest.config(guest)).values)
-  const shared = new Set(here.filter((one) => one.shared).map((one) => one.storage))
+  const shared = new Set(here.filter((other) => other.shared).map((other) => other.storage))
   const volumes = new Map<string, LocalDisk>(
-    now.filter((one) => !one.volid.startsWith('/')).map((one) => [one.volid, one]),
+    now.filter((other) => !other.volid.startsWith('/')).map((other) => [other.volid, other]),
   )
   for (const { name } of await pve.guest.snapshots(guest))
     for (const { volid } of mountPoints(await pve.guest.snapshotConfig(guest, name))) {
       const known = volumes.get(volid) ?? volume(volid)
       volumes.set(volid, { ...known, snapshots: [...known.snapshots, name] })
     }
-  const local = [...volumes.values()].filter((one) => one.volid.includes(':') && !shared.has(storageOf(one)))
+  const local = [...volumes.values()].filter((other) => other.volid.includes(':') && !shared.has(storageOf(other)))
   return {
     ...places,
     replicatedTo: [],
     chained: [],
     bases: await basesInUse(guest, local, pve),
     volumes: local,
-    mounts: now.flatMap((one) => (one.volid.startsWith('/') && !one.shared ? [`${one.key}: ${one.volid}`] : [])),
+    mounts: now.flatMap((other) =>
+      other.volid.startsWith('/') && !other.shared ? [`${other.key}: ${other.volid}`] : [],
+    ),
   }
 }
 
@@ -81,8 +83,8 @@ export function spaceForMigration(
   volumes: readonly LocalDisk[],
   { target, storage }: { target: string; storage: string | null },
 ): TakesSpace[] {
-  const copied = volumes.filter((one) => !one.cdrom && !isOfNode(one))
-  return [...Map.groupBy(copied, (one) => storage ?? storageOf(one))].map(([into, disks]) =>
+  const copied = volumes.filter((candidate) => !candidate.cdrom && !isOfNode(candidate))
+  return [...Map.groupBy(copied, (other) => storage ?? storageOf(other))].map(([into, disks]) =>
     takesSpace({ node: target, storage: into }, 'growth', disks.reduce((sum, { size }) => sum + size, 0) || null),
   )
 }
@@ -131,8 +133,8 @@ export function migrationVolumeChecks(
   readings: VolumeReadings,
 ): RunCheck[] {
   const content = guest.kind === 'qemu' ? 'images' : 'rootdir'
-  const into = (one: LocalDisk) => storage ?? storageOf(one)
-  const places = new Set(readings.volumes.filter((one) => !one.cdrom).map(into))
+  const into = (disk: LocalDisk) => storage ?? storageOf(disk)
+  const places = new Set(readings.volumes.filter((candidate) => !candidate.cdrom).map(into))
   const replicated = readings.replicatedTo.length > 0
   return listChecks(
     readings.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
@@ -140,8 +142,8 @@ export function migrationVolumeChecks(
     replicated &&
       !readings.replicatedTo.includes(target) &&
       block('replicated', say('migrate.replicated', { nodes: readings.replicatedTo.join(', ') })),
-    readings.volumes.flatMap((one) =>
-      volumeCheck(guest, one, { readings, replicated: readings.replicatedTo.includes(target) }),
+    readings.volumes.flatMap((candidate) =>
+      volumeCheck(guest, candidate, { readings, replicated: readings.replicatedTo.includes(target) }),
     ),
   )
 }
@@ -152,7 +154,7 @@ function placeCheck(
   { target, content }: { target: string; content: string },
   { here, there }: VolumeReadings,
 ): RunCheck[] {
-  const found = there.find((one) => one.storage === name)
+  const found = there.find((storage) => storage.storage === name)
   if (!found) {
     if (there.length === 0 && here.length === 0)
       return [warn(`storage-${name}`, say('migrate.storage-unseen', { storage: name }))]
@@ -163,25 +165,25 @@ function placeCheck(
 
 function volumeCheck(
   guest: GuestNow,
-  one: LocalDisk,
+  disk: LocalDisk,
   { readings, replicated }: { readings: VolumeReadings; replicated: boolean },
 ): RunCheck[] {
-  const { volid } = one
-  if (one.cloudInit || one.memory) return []
-  if (one.cdrom) {
+  const { volid } = disk
+  if (disk.cloudInit || disk.memory) return []
+  if (disk.cdrom) {
     const instead = { runbook: 'guest-fix', input: { vmid: guest.vmid, rule: 'iso-left-in-drive' } } as const
     return [{ ...block(`disc-${volid}`, say('migrate.local-iso', { volid })), instead }]
   }
-  const kind = readings.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null
+  const kind = readings.here.find(({ storage }) => storage === storageOf(disk))?.kind ?? null
   if (/(?:^|[:/])base(?:vol)?-\d+-[^/]*\/\S/.test(volid))
     return [block(`clone-${volid}`, say('migrate.clone', { volid }))]
   if (readings.bases.includes(volid)) return [block(`base-${volid}`, say('migrate.base', { volid }))]
-  if (one.snapshots.length === 0) return []
-  const params = { volid, snapshots: one.snapshots.join(', ') }
+  if (disk.snapshots.length === 0) return []
+  const params = { volid, snapshots: disk.snapshots.join(', ') }
   if (guest.kind === 'qemu' && guest.status === 'running')
     return replicated ? [] : [block(`snapshots-${volid}`, say('migrate.snapshots-running', params))]
-  if (kind === null) return [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(one) }))]
-  return takesSnapshots(guest, kind, volid) && !readings.chained.includes(storageOf(one))
+  if (kind === null) return [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(disk) }))]
+  return takesSnapshots(guest, kind, volid) && !readings.chained.includes(storageOf(disk))
     ? []
     : [block(`snapshots-${volid}`, say('migrate.snapshots', params))]
 }

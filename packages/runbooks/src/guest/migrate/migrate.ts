@@ -204,7 +204,7 @@ function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {
 }
 
 function copyCheck({ disks }: Readings, { storage }: Wanted): RunCheck[] {
-  const count = disks.volumes.filter((one) => !one.cdrom).length
+  const count = disks.volumes.filter((volume) => !volume.cdrom).length
   if (count === 0) return []
   const key = storage === null ? 'migrate.local-disks' : 'migrate.local-disks-to'
   return [warn('disks', say(key, { count, storage: storage ?? '' }))]

@@ -105,8 +105,11 @@ async function snapshotsBehind(
   if (!/^(snapshot|snapshot-delete|rollback)$/.test(guest.lock ?? ''))
     return { openSnapshot: null, newestSnapshot: null }
   const all = await pve.guest.snapshots(guest)
-  const newest = findNewestSnapshot(all.filter((one) => one.state === null))
-  return { openSnapshot: all.find((one) => one.state !== null)?.name ?? null, newestSnapshot: newest?.name ?? null }
+  const newest = findNewestSnapshot(all.filter((holder) => holder.state === null))
+  return {
+    openSnapshot: all.find((holder) => holder.state !== null)?.name ?? null,
+    newestSnapshot: newest?.name ?? null,
+  }
 }
 
 /**
@@ -224,7 +227,9 @@ async function proveAgain(pve: PveReader, planned: LockReadings): Promise<Transl
     ? checksFor(now, now.guest).find((check) => check.level === 'block' && check.id !== 'half-made')
     : null
   if (against) return against.says
-  const undeclared = offNodesOf(now).filter(({ node }) => !offNodesOf(planned).some((one) => one.node === node))
+  const undeclared = offNodesOf(now).filter(
+    ({ node }) => !offNodesOf(planned).some((candidate) => candidate.node === node),
+  )
   if (undeclared.length > 0) return say('lock.unasked', { nodes: undeclared.map(({ node }) => node).join(', ') })
   return now.digest === planned.digest ? null : say('lock.changed')
 }

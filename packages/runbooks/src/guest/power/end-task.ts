@@ -79,8 +79,8 @@ async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Reading
   const readings = await readGuest(vmid, pve)
   const node = upid.split(':')[1] ?? ''
   const living = await pve.node.activeTasks(node)
-  const task = living.find((one) => one.upid === upid) ?? null
-  const alone = living.filter((one) => one.type === 'vzdump').length === 1
+  const task = living.find((other) => other.upid === upid) ?? null
+  const alone = living.filter((other) => other.type === 'vzdump').length === 1
   return {
     ...readings,
     node,
@@ -135,7 +135,8 @@ const impactOf = (task: LiveTask | null): RunImpact => ({
 })
 
 function endStep({ node, task, politely }: Readings, upid: string): Step {
-  const isAlive = async (pve: PveReader) => (await pve.node.activeTasks(node)).some((one) => one.upid === upid)
+  const isAlive = async (pve: PveReader) =>
+    (await pve.node.activeTasks(node)).some((candidate) => candidate.upid === upid)
   return {
     id: 'end',
     title: say('end.step', { type: task?.type ?? '?' }),
@@ -166,7 +167,7 @@ async function whatIsLeft(pve: PveReader, vmid: number): Promise<TranslatableMes
   const now = await pve.guest.find(vmid)
   if (!now) return null
   if (now.lock !== null) return say('end.left-lock', { lock: now.lock })
-  const open = (await pve.guest.snapshots(now)).find((one) => one.state !== null)
+  const open = (await pve.guest.snapshots(now)).find((snapshot) => snapshot.state !== null)
   return open ? say('end.left-snapshot', { snapshot: open.name }) : null
 }
 

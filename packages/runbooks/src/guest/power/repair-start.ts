@@ -74,7 +74,9 @@ export const guestRepairStart = defineRunbook<Wanted, Readings>({
     // A debug start is meant to show the obstacles.
     const start = powerStep('start', guest, { config: { values: after }, ...(debug && { optional: true }) })
     return [
-      ...(changes.length === 0 ? [] : [changes.some((one) => needsRoot(one, guest)) ? asRootStep(change) : change]),
+      ...(changes.length === 0
+        ? []
+        : [changes.some((candidate) => needsRoot(candidate, guest)) ? asRootStep(change) : change]),
       ...withPreparation(debug ? withDebugLog(start, guest) : start, prepared, guest),
       ...(webPage === null ? [] : [{ ...awaitPageStep(guest.vmid, webPage), optional: true }]),
     ]

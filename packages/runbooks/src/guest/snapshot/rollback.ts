@@ -68,7 +68,7 @@ export const rollbackChecks = ({ name }: { name: string }, readings: RollbackRea
     unlockedChecks(readings),
     noTemplateSnapshotChecks(readings),
     snapshotExistsCheck(readings, name),
-    readings.snapshots.some((one) => one.name === name && one.state !== null) &&
+    readings.snapshots.some((snapshot) => snapshot.name === name && snapshot.state !== null) &&
       block('unfinished', say('savepoint.unfinished')),
     readings.byHa && holdsMemory(readings.snapshots, name) && warn('ha-memory', say('snapshot.ha-memory')),
     replicationChecks(readings),
@@ -112,7 +112,7 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
  * off.
  */
 const holdsMemory = (snapshots: readonly SnapshotNow[], name: string): boolean =>
-  snapshots.some((one) => one.name === name && one.memory)
+  snapshots.some((snapshot) => snapshot.name === name && snapshot.memory)
 const runsAfter = ({ name, start }: Input, { snapshots }: RollbackReadings): boolean =>
   start || holdsMemory(snapshots, name)
 const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running' || ha.state === 'started'

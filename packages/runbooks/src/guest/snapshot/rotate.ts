@@ -39,7 +39,7 @@ const isInSeries = ({ name, description = '' }: SnapshotNow, input: Input): bool
 export function expiredSnapshots(snapshots: readonly SnapshotNow[], input: Input, now: number): string[] {
   const { keepCount, keepDays } = input
   return snapshots
-    .filter((one) => isInSeries(one, input) && one.name !== nameOf(input) && one.state === null)
+    .filter((snapshot) => isInSeries(snapshot, input) && snapshot.name !== nameOf(input) && snapshot.state === null)
     .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
     .filter(
       ({ takenAt }, newer) =>
@@ -70,7 +70,7 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
     say('snapshot.title-take', { ...guestTitleParams(input.vmid, guest), snapshot: nameOf(input) }),
   checks(input, readings) {
     // After Steward's data was restored, a schedule may repeat a time that it has already used.
-    const snapshots = readings.snapshots.filter((one) => !isInSeries(one, input))
+    const snapshots = readings.snapshots.filter((snapshot) => !isInSeries(snapshot, input))
     const { expired } = readings
     return listChecks(
       takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
@@ -91,7 +91,7 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
         id: `delete-${name}`,
         title: say('snapshot.step-expire', { snapshot: name }),
         guard: async (pve: PveReader) =>
-          (await pve.guest.snapshots(guest)).some((one) => one.name === name && isInSeries(one, input))
+          (await pve.guest.snapshots(guest)).some((snapshot) => snapshot.name === name && isInSeries(snapshot, input))
             ? null
             : say('snapshot.other', { snapshot: name }),
         undo: 'nothing-to-undo' as const,

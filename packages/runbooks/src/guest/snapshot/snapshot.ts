@@ -65,15 +65,15 @@ export const snapshotReadingDefaults = {
 export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readings> {
   const readings = await readGuest(vmid, pve)
   const snapshots = readings.guest ? await pve.guest.snapshots(readings.guest) : []
-  return { ...readings, ...snapshotReadingDefaults, snapshots: snapshots.map((one) => ({ ...one })) }
+  return { ...readings, ...snapshotReadingDefaults, snapshots: snapshots.map((snapshot) => ({ ...snapshot })) }
 }
 
 export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
 /** Whether a snapshot is complete: its creation or removal is neither running nor was aborted. */
 const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
-  (await pve.guest.snapshots(guest)).some((one) => one.name === name && one.state === null)
+  (await pve.guest.snapshots(guest)).some((snapshot) => snapshot.name === name && snapshot.state === null)
 const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
-  (await pve.guest.snapshots(guest)).some((one) => one.name === name)
+  (await pve.guest.snapshots(guest)).some((snapshot) => snapshot.name === name)
 export const cliToolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
 export const expectedTasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({
   types: [qemu, lxc],
@@ -121,7 +121,7 @@ export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory
     noTemplateSnapshotChecks(readings),
     readings.able === false && notAble(readings),
     deviceProblemChecks(readings.gone),
-    readings.snapshots.some((one) => one.name === name) &&
+    readings.snapshots.some((snapshot) => snapshot.name === name) &&
       block('name', say('snapshot.name-taken', { snapshot: name })),
     readings.guest && isReservedFor(readings.guest, name) && block('reserved', say('snapshot.name-reserved')),
     memory && memoryChecks(readings),
@@ -200,7 +200,7 @@ export function takeStep(guest: GuestNow, { name, description, memory, within = 
 }
 
 function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null {
-  const found = snapshots.find((one) => one.name === name)
+  const found = snapshots.find((snapshot) => snapshot.name === name)
   return found ? timeParameter(found.takenAt) : null
 }
 
@@ -265,7 +265,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
 })
 
 export const snapshotExistsCheck = ({ snapshots }: Readings, name: string): RunCheck =>
-  snapshots.some((one) => one.name === name)
+  snapshots.some((snapshot) => snapshot.name === name)
     ? ok('snapshot', say('snapshot.there', { snapshot: name }))
     : block('snapshot', say('snapshot.missing', { snapshot: name }))
 

@@ -40,7 +40,7 @@ async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader)
   const present = own.length === 0 ? null : await pve.node.pciDevices(node)
   if (present === null) return own.map(({ key, address }) => uncheckedDevice(key, address, node))
   return own
-    .filter(({ address }) => !present.some((one) => isSame(shortAddress(one), address)))
+    .filter(({ address }) => !present.some((other) => isSame(shortAddress(other), address)))
     .map(({ key, address }) => ({
       part: key,
       isSure: true,
@@ -76,7 +76,7 @@ async function readTaken(guest: Place, lines: ConfigValues, pve: PveReader): Pro
   const own = exclusiveIn(lines)
   const others = own.length === 0 ? [] : await pve.guest.runningBeside(guest)
   return own.flatMap(({ key, address }) => {
-    const holder = others.find(({ values }) => exclusiveIn(values).some((one) => isSame(one.address, address)))
+    const holder = others.find(({ values }) => exclusiveIn(values).some((device) => isSame(device.address, address)))
     return holder
       ? [{ part: key, isSure: true, says: say('power.device-in-use', { device: address, name: holder.name }) }]
       : []

@@ -13,7 +13,7 @@ export const identityIn = (config: ConfigValues): GuestIdentity => ({
 /** The values that a guest still shares with its original although it was to get new ones; null: none. */
 export function sharedIdentityProblem(config: ConfigValues, before: GuestIdentity): TranslatableMessage | null {
   const now = identityIn(config)
-  const mac = now.macs.find((one) => before.macs.includes(one))
+  const mac = now.macs.find((candidate) => before.macs.includes(candidate))
   if (mac !== undefined) return say('restore.same-mac', { mac })
   return now.uuid !== null && now.uuid === before.uuid ? say('restore.same-uuid', { uuid: now.uuid }) : null
 }

@@ -84,5 +84,5 @@ export async function readNetworkCardProblems(
       return bridge === undefined ? [] : [uncheckedDevice(part, bridge, node)]
     })
   const found = networkCardProblems(lines, { kind, node }, bridges.all)
-  return bridges.isFresh ? found : found.map((one) => ({ ...one, isSure: false }))
+  return bridges.isFresh ? found : found.map((problem) => ({ ...problem, isSure: false }))
 }

@@ -64,9 +64,9 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
       says: say(role === 'cdrom' ? 'power.no-media' : 'power.no-volume', { volid, node }),
     }
   })
-  const problems = (await Promise.all(found)).filter((one) => one !== null)
+  const problems = (await Promise.all(found)).filter((problem) => problem !== null)
   // Several disks on a storage that is gone are one problem.
-  return problems.filter(({ says }, at) => problems.findIndex((one) => isSameSaid(one.says, says)) === at)
+  return problems.filter(({ says }, at) => problems.findIndex((problem) => isSameSaid(problem.says, says)) === at)
 }
 
 const isSameSaid = (a: TranslatableMessage, b: TranslatableMessage): boolean => JSON.stringify(a) === JSON.stringify(b)

@@ -22,21 +22,21 @@ export type NetworkReadings = NetworkNow & {
 export type InterfaceSettings = Readonly<Record<string, string>>
 
 export async function readNetwork(node: string, pve: PveReader): Promise<NetworkReadings> {
-  const online = (await pve.cluster.nodes()).some((one) => one.name === node && one.online)
+  const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
   if (!online) return { online, interfaces: [], changes: null, address: null, guests: {} }
   const network = await pve.node.network(node)
   return { ...network, online, corosync: await readCorosyncAddresses(node, network.address, pve) }
 }
 
 export const findInterface = (name: string, { interfaces }: Pick<NetworkNow, 'interfaces'>): NodeInterface | null =>
-  interfaces.find((one) => one.name === name) ?? null
+  interfaces.find((iface) => iface.name === name) ?? null
 
 export const nodeOnlineCheck = (node: string, { online }: NetworkReadings): RunCheck =>
   online ? ok('node', say('node-power.online', { node })) : block('node', say('node-power.away', { node }))
 
 /** Interfaces that the connection to the node depends on: the one with its address, and all below it. */
 export function connectionInterfaces({ interfaces, address }: NetworkNow): string[] {
-  const holder = interfaces.find((one) => address !== null && hasAddress(one, address))
+  const holder = interfaces.find((iface) => address !== null && hasAddress(iface, address))
   const found = holder ?? interfaces.find(({ settings }) => settings['gateway'] !== undefined)
   return found ? interfaceWithDependencies(found.name, interfaces) : []
 }
@@ -152,8 +152,8 @@ export function whyNotAPort(
   of: string,
   interfaces: readonly NodeInterface[],
 ): TranslatableMessage | null {
-  const found = interfaces.find((one) => one.name === port)
-  const user = dependentInterfaces(port, interfaces).find((one) => one.name !== of && one.ports.includes(port))
+  const found = interfaces.find((iface) => iface.name === port)
+  const user = dependentInterfaces(port, interfaces).find((iface) => iface.name !== of && iface.ports.includes(port))
   if (isWireless(port)) return say('network.wireless', { port })
   if (user) return say('network.port-used', { port, name: user.name })
   if (!found && !port.includes('.')) return say('network.port-missing', { port })
@@ -169,10 +169,10 @@ export function interfaceSettingsChecks(
   const { interfaces } = readings
   const ports = (to['bridge_ports'] ?? to['slaves'] ?? '').split(' ').filter(Boolean)
   const twice = interfaces.find(
-    (one) => one.name !== name && to['gateway'] !== undefined && one.settings['gateway'] !== undefined,
+    (iface) => iface.name !== name && to['gateway'] !== undefined && iface.settings['gateway'] !== undefined,
   )
   const isBridged =
-    to['cidr'] !== undefined && dependentInterfaces(name, interfaces).some((one) => one.ports.includes(name))
+    to['cidr'] !== undefined && dependentInterfaces(name, interfaces).some((iface) => iface.ports.includes(name))
   return listChecks(
     ports.flatMap((port) => {
       const says = whyNotAPort(port, name, interfaces)

@@ -41,7 +41,9 @@ function tighten(rules: RetentionRules): Retention | null {
 function retentionsAfter(rules: RetentionRules, fitting: number | null): Retention[] {
   const most = sum(Object.values(rules)) || Infinity
   const fitted = fitting !== null && fitting < most ? keepLast(fitting) : null
-  return (most === Infinity ? [fitted, tighten(rules)] : [tighten(rules), fitted]).filter((one) => one !== null)
+  return (most === Infinity ? [fitted, tighten(rules)] : [tighten(rules), fitted]).filter(
+    (proposal) => proposal !== null,
+  )
 }
 
 /** What these rules would delete of these guests' backups; null if nothing. */

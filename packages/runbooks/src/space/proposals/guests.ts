@@ -35,7 +35,7 @@ export async function proposeUnusedDisks(
   const proposals: Proposal[] = []
   for (const { guest, unused } of await readChangeable(pve, owners))
     for (const { key, volume: volid } of unused) {
-      const volume = volumes.find((one) => one.volid === volid)
+      const volume = volumes.find((candidate) => candidate.volid === volid)
       if (!volume || ownerOfVolume(volid) !== guest.vmid) continue
       if (usesOf(volid).some((use) => use.vmid !== guest.vmid || use.key !== key)) continue
       if ((await snapshotsContainingVolume(guest, volid, pve)).length > 0) continue

@@ -47,7 +47,7 @@ export const storageAdd = defineRunbook<AddStorageInput, Readings>({
       // On the node that answers, PVE mounts the storage at once, and saves nothing if that fails.
       first: (online.find(({ name }) => name === answering) ?? online[0])?.name ?? null,
       isTaken: storages.some(({ id }) => id === input.storage),
-      twin: storages.find((one) => one.id !== input.storage && isAt(one, input))?.id ?? null,
+      twin: storages.find((storage) => storage.id !== input.storage && isAt(storage, input))?.id ?? null,
     }
   },
   title: ({ storage }) => say('storage-add.title', { storage }),

@@ -43,7 +43,7 @@ const Input = z.object({
   storage: storageIdField({ given: true }),
   enabled: toggle({ label: 'storage-edit.enabled', now: (config) => !isPveTrue(config['disable']) }).optional(),
   content: contentField(({ config }) => config?.['type'] ?? '', {
-    now: (config) => config['content']?.split(',').filter((one) => one !== 'none') ?? [],
+    now: (config) => config['content']?.split(',').filter((kind) => kind !== 'none') ?? [],
   }).optional(),
   nodes: nodesField({ now: (config) => config['nodes']?.split(',') ?? [] }).optional(),
   keepLast: keepField('last'),
@@ -189,11 +189,11 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   const possible: readonly string[] = contentTypesOf(type)
   const unsupported = [
     ...keys.filter((key) => typesWith[key]?.includes(type) === false),
-    ...(input.content ?? []).filter((one) => !possible.includes(one)),
+    ...(input.content ?? []).filter((content) => !possible.includes(content)),
   ]
   const unchecked = nodesToCheck(input, current, nodes).map(({ name }) => name)
   const listed = [
-    ...new Set([...unchecked, ...(input.nodes ?? []).filter((one) => !nodeListOf(current).includes(one))]),
+    ...new Set([...unchecked, ...(input.nodes ?? []).filter((node) => !nodeListOf(current).includes(node))]),
   ]
   return listChecks(
     quorateCheck(readings),

@@ -6,7 +6,7 @@ const contentTypes = ['backup', 'images', 'rootdir', 'iso', 'vztmpl', 'snippets'
 /** The content types that a type of storage can hold (pve-storage: `plugindata` of each plugin). */
 export function contentTypesOf(type: string): readonly (typeof contentTypes)[number][] {
   if (type === 'pbs') return ['backup']
-  if (type === 'cephfs') return contentTypes.filter((one) => one !== 'images' && one !== 'rootdir')
+  if (type === 'cephfs') return contentTypes.filter((candidate) => candidate !== 'images' && candidate !== 'rootdir')
   if (['lvm', 'lvmthin', 'zfspool', 'rbd'].includes(type)) return ['images', 'rootdir']
   if (['iscsi', 'iscsidirect', 'zfs'].includes(type)) return ['images']
   return type === 'esxi' ? ['import'] : contentTypes

@@ -48,10 +48,10 @@ test('whatever a guest prints, names are short and all text is printable', () =>
       const count = parseUpdateCount(`@steward count\n${text}@end\n`)
       const health = parseGuestHealth(`@steward health\n${text}@end\n`)
       const state = parseInstallState(`@steward state\n${text}@end\n`)
-      for (const one of stringsIn([count, health, state])) expect(one).not.toMatch(/[^\P{Cc}\n\t]|\p{Cf}|\p{Cs}/u)
+      for (const other of stringsIn([count, health, state])) expect(other).not.toMatch(/[^\P{Cc}\n\t]|\p{Cf}|\p{Cs}/u)
       if (count.kind === 'counted') counted += count.packages.length
-      for (const one of stringsIn([health, count.kind === 'counted' ? count : null]))
-        expect(one).toMatch(/^[^\n]{0,120}$/)
+      for (const other of stringsIn([health, count.kind === 'counted' ? count : null]))
+        expect(other).toMatch(/^[^\n]{0,120}$/)
     }),
     seeded,
   )

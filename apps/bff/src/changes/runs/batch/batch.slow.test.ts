@@ -67,7 +67,7 @@ test('200 simultaneous runs keep the order of their steps and finish', async () 
     const kinds: string[] = log.map(({ kind, text }) => (kind === 'state' ? text : kind))
     expect(kinds).toEqual(expect.arrayContaining(['call', 'answer', 'task', 'succeeded']))
     expect(kinds).toEqual(
-      ['running', 'call', 'answer', 'task', 'step-done', 'succeeded'].filter((one) => kinds.includes(one)),
+      ['running', 'call', 'answer', 'task', 'step-done', 'succeeded'].filter((kind) => kinds.includes(kind)),
     )
   }
 })
@@ -92,7 +92,7 @@ test('starting 500 guests respects the limit of four per node and the request bu
   const run = await passing(async () => {
     const { total } = await world.simulator.ask<{ total: number }>('/requests')
     seen.push({ atMs: world.steward.clock.now(), total })
-    const row = (await world.root.call('listRuns', { params })).find((one) => one.id === id)
+    const row = (await world.root.call('listRuns', { params })).find((candidate) => candidate.id === id)
     return row?.endedAt === null ? null : (row ?? null)
   })
   const failed = (await world.read(id)).runs.filter((child) => child.state !== 'succeeded').map((child) => child.id)
@@ -116,7 +116,7 @@ function busiest(tasks: readonly Task[]): number[] {
     Math.max(
       ...own.map(
         ({ starttime }) =>
-          own.filter((one) => one.starttime <= starttime && (one.endtime ?? Infinity) > starttime).length,
+          own.filter((task) => task.starttime <= starttime && (task.endtime ?? Infinity) > starttime).length,
       ),
     ),
   )
@@ -125,6 +125,6 @@ function busiest(tasks: readonly Task[]): number[] {
 /** Requests per minute of Steward's time, over periods of at least a minute, because the time moves in steps. */
 const perMinute = (seen: readonly { atMs: number; total: number }[]): number[] =>
   seen.flatMap(({ atMs, total }) => {
-    const from = seen.findLast((one) => one.atMs <= atMs - 60_000)
+    const from = seen.findLast((entry) => entry.atMs <= atMs - 60_000)
     return from ? [((total - from.total) * 60_000) / (atMs - from.atMs)] : []
   })

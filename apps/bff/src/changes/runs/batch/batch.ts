@@ -217,14 +217,14 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: BatchDeps
   let open = next.length
   const arrive = () => void ((open -= 1) === 0 && all.resolve())
   const results = await Promise.all(
-    next.map(async (one) => {
+    next.map(async (member) => {
       let hasArrived = false
       const onPlanned = () => {
         hasArrived = true
         arrive()
         return all.promise
       }
-      const result = await startOne(turn, deps, { ...one, onPlanned })
+      const result = await startOne(turn, deps, { ...member, onPlanned })
       // The others do not wait for a child run that was refused.
       if (!hasArrived) arrive()
       return result
@@ -250,7 +250,7 @@ function standingOf({ after = [] }: ChildRun, { runs, children, failedToStart }:
     const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
     return failedToStart.has(at) || (state && hasRunEnded(state)) || isCutOff ? 'lost' : 'open'
   })
-  return each.find((one) => one === 'lost') ?? each.find((one) => one === 'open') ?? 'done'
+  return each.find((state) => state === 'lost') ?? each.find((state) => state === 'open') ?? 'done'
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)

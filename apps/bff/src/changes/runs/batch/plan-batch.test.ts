@@ -27,8 +27,8 @@ test('a plan for many guests distinguishes guests that other runs use from those
   const book = findRunbook(batchRunbookId)
   if (!book) throw new Error('no runbook of many')
   const judged = (...against: Partial<RunPlan>[]) => {
-    const children = against.map((one, at) => {
-      const plan = planOf(100 + at, one)
+    const children = against.map((child, at) => {
+      const plan = planOf(100 + at, child)
       return { plan, child: { ...uncheckedRequest(plan), lanes: [] } }
     })
     const input = { runs: [], perNode: 4 }

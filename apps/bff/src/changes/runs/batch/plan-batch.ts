@@ -65,7 +65,7 @@ export function planBatch(
   const saves = blocked ? [] : [...new Set(able.flatMap((child) => child.plan.saves ?? []))]
   const rollback = able.find((child) => child.plan.rollback)?.plan.rollback
   const impacts = able.map((child) => child.plan.impact)
-  const effects = [own, ...able.map((child) => child.plan)].flatMap((one) => one.effects ?? [])
+  const effects = [own, ...able.map((child) => child.plan)].flatMap((child) => child.effects ?? [])
   const plan: RunPlan = {
     runbook: book.id,
     input: isLoose
@@ -97,7 +97,9 @@ export function planBatch(
       : ([own, ...(keepsBusy ? [] : children).map((child) => child.plan)].find(isBusy)?.busyWith ?? null),
     ...(rollback && { rollback }),
     ...(saves.length > 0 && { saves }),
-    ...(effects.length > 0 && { effects: [...new Map(effects.map((one) => [`${one.kind} ${one.id}`, one])).values()] }),
+    ...(effects.length > 0 && {
+      effects: [...new Map(effects.map((effect) => [`${effect.kind} ${effect.id}`, effect])).values()],
+    }),
     hash,
   }
   return { plan, kept }
@@ -192,4 +194,6 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
     : lifted
 }
 
-const distinct = (missing: RunPlan['missing']) => [...new Map(missing.map((one) => [one.command, one])).values()]
+const distinct = (missing: RunPlan['missing']) => [
+  ...new Map(missing.map((permission) => [permission.command, permission])).values(),
+]

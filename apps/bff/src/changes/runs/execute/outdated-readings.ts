@@ -71,7 +71,7 @@ function outdatedByAct(act: Act): RefreshRequest[] {
 export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): RefreshRequest[] {
   const sent = runs.flatMap(({ steps }) => steps).flatMap((step) => (mayHaveChanged(step) && step.intent?.act) || [])
   const outdated = [...sent.flatMap(outdatedByAct), ...sent.flatMap(outdatedBackupLists)]
-  return [...new Map(outdated.map((one) => [`${one.round} ${one.target}`, one])).values()]
+  return [...new Map(outdated.map((entry) => [`${entry.round} ${entry.target}`, entry])).values()]
 }
 
 /** These runs change things by hand or inside a guest, which their acts do not show. */

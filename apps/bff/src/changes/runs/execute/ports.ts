@@ -137,7 +137,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
 
 /** The call that has started this task. */
 function actOf({ steps }: RunRecord, upid: string): Act | undefined {
-  const step = steps.find((one) => one.upid === upid || one.back?.upid === upid)
+  const step = steps.find((candidate) => candidate.upid === upid || candidate.back?.upid === upid)
   return (step?.back?.intent ?? step?.intent)?.act
 }
 

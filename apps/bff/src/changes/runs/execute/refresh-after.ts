@@ -32,7 +32,11 @@ export async function refreshAfterRun(
   if (!hasRunEnded(run) && run.state !== 'needs-attention') return
   const { node, name } = (changesMembership(run) && Named.safeParse(run.input).data) || {}
   const { id, name: shown, endpoints } = cluster.record
-  if (run.runbook === 'node-remove' && node !== undefined && run.steps.some((one) => one.id === 'remove' && one.proven))
+  if (
+    run.runbook === 'node-remove' &&
+    node !== undefined &&
+    run.steps.some((step) => step.id === 'remove' && step.proven)
+  )
     await channel.forgetNode(id, node)
   // A single node's connection is named after the node, unless a user has chosen a name.
   const isUnnamed = endpoints.some((endpoint) => endpoint.node === shown)

@@ -122,10 +122,10 @@ export function createDirectConnections(clock: Clock): DirectConnections {
     }
   }
 
-  async function look(one: Held, user: string): Promise<PveConnection> {
-    const { api } = one
+  async function look(connection: Held, user: string): Promise<PveConnection> {
+    const { api } = connection
     try {
-      const permissions = (one.rights ??= (await api.call('accessPermissions', {})).data)
+      const permissions = (connection.rights ??= (await api.call('accessPermissions', {})).data)
       const poller = await readMinimalClusterView(api, clock)
       return {
         user,
@@ -147,31 +147,31 @@ export function createDirectConnections(clock: Clock): DirectConnections {
     async reach(unconnected, secrets, from) {
       const key = JSON.stringify(unconnected)
       const now = clock.monotonic()
-      let one = held.get(key)
-      if (!one || now - one.signedInAtMs > ticketMs) {
+      let connection = held.get(key)
+      if (!connection || now - connection.signedInAtMs > ticketMs) {
         const opened = await open(unconnected, secrets, from)
-        await one?.transport.close()
-        one = { ...opened, signedInAtMs: now, usedAtMs: now, rights: null, view: null, viewAtMs: 0 }
-        held.set(key, one)
+        await connection?.transport.close()
+        connection = { ...opened, signedInAtMs: now, usedAtMs: now, rights: null, view: null, viewAtMs: 0 }
+        held.set(key, connection)
       }
-      one.usedAtMs = now
-      if (!one.view || now - one.viewAtMs > viewMs)
-        Object.assign(one, { view: look(one, unconnected.user), viewAtMs: now })
+      connection.usedAtMs = now
+      if (!connection.view || now - connection.viewAtMs > viewMs)
+        Object.assign(connection, { view: look(connection, unconnected.user), viewAtMs: now })
       try {
-        if (!one.view) throw new PveUnreachable('the node is asked again')
-        return await one.view
+        if (!connection.view) throw new PveUnreachable('the node is asked again')
+        return await connection.view
       } catch (error) {
-        one.view = null
+        connection.view = null
         // The node may have a new certificate and new tickets, as after it has joined a cluster.
-        if (error instanceof TicketExpired) one.signedInAtMs = 0
+        if (error instanceof TicketExpired) connection.signedInAtMs = 0
         throw error
       }
     },
     async prune() {
-      for (const [key, one] of held)
-        if (clock.monotonic() - one.usedAtMs > idleMs) {
+      for (const [key, connection] of held)
+        if (clock.monotonic() - connection.usedAtMs > idleMs) {
           held.delete(key)
-          await one.transport.close()
+          await connection.transport.close()
         }
     },
     async close() {

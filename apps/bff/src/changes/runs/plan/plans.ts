@@ -278,7 +278,7 @@ export function createPlanner({
     return {
       plan: withOverrideKeys(
         plan,
-        children.map((one) => one.plan),
+        children.map((child) => child.plan),
       ),
       readings,
       children,
@@ -321,7 +321,10 @@ async function missingIn(
     [...places].map(async ([cluster, own]) => {
       if (cluster === null) return findMissingPermissions(actor, own, shared)
       const there = actor.elsewhere(cluster)
-      return (await findMissingPermissions(there, own)).map((one) => ({ ...one, on: there.cluster.record.name }))
+      return (await findMissingPermissions(there, own)).map((permission) => ({
+        ...permission,
+        on: there.cluster.record.name,
+      }))
     }),
   )
   return found.flat()

@@ -6,7 +6,7 @@ import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 export const backupReader = ({ api, asked, clusterView }: ReaderContext): BackupReader => ({
   job: (id) =>
     asked(async () => {
-      const job = (await api().call('clusterBackup', {})).data.find((one) => one.id === id)
+      const job = (await api().call('clusterBackup', {})).data.find((backup) => backup.id === id)
       return job ? toJobOptions(job) : null
     }),
   guests: () =>

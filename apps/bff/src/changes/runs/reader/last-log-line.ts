@@ -18,7 +18,7 @@ export async function readLastLogLine({ api, shell, node, service }: Asked): Pro
   const lines = printed?.status === 0 ? printed.output.split('\n') : await readJournal(api, { node, service })
   const prefix = `${processOf(service)}[`
   const said = lines.filter((line) => line.includes(prefix))
-  const line = said.findLast((one) => troubled.test(one)) ?? said.at(-1) ?? null
+  const line = said.findLast((other) => troubled.test(other)) ?? said.at(-1) ?? null
   return line && line.slice(line.indexOf(prefix)).replace(/^\S+\]: /, '')
 }
 

@@ -21,8 +21,10 @@ const freshMs = 20_000
 export async function readProblems(view: ReaderView, { target, checked, mayRead }: Asked): Promise<ProblemsNow> {
   const { diagnosis, poller } = view
   if (!diagnosis.outcomeForPlans) return { open: [], unchecked: [] }
-  const concerned = withEffects.filter((one) => mayBlock(one, target) || one.effects.warns?.includes(target.kind))
-  const blocking = concerned.filter((one) => mayBlock(one, target) && !checked.has(one.rule.id))
+  const concerned = withEffects.filter(
+    (effect) => mayBlock(effect, target) || effect.effects.warns?.includes(target.kind),
+  )
+  const blocking = concerned.filter((problem) => mayBlock(problem, target) && !checked.has(problem.rule.id))
   const readings = mayRead ? blocking.flatMap(({ rule }) => readingsOf(rule, target.node)) : []
   if (readings.length > 0) {
     await poller.readNow?.(readings)
@@ -30,15 +32,15 @@ export async function readProblems(view: ReaderView, { target, checked, mayRead 
   }
   const outcomeOf = ({ rule }: Concerned) => diagnosis.outcomeForPlans?.(rule)
   return {
-    open: concerned.flatMap((one) => {
-      const outcome = outcomeOf(one)
+    open: concerned.flatMap((problem) => {
+      const outcome = outcomeOf(problem)
       const found =
-        outcome?.state === 'found' ? outcome.findings.filter((finding) => concerns(finding, one, target)) : []
+        outcome?.state === 'found' ? outcome.findings.filter((finding) => concerns(finding, problem, target)) : []
       return found.flatMap(
-        (finding) => toProblem(finding, one.rule, { blocks: isBlocking(finding, one, target), view }) ?? [],
+        (finding) => toProblem(finding, problem.rule, { blocks: isBlocking(finding, problem, target), view }) ?? [],
       )
     }),
-    unchecked: blocking.flatMap((one) => (isChecked(outcomeOf(one), target) ? [] : [one.rule.id])),
+    unchecked: blocking.flatMap((problem) => (isChecked(outcomeOf(problem), target) ? [] : [problem.rule.id])),
   }
 }
 

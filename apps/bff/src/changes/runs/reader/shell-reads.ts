@@ -15,10 +15,10 @@ export const shellReads =
   ({ channel, cluster, ...run }: Asked): ShellReads =>
   async (command, node) => {
     if (!mayUseSsh(ownerOf(run))) return null
-    const proven = new Set([...(await channel.provenNodes(cluster))].filter((one) => mayUseSshOn(run, one)))
-    for (const one of node === undefined ? proven : [node]) {
-      const end = proven.has(one) ? await channel.ask(cluster, one, command) : null
-      if (end && !end.cut) return { node: one, status: end.status, output: end.output, digest: end.digest }
+    const proven = new Set([...(await channel.provenNodes(cluster))].filter((candidate) => mayUseSshOn(run, candidate)))
+    for (const other of node === undefined ? proven : [node]) {
+      const end = proven.has(other) ? await channel.ask(cluster, other, command) : null
+      if (end && !end.cut) return { node: other, status: end.status, output: end.output, digest: end.digest }
     }
     return null
   }

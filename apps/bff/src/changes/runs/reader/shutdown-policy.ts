@@ -8,5 +8,5 @@ export async function readShutdownPolicy(api: PveApi): Promise<ShutdownPolicy | 
   const { data } = await api.call('clusterOptions', {})
   if (data.mac_prefix === undefined) return null
   // PVE's default, also used for an unknown value (pve-ha-manager: src/PVE/HA/LRM.pm).
-  return policies.find((one) => one === data.ha?.shutdown_policy) ?? 'conditional'
+  return policies.find((policy) => policy === data.ha?.shutdown_policy) ?? 'conditional'
 }

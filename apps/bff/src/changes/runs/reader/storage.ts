@@ -63,7 +63,7 @@ export const storageReader = (
     ),
   replicationStatus: ({ node, id }) =>
     asked(async () => {
-      const job = (await api().call('nodeReplication', { node })).data.find((one) => one.id === id)
+      const job = (await api().call('nodeReplication', { node })).data.find((replication) => replication.id === id)
       if (!job) return null
       const { last_sync: syncedAt = 0, last_try: triedAt = 0, pid, fail_count: failures, error = '?' } = job
       return { syncedAt, triedAt, isRunning: pid !== undefined, error: failures ? error : null }
@@ -73,7 +73,7 @@ export const storageReader = (
     [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
   content: (storage) =>
     asked(async () => {
-      const found = (await api().call('storageConfig', {})).data.find((one) => one.storage === storage)
+      const found = (await api().call('storageConfig', {})).data.find((config) => config.storage === storage)
       return found ? (found.content ?? '').split(',').filter(Boolean) : null
     }),
   files: (place) =>

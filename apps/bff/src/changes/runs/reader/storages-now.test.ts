@@ -5,8 +5,10 @@ import { readStoragesNow } from './storages-now.ts'
 const row = (storage: string, unknown: string) => ({ storage, node: 'ash', state: 'unknown', unknown, free: null })
 
 test('a storage that was just added is read instead of being called inactive', async () => {
-  const storages = new Map([row('keep', 'not-read-yet'), row('nas', 'read-failed')].map((one) => [one.storage, one]))
-  const view = { access: { row: { storages: (one: unknown) => one } } }
+  const storages = new Map(
+    [row('keep', 'not-read-yet'), row('nas', 'read-failed')].map((storage) => [storage.storage, storage]),
+  )
+  const view = { access: { row: { storages: (other: unknown) => other } } }
   const answer = { data: ['keep', 'nas'].map((storage) => ({ storage, active: true, avail: 5 })) }
   // Only the values that are needed here.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion

@@ -129,7 +129,8 @@ test("finds nodes' addresses in their links, interfaces and connections, and nam
     },
     '192.0.2.200',
   )
-  const of = (node: string | null) => used.flatMap((one) => ('node' in one && one.node === node ? [one.address] : []))
+  const of = (node: string | null) =>
+    used.flatMap((address) => ('node' in address && address.node === node ? [address.address] : []))
   expect(of('alder')).toEqual(['192.0.2.11', '10.0.0.11', 'fd00:0:0:0:0:0:0:b', '198.51.100.1', '2001:db8:0:0:0:0:0:1'])
   expect(of('birch')).toEqual(['192.0.2.12'])
   expect(of(null)).toEqual(['192.0.2.200'])

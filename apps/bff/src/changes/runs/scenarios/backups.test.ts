@@ -79,7 +79,7 @@ test('a restored copy beside its original does not start with its node, where it
 })
 
 test('a backup deletes no other while there is space, and otherwise names the one that it removes', async () => {
-  const three = [{ age: day }, { age: 2 * day }, { age: 3 * day }].map((one) => ({ ...one, vmid: 101 }))
+  const three = [{ age: day }, { age: 2 * day }, { age: 3 * day }].map((backup) => ({ ...backup, vmid: 101 }))
   await putBackups('four', three, { 'prune-backups': 'keep-last=4' })
   await seen('four')
   const parametersOf = ({ steps }: Awaited<ReturnType<RunWorld['plan']>>) =>

@@ -34,7 +34,8 @@ test('a hidden storage is not described', async () => {
   world = await openWorld('home-lab')
   const { vmid, node } = await running()
   const storages = (await world.root.call('listStorages', { params })).rows
-  const { storage } = storages.find((one) => one.node === node && one.content.includes('backup')) ?? expect.fail()
+  const { storage } =
+    storages.find((candidate) => candidate.node === node && candidate.content.includes('backup')) ?? expect.fail()
   const wanted = { vmid, storage }
   const keysOf = async (browser?: TestBrowser) =>
     (await world.plan('guest-backup', wanted, browser)).checks.map(({ says }) => says.key)

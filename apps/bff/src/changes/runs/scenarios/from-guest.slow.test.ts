@@ -17,7 +17,7 @@ type Inside = {
 }
 const guests = async () => (await world.simulator.ask<{ guests: Inside[] }>('/world')).guests
 const insideOf = async (name: string) => {
-  const found = (await guests()).find((one) => one.name === name)
+  const found = (await guests()).find((guest) => guest.name === name)
   if (!found) throw new Error(`no guest ${name}`)
   return found
 }

@@ -46,10 +46,10 @@ test.each([20, 150, 400, 800, 1500])(
         const reply = await second.ask<RunReply>(`/runs/${id}`)
         return reply.endedAt !== null ? reply : null
       }, 'the runs to end after the restart')
-      const broken = run.runs.find((one) => one.state !== 'succeeded')
+      const broken = run.runs.find((candidate) => candidate.state !== 'succeeded')
       const told = broken ? JSON.stringify(await second.ask<RunReply>(`/runs/${broken.id}`)) : ''
       expect(run.state, told).toBe('succeeded')
-      expect(run.runs.map((one: RunRow) => one.state)).toEqual(chosen.map(() => 'succeeded'))
+      expect(run.runs.map((candidate: RunRow) => candidate.state)).toEqual(chosen.map(() => 'succeeded'))
       const { tasks } = await simulator.ask<{ tasks: { type: string; id: string; authid: string }[] }>('/world')
       for (const { vmid } of chosen) {
         const stops = tasks.filter(
@@ -91,7 +91,7 @@ test.each([10, 60, 120, 200, 400])(
       }>('/world')
       const { name } = input as { name: string }
       for (const vmid of vmids) {
-        const guest = guests.find((one) => one.vmid === vmid)
+        const guest = guests.find((candidate) => candidate.vmid === vmid)
         expect(guest?.snapshots).toEqual([name])
         expect(guest?.lock ?? null).toBeNull()
         const taken = tasks.filter((task) => /^(qm|vz)snapshot$/.test(task.type) && task.id === String(vmid))

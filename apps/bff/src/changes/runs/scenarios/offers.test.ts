@@ -44,7 +44,7 @@ describe('each offered fix exists:', () => {
   })
 
   test.each(Object.keys(configFixesByRule))('%s is a rule whose guide offers its fix', (rule) => {
-    const found = rules.find((one) => one.id === rule)
+    const found = rules.find((candidate) => candidate.id === rule)
     expect(found).toBeDefined()
     expect(offersFor({ guide: found?.fix ?? '', subject, rule })).toContainEqual({
       runbook: 'guest-fix',

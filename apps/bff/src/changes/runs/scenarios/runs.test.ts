@@ -38,14 +38,14 @@ test('two presses make one run, and a second run on the guest is refused', async
   const wanted = { runbook: 'guest-power', input: { vmid, action: 'stop' } }
   const plan = await world.root.call('planRun', { params, body: wanted })
   const body = { ...wanted, hash: plan.hash, key: pressKey() }
-  const [one, two] = await Promise.all([
+  const [first, two] = await Promise.all([
     world.root.call('startRun', { params, body }),
     world.root.call('startRun', { params, body }),
   ])
-  expect(two.id).toBe(one.id)
+  expect(two.id).toBe(first.id)
   const late = await world.root.refusal('startRun', { params, body: { ...body, key: pressKey() } })
   expect(['run-busy', 'run-plan-changed', 'run-blocked']).toContain(late.code)
-  await world.settled(one.id)
+  await world.settled(first.id)
   expect((await world.root.call('listRuns', { params })).filter((row) => row.subject.id === String(vmid))).toHaveLength(
     1,
   )
@@ -85,7 +85,7 @@ test('a plan that cannot be read for lack of a permission names that permission'
   await mia.signIn(cluster, 'mia@pve')
   const restart = await world.plan('node-power', { node, command: 'reboot' }, mia)
   expect(restart.blocked).toBe(true)
-  expect(restart.missing.map((one) => one.privilege)).toContain('Sys.PowerMgmt')
+  expect(restart.missing.map((permission) => permission.privilege)).toContain('Sys.PowerMgmt')
   // PVE's refusal does not name the hidden guest either.
   expect(JSON.stringify(restart)).not.toContain(`/vms/`)
   // Runs that she may not start anywhere are not offered.

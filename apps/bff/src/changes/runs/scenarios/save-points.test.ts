@@ -11,7 +11,7 @@ afterAll(() => world.end())
 type Guest = { vmid: number; state: string; config: Record<string, unknown>; snapshots: string[] }
 const guests = async () => (await world.simulator.ask<{ guests: Guest[] }>('/world')).guests
 const guestOf = async (vmid: number) => {
-  const found = (await guests()).find((one) => one.vmid === vmid)
+  const found = (await guests()).find((guest) => guest.vmid === vmid)
   if (!found) throw new Error(`no guest ${vmid}`)
   return found
 }
@@ -66,7 +66,7 @@ test('all guests return to that moment, and those that ran are started again', a
   const removed = await world.run('save-point-remove', input)
   expect(removed, JSON.stringify(removed)).toMatchObject({ state: 'succeeded' })
   expect(await namesOn(101)).not.toContain(name)
-  expect((await world.root.call('listSavePoints', { params })).map((one) => one.name)).not.toContain(name)
+  expect((await world.root.call('listSavePoints', { params })).map((point) => point.name)).not.toContain(name)
   expect(await namesOn(102)).toEqual(['of-a-person'])
 })
 
@@ -103,7 +103,7 @@ test('if the snapshot of one guest fails in the middle, the change names it, and
   expect(failed.map(({ subject }) => subject.id)).toEqual(['109'])
   expect(await namesOn(107)).toContain(name)
   expect(await namesOn(109)).toEqual([])
-  const listed = (await world.root.call('listSavePoints', { params })).find((one) => one.name === name)
+  const listed = (await world.root.call('listSavePoints', { params })).find((point) => point.name === name)
   expect(listed).toMatchObject({ guests: [{ vmid: 107 }], missing: [{ vmid: 109 }] })
   // A later snapshot would not belong to that moment.
   expect(run.next.map(({ runbook }) => runbook)).toEqual(['save-point-return', 'save-point-remove'])

@@ -11,7 +11,7 @@ type Dump = { guests: { vmid: number; config: object; pending: object }[] }
 /** The configuration at the next start. */
 const configOf = async (vmid: number): Promise<Record<string, unknown>> => {
   const { guests } = await world.simulator.ask<Dump>('/world')
-  const guest = guests.find((one) => one.vmid === vmid)
+  const guest = guests.find((candidate) => candidate.vmid === vmid)
   return { ...guest?.config, ...guest?.pending }
 }
 /** Changes a setting like `qm set` on the node. */

@@ -10,7 +10,7 @@ beforeAll(async () => {
     const at = { params: { cluster, node } }
     const body = { host: '127.0.0.1', port: sshPort ?? 0 }
     const { nodes } = await world.root.call('setUpChannel', { ...at, body })
-    const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''
+    const fingerprint = nodes.find((candidate) => candidate.node === node)?.seenHostKey ?? ''
     await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
     await world.root.call('proveChannel', at)
   }

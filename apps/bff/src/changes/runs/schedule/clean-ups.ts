@@ -86,7 +86,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     const started = (await store.ofRunbooks(cleaning)).map(({ planned }) => planned?.follows)
     const followed = new Set([...scheduled, ...started])
     pending = (await store.ofRunbooks(leaving)).filter(
-      (one) => hasRunEnded(one) && !followed.has(one.id) && !handled.has(one.id),
+      (runbook) => hasRunEnded(runbook) && !followed.has(runbook.id) && !handled.has(runbook.id),
     )
     for (const record of pending) await scheduleAfter(record).catch(tryAgain)
     // If this fails, the schedule finds nothing to do at its time.

@@ -39,12 +39,12 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
   ]
   // An accepted warning is recognised by its key, because its figures may have changed since it was shown.
   const isAccepted = (obstacle: Obstacle) =>
-    confirmed.accepted.some((one) =>
-      'level' in obstacle ? one.key === obstacle.says.key : isDeepStrictEqual(one, obstacle.says),
+    confirmed.accepted.some((warning) =>
+      'level' in obstacle ? warning.key === obstacle.says.key : isDeepStrictEqual(warning, obstacle.says),
     )
   return (
     obstacles.find(({ says }) => needsNewPlan(says)) ??
-    lastingFirst(obstacles.filter((one) => one.passes || !isAccepted(one)))[0] ??
+    lastingFirst(obstacles.filter((obstacle) => obstacle.passes || !isAccepted(obstacle)))[0] ??
     null
   )
 }

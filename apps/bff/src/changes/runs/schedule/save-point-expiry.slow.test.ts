@@ -11,7 +11,7 @@ afterEach(() => world.end())
 const hour = 3600
 const snapshotsOf = async (vmid: number) =>
   (await world.simulator.ask<{ guests: { vmid: number; snapshots: string[] }[] }>('/world')).guests.find(
-    (one) => one.vmid === vmid,
+    (guest) => guest.vmid === vmid,
   )?.snapshots
 
 async function save(vmids: readonly number[]) {

@@ -15,7 +15,7 @@ afterAll(() => world.end())
 const read = (id: number) => world.read(id)
 
 test('the sign-in for a planned run is sealed on disk, and useless to other users', async () => {
-  const [one, two] = (await guestsOf(world.root, cluster)).filter(
+  const [first, two] = (await guestsOf(world.root, cluster)).filter(
     ({ kind, state, lock, ha }) => kind === 'qemu' && state === 'running' && lock === null && ha === null,
   )
   const plan = async (vmid: number | undefined, from: number) => {
@@ -25,7 +25,7 @@ test('the sign-in for a planned run is sealed on disk, and useless to other user
     return (await world.root.call('startRun', { params, body })).id
   }
   const now = Math.floor(world.steward.clock.now() / 1000)
-  const tonight = await plan(one?.vmid, now + 7200)
+  const tonight = await plan(first?.vmid, now + 7200)
   const soon = await plan(two?.vmid, now + 600)
   const { dataDir } = world.steward
   const onDisk = readdirSync(dataDir, { recursive: true, withFileTypes: true })

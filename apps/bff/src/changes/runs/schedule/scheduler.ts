@@ -175,7 +175,7 @@ export async function createScheduler({
     async runByKey(cluster, user, key) {
       const same = scheduler
         .all()
-        .find((one) => one.cluster === cluster && one.confirmed.by === user && one.key === key)
+        .find((schedule) => schedule.cluster === cluster && schedule.confirmed.by === user && schedule.key === key)
       return same?.run ?? runs.byKey(cluster, user, key)
     },
     async add(wanted, prepare) {
@@ -231,7 +231,7 @@ export async function createScheduler({
     },
     forget: (cluster) =>
       writes.add(async () => {
-        for (const schedule of scheduler.all().filter((one) => one.cluster === cluster)) {
+        for (const schedule of scheduler.all().filter((other) => other.cluster === cluster)) {
           schedules.delete(schedule.id)
           if (schedule.recurring) continue
           const { record, plan } = skippedRun(schedule, { state: 'given-up', problem: null }, unixSeconds(clock))

@@ -107,24 +107,24 @@ async function connectTo(simulator: Simulator, world: string, nodes: SimulatedNo
   return connection
 }
 
-export async function openRig(simulator: Simulator, one: HarnessCase): Promise<HarnessRig> {
+export async function openRig(simulator: Simulator, testCase: HarnessCase): Promise<HarnessRig> {
   await simulator.ask('/scenario', {
-    name: one.scenario,
-    pve: one.pve ?? '9.2',
-    speed: one.ssh ? 2 : 200,
+    name: testCase.scenario,
+    pve: testCase.pve ?? '9.2',
+    speed: testCase.ssh ? 2 : 200,
     quiet: true,
   })
-  for (const { type, ...values } of one.prepare ?? []) await simulator.event(type, values)
+  for (const { type, ...values } of testCase.prepare ?? []) await simulator.event(type, values)
   // The other nodes notice the event within seconds.
-  if (one.prepare) await simulator.advance(5)
+  if (testCase.prepare) await simulator.advance(5)
   const { nodes: all } = await simulator.ask<Simulator>('/state')
-  const nodes = one.joins === undefined ? all : all.slice(0, 1)
+  const nodes = testCase.joins === undefined ? all : all.slice(0, 1)
   const clock = simulatorDrivenClock(simulator)
-  const connection = await connectTo(simulator, JSON.stringify([one.scenario, one.pve, nodes]), nodes)
+  const connection = await connectTo(simulator, JSON.stringify([testCase.scenario, testCase.pve, nodes]), nodes)
   connection.clock = clock
   const { transport, auth } = connection
   const api = createApi(transport, auth)
-  const entered = JSON.stringify([one.scenario, one.pve, one.prepare, one.joins])
+  const entered = JSON.stringify([testCase.scenario, testCase.pve, testCase.prepare, testCase.joins])
   const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
   begins.set(entered, reading)
   const { source, rights: permissions, text: worldBefore } = await reading
@@ -187,13 +187,13 @@ export function simulatorDrivenClock(simulator: Simulator): Clock {
 }
 
 /** Everything that is needed to plan and carry out a runbook in its world. */
-export async function openCase(rig: HarnessRig, one: HarnessCase) {
-  const book = findTestedRunbook(one.runbook)
-  if (!book) throw new Error(`no runbook ${one.runbook}`)
+export async function openCase(rig: HarnessRig, testCase: HarnessCase) {
+  const book = findTestedRunbook(testCase.runbook)
+  if (!book) throw new Error(`no runbook ${testCase.runbook}`)
   const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), inputsInUse: async () => [] })
   const input = await keeper.seal(
     { cluster: 'cluster', user: 'root@pam' },
-    book.input.parse(await (one.withProposals ? tickProposals(rig, one) : inputOf(rig, one))),
+    book.input.parse(await (testCase.withProposals ? tickProposals(rig, testCase) : inputOf(rig, testCase))),
   )
   const secrets = await keeper.open(input)
   // The same simulator stands in for another connected cluster.
@@ -211,7 +211,7 @@ export async function openCase(rig: HarnessRig, one: HarnessCase) {
     clock: rig.clock,
     reach,
     outside,
-    shell: shellOf(rig, one),
+    shell: shellOf(rig, testCase),
     hide: secrets.hide,
     guestUpdates: recordsInMemory(),
   })

@@ -8,7 +8,7 @@ import { namedCases, useHarnessSimulator } from './harness-simulator.ts'
 const simulator = useHarnessSimulator()
 
 test('every runbook has a case', () => {
-  expect(new Set(cases.map((one) => one.runbook))).toEqual(new Set(testedRunbooks.map((book) => book.id)))
+  expect(new Set(cases.map((testCase) => testCase.runbook))).toEqual(new Set(testedRunbooks.map((book) => book.id)))
 })
 
 test.each(namedCases)('%s succeeds', async (_, harnessCase) => {

@@ -54,28 +54,32 @@ export type Outcome = {
 class Killed extends RunReplaced {}
 
 /** Uses the real engine and calls with a simulated PVE, and a store that can be killed at each save. */
-export async function tryRun(simulator: Simulator, one: HarnessCase, trial: Trial = {}): Promise<Outcome> {
-  const rig = await openRig(simulator, one)
-  const outcome = await playTrial(rig, one, trial)
-  if (one.prepare) await leaveRig(rig)
+export async function tryRun(simulator: Simulator, testCase: HarnessCase, trial: Trial = {}): Promise<Outcome> {
+  const rig = await openRig(simulator, testCase)
+  const outcome = await playTrial(rig, testCase, trial)
+  if (testCase.prepare) await leaveRig(rig)
   return outcome
 }
 
 /** Plans the same change again after each wait (seconds). Returns the fields of each plan that must not change. */
-export async function planAgain(simulator: Simulator, one: HarnessCase, waits: readonly number[]): Promise<string[]> {
-  const rig = await openRig(simulator, one)
-  const { book, input, pve } = await openCase(rig, one)
+export async function planAgain(
+  simulator: Simulator,
+  testCase: HarnessCase,
+  waits: readonly number[],
+): Promise<string[]> {
+  const rig = await openRig(simulator, testCase)
+  const { book, input, pve } = await openCase(rig, testCase)
   const plans = [await makePlan(book, input, pve)]
   for (const seconds of waits) {
     await rig.clock.sleep(seconds * 1000)
     plans.push(await makePlan(book, input, pve))
   }
-  if (one.prepare) await leaveRig(rig)
+  if (testCase.prepare) await leaveRig(rig)
   return plans.map(({ identity }) => identity)
 }
 
-export async function playTrial(rig: HarnessRig, one: HarnessCase, trial: Trial): Promise<Outcome> {
-  const { book, input, secrets, reach, pve } = await openCase(rig, one)
+export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: Trial): Promise<Outcome> {
+  const { book, input, secrets, reach, pve } = await openCase(rig, testCase)
   const planned = await makePlan(book, input, pve)
   const against = planned.checks.filter((check) => check.level === 'block')
   if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
@@ -85,11 +89,11 @@ export async function playTrial(rig: HarnessRig, one: HarnessCase, trial: Trial)
 
   let run = record()
   for (let rounds = 0; rounds < 60 && !hasRunEnded(run) && run.state !== 'needs-attention'; rounds += 1) {
-    await advanceRun(run, book, portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }))
+    await advanceRun(run, book, portsFor({ rig, pve, reach, one: testCase, trial, disk, counts, secrets }))
     // The server checks waiting runs every few seconds.
     if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
-    if (run.pausedFor === 'person' && one.byHand) {
-      const { type, ...values } = one.byHand
+    if (run.pausedFor === 'person' && testCase.byHand) {
+      const { type, ...values } = testCase.byHand
       await rig.simulator.event(type, values)
     } else await runManualCommands(rig.simulator, run)
     // A command's line in the journal shows in the next second.

@@ -90,9 +90,9 @@ const toyFleet = defineRunbook<Fleet, null>({
     atOnce: 1,
     runs: [
       { id: 'first', ...uncheckedRequest({ runbook: 'toy-first', input: { vmid } }) },
-      ...vmids.map((one) => ({
-        id: String(one),
-        ...uncheckedRequest({ runbook: 'toy-clone', input: { source: output('first', 'vmid'), vmid: one } }),
+      ...vmids.map((candidate) => ({
+        id: String(candidate),
+        ...uncheckedRequest({ runbook: 'toy-clone', input: { source: output('first', 'vmid'), vmid: candidate } }),
         after: ['first'],
         forecast: { node },
         lanes: ['source'],

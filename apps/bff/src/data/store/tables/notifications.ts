@@ -81,7 +81,7 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
     database.transaction().execute(async (transaction) => {
       if (learned) {
         const { target, cluster, told, over } = learned
-        const gone = [...over, ...told.map((one) => one.id)]
+        const gone = [...over, ...told.map((problem) => problem.id)]
         for (const finding of gone)
           await transaction
             .deleteFrom('notification_told')

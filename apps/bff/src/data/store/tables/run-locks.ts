@@ -15,12 +15,12 @@ export const lockKey = ({ kind, id }: Pick<RunLock, 'kind' | 'id'>) => `${kind}/
 export const locksOf = ({ holds, subject }: StoredPlan): readonly RunLock[] => holds ?? [subject]
 
 /** Whether two runs conflict: the in-memory equivalent of the `run_conflicts` view. */
-export function runsConflict(one: StoredRun, other: StoredRun): boolean {
-  const [a, b] = [one.record, other.record]
+export function runsConflict(run: StoredRun, other: StoredRun): boolean {
+  const [a, b] = [run.record, other.record]
   if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
   const keyIn = (cluster: string, lock: RunLock) => `${lock.cluster ?? cluster} ${lockKey(lock)}`
   const theirs = new Map(locksOf(other.plan).map((lock) => [keyIn(b.cluster, lock), lock]))
-  return locksOf(one.plan).some((lock) => {
+  return locksOf(run.plan).some((lock) => {
     const same = theirs.get(keyIn(a.cluster, lock))
     return same !== undefined && !(same.shared && lock.shared)
   })

@@ -25,10 +25,10 @@ export const runSignInStore = (database: Database, seal: SecretCipher): RunSignI
     const rows = await database.selectFrom('kept_sign_ins').selectAll().orderBy('run').execute()
     const kept = new Map<number, RunSignIn & { holders: StoredClusterSignIn[] }>()
     for (const { run, cluster, user, until, ticket_at: ticketAt, sealed } of rows) {
-      const one = kept.get(run) ?? { run, until, holders: [] }
+      const signIn = kept.get(run) ?? { run, until, holders: [] }
       const ticket = sealed === null ? null : ticketIn(seal, sealed, purpose(run, cluster, user))
-      one.holders.push({ cluster, user, ticket, ticketAt })
-      kept.set(run, one)
+      signIn.holders.push({ cluster, user, ticket, ticketAt })
+      kept.set(run, signIn)
     }
     return [...kept.values()]
   },

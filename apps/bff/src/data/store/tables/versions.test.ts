@@ -32,6 +32,6 @@ test('the time of the last reading is saved for the named objects of one cluster
     ]),
   )
   const found = await Promise.all(objects.map((object) => store.find(object)))
-  expect(found.map((one) => one?.readAt)).toEqual([50, 60, 10, 10, 10])
+  expect(found.map((version) => version?.readAt)).toEqual([50, 60, 10, 10, 10])
   expect(found[0]).toMatchObject({ since: 10, settings: { memory: '512' } })
 })

@@ -224,7 +224,9 @@ export function versionStore(database: Database): VersionStore {
         .selectFrom('runs')
         .select(['id', 'record'])
         .where('cluster', '=', cluster)
-        .where((where) => where.or(subjects.map((one) => where('subject', one.endsWith('%') ? 'like' : '=', one))))
+        .where((where) =>
+          where.or(subjects.map((subject) => where('subject', subject.endsWith('%') ? 'like' : '=', subject))),
+        )
         .where('started_at', '>=', after - longestRunSec)
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')

@@ -145,7 +145,10 @@ export async function readBackupLog(
   const defaults = usesDefault ? await api.call('backupDefaults', { node: task.node }, call).catch(nullIfRefused) : null
   const storage = named ?? defaults?.data.storage ?? null
   const place = { node: task.node, at }
-  return { storage, results: results.map((one) => ({ ...one, vmid: presentVmid(one.vmid, place, renumbered) })) }
+  return {
+    storage,
+    results: results.map((result) => ({ ...result, vmid: presentVmid(result.vmid, place, renumbered) })),
+  }
 }
 
 /** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
@@ -153,4 +156,4 @@ const presentVmid = (
   vmid: number,
   { node, at }: { node: string; at: number },
   renumbered: readonly RenumberedGuest[],
-): number => renumbered.find((one) => one.node === node && one.from === vmid && at <= one.at)?.to ?? vmid
+): number => renumbered.find((guest) => guest.node === node && guest.from === vmid && at <= guest.at)?.to ?? vmid

@@ -47,7 +47,7 @@ function setUp(configs: Record<string, Record<string, string>>, answers: Record<
     return { data: answer, ms: 3000 }
   }
   const context = roundContext(call, { clusterState, gathered })
-  const round = (id: string) => readingRounds.find((one) => one.id === id)
+  const round = (id: string) => readingRounds.find((candidate) => candidate.id === id)
   const valueOf = (id: 'agents' | 'cloudInit') => gathered.inputs[id].read.get('100')?.value
   return { asked, context, round, valueOf }
 }

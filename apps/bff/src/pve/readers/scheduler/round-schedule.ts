@@ -254,7 +254,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       const all = pollingRounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
       // Thousands of guests are only read in their turn.
       const named =
-        target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((one) => one.target.id === target)
+        target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((entry) => entry.target.id === target)
       return named.map((turn) => ({ turn, withinMs }))
     })
     const lanes = Map.groupBy(turns, ({ turn }) => `${nodeOf(turn.target.id, now)} ${turn.round.slow}`)

@@ -92,7 +92,7 @@ export async function readPvestatd(_: string, context: RoundContext): Promise<re
   const known: PvestatdStatus[] = []
   for (const status of knownOf(context))
     if (silent.includes(status.node) || (await stillHangs(status, context))) known.push(status)
-  const next = silent.find((node) => !known.some((one) => one.node === node))
+  const next = silent.find((node) => !known.some((entry) => entry.node === node))
   const found = next === undefined ? null : await whySilent(next, context)
   return found ? [...known, found] : known
 }

@@ -57,9 +57,9 @@ export function JobFields(props: Props) {
       </SelectField>
       <div className="grid grid-cols-1 content-start gap-2">
         <SelectField label={t('shell:guests')} {...bind(props, 'selection')}>
-          {(['all', 'some', 'pool'] as const).map((one) => (
-            <option key={one} value={one}>
-              {t(`backups:selection-${one}`)}
+          {(['all', 'some', 'pool'] as const).map((kind) => (
+            <option key={kind} value={kind}>
+              {t(`backups:selection-${kind}`)}
             </option>
           ))}
         </SelectField>
@@ -89,7 +89,7 @@ function GuestChoices({ values, onChange }: Props) {
   const known = new Set(guests.map(({ vmid }) => vmid))
   const others = isAll ? [] : values.included.filter((vmid) => !known.has(vmid))
   const toggle = (vmid: number) => {
-    const next = listed.has(vmid) ? [...listed].filter((one) => one !== vmid) : [...listed, vmid]
+    const next = listed.has(vmid) ? [...listed].filter((other) => other !== vmid) : [...listed, vmid]
     onChange({ ...values, ...(isAll ? { excluded: next } : { included: next }) })
   }
   return (
@@ -126,9 +126,9 @@ function RetentionFields(props: Props) {
         error={isEmpty ? t('backups:keepOne') : null}
         {...bind(props, 'retention')}
       >
-        {(['own', 'storage', 'all'] as const).map((one) => (
-          <option key={one} value={one}>
-            {t(`backups:retention-${one}`)}
+        {(['own', 'storage', 'all'] as const).map((kind) => (
+          <option key={kind} value={kind}>
+            {t(`backups:retention-${kind}`)}
           </option>
         ))}
       </SelectField>

@@ -15,7 +15,7 @@ import { reportedSettings } from '../evidence/report-settings.ts'
 /** What is left if the cause is not known: a backup, and a report for a forum post. */
 export function OtherWays({ row }: { row: FindingRow }) {
   const { kind, id } = row.subject
-  const guest = useGuests().rows.find((one) => kind === 'guest' && one.id === id.split('/')[0])
+  const guest = useGuests().rows.find((finding) => kind === 'guest' && finding.id === id.split('/')[0])
   return (
     <WithHelpStrings rows={1}>{guest ? <ForGuest row={row} guest={guest} /> : <Report row={row} />}</WithHelpStrings>
   )
@@ -28,7 +28,11 @@ function ForGuest({ row, guest }: { row: FindingRow; guest: GuestRow }) {
   const enabled = useOfferedRunbooks().has('backup-restore') && row.rule === 'guest-start-failed'
   const backups = useQuery({ ...apiQuery('listBackups', { params: { cluster, vmid: guest.id } }), enabled }).data?.rows
   const backup = backups?.find(
-    (one) => one.takenAt < row.since && one.verified !== 'failed' && !one.failedRestoreTest && !one.isOfFormerGuest,
+    (candidate) =>
+      candidate.takenAt < row.since &&
+      candidate.verified !== 'failed' &&
+      !candidate.failedRestoreTest &&
+      !candidate.isOfFormerGuest,
   )
   return (
     <>

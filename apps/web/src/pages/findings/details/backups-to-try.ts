@@ -10,7 +10,7 @@ export function backupsToTry(all: readonly Backup[], failed: string): (Backup & 
   const newest = all
     .filter((backup) => backup.volid === failed || !isDamagedBackup(backup))
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))
-    .map((one) => ({ ...one, hasFailed: one.volid === failed }))
+    .map((backup) => ({ ...backup, hasFailed: backup.volid === failed }))
   return [
     ...newest.filter(({ hasFailed }) => !hasFailed).slice(0, most),
     ...newest.filter(({ hasFailed }) => hasFailed),

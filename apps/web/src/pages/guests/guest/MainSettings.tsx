@@ -40,8 +40,8 @@ export function MainSettings({ guest }: { guest: GuestRow }) {
     <Section label={t('guestSettings:settings')} action={all} bare>
       <ul className="text-sm">
         {lines.map(({ id, row: rowId = id, early }) => {
-          const setting = guestSettings.find((one) => one.id === id)
-          const row = rows.find((one) => one.id === rowId)
+          const setting = guestSettings.find((candidate) => candidate.id === id)
+          const row = rows.find((other) => other.id === rowId)
           const edit = row?.edits[0]
           const label = setting?.label(t) ?? id
           return (

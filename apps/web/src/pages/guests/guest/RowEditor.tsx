@@ -91,16 +91,16 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         <CapacityImpact guest={guest} config={config} edit={edit} input={asked} />
         {mayReboot && (
           <div role="radiogroup" aria-label={t('guestSettings:when')}>
-            {moments.map((one) => (
-              <label key={one} className="flex min-h-6.5 cursor-pointer items-center gap-2 touch:min-h-touch">
+            {moments.map((candidate) => (
+              <label key={candidate} className="flex min-h-6.5 cursor-pointer items-center gap-2 touch:min-h-touch">
                 <input
                   type="radio"
                   name={`${formId}when`}
                   className="size-4 shrink-0 accent-accent"
-                  checked={one === chosen}
-                  onChange={() => choose(one)}
+                  checked={candidate === chosen}
+                  onChange={() => choose(candidate)}
                 />
-                {t(`guestSettings:when-${one}`, { time })}
+                {t(`guestSettings:when-${candidate}`, { time })}
               </label>
             ))}
           </div>

@@ -30,14 +30,14 @@ export function parseReportedInterfaces(
   if ('error' in list) return 'blocked'
   return list
     .filter(({ name }) => name !== 'lo')
-    .map((one) => ({
-      name: one.name,
-      mac: one['hardware-address'] ?? one.hwaddr ?? null,
+    .map((iface) => ({
+      name: iface.name,
+      mac: iface['hardware-address'] ?? iface.hwaddr ?? null,
       addresses: [
-        ...(one['ip-addresses'] ?? []).map((address) =>
+        ...(iface['ip-addresses'] ?? []).map((address) =>
           address.prefix === undefined ? address['ip-address'] : `${address['ip-address']}/${address.prefix}`,
         ),
-        ...(one['ip-addresses'] ? [] : [one.inet, one.inet6].filter((address) => address !== undefined)),
+        ...(iface['ip-addresses'] ? [] : [iface.inet, iface.inet6].filter((address) => address !== undefined)),
       ],
     }))
 }

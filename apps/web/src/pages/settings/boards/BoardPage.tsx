@@ -19,7 +19,7 @@ export function BoardPage() {
   const navigate = useNavigate()
   const { board: id } = route.useParams()
   const query = useQuery(apiQuery('listBoards'))
-  const board = query.data?.find((one) => one.id === id)
+  const board = query.data?.find((other) => other.id === id)
   const isThere = id === 'new' || board !== undefined
   const name = board && cleanText(board.name, 60).plain
   return (

@@ -97,9 +97,9 @@ export function PairForm({ boards, code }: { boards: readonly Board[]; code?: st
         <PairFields pairing={pairing} required />
         {boards.length > 1 && (
           <SelectField label={t('boards:board')} value={board} onChange={(event) => setBoard(event.target.value)}>
-            {boards.map((one) => (
-              <option key={one.id} value={one.id}>
-                {cleanText(one.name, 60).plain}
+            {boards.map((candidate) => (
+              <option key={candidate.id} value={candidate.id}>
+                {cleanText(candidate.name, 60).plain}
               </option>
             ))}
           </SelectField>

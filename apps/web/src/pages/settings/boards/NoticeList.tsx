@@ -11,7 +11,7 @@ type Props = { notices: readonly BoardNotice[]; onChange: (notices: BoardNotice[
 export function NoticeList({ notices, onChange }: Props) {
   const t = useT()
   const change = (at: number, patch: Partial<BoardNotice>) =>
-    onChange(notices.map((one, index) => (index === at ? { ...one, ...patch } : one)))
+    onChange(notices.map((notice, index) => (index === at ? { ...notice, ...patch } : notice)))
   return (
     <div className="grid gap-4">
       {notices.length > 0 && (
@@ -30,7 +30,7 @@ export function NoticeList({ notices, onChange }: Props) {
                 <IconButton
                   icon="x"
                   label={t('boards:removeNotice')}
-                  onClick={() => onChange(notices.filter((one) => one !== notice))}
+                  onClick={() => onChange(notices.filter((candidate) => candidate !== notice))}
                 />
                 <div className="grid grid-cols-2 gap-3 max-sm:grid-cols-1">
                   <TextField

@@ -80,7 +80,9 @@ type DetailsProps = Pick<Props, 'tile' | 'choices'> & { change: (patch: Partial<
 function TileDetails({ tile, choices, change }: DetailsProps) {
   const t = useT()
   const toggle = (action: TileAction, isAllowed: boolean) =>
-    change({ actions: tileActions.filter((one) => (one === action ? isAllowed : tile.actions.includes(one))) })
+    change({
+      actions: tileActions.filter((candidate) => (candidate === action ? isAllowed : tile.actions.includes(candidate))),
+    })
   const hasGuests = tile.watches.some(({ kind }) => kind === 'guest')
   return (
     <div className="grid max-w-160 content-start gap-3 py-3 ps-12">

@@ -64,8 +64,10 @@ export function TileList({ tiles, preview, onChange }: Props) {
                   tile={tile}
                   preview={preview}
                   choices={choices}
-                  onChange={(changed) => onChange(tiles.map((one) => (one.id === tile.id ? changed : one)))}
-                  onRemove={() => onChange(tiles.filter((one) => one.id !== tile.id))}
+                  onChange={(changed) =>
+                    onChange(tiles.map((candidate) => (candidate.id === tile.id ? changed : candidate)))
+                  }
+                  onRemove={() => onChange(tiles.filter((candidate) => candidate.id !== tile.id))}
                 />
               ))}
             </ul>

@@ -20,9 +20,9 @@ export function TileSubjectsField({ watches, choices, onChange }: Props) {
   const nameOf = (subject: TileSubject) =>
     subject.kind === 'guest' && subject.isReplaced
       ? t('boards:replacedGuest', { vmid: subject.id })
-      : (all.find((one) => tileSubjectKey(one) === tileSubjectKey(subject))?.name ?? subject.id)
+      : (all.find((tileSubject) => tileSubjectKey(tileSubject) === tileSubjectKey(subject))?.name ?? subject.id)
   const add = (key: string) => {
-    const chosen = all.find((one) => tileSubjectKey(one) === key)
+    const chosen = all.find((tileSubject) => tileSubjectKey(tileSubject) === key)
     if (chosen) onChange([...watches, { cluster: chosen.cluster, kind: chosen.kind, id: chosen.id }])
   }
   const pages = choices.guests.flatMap((guest) => {
@@ -40,7 +40,7 @@ export function TileSubjectsField({ watches, choices, onChange }: Props) {
               <IconButton
                 icon="x"
                 label={t('boards:unwatch', { name: nameOf(subject) })}
-                onClick={() => onChange(watches.filter((one) => one !== subject))}
+                onClick={() => onChange(watches.filter((watch) => watch !== subject))}
               />
             </li>
           ))}

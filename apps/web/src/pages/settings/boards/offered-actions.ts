@@ -7,6 +7,6 @@ export function offeredActions(
   guests: readonly TileSubjectChoice[],
 ): TileAction[] {
   const own = new Set(guests.filter(({ runsSteward }) => runsSteward).map(tileSubjectKey))
-  const hasOther = watches.some((one) => one.kind === 'guest' && !own.has(tileSubjectKey(one)))
+  const hasOther = watches.some((watch) => watch.kind === 'guest' && !own.has(tileSubjectKey(watch)))
   return tileActions.filter((action) => action !== 'shutdown' || hasOther)
 }

@@ -80,7 +80,7 @@ function SomeOf<Id extends string>({ label, all, choices, chosen, onChange }: So
               label={<span className="inline-block first-letter:uppercase">{name}</span>}
               checked={chosen.includes(id)}
               onChange={({ target: { checked } }) =>
-                onChange(checked ? [...chosen, id] : chosen.filter((one) => one !== id))
+                onChange(checked ? [...chosen, id] : chosen.filter((option) => option !== id))
               }
             />
           ))}

@@ -17,7 +17,7 @@ export function TargetPage() {
   const t = useT()
   const { target: id } = route.useParams()
   const query = useQuery(apiQuery('listTargets'))
-  const target = query.data?.find((one) => one.id === id)
+  const target = query.data?.find((other) => other.id === id)
   const isThere = id === 'new' || target !== undefined
   return (
     <>

@@ -19,7 +19,7 @@ export const guestSecurityFixesWaiting = defineRule({
   repairs: [plan(['Update', '更新'], 'guest-update', ({ vmid }) => ({ vmid }))],
   check: ({ guests, guestUpdates }, { passed, settings }) =>
     guestUpdates.value.securityFixes.flatMap(({ vmid, since, count, packages }) => {
-      const guest = guests.value.find((one) => one.vmid === vmid)
+      const guest = guests.value.find((candidate) => candidate.vmid === vmid)
       if (!guest || guest.state === 'stopped' || !passed(since, settings.age * daySec)) return []
       return [
         {

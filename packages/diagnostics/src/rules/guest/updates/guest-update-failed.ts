@@ -24,7 +24,7 @@ export const guestUpdateFailed = defineRule({
   },
   check: ({ guests, guestUpdates }) =>
     guestUpdates.value.failed.flatMap(({ vmid, outcome, cause, reason, isAttended, ...params }) => {
-      const guest = guests.value.find((one) => one.vmid === vmid)
+      const guest = guests.value.find((candidate) => candidate.vmid === vmid)
       if (!guest) return []
       return [
         {

@@ -64,7 +64,7 @@ const readAgentRuns = (api: PveApi, guest: At): Promise<boolean | null> =>
   whenAgentAnswers(async () => {
     const { result } = (await api.call('agentInfo', guest)).data
     const commands = 'supported_commands' in result ? (result.supported_commands ?? []) : []
-    return neededInside.every((name) => commands.some((one) => one.name === name && one.enabled !== 0))
+    return neededInside.every((name) => commands.some((command) => command.name === name && command.enabled !== 0))
   })
 
 const readFileInside = (api: PveApi, guest: At, file: string): Promise<{ text: string | null } | null> =>

@@ -26,7 +26,7 @@ export async function findGuest(
   const first = isAsked ? await readAt(row).catch(nullIfNotOnNode) : null
   if (first) return first
   const { data } = await api().call('clusterResources', { type: 'vm' })
-  const now = data.find((one) => one.vmid === vmid)
+  const now = data.find((guest) => guest.vmid === vmid)
   if (!now?.node || (now.type !== 'qemu' && now.type !== 'lxc')) return null
   return readAt({ kind: now.type, node: now.node, vmid }).catch(nullIfNotOnNode)
 }

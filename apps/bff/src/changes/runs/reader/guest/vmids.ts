@@ -19,7 +19,7 @@ export function vmidReads(deps: Deps): VmidReads {
 
   /** PVE lists a guest that the user may see at once, and its name some seconds later. */
   async function nameOfNewGuest(vmid: number) {
-    const row = (await api().call('clusterResources', { type: 'vm' })).data.find((one) => one.vmid === vmid)
+    const row = (await api().call('clusterResources', { type: 'vm' })).data.find((resource) => resource.vmid === vmid)
     return row ? (row.name ?? String(vmid)) : null
   }
 

@@ -16,14 +16,14 @@ test('a job is added, edited, paused, run and removed', async () => {
     expect((await world.run(runbook, input, more)).state).toBe('succeeded')
   await succeeds('replication-create', { vmid: 103, target: 'pve1', rate: 50, comment: 'wiki' })
   await succeeds('replication-edit', { id, schedule: 'mon..fri 22:00', rate: null, enabled: false })
-  const job = (await jobs()).find((one) => one.id === id)
+  const job = (await jobs()).find((candidate) => candidate.id === id)
   expect(job).toMatchObject({ schedule: 'mon..fri 22:00', comment: 'wiki', disable: 1 })
   expect(job).not.toHaveProperty('rate')
   expect(failedChecksOf(await world.plan('replication-run', { id }))).toEqual(['block replication.paused'])
   await succeeds('replication-edit', { id, enabled: true })
   await succeeds('replication-run', { id })
   await succeeds('replication-remove', { id }, { confirm: 'wiki' })
-  await eventually(async () => !(await jobs()).some((one) => one.id === id), 'the job to be gone')
+  await eventually(async () => !(await jobs()).some((candidate) => candidate.id === id), 'the job to be gone')
 })
 
 test('the plan refuses what PVE would refuse, or could not replicate', async () => {

@@ -52,7 +52,7 @@ async function freeAll(query: { storage?: string }): Promise<string[]> {
   const { proposals } = await world.root.call('readSpace', { params: { cluster, node }, query })
   const { id } = await world.start(
     'free-space',
-    { node, ...query, proposals: proposals.map((one) => one.id) },
+    { node, ...query, proposals: proposals.map((proposal) => proposal.id) },
     { confirm: node },
   )
   const { ended, typed } = await finishByHand(id)

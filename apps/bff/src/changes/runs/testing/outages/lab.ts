@@ -100,7 +100,7 @@ export async function setUpSsh({ root, simulator }: RunWorld, node: string): Pro
   const port = simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0
   const at = { params: { cluster, node } }
   const { nodes } = await root.call('setUpChannel', { ...at, body: { host: '127.0.0.1', port } })
-  const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''
+  const fingerprint = nodes.find((candidate) => candidate.node === node)?.seenHostKey ?? ''
   await root.call('confirmHostKey', { ...at, body: { fingerprint } })
   await root.call('proveChannel', at)
 }

@@ -27,7 +27,9 @@ export async function removeNode(lab: OutageLab, node: string): Promise<void> {
     obstaclesOf(await lab.plan(expected.runbook, expected.input)).includes('expected.quorate')
   if (!first.quorate && !(await isNeedless())) await succeed(lab, expected)
   const { nodes } = await lab.truth()
-  const waitsForMode = first.alive.every((name) => nodes.some((one) => one.name === name && one.maintenance))
+  const waitsForMode = first.alive.every((name) =>
+    nodes.some((candidate) => candidate.name === name && candidate.maintenance),
+  )
   if (waitsForMode) await succeed(lab, { runbook: 'node-maintenance', input: { node: first.alive[0], on: false } })
   const { guests } = await lab.until('HA to recover its guests', async () => {
     const loss = await readLoss(lab, node)
@@ -95,8 +97,8 @@ export async function decideUntilSettled(
       if (second % 4 !== 1) return false
       const now = await lab.read(run)
       // The run waits for a manual command because its node was offline.
-      for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
-        if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
+      for (const guest of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
+        if ((await lab.read(guest.id)).may.cancel) await decide(guest.id, 'cancel')
       // A rolling update waits for a decision on the child run that blocks the others. That one cannot be continued
       // while its siblings are running.
       if (now.runs.every(({ state }) => state !== 'running'))

@@ -267,7 +267,7 @@ test('a container that does not start after its migration can be migrated back',
   if ((await lab.read(id)).may.giveUp)
     await lab.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'give-up' } })
   const offer = (runbook: string) =>
-    lab.until(runbook, async () => (await lab.read(id)).next.find((one) => one.runbook === runbook))
+    lab.until(runbook, async () => (await lab.read(id)).next.find((suggestion) => suggestion.runbook === runbook))
   const start = await lab.carryOut(await offer('guest-power'))
   expect(start.state, JSON.stringify(start)).not.toBe('succeeded')
   await lab.carryOut(await offer('guest-migrate'))

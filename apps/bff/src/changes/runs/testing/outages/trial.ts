@@ -81,16 +81,18 @@ async function play(lab: OutageLab, { draw, drawChange, outage, story }: Play): 
     ['guest-migrate', 'node-empty', 'node-update', 'cluster-update'].includes(plan.runbook) && id !== null
       ? ((await lab.read(id)).guests ?? [])
       : []
-  const ran = before.guests.filter(({ vmid, state }) => state === 'running' && moved.some((one) => one.vmid === vmid))
+  const ran = before.guests.filter(
+    ({ vmid, state }) => state === 'running' && moved.some((guest) => guest.vmid === vmid),
+  )
   const { guests, storages } = await lab.truth()
-  const isLocal = (volid: string) => storages.some((one) => !one.shared && volid.startsWith(`${one.id}:`))
+  const isLocal = (volid: string) => storages.some((storage) => !storage.shared && volid.startsWith(`${storage.id}:`))
   // HA also moves a guest whose only disks are gone with its node.
   const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
   // The plan has warned that the target lacks the guest's bridge, and the node that had it is gone.
   const lacksBridge = (vmid: number) =>
     !isBack && plan.checks.some((check) => check.says.key === 'card.no-bridge' && check.id.startsWith(`${vmid}/`))
   const saved = ran.filter(
-    ({ vmid }) => !lost.some((one) => one.vmid === vmid) && !cannotStart.has(vmid) && !lacksBridge(vmid),
+    ({ vmid }) => !lost.some((guest) => guest.vmid === vmid) && !cannotStart.has(vmid) && !lacksBridge(vmid),
   )
   await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
 }
@@ -112,7 +114,7 @@ const isJoining = ({ nodes }: ClusterTruth, node: string): boolean =>
 async function setUpJoined(lab: OutageLab, before: ClusterTruth, lost: string): Promise<void> {
   const name = before.nodes.find(({ member }) => !member)?.name
   if (name === undefined || name === lost) return
-  if (!(await lab.truth()).nodes.some((one) => one.name === name && one.member)) return
+  if (!(await lab.truth()).nodes.some((node) => node.name === name && node.member)) return
   await lab.until(`SSH access to ${name}`, () =>
     setUpSsh(lab, name).then(
       () => true,
@@ -142,7 +144,7 @@ async function checkRun(lab: OutageLab, id: number, node: string): Promise<strin
   if (!run) {
     const now = await lab.read(id)
     const all = [now, ...(await Promise.all(now.runs.map((child) => lab.read(child.id))))]
-    const waits = all.find((one) => waitsFor(one, node))
+    const waits = all.find((other) => waitsFor(other, node))
     const state = await lab.stateOf(node)
     // An upgrade goes on in the shell of a node that only the cluster has lost.
     const isWorking =
@@ -159,7 +161,7 @@ async function checkRun(lab: OutageLab, id: number, node: string): Promise<strin
   const interrupted = all
     .filter(({ problem, subject }) => problem?.key === 'engine.node-offline' && subject.kind === 'guest')
     .map(({ subject }) => Number(subject.id))
-    .filter((vmid) => guests.some((one) => one.vmid === vmid))
+    .filter((vmid) => guests.some((guest) => guest.vmid === vmid))
   if (hasStopped(run) && interrupted.length > 0) await checkWhereabouts(lab, id, interrupted)
   return `${run.state} ${run.problem?.key ?? ''}`
 }
@@ -181,8 +183,8 @@ async function checkWhereabouts(lab: OutageLab, id: number, interrupted: readonl
   const isTrue = await lab.within(30, async () => {
     const [{ guests = [] }, truth] = await Promise.all([lab.read(id), lab.truth()])
     const isThere = ({ vmid, node }: { vmid: number; node: string }) =>
-      truth.guests.some((one) => one.vmid === vmid && one.node === node)
-    return interrupted.every((vmid) => guests.some((one) => one.vmid === vmid)) && guests.every(isThere)
+      truth.guests.some((guest) => guest.vmid === vmid && guest.node === node)
+    return interrupted.every((vmid) => guests.some((guest) => guest.vmid === vmid)) && guests.every(isThere)
   })
   if (!isTrue) throw new Error('the run does not say where its guests are')
 }
@@ -192,7 +194,7 @@ async function allConnected(lab: OutageLab): Promise<void> {
     const members = (await lab.truth()).nodes.filter(({ member }) => member)
     const states = await Promise.all(members.map(({ name }) => lab.stateOf(name)))
     return (
-      members.every((one) => one.quorate && one.members.length === members.length) &&
+      members.every((member) => member.quorate && member.members.length === members.length) &&
       states.every((state) => state === 'online')
     )
   })
@@ -205,7 +207,7 @@ async function repairGuests(lab: OutageLab, id: number | null, shouldRun: Readon
   const isWell = await lab.within(400, async () => {
     const { guests, nodes, tasks } = await lab.truth()
     const lastTask = (vmid: number) => tasks.findLast((task) => task.id === String(vmid))
-    const isMember = (name: string) => nodes.some((one) => one.name === name && one.member)
+    const isMember = (name: string) => nodes.some((node) => node.name === name && node.member)
     const ill = guests.filter(
       ({ vmid, node, state, lock = 'suspended' }) =>
         !isMember(node) || lock !== 'suspended' || (shouldRun.has(vmid) && state === 'stopped'),

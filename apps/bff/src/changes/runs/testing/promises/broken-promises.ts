@@ -61,7 +61,7 @@ function notStored(act: PveAct, later: readonly PveAct[], { guests }: SimulatorS
   const path = textOf(act.path)
   const [, vmid = act.parameters['vmid']] = /^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/(\d+)\/config)?$/.exec(path) ?? []
   if (!/^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/\d+\/config)?$/.test(path) || act.method === 'DELETE') return []
-  const guest = guests.find((one) => one.vmid === Number(vmid))
+  const guest = guests.find((candidate) => candidate.vmid === Number(vmid))
   // A test clone, for example, is removed again.
   if (!guest) return later.some(({ method }) => method === 'DELETE') ? [] : [`${textOf(vmid)} is not there`]
   const writtenLater = new Set(later.flatMap(({ parameters }) => Object.keys(parameters)))
@@ -101,7 +101,7 @@ function isSame(wanted: string, stored: string): boolean {
 function disturbed({ impact }: Announced, before: SimulatorState, after: SimulatorState): string[] {
   if (impact.downtime !== 'none') return []
   return before.guests.flatMap(({ vmid, state, pid, node }) => {
-    const now = after.guests.find((one) => one.vmid === vmid)
+    const now = after.guests.find((guest) => guest.vmid === vmid)
     if (state !== 'running') return []
     if (now?.state !== 'running') return [`${vmid} is ${now?.state ?? 'gone'}, although no downtime was announced`]
     // After a live migration the guest has another process.
@@ -164,11 +164,13 @@ export function lost(plan: Announced, before: SimulatorState, after: SimulatorSt
 function conflictsLeft(before: SimulatorState, after: SimulatorState): string[] {
   const old = new Set(twice(before))
   const locked = after.guests.flatMap(({ vmid, lock }) =>
-    lock === undefined || lock === 'suspended' || before.guests.some((one) => one.vmid === vmid && one.lock === lock)
+    lock === undefined ||
+    lock === 'suspended' ||
+    before.guests.some((guest) => guest.vmid === vmid && guest.lock === lock)
       ? []
       : [`${vmid} is left with the lock ${lock}`],
   )
-  return [...twice(after).filter((one) => !old.has(one)), ...locked]
+  return [...twice(after).filter((item) => !old.has(item)), ...locked]
 }
 
 function twice(truth: SimulatorState): string[] {

@@ -101,7 +101,7 @@ function machine(
   place: { vmid: number; node: string; storages: readonly RandomStorage[] },
 ): RandomGuest {
   const { vmid, node, storages } = place
-  const onImages = storages.filter((one) => accepts(one, 'images'))
+  const onImages = storages.filter((storage) => accepts(storage, 'images'))
   const format = () => draw.one(['qcow2', 'qcow2', 'raw'])
   const disk = (at: number) => volume(draw.one(onImages), vmid, { at, format: format() })
   const hasCloudInit = draw.chance(0.4)
@@ -171,7 +171,7 @@ function container(
   place: { vmid: number; node: string; storages: readonly RandomStorage[] },
 ): RandomGuest {
   const { vmid, node, storages } = place
-  const onRoots = storages.filter((one) => accepts(one, 'rootdir'))
+  const onRoots = storages.filter((storage) => accepts(storage, 'rootdir'))
   const disk = (at: number) => {
     const storage = draw.one(onRoots)
     return volume(storage, vmid, { at, format: storage.type === 'zfspool' ? 'subvol' : 'raw' })
@@ -277,7 +277,7 @@ function withSnapshots(draw: SeededRandom, guest: RandomGuest, storages: readonl
   )
   const fits = lines.every(([, value]) => {
     const [id = ''] = String(value).split(':')
-    const type = storages.find((one) => one.id === id)?.type ?? ''
+    const type = storages.find((storage) => storage.id === id)?.type ?? ''
     return ['lvmthin', 'zfspool', 'rbd'].includes(type) || (guest.type === 'qemu' && /\.qcow2/.test(String(value)))
   })
   if (!fits) return guest
@@ -350,7 +350,8 @@ export function plainWorld(draw: SeededRandom): RandomWorld {
   const names = ['ash', 'beech', 'chestnut'].slice(0, draw.one([1, 2, 3, 3]))
   const isCluster = names.length > 1
   const storages = [local(draw), ...others.filter(() => draw.chance(0.55)).map((make) => make(draw))]
-  if (!storages.some((one) => accepts(one, 'images') && accepts(one, 'rootdir'))) storages.push(others[0]!(draw))
+  if (!storages.some((storage) => accepts(storage, 'images') && accepts(storage, 'rootdir')))
+    storages.push(others[0]!(draw))
   const guests = Array.from({ length: draw.one([2, 4, 6]) }, (_, at) => {
     const place = { vmid: 101 + at, node: draw.one(names), storages }
     return withSnapshots(draw, draw.chance(0.65) ? machine(draw, place) : container(draw, place), storages)
