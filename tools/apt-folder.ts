@@ -7,11 +7,11 @@ import { installDebianPackage } from '@steward/testing/apt-get'
  * Builds dist/apt from the Debian packages in dist/: an apt repository for any web server, signed with your key. Usage:
  * `npx -y pnpm@12 package:apt KEY`
  */
-type Wanted = { key: string; from: string; to: string }
+type Options = { key: string; from: string; to: string }
 
 const about = ['Origin=Steward', 'Label=Steward', 'Suite=stable', 'Description=Packages of Steward']
 
-export function buildAptRepository({ key, from, to }: Wanted): void {
+export function buildAptRepository({ key, from, to }: Options): void {
   // Names such as steward.deb are only links to one of these versioned files.
   const packages = globSync('steward_*.deb', { cwd: from })
   if (packages.length === 0) fail(`There is no package in ${from}. Make one first: npx -y pnpm@12 package`)

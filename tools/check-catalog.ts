@@ -31,13 +31,13 @@ async function mirrorsWithout(
   build: { url: string; build: string | null },
   outside: ExternalClient,
 ): Promise<string[]> {
-  const asked = imageMirrors
+  const pending = imageMirrors
     .flatMap(({ id }) => mirrorUrlOf(id, build) ?? [])
     .map(async (url) => {
       const found = await outside.find(url).catch(() => null)
       return found ? [] : [`not found at ${url}`]
     })
-  return (await Promise.all(asked)).flat()
+  return (await Promise.all(pending)).flat()
 }
 
 export async function checkSystemAvailability(system: PrebuiltSystem, outside: ExternalClient): Promise<string[]> {

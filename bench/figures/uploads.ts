@@ -73,7 +73,7 @@ async function toSimulator(simulator: Simulator, name: string): Promise<number> 
   await transport.close()
   if (ticket.kind !== 'ticket') throw new Error('root has a second factor')
   const [first] = simulator.nodes
-  const part = (words: string) => `--bench\r\nContent-Disposition: form-data; ${words}\r\n\r\n`
+  const part = (message: string) => `--bench\r\nContent-Disposition: form-data; ${message}\r\n\r\n`
   const before = Buffer.from(`${part('name="content"')}iso\r\n${part(`name="filename"; filename="${name}"`)}`)
   const after = Buffer.from('\r\n--bench--\r\n')
   const call = overTls({

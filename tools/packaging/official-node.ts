@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { sha256 } from './checksums.ts'
 
-type Wanted = { version: string; architecture: string; to: string; mirror?: string | undefined }
+type Options = { version: string; architecture: string; to: string; mirror?: string | undefined }
 
 /**
  * Downloads the Node project's official build, verifies its published checksum, and unpacks `bin/node` and `LICENSE`
@@ -13,7 +13,7 @@ export async function fetchOfficialNode({
   architecture,
   to,
   mirror = 'https://nodejs.org/dist',
-}: Wanted): Promise<void> {
+}: Options): Promise<void> {
   const name = `node-v${version}-linux-${architecture}`
   const file = `${name}.tar.gz`
   const list = (await download(`${mirror}/v${version}/SHASUMS256.txt`)).toString()

@@ -138,18 +138,18 @@ describe('a guest under HA', () => {
   const of = (
     from: ClusterObservation,
     vmid: number,
-    asking: Omit<PlanOverrides, 'vmid'> & Pick<StuckQuery, 'answers'>,
+    options: Omit<PlanOverrides, 'vmid'> & Pick<StuckQuery, 'answers'>,
   ) =>
     planFromRecording(from, {
       runbook: 'guest-power',
       input: { vmid, action: 'shutdown' },
-      ...asking,
+      ...options,
       vmid: String(vmid),
       inferred: {
         nodeTasks: [],
         ...configured({ name: 'ha', memory: '32' }),
         nodeVersion: version,
-        ...asking.inferred,
+        ...options.inferred,
       },
     })
   const managed = (vmid: number, state: string) => ({

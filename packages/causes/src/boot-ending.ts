@@ -78,7 +78,7 @@ const meanings: Readonly<Record<string, Translations>> = {
 }
 const lastLine: Translations = ['the last line before the boot', '启动前的最后一行']
 const kernelFailures = new Set(['kernel-panic', 'kernel-oops', 'cpu-lockup'])
-const linesAtMost = 5
+const maxLines = 5
 
 export type BootEnding = {
   kind: 'fenced' | 'kernel' | 'shutdown-hung' | 'journal-ends'
@@ -130,5 +130,5 @@ function timelineOf(messages: readonly Message[], fault: FoundCause | null): Evi
     (line, at) => explained.findIndex(({ meaning }) => meaning.en === line.meaning.en) === at,
   )
   const first = distinct.find(({ text }) => fault && text.endsWith(fault.evidence)) ?? distinct[0]
-  return distinct.filter((line, at) => line === first || at > distinct.length - linesAtMost)
+  return distinct.filter((line, at) => line === first || at > distinct.length - maxLines)
 }

@@ -303,13 +303,13 @@ test('a patch for another version is refused', () => {
 })
 
 test('a load that is no longer reported is unknown, while constant values are kept', () => {
-  const told = {
+  const readings = {
     uptime: 5000,
     loadavg: [1.5],
     pveversion: 'pve-manager/9.2.11/14a22df3',
     swap: { used: 5, total: 10, free: 5 },
   }
-  const details = new Map([['alder', told]])
+  const details = new Map([['alder', readings]])
   const first = buildTestState({ resources: [nodeResource('alder')], nodeDetails: details })
   expect(first.nodes.get('alder')?.load).toBeCloseTo(1.5)
   const next = buildTestState({ now: 10_100, resources: [nodeResource('alder', { uptime: 5100 })] }, first)

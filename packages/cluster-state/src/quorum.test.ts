@@ -143,11 +143,11 @@ test('a node with several votes counts with all of them', () => {
 })
 
 test('the QDevice is a voter like the others, without a name', () => {
-  const asked = [answer('a', status(1, { a: 1, b: 1 }), ha(1))]
-  const whole = deriveQuorumStatus({ answers: asked, configNodes: votes('a', 'b'), qdevice: device('Connected') })
+  const answers = [answer('a', status(1, { a: 1, b: 1 }), ha(1))]
+  const whole = deriveQuorumStatus({ answers: answers, configNodes: votes('a', 'b'), qdevice: device('Connected') })
   expect(whole.ifFails.at(-1)).toEqual({ node: null, votes: 2, quorate: true })
   const without = deriveQuorumStatus({
-    answers: asked,
+    answers: answers,
     configNodes: votes('a', 'b'),
     qdevice: device('Connect failed'),
   })

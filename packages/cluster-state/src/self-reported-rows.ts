@@ -1,7 +1,7 @@
 import { type NodeClusterView, reportedQuorate } from './quorum.ts'
 import type { PveResource, PveStatusRow } from '@steward/pve-format'
 
-type Asked = {
+type RequestOptions = {
   /** The first answer is from the node whose view is used. */
   answers: readonly NodeClusterView[]
   status: readonly PveStatusRow[] | null
@@ -12,7 +12,7 @@ type Asked = {
  * been recovered on another node keeps that node's row. `selfReported` says which nodes are cut off and which still
  * have quorum.
  */
-export function withSelfReportedRows(resources: readonly PveResource[], { answers, status }: Asked) {
+export function withSelfReportedRows(resources: readonly PveResource[], { answers, status }: RequestOptions) {
   const selfReported = new Map<string, 'online' | 'cut-off'>()
   const lost = new Set((status ?? []).filter((row) => row.type === 'node' && !row.online).map((row) => row.name))
   const own = new Map(

@@ -31,9 +31,9 @@ export function createI18n(onMissing: (area: string, key: string) => void): i18n
 }
 
 /** Formats every `count` with grouped thousands ("4,378"), so that individual strings need not ask for it. */
-const withGroupedCounts = (words: StringTree[string]): StringTree[string] =>
+const withGroupedCounts = (texts: StringTree[string]): StringTree[string] =>
   Object.fromEntries(
-    Object.entries(words).map(([key, text]) => [key, text.replaceAll('{{count}}', '{{count, number}}')]),
+    Object.entries(texts).map(([key, text]) => [key, text.replaceAll('{{count}}', '{{count, number}}')]),
   )
 
 export function addStrings(instance: i18n, locale: Locale, texts: StringTree): void {

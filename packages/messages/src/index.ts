@@ -9,8 +9,8 @@ export const isLocale = (value: unknown): value is Locale => value === 'en' || v
  * variants of Chinese.
  */
 export function chooseLocale(wishes: readonly string[]): Locale {
-  for (const wish of wishes) {
-    const language = wish.toLowerCase().split('-')[0]
+  for (const preferred of wishes) {
+    const language = preferred.toLowerCase().split('-')[0]
     if (language === 'zh') return 'zh-CN'
     if (language === 'en') return 'en'
   }

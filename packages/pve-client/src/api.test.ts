@@ -224,9 +224,9 @@ describe('errors', () => {
       "unable to open file '/etc/pve/nodes/pve2/qemu-server/202.conf.tmp.154' - Permission denied",
     ],
     [500, 'Größe ungültig', '', 'failed', 'Größe ungültig'],
-  ] as const)('%i %s', async (...[status, words, body, kind, reason]) => {
+  ] as const)('%i %s', async (...[status, message, body, kind, reason]) => {
     // Node writes status lines as Latin-1, while PVE sends UTF-8 bytes.
-    const { api } = await setUp(respondWithError(status, Buffer.from(words, 'utf8').toString('latin1'), body))
+    const { api } = await setUp(respondWithError(status, Buffer.from(message, 'utf8').toString('latin1'), body))
     expect(await failure(api.call('nodeStatus', { node: 'pve2' }))).toMatchObject({
       status,
       kind,
@@ -253,9 +253,9 @@ describe('errors', () => {
   })
 
   it('never contain a secret', async () => {
-    const words = `got 'hunter2!' and ${secret}`
+    const message = `got 'hunter2!' and ${secret}`
     const { api } = await setUp(
-      respondWithError(400, words, { data: null, errors: { password: words }, message: `${words}\n` }),
+      respondWithError(400, message, { data: null, errors: { password: message }, message: `${message}\n` }),
     )
     const error = await failure(api.call('userCreate', { userid: 'a@pve', password: 'hunter2!' }))
     expect(error.reason).toBe("got '***' and ***")

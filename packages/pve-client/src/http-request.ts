@@ -133,8 +133,8 @@ export async function sendHttpRequest(
     if (!goesOn) cut.abort()
     const later = reply.catch(() => null)
     const kind = first === 'late' ? 'timeout' : 'aborted'
-    const words = first === 'late' ? 'no complete answer within the time limit' : 'the call was aborted'
-    throw new HttpRequestFailure(kind, words, { sent, ...(goesOn ? { later } : {}) })
+    const message = first === 'late' ? 'no complete answer within the time limit' : 'the call was aborted'
+    throw new HttpRequestFailure(kind, message, { sent, ...(goesOn ? { later } : {}) })
   } catch (failure) {
     throw toExchangeFailure(failure)
   } finally {

@@ -62,10 +62,10 @@ function rowsOf<R extends z.ZodType>(row: R, isFineAsItIs: (value: unknown) => b
       const repaired = parsed.success ? parsed : row.safeParse(withoutKeys(value, parsed.error))
       if (repaired.success) fine.push(repaired.data)
       else if (parsed.error) odd.push({ index, error: parsed.error })
-      if (odd.length > oddRowsAtMost) break
+      if (odd.length > maxOddRows) break
     }
     const [first] = odd
-    if (!first || (fine.length > 0 && odd.length <= oddRowsAtMost)) return fine
+    if (!first || (fine.length > 0 && odd.length <= maxOddRows)) return fine
     for (const { message, path } of first.error.issues)
       context.issues.push({ code: 'custom', input: rows[first.index], message, path: [first.index, ...path] })
     return z.NEVER
@@ -73,7 +73,7 @@ function rowsOf<R extends z.ZodType>(row: R, isFineAsItIs: (value: unknown) => b
 }
 
 /** Checking a hundred thousand wrong rows would block the process. */
-const oddRowsAtMost = 100
+const maxOddRows = 100
 
 function withoutKeys(value: unknown, { issues }: z.ZodError): unknown {
   if (typeof value !== 'object' || value === null) return value

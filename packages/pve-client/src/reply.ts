@@ -61,13 +61,13 @@ function badReply({ status, via }: TransportReply, { request, secrets }: Context
 function toPveError(reply: TransportReply, { request, secrets }: Context): PveError {
   const { status, via } = reply
   const body = ErrorBody.safeParse(parseJson(reply.body)).data
-  const clean = (words: string): string => maskSecrets(sanitizeText(words), secrets)
+  const clean = (message: string): string => maskSecrets(sanitizeText(message), secrets)
   // The full text is in `message` since pve-http-server 5.2.0; before, there is only its first line, in the status
   // line.
   const reason = clean(body?.message ?? '') || clean(reply.reason) || `HTTP status ${status}`
   const fields = body?.errors
     ? Object.fromEntries(
-        Object.entries(body.errors).map(([name, words]) => [sanitizeText(name, 100), clean(String(words))]),
+        Object.entries(body.errors).map(([name, message]) => [sanitizeText(name, 100), clean(String(message))]),
       )
     : null
   const kind = kindOf(status, reason)

@@ -125,9 +125,9 @@ describe('fail-over', () => {
     await api.call('clusterStatus', {}, { via: 'pve2' })
     expect((await api.call('nodeZfs', { node: 'pve2' })).via).toBe('pve2')
     two.answer = () => undefined
-    const asked = first.seen.length
+    const count = first.seen.length
     expect(await failure(api.call('nodeZfs', { node: 'pve2' }, { answerMs: 60 }))).toMatchObject({ kind: 'timeout' })
-    expect(first.seen).toHaveLength(asked)
+    expect(first.seen).toHaveLength(count)
     // The disks hang, not the node's API.
     expect(transport.health()[1]?.state).toBe('ok')
   })

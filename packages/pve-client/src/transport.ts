@@ -317,8 +317,8 @@ export function createTransport(options: TransportOptions): PveTransport {
       throw toError(request, null, new HttpRequestFailure('aborted', 'the call was aborted', { sent: false }))
     const deadline = performance.now() + (request.timeoutMs ?? timeouts.totalMs)
     let outcome: TransportReply | PveError | undefined
-    const asked = candidates(request)
-    for (const member of asked) {
+    const selected = candidates(request)
+    for (const member of selected) {
       if (outcome && performance.now() >= deadline) break
       if (!member.breaker.admit(monotonic()) && !request.evenIfPaused) {
         outcome ??= pausedError(request, member, monotonic())
@@ -327,7 +327,7 @@ export function createTransport(options: TransportOptions): PveTransport {
       try {
         const reply = await ask(member, request, {
           deadline,
-          hasChoice: request.node === null && member !== asked.at(-1),
+          hasChoice: request.node === null && member !== selected.at(-1),
         })
         if (!isEndpointUnhealthy(request, reply)) return reply
         outcome = reply

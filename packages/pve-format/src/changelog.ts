@@ -3,7 +3,7 @@ export type ChangelogExcerpt = { lines: readonly string[]; fixes: readonly strin
 
 const head = /^\S+ \(([^)]+)\) /
 const hole = /\b(?:CVE-\d{4}-\d{4,7}|PSA-\d{4}-\d{5}(?:-\d+)?|DSA-\d{4}(?:-\d+)?)\b/g
-const linesAtMost = 40
+const maxLines = 40
 
 /**
  * Extracts the entries newer than the installed version `from` from a Debian changelog, or only the newest if there is
@@ -21,7 +21,7 @@ export function changelogSince(text: string, from: string | undefined): Changelo
       entries += 1
     } else if (entries > 0 && /^\s+\S/.test(line) && !line.startsWith(' -- ')) {
       for (const [id] of line.matchAll(hole)) fixes.add(id)
-      if (lines.length < linesAtMost) lines.push(line.trim())
+      if (lines.length < maxLines) lines.push(line.trim())
     }
   }
   return entries === 0 ? null : { lines, fixes: [...fixes] }

@@ -8,8 +8,8 @@ const image = /^(?:proxmox|pve)-kernel-(\d+(?:\.\d+)+-\d+-pve)(?:-signed)?$/
 
 /** Compares the running kernel with the newest installed one. null if PVE's data is not sufficient. */
 export function compareKernels(packages: readonly Installed[], release?: string): KernelState {
-  const told = packages.find((pkg) => pkg.RunningKernel !== undefined)?.RunningKernel
-  const running = release ?? told ?? null
+  const reported = packages.find((pkg) => pkg.RunningKernel !== undefined)?.RunningKernel
+  const running = release ?? reported ?? null
   const newest = installedKernels(packages)[0]?.version ?? null
   if (running === null || newest === null) return { running, newest, rebootNeeded: null }
   return { running, newest, rebootNeeded: compareVersions(newest, running) > 0 }

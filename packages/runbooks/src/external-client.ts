@@ -9,8 +9,8 @@ export type ExternalErrorKind = 'address' | 'private' | 'unreachable' | 'certifi
 export class ExternalError extends Error {
   readonly trouble: ExternalErrorKind
   readonly host: string
-  constructor(trouble: ExternalErrorKind, host: string, words: string) {
-    super(words)
+  constructor(trouble: ExternalErrorKind, host: string, message: string) {
+    super(message)
     this.trouble = trouble
     this.host = host
   }

@@ -39,9 +39,13 @@ export function findRowForm(runbook: string, names?: readonly string[]): RunForm
 }
 
 function inGib(field: FormField): FormField {
-  if (field.kind !== 'number' || field.unit !== 'MiB' || field.max < 1024 || !field.now) return field
-  const { now } = field
-  return { ...field, typedIn: 'GiB', now: (config) => (now(config) === '' ? '' : formatSizeInput(Number(now(config)))) }
+  if (field.kind !== 'number' || field.unit !== 'MiB' || field.max < 1024 || !field.current) return field
+  const { current } = field
+  return {
+    ...field,
+    typedIn: 'GiB',
+    current: (config) => (current(config) === '' ? '' : formatSizeInput(Number(current(config)))),
+  }
 }
 
 export { shellWord } from './shell-words.ts'

@@ -37,6 +37,7 @@ export * from './guest-update/script/index.ts'
 export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,
+  listChecks,
   type Batch,
   type Permission,
   type DeferredRunRequest,

@@ -19,8 +19,8 @@ export type RecordedPlan = BuiltPlan & {
   missing: string[]
 }
 
-type Wanted = StuckQuery & { runbook: string; input: unknown; user?: string }
-export type PlanOverrides = Partial<Wanted>
+type Options = StuckQuery & { runbook: string; input: unknown; user?: string }
+export type PlanOverrides = Partial<Options>
 
 /** The permissions of PVE's administrator. */
 export const administratorPermissions = {
@@ -38,7 +38,7 @@ export const administratorPermissions = {
 }
 
 /** Makes a plan with Steward's own runbooks. Recordings answer its calls, so nothing is sent. */
-export async function planFromRecording(look: ClusterObservation, wanted: Wanted): Promise<RecordedPlan> {
+export async function planFromRecording(look: ClusterObservation, wanted: Options): Promise<RecordedPlan> {
   const book = findRunbook(wanted.runbook)
   if (!book) throw new Error(`no runbook ${wanted.runbook}`)
   const clock = replayClock(look, wanted)

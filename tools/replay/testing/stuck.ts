@@ -26,20 +26,20 @@ type StuckHa = NonNullable<ClusterObservation['readings']['ha']>
 export const auditPermissions = { '/': { 'Sys.Audit': 1, 'VM.Audit': 1 } }
 
 /** The server's answer to "Why is it stuck?", with its calls answered from recordings. */
-export async function diagnoseStuckFromRecordings(look: ClusterObservation, asking: StuckQuery): Promise<StuckReply> {
-  const clock = replayClock(look, asking)
+export async function diagnoseStuckFromRecordings(look: ClusterObservation, query: StuckQuery): Promise<StuckReply> {
+  const clock = replayClock(look, query)
   return readStuckDiagnosis({
-    clusterView: clusterViewOf(look, asking),
-    api: replayApi(look, asking, clock),
-    permissions: asking.rights ?? auditPermissions,
-    vmid: asking.vmid,
+    clusterView: clusterViewOf(look, query),
+    api: replayApi(look, query, clock),
+    permissions: query.rights ?? auditPermissions,
+    vmid: query.vmid,
     clock,
   })
 }
 
 /** A clock that advances by the time that each recorded answer took. */
-export function replayClock(look: ClusterObservation, asking: StuckQuery) {
-  let nowMs = (asking.now ?? look.now) * 1000
+export function replayClock(look: ClusterObservation, query: StuckQuery) {
+  let nowMs = (query.now ?? look.now) * 1000
   return {
     now: () => nowMs,
     monotonic: () => nowMs,
@@ -50,32 +50,32 @@ export function replayClock(look: ClusterObservation, asking: StuckQuery) {
 /** Answers calls from recordings. Other calls fail. */
 export function replayApi(
   look: ClusterObservation,
-  asking: StuckQuery,
+  query: StuckQuery,
   clock: ReturnType<typeof replayClock>,
 ): Pick<PveApi, 'call'> {
-  const recordings = asking.answers.map(recordingOf)
+  const recordings = query.answers.map(recordingOf)
   return {
     // The schemas of the calls check each answer.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     call: (async (name: CallName, args: Record<string, string | number> = {}) => {
-      const inferred = asking.inferred?.[name]
+      const inferred = query.inferred?.[name]
       if (inferred !== undefined) return { data: pveCalls[name].reply.parse(inferred), via: '' }
       const recording = recordings.find((candidate) => isAnswer(name, args, candidate))
       if (!recording) throw unread(name)
       await clock.sleep(recording.elapsed)
       const refusal = errorStatusOf(recording)
       if (refusal !== null) throw refused(name, recording)
-      return { data: dataOf(name, recording), via: look.picture.guests.get(asking.vmid)?.node ?? '' }
+      return { data: dataOf(name, recording), via: look.picture.guests.get(query.vmid)?.node ?? '' }
     }) as unknown as PveApi['call'],
   }
 }
 
-export function clusterViewOf(look: ClusterObservation, asking: StuckQuery): StuckView {
-  const guest = look.picture.guests.get(asking.vmid)
+export function clusterViewOf(look: ClusterObservation, query: StuckQuery): StuckView {
+  const guest = look.picture.guests.get(query.vmid)
   return {
     poller: {
       clusterState: () => look.picture,
-      readings: () => ({ ...look.readings, ha: asking.ha ?? look.readings.ha }),
+      readings: () => ({ ...look.readings, ha: query.ha ?? look.readings.ha }),
     },
     view: { access: fullAccess },
     status: () => look.cluster,

@@ -26,8 +26,8 @@ afterAll(() => {
   server.close()
 })
 
-const troubleOf = async (asked: Promise<unknown>) => {
-  const error: unknown = await asked.then(
+const troubleOf = async (pending: Promise<unknown>) => {
+  const error: unknown = await pending.then(
     () => null,
     (reason: unknown) => reason,
   )

@@ -61,7 +61,7 @@ export type WebClient = ExternalClient & {
   addressOf(host: string): Promise<string>
 }
 
-type Asked = {
+type Query = {
   method: 'GET' | 'HEAD' | 'POST'
   headers?: Record<string, string>
   body?: string | Buffer
@@ -113,7 +113,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
 
   async function ask(
     url: URL,
-    { method, headers, body, anyCertificate = false }: Asked,
+    { method, headers, body, anyCertificate = false }: Query,
     signal: AbortSignal,
   ): Promise<IncomingMessage> {
     const host = url.hostname.replace(/^\[(.*)\]$/, '$1')
@@ -130,12 +130,12 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     }
     const send = url.protocol === 'https:' ? requestHttps : requestHttp
     return new Promise((done, fail) => {
-      const asked = proxy ? requestHttp(proxy, { ...options, path: url.href }) : send(url, options)
-      asked.on('response', done)
-      asked.on('error', (error) => fail(toOutside(error, host)))
+      const request = proxy ? requestHttp(proxy, { ...options, path: url.href }) : send(url, options)
+      request.on('response', done)
+      request.on('error', (error) => fail(toOutside(error, host)))
       // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
-      asked.on('close', () => fail(new ExternalError('unreachable', host, 'closed without a response')))
-      asked.end(body)
+      request.on('close', () => fail(new ExternalError('unreachable', host, 'closed without a response')))
+      request.end(body)
     })
   }
 
@@ -156,7 +156,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
   }
 
   /** Follows redirects itself, and checks each address like the first. */
-  async function open(text: string, { method, headers: own }: Asked, signal: AbortSignal) {
+  async function open(text: string, { method, headers: own }: Query, signal: AbortSignal) {
     const via: string[] = []
     let url = parse(text)
     for (;;) {
@@ -184,8 +184,8 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
       return { url: url.href, via, bytes: length > 0 ? length : null }
     },
     async start(address, bytes) {
-      const asked: Asked = { method: 'GET', headers: { range: `bytes=0-${bytes - 1}` } }
-      const { reply, url } = await open(address, asked, AbortSignal.timeout(timeoutMs))
+      const request: Query = { method: 'GET', headers: { range: `bytes=0-${bytes - 1}` } }
+      const { reply, url } = await open(address, request, AbortSignal.timeout(timeoutMs))
       const chunks: Buffer[] = []
       let length = 0
       try {
@@ -204,11 +204,11 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     async send({ url: address, headers, body }) {
       const url = parse(address)
       const signal = AbortSignal.timeout(timeoutMs)
-      const asked: Asked =
+      const request: Query =
         body === null
           ? { method: 'GET', headers }
           : { method: 'POST', headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) }, body }
-      const reply = await ask(url, asked, signal)
+      const reply = await ask(url, request, signal)
       const retryAfter = reply.headers['retry-after'] ?? null
       return { status: reply.statusCode ?? 0, text: await read(reply, url.hostname), retryAfter }
     },
@@ -279,15 +279,15 @@ const direct = (goal: Goal): Promise<Duplex> =>
 const throughProxy = (proxy: string, { host, port, signal }: Goal): Promise<Duplex> =>
   new Promise((done, fail) => {
     const path = `${host.includes(':') ? `[${host}]` : host}:${port}`
-    const asked = requestHttp(proxy, { method: 'CONNECT', path, signal, agent: false })
-    asked.on('connect', ({ statusCode }, socket, head) => {
+    const request = requestHttp(proxy, { method: 'CONNECT', path, signal, agent: false })
+    request.on('connect', ({ statusCode }, socket, head) => {
       socket.unshift(head)
       if (statusCode === 200) return done(socket)
       socket.destroy()
       fail(Object.assign(new Error('connection refused'), { code: 'ECONNREFUSED' }))
     })
-    asked.on('error', fail)
-    asked.end()
+    request.on('error', fail)
+    request.end()
   })
 
 /** RFC 4253 4.2: a server identifies itself at once, in at most 255 bytes. */

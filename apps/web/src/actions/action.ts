@@ -59,11 +59,11 @@ export function openInPveAction({ t, pvePage }: ActionContext, node: string, id:
   return 'url' in page ? { ...action, off: null, target: page } : { ...action, off: page.off, target: { choices: [] } }
 }
 
-const inHeadAtMost = 3
+const maxInHead = 3
 
 /** The actions shown as header buttons. A fix comes first, so that it is never the one dropped for lack of room. */
 export const headerActionsOf = (actions: readonly Action[]): Action[] =>
   [...actions.filter(({ head }) => head === 'fix'), ...actions.filter(({ head }) => head === 'usual')].slice(
     0,
-    inHeadAtMost,
+    maxInHead,
   )

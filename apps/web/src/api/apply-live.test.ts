@@ -118,11 +118,11 @@ test('a first response that was under way when a run ended is asked for again', 
   const client = new QueryClient()
   const queryKey = ['readRun', { params: { cluster: 'home', run: '12' } }]
   const states = ['running', 'succeeded']
-  let asked = 0
+  let count = 0
   const observer = new QueryObserver(client, {
     queryKey,
     queryFn: async () => {
-      const state = states[(asked += 1) - 1]
+      const state = states[(count += 1) - 1]
       await new Promise((done) => void setTimeout(done, 5))
       return state
     },

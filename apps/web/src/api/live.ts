@@ -37,13 +37,13 @@ function open(): void {
 
 function hear(of: string, news: StreamEvent): void {
   if ('message' in news) {
-    const told = applyLiveMessage(queryClient, of, news.message)
-    if (told === null) return
+    const outcome = applyLiveMessage(queryClient, of, news.message)
+    if (outcome === null) return
     // After an update of the server this page may be too old for its contract.
-    if (build !== null && build !== told) reloadAfterUpdate()
+    if (build !== null && build !== outcome) reloadAfterUpdate()
     // The stream has opened again. Steward may have restarted meanwhile, which leaves the session without its sign-in.
     if (build !== null) void invalidate('readSession')
-    build = told
+    build = outcome
     return
   }
   // Repeats requests that failed while the server was unreachable.

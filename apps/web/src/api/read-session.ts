@@ -7,9 +7,9 @@ const patienceMs = 4_000
 
 /** With a bad connection or none, the last known data is shown, with its age. */
 export async function readSession(): Promise<SessionState> {
-  const asked = queryClient.ensureQueryData(apiQuery('readSession'))
+  const pending = queryClient.ensureQueryData(apiQuery('readSession'))
   const late = new Promise<null>((done) => void setTimeout(done, navigator.onLine ? patienceMs : 0, null))
-  const found = await Promise.race([asked, late]).catch((error: unknown) => {
+  const found = await Promise.race([pending, late]).catch((error: unknown) => {
     if (toApiError(error).code === 'steward-away') return null
     throw error
   })
@@ -17,5 +17,5 @@ export async function readSession(): Promise<SessionState> {
   if (found && !found.session) void loadOfflineCache().then(({ clearOfflineCache: forget }) => forget())
   if (found) return found
   await (await loadOfflineCache()).restoreOfflineCache()
-  return queryClient.getQueryData(apiQuery('readSession').queryKey) ?? asked
+  return queryClient.getQueryData(apiQuery('readSession').queryKey) ?? pending
 }

@@ -11,12 +11,12 @@ export function openSignInDialog(event: MouseEvent): void {
 
 /** Whether the user has asked to sign in, and a function that dismisses the request. Used once, by the shell. */
 export function useSignInRequest(): [isAsked: boolean, close: () => void] {
-  const [isAsked, setAsked] = useState(false)
+  const [isAsked, setIsAsked] = useState(false)
   useEffect(() => {
-    ask = () => setAsked(true)
+    ask = () => setIsAsked(true)
     return () => {
       ask = null
     }
   }, [])
-  return [isAsked, () => setAsked(false)]
+  return [isAsked, () => setIsAsked(false)]
 }

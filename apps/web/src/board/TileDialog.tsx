@@ -18,17 +18,17 @@ type Props = {
 export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
   const [chosen, setChosen] = useState<TileAction | null>(null)
   const [isBusy, setBusy] = useState(false)
-  const [told, setTold] = useState('')
+  const [outcome, setOutcome] = useState('')
 
   const ask = async (action: TileAction, pin: string | null) => {
     setBusy(true)
-    setTold('')
+    setOutcome('')
     const reply = await press(tile.id, action, pin).catch(() => ({ result: 'no-answer' }) as const)
     setBusy(false)
     if (reply?.result === 'started') return onClose()
     const needsPin = reply === null || reply.result === 'wrong-pin'
     setChosen(needsPin ? action : null)
-    if (reply) setTold(sayReply(reply, { strings, locale }))
+    if (reply) setOutcome(sayReply(reply, { strings, locale }))
   }
   return (
     <Modal label={strings.openTile(tile.name)} onClose={onClose}>
@@ -37,7 +37,7 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
         <p className="board-muted">{tile.state === 'works' ? strings.ifBroken(tile.help) : tile.help}</p>
       )}
       <p className="board-error" role="status">
-        {told}
+        {outcome}
       </p>
       {chosen === null ? (
         tile.actions.map((action) => (

@@ -12,7 +12,7 @@ import {
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
 import { roundScaleMax } from './scale.ts'
-import { lastRowWithData, nearestRow, peakNear, pointsAtMost, type ChartTable, downsampleTable } from './series.ts'
+import { lastRowWithData, nearestRow, peakNear, maxPoints, type ChartTable, downsampleTable } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
@@ -69,7 +69,7 @@ export function ChartGrid({ children }: { children: ReactNode }) {
 /** A chart of one metric over time. The plotting library is loaded on first use. */
 export function Chart(props: Props) {
   const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
-  const table = useMemo(() => downsampleTable(props.table, pointsAtMost), [props.table])
+  const table = useMemo(() => downsampleTable(props.table, maxPoints), [props.table])
   const ownCursor = useCursor()
   const { time: cursor, move, pin } = use(ChartCursorContext) ?? ownCursor
   const top = useMemo(() => max || roundScaleMax(table, isBinary), [max, table, isBinary])

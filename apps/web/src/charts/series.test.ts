@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { gapsOf, downsampleTable, endWithValue, pointsAtMost, toChartTable, peakNear } from './series.ts'
+import { gapsOf, downsampleTable, endWithValue, maxPoints, toChartTable, peakNear } from './series.ts'
 
 test('absent keys are gaps', () => {
   const table = toChartTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
@@ -43,5 +43,5 @@ test('a press just beside a peak selects the peak, and any other press its own r
 test('the current value at the end of a long line is not averaged away', () => {
   const times = Array.from({ length: 1440 }, (_, row) => row)
   const table = endWithValue({ times, values: [times.map(() => 0.5)] }, 0.98)
-  expect(downsampleTable(table, pointsAtMost).values[0]?.slice(-2)).toEqual([0.5, 0.98])
+  expect(downsampleTable(table, maxPoints).values[0]?.slice(-2)).toEqual([0.5, 0.98])
 })

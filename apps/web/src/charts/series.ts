@@ -90,8 +90,8 @@ export function nearestRow({ times }: ChartTable, time: number): number | null {
 }
 
 /** Averages neighbouring rows, so that a line has no more points than the chart has room for. Gaps stay gaps. */
-export function downsampleTable(table: ChartTable, rowsAtMost: number): ChartTable {
-  const size = Math.ceil(table.times.length / rowsAtMost)
+export function downsampleTable(table: ChartTable, maxRows: number): ChartTable {
+  const size = Math.ceil(table.times.length / maxRows)
   if (size <= 1) return table
   const starts = table.times.flatMap((_, row) => (row % size === 0 ? [row] : []))
   const mean = (values: readonly (number | null)[]) =>
@@ -103,11 +103,11 @@ export function downsampleTable(table: ChartTable, rowsAtMost: number): ChartTab
 }
 
 /** The most points to plot: about one per five minutes of a day. */
-export const pointsAtMost = 300
+export const maxPoints = 300
 
 /** Replaces the last point of a line, after averaging, so that the chart shows exactly this value. */
 export function endWithValue(table: ChartTable, last: number): ChartTable {
-  const { times, values } = downsampleTable(table, pointsAtMost)
+  const { times, values } = downsampleTable(table, maxPoints)
   return {
     times,
     values: values.map((column) => column.map((value, row) => (row === times.length - 1 ? last : value))),

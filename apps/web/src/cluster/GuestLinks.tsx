@@ -6,14 +6,14 @@ import { paths } from '../routes/index.ts'
 import { UntrustedText } from '../ui/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
-const shownAtMost = 24
+const maxShown = 24
 
 /** Guest names as links. A long list is collapsed. */
 export function GuestLinks({ guests }: { guests: readonly Pick<GuestRow, 'id' | 'name'>[] }) {
   const t = useT()
   const cluster = useClusterId()
   const [all, setAll] = useState(false)
-  const shown = all ? guests : guests.slice(0, shownAtMost)
+  const shown = all ? guests : guests.slice(0, maxShown)
   return (
     <span className="flex flex-wrap gap-x-3.5 gap-y-0.5 text-sm font-normal">
       {shown.map(({ id, name }) => (

@@ -214,9 +214,9 @@ type FieldsProps = {
 function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   const t = useT()
   const { about, control, fill, formState } = state
-  const rare = fields.filter((field) => isAdvancedField(field, about))
+  const advanced = fields.filter((field) => isAdvancedField(field, about))
   // An error is never hidden.
-  const isOpen = showsAll || rare.some((field) => formState.errors[field.name] !== undefined)
+  const isOpen = showsAll || advanced.some((field) => formState.errors[field.name] !== undefined)
   const toField = (field: FormFieldOf) => (
     <div key={field.name} className={cx('min-w-0', !isShort(field) && 'col-span-full')}>
       <FormField field={field} control={control} about={about} onFill={fill} />
@@ -224,8 +224,8 @@ function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   )
   return (
     <>
-      {fields.filter((field) => !rare.includes(field)).map(toField)}
-      {rare.length > 0 && (
+      {fields.filter((field) => !advanced.includes(field)).map(toField)}
+      {advanced.length > 0 && (
         <details
           className="group col-span-full min-w-0"
           open={isOpen}
@@ -235,10 +235,10 @@ function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
             <Icon name="right" size={14} />
             <span className="flex-none font-medium">{t('run:askAll')}</span>{' '}
             <span className="w-0 flex-1 truncate text-ink-3 group-open:hidden">
-              {summarizeCollapsedFields(rare, about, t)}
+              {summarizeCollapsedFields(advanced, about, t)}
             </span>
           </summary>
-          <div className="grid gap-x-4 gap-y-5 pt-3 sm:grid-cols-2">{rare.map(toField)}</div>
+          <div className="grid gap-x-4 gap-y-5 pt-3 sm:grid-cols-2">{advanced.map(toField)}</div>
         </details>
       )}
     </>

@@ -9,7 +9,7 @@ import { LiveChecks } from './LiveChecks.tsx'
 import { type NewGuest, newGuestsOf, plannedClonesOf } from './new-guests.ts'
 import { useLivePlan } from './use-live-plan.ts'
 
-const shownAtMost = 5
+const maxShown = 5
 
 /** Shows the guests that a wizard would create, and its plan's checks, while the form is being filled in. */
 export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; about: FormContext; isPaused: boolean }) {
@@ -33,7 +33,7 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
         {t('run:askResult')}
       </h2>
       <ul className="border-t border-line">
-        {guests.slice(0, shownAtMost).map((guest, index) => (
+        {guests.slice(0, maxShown).map((guest, index) => (
           <li key={guest.name} className="grid gap-1 border-b border-line py-2.5">
             <p className="flex items-baseline gap-2 wrap-anywhere">
               <b className="text-base font-medium">
@@ -49,9 +49,9 @@ export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; abo
             />
           </li>
         ))}
-        {guests.length > shownAtMost && (
+        {guests.length > maxShown && (
           <li className="border-b border-line py-2.5 text-ink-3">
-            {t('run:askMoreGuests', { count: guests.length - shownAtMost })}
+            {t('run:askMoreGuests', { count: guests.length - maxShown })}
           </li>
         )}
       </ul>

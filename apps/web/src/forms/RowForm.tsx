@@ -33,7 +33,7 @@ export type RowFormState = {
 
 type Props = {
   runbook: RunbookId
-  /** The fields to show; by default all, with the rare ones collapsed. */
+  /** The fields to show; by default all, with the advanced ones collapsed. */
   names: readonly string[] | undefined
   config: FormContext['config']
   /** Fixed values that have no field. */
@@ -94,15 +94,15 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
 
   const about = buildFormContext(form, watch(), known)
   const { input, problems } = parseForm(form, about)
-  const asked = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
-  const rare = asked.filter((field) => !names && field.rare === true)
-  const toField = (field: (typeof asked)[number]) => (
+  const shown = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
+  const advanced = shown.filter((field) => !names && field.advanced === true)
+  const toField = (field: (typeof shown)[number]) => (
     <FormField key={field.name} field={field} control={control} about={about} onFill={fill} />
   )
   const fields = (
     <>
-      {asked.filter((field) => !rare.includes(field)).map(toField)}
-      {rare.length > 0 && <Disclosure summary={t('run:askAll')}>{rare.map(toField)}</Disclosure>}
+      {shown.filter((field) => !advanced.includes(field)).map(toField)}
+      {advanced.length > 0 && <Disclosure summary={t('run:askAll')}>{advanced.map(toField)}</Disclosure>}
     </>
   )
   return children({ fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })

@@ -8,7 +8,7 @@ import type { ListedStep } from './use-form-steps.ts'
 
 type Props = { steps: readonly ListedStep[]; about: FormContext; onGo: (index: number) => void }
 
-const valuesAtMost = 4
+const maxValues = 4
 
 /** The steps of a wizard with the values that were chosen. Each can be opened. */
 export function StepList({ steps, about, onGo }: Props) {
@@ -22,7 +22,7 @@ export function StepList({ steps, about, onGo }: Props) {
             key={index}
             number={place + 1}
             state={state}
-            values={summarizeStep(fields, about, t).slice(0, valuesAtMost).join(t('comma'))}
+            values={summarizeStep(fields, about, t).slice(0, maxValues).join(t('comma'))}
           >
             {state !== 'now' ? (
               <button

@@ -13,7 +13,7 @@ export const guestCreatingRunbooks: ReadonlySet<string> = new Set([
 
 export type NewGuest = { name: string; node: string | null; address: string | null; memory: number | null }
 
-const countAtMost = 50
+const maxCount = 50
 
 /** The guests that the entered values would create, even while other fields are still invalid. */
 export function newGuestsOf(
@@ -28,7 +28,7 @@ export function newGuestsOf(
   const name = text('name')
   // A disk may also be imported into an existing VM.
   if (name === null || (runbook === 'disk-import' && source !== null)) return []
-  const count = Math.min(countAtMost, Math.max(1, Math.floor(Number(text('count'))) || 1))
+  const count = Math.min(maxCount, Math.max(1, Math.floor(Number(text('count'))) || 1))
   const first = text('ip') ?? (typed['network'] === 'dhcp' ? null : text('address'))
   const memory = Number(text('memory')) * 1024 ** 2 || (source?.memoryMax ?? null)
   // Only the plan knows which nodes can take spread clones.

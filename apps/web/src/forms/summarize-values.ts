@@ -6,8 +6,8 @@ import type { T } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
 
-export const isAdvancedField = ({ rare = false }: FormField, about: FormContext): boolean =>
-  typeof rare === 'function' ? rare(about) : rare
+export const isAdvancedField = ({ advanced = false }: FormField, about: FormContext): boolean =>
+  typeof advanced === 'function' ? advanced(about) : advanced
 
 /** These values need no label. */
 const selfEvident = new Set<FormField['kind']>([
@@ -28,7 +28,7 @@ function summarizeFieldValue(field: FormField, about: FormContext, t: T): string
   const text = (typeof value === 'string' ? value : value.join(', ')).trim()
   if (text === '' || field.kind === 'secret' || field.kind === 'certificate') return null
   // The field shows the size of the source's disk rounded up, and then leaves it as it is.
-  if (field.name === 'gib' && about.config && text === field.now?.(about.config)) return null
+  if (field.name === 'gib' && about.config && text === field.current?.(about.config)) return null
   if (field.kind === 'keys')
     return t('run:askKeys', { count: text.split('\n').filter((line) => line.trim() !== '').length })
   if (field.kind === 'choice' || field.kind === 'image') {

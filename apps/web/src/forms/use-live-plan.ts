@@ -17,25 +17,25 @@ export function useLivePlan(form: RunForm, about: FormContext, isPaused: boolean
   const { input, problems } = parseForm(form, about)
   for (const { name, kind } of fieldsOf(form)) if (kind === 'secret' && name in input) input[name] = anyPassword
   const latest = Object.keys(problems).length === 0 ? JSON.stringify(input) : null
-  const [asked, setAsked] = useState<string | null>(null)
+  const [requested, setRequested] = useState<string | null>(null)
   useEffect(() => {
     if (isPaused) return undefined
-    const timer = setTimeout(setAsked, typingMs, latest)
+    const timer = setTimeout(setRequested, typingMs, latest)
     return () => clearTimeout(timer)
   }, [latest, isPaused])
   const query = useQuery({
-    queryKey: ['livePlan', cluster, form.runbook, asked],
+    queryKey: ['livePlan', cluster, form.runbook, requested],
     queryFn: ({ signal }) =>
-      api.planRun({ params: { cluster }, body: { runbook: form.runbook, input: JSON.parse(asked ?? '') } }, signal),
-    enabled: asked !== null,
+      api.planRun({ params: { cluster }, body: { runbook: form.runbook, input: JSON.parse(requested ?? '') } }, signal),
+    enabled: requested !== null,
     placeholderData: keepPreviousData,
     staleTime: 30_000,
     retry: false,
   })
   return {
     plan: latest === null ? null : (query.data ?? null),
-    error: query.error && latest === asked ? toApiError(query.error) : null,
-    isOutdated: latest !== asked || query.isPlaceholderData,
+    error: query.error && latest === requested ? toApiError(query.error) : null,
+    isOutdated: latest !== requested || query.isPlaceholderData,
     isComplete: latest !== null,
   }
 }

@@ -9,7 +9,7 @@ const contentOf: Partial<Record<RunbookId, string>> = {
   'container-create': 'vztmpl',
 }
 /** Each storage costs a call. */
-const listedAtMost = 12
+const maxListed = 12
 
 /** The storage rows with ISO images or container templates, so that a form does not suggest an empty one. */
 export function useStoragesWithFiles(runbook: RunbookId, storages: readonly StorageRow[]): string[] {
@@ -18,7 +18,7 @@ export function useStoragesWithFiles(runbook: RunbookId, storages: readonly Stor
   const usable = storages.filter((row) => row.state === 'available' && row.content.includes(content))
   const groups = [...Map.groupBy(usable, ({ shared, storage, id }) => (shared ? storage : id)).values()]
   return useQueries({
-    queries: (groups.length > listedAtMost ? [] : groups).map(([row]) =>
+    queries: (groups.length > maxListed ? [] : groups).map(([row]) =>
       pveQuery(cluster, 'storageContent', { node: row?.node ?? '', storage: row?.storage ?? '' }, { content }),
     ),
     // Waits for all, so that the suggestion changes once at most.

@@ -41,7 +41,7 @@ const ranks: Readonly<Record<string, string>> = { h1: 'h3', h2: 'h4', h3: 'h5', 
 /** The nesting limit. Real notes never reach it, but thousands of brackets would. */
 const deepest = 40
 /** PVE's length limit for notes. */
-const mostLetters = 8192
+const maxLetters = 8192
 
 /** Returns a link's URL if it is safe; null for one that would run code, or that is relative. */
 export function safeLink(href: string | null): string | null {
@@ -67,11 +67,11 @@ const childrenOf = (node: Node, depth: number): ReactNode[] =>
   [...node.childNodes].map((child, at) => <Fragment key={at}>{toReact(child, depth + 1)}</Fragment>)
 
 function toReact(node: Node, depth: number): ReactNode {
-  if (depth > deepest) return cleanText(node.textContent ?? '', mostLetters).plain
+  if (depth > deepest) return cleanText(node.textContent ?? '', maxLetters).plain
   if (node.nodeType === Node.TEXT_NODE) {
     // React does not allow whitespace between table elements.
     const isBetween = ofTables.has(node.parentNode?.nodeName.toLowerCase() ?? '') && node.textContent?.trim() === ''
-    return isBetween ? null : cleanText(node.textContent ?? '', mostLetters).plain
+    return isBetween ? null : cleanText(node.textContent ?? '', maxLetters).plain
   }
   if (!(node instanceof Element)) return null
   const tag = node.localName

@@ -1,8 +1,8 @@
 import { scoreSearchTerm, rankSearchResults, splitSearchTerms } from './rank.ts'
 import type { SearchResult, ObjectResult } from './result.ts'
 
-const shownAtMost = 14
-const expandedAtMost = 5
+const maxShown = 14
+const maxExpanded = 5
 /** The minimum score at which a term counts as naming an object: a fragment of its name, or its whole id. */
 const namesThing = 40
 
@@ -24,14 +24,14 @@ export function search(
     })
     .filter(({ points }) => points > 0)
     .toSorted((a, b) => b.points - a.points)
-    .slice(0, expandedAtMost)
+    .slice(0, maxExpanded)
   const more = named.flatMap(({ thing }) => thing.more?.() ?? [])
-  const found = rankSearchResults([...others, ...things, ...more], typed, shownAtMost)
+  const found = rankSearchResults([...others, ...things, ...more], typed, maxShown)
   // What belongs to a node or storage, such as uploading an ISO, is also found without its name.
   if (terms.length > 0 && more.length === 0 && found.every(({ key }) => !things.some((thing) => thing.key === key))) {
-    const some = (kind: string) => things.filter((thing) => thing.kind === kind).slice(0, 2 * expandedAtMost)
+    const some = (kind: string) => things.filter((thing) => thing.kind === kind).slice(0, 2 * maxExpanded)
     const ofPlaces = [...some('node'), ...some('storage')].flatMap((thing) => thing.more?.() ?? [])
-    found.push(...rankSearchResults(ofPlaces, typed, shownAtMost - found.length))
+    found.push(...rankSearchResults(ofPlaces, typed, maxShown - found.length))
   }
   if (found.length === 0) {
     const withoutVerb = typed.replace(generalWords, ' ').trim()
@@ -51,7 +51,7 @@ export function searchGuestsFor(verb: string, typed: string, things: readonly Ob
   for (const guest of ranked) {
     const action = guest.more?.().find((result) => result.verb === verb)
     if (action) found.push({ ...guest, target: action.target, off: action.off ?? null })
-    if (found.length === 2 * shownAtMost) break
+    if (found.length === 2 * maxShown) break
   }
   return found
 }

@@ -10,7 +10,7 @@ import { runStateAppearance, isRunFinished } from './run-states.ts'
 import { translateRunMessage } from './run-strings.ts'
 import { useRunNeedsCurrentUser } from './use-runs.ts'
 
-const shownAtMost = 3
+const maxShown = 3
 
 /** One unobtrusive line for each active run, or their count if there are many. */
 export function ActiveRunList({ runs }: { runs: readonly RunRow[] }) {
@@ -19,7 +19,7 @@ export function ActiveRunList({ runs }: { runs: readonly RunRow[] }) {
   return (
     <WithRunStrings>
       <div className="grid justify-items-start gap-2 pb-4 text-sm [&_a]:link-quiet [[data-level]+&]:pt-3">
-        {open.length > shownAtMost ? <Sum runs={open} /> : open.map(toLine)}
+        {open.length > maxShown ? <Sum runs={open} /> : open.map(toLine)}
       </div>
     </WithRunStrings>
   )

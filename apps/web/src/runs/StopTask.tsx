@@ -27,7 +27,7 @@ export function StopTask(props: Props) {
 
 function Stop({ task: { upid }, guest }: Props) {
   const t = useT()
-  const [asked, setAsked] = useState(false)
+  const [isRequested, setIsRequested] = useState(false)
   // A run that then needs a decision opens its page by itself.
   const here = useInlineRun()
   const runRequest: RunRequest =
@@ -36,16 +36,16 @@ function Stop({ task: { upid }, guest }: Props) {
       : { runbook: 'guest-end-task', input: { vmid: Number(guest), upid } }
   return (
     <>
-      <Button size="small" icon="stop" busy={here.run?.state === 'running'} onClick={() => setAsked(true)}>
+      <Button size="small" icon="stop" busy={here.run?.state === 'running'} onClick={() => setIsRequested(true)}>
         {t('actions:stop')}
       </Button>
-      {asked && (
+      {isRequested && (
         <LazyPlanDialog
           runRequest={runRequest}
           title={t('actions:stop')}
-          onClose={() => setAsked(false)}
+          onClose={() => setIsRequested(false)}
           onStarted={(id) => {
-            setAsked(false)
+            setIsRequested(false)
             here.follow(id)
           }}
         />

@@ -5,7 +5,7 @@ export type PendingConfirmation = { cluster: string; request: RunRequest; title:
 export type FollowedRun = { cluster: string; id: number }
 type State = { asked: PendingConfirmation | null; followed: readonly FollowedRun[] }
 
-const followedAtMost = 3
+const maxFollowed = 3
 
 let state: State = { asked: null, followed: [] }
 const listeners = new Set<() => void>()
@@ -25,13 +25,13 @@ export const useRunHostState = (): State => useSyncExternalStore(subscribe, () =
 
 /** Opens the plan in a dialog. `title` is shown until the plan has arrived. */
 export const confirmRun = (cluster: string, request: RunRequest, title: string): void =>
-  change({ asked: { cluster, request: request, title } })
+  change({ asked: { cluster, request, title } })
 
 export const closeConfirmation = (): void => change({ asked: null })
 
 /** Shows a run in the progress bar, which stays when the page changes. */
 export const followRun = (cluster: string, id: number): void =>
-  change({ asked: null, followed: [...state.followed, { cluster, id }].slice(-followedAtMost) })
+  change({ asked: null, followed: [...state.followed, { cluster, id }].slice(-maxFollowed) })
 
 export const unfollowRun = (run: FollowedRun): void =>
   change({ followed: state.followed.filter((other) => other !== run) })

@@ -44,7 +44,7 @@ function followWidth(onChange: () => void): () => void {
   return () => railWidth.removeEventListener('change', onChange)
 }
 
-const mostOpened = [
+const maxOpened = [
   '/inside/c/$cluster/guests/$vmid/{-$tab}',
   '/inside/c/$cluster/guests',
   '/inside/c/$cluster/nodes/$node/{-$tab}',
@@ -57,7 +57,7 @@ function usePreloadedPages(): void {
     const stop = new AbortController()
     const preload = () => {
       stop.abort()
-      for (const id of mostOpened)
+      for (const id of maxOpened)
         void Promise.resolve(router.loadRouteChunk(router.routesById[id])).catch(() => undefined)
     }
     for (const type of ['pointermove', 'touchstart', 'keydown'])
@@ -76,8 +76,8 @@ export function Shell() {
   const demo = session?.demo
   const hasRail = useSyncExternalStore(followWidth, () => railWidth.matches)
   const known = session?.clusters ?? []
-  const asked = 'cluster' in params ? params.cluster : undefined
-  const cluster = known.find(({ id }) => id === asked)?.id ?? currentCluster(known)
+  const requested = 'cluster' in params ? params.cluster : undefined
+  const cluster = known.find(({ id }) => id === requested)?.id ?? currentCluster(known)
   const [finding, setFinding] = useState(false)
   const user = session?.session?.user ?? null
   const [firstUser] = useState(user)

@@ -5,7 +5,7 @@ import { copyText } from './clipboard.ts'
 import { UntrustedText } from './UntrustedText.tsx'
 
 /** The display limit: longer than any real call or command, and short enough to render. */
-const shownAtMost = 4000
+const maxShown = 4000
 
 /** `mark` is a prefix such as "$" that shows the kind of line. It is not copied unless it belongs to the line. */
 function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; copy: string }) {
@@ -15,7 +15,7 @@ function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; 
       <span>
         {lines.map((line) => (
           <span key={line} className="block">
-            <UntrustedText text={line} max={shownAtMost} />
+            <UntrustedText text={line} max={maxShown} />
           </span>
         ))}
       </span>

@@ -4,16 +4,16 @@ import { useT } from '../messages/index.ts'
 import { Disclosure, UntrustedText } from '../ui/index.ts'
 import { shownChanges, type ShownChange } from './shown-changes.ts'
 
-type Props = { changes: readonly SettingChange[]; atMost?: number }
+type Props = { changes: readonly SettingChange[]; limit?: number }
 
 /** "memory 2048 → 4096", a line each. */
-export function ChangedLines({ changes, atMost = 8 }: Props) {
+export function ChangedLines({ changes, limit = 8 }: Props) {
   const t = useT()
   const shown = shownChanges(changes)
-  const more = shown.slice(atMost)
+  const more = shown.slice(limit)
   return (
     <div className="text-sm">
-      <Lines shown={shown.slice(0, atMost)} />
+      <Lines shown={shown.slice(0, limit)} />
       {more.length > 0 && (
         <Disclosure summary={t('versions:more', { count: more.length })}>
           <Lines shown={more} />

@@ -21,7 +21,7 @@ export const PossibleCauses = (props: Props) => (
 
 /** How far back to search: a change made in the evening often only shows at the next start or backup. */
 const oneDay = 86_400
-const shownAtMost = 3
+const maxShown = 3
 
 function Found({ about, since }: Props) {
   const t = useT()
@@ -31,21 +31,16 @@ function Found({ about, since }: Props) {
     apiQuery('listVersions', { params: { cluster }, query: { about, ...fresh } }),
   )
   const entries = changesBefore(data?.versions ?? [], since ?? now, oneDay).map((version) => (
-    <VersionEntry
-      key={version.id}
-      version={version}
-      named={`${version.kind}/${version.subject}` !== about}
-      atMost={3}
-    />
+    <VersionEntry key={version.id} version={version} named={`${version.kind}/${version.subject}` !== about} limit={3} />
   ))
   if (entries.length === 0) return null
   return (
     <div className="grid gap-2">
       <p className="text-sm font-medium">{t(since === null ? 'versions:changedLately' : 'versions:changedBefore')}</p>
-      <Entries>{entries.slice(0, shownAtMost)}</Entries>
-      {entries.length > shownAtMost && (
-        <Disclosure summary={t('versions:more', { count: entries.length - shownAtMost })}>
-          <Entries>{entries.slice(shownAtMost)}</Entries>
+      <Entries>{entries.slice(0, maxShown)}</Entries>
+      {entries.length > maxShown && (
+        <Disclosure summary={t('versions:more', { count: entries.length - maxShown })}>
+          <Entries>{entries.slice(maxShown)}</Entries>
         </Disclosure>
       )}
     </div>

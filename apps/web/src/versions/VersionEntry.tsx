@@ -12,11 +12,11 @@ import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime }
 import { useVersionedObjectLabels } from './objects.ts'
 import { RevertButton } from './RevertButton.tsx'
 
-/** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
-type Props = { version: ObjectVersion; named: boolean; atMost?: number }
+/** `named`: the page is about another object, or about many. `limit`: lines that are shown at once. */
+type Props = { version: ObjectVersion; named: boolean; limit?: number }
 
 /** One change of settings: who made it and when, the values before and after, and the Revert button. */
-export function VersionEntry({ version, named, atMost }: Props) {
+export function VersionEntry({ version, named, limit }: Props) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
@@ -66,7 +66,7 @@ export function VersionEntry({ version, named, atMost }: Props) {
           </Link>
         )}
       </p>
-      <ChangedLines changes={changes} {...(atMost !== undefined && { atMost })} />
+      <ChangedLines changes={changes} {...(limit !== undefined && { limit })} />
       {kind === 'guest' && changes.some(({ key }) => isRawLxcKey(key)) && (
         <p className="text-sm wrap-anywhere text-ink-2">{t('versions:rawLines', { vmid: version.subject })}</p>
       )}

@@ -16,7 +16,7 @@ export function describeChangeTime({ by, after, at }: SettingsVersion, { t, loca
   return t('versions:between', { from: first, to: sameDay ? formatClock(to) : last })
 }
 
-const namedAtMost = 3
+const maxNamed = 3
 
 /** The names of the changed settings, or how many packages. */
 export function describeChangedSettings(
@@ -28,8 +28,8 @@ export function describeChangedSettings(
   const keys = shownChanges(changes).map(({ what }) => what.split(' ')[0] ?? what)
   // The lines below name the settings of an interface.
   const names = [...new Set(kind === 'network' ? keys.map(interfaceOf) : keys)]
-  const shown = names.slice(0, namedAtMost).map((name) => sanitizeInlineName(name, 60))
-  const all = `${shown.join(t('comma'))}${names.length > namedAtMost ? ' …' : ''}`
+  const shown = names.slice(0, maxNamed).map((name) => sanitizeInlineName(name, 60))
+  const all = `${shown.join(t('comma'))}${names.length > maxNamed ? ' …' : ''}`
   return kind === 'acl' ? t('versions:rolesOf', { names: all }) : all
 }
 

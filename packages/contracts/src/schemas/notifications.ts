@@ -17,14 +17,14 @@ const timeZone = z
     }
   })
 
-const words = z.record(z.string().max(20), z.string().max(2000))
+const labels = z.record(z.string().max(20), z.string().max(2000))
 
 const typedTarget = z.object({
   name: z.string().trim().min(1).max(60),
   kind: z.enum(Object.keys(targetFields).filter(isTargetKind)),
-  settings: words,
+  settings: labels,
   /** Only the secrets that were entered; the others are kept. */
-  secrets: words,
+  secrets: labels,
   isPrivate: z.boolean(),
   locale: z.enum(['en', 'zh-CN']),
   severity: z.enum(['critical', 'warning', 'notice']),

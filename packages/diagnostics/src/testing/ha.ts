@@ -10,17 +10,17 @@ export const haServiceRow = (vmid: number, more: Partial<PveHaRow> = {}): PveHaR
   request_state: 'started',
   ...more,
 })
-export const haManagerRow = (node: string, words = 'active, watchdog active'): PveHaRow => ({
+export const haManagerRow = (node: string, status = 'active, watchdog active'): PveHaRow => ({
   id: `lrm:${node}`,
   type: 'lrm',
   node,
-  status: `${node} (${words}, Sun Nov 22 16:06:03 2026)`,
+  status: `${node} (${status}, Sun Nov 22 16:06:03 2026)`,
 })
-export const haMasterRow = (node = 'alder', words = 'active'): PveHaRow => ({
+export const haMasterRow = (node = 'alder', status = 'active'): PveHaRow => ({
   id: 'master',
   type: 'master',
   node,
-  status: `${node} (${words}, Sun Nov 22 16:06:03 2026)`,
+  status: `${node} (${status}, Sun Nov 22 16:06:03 2026)`,
 })
 export const haFencingRow = (armed: string): PveHaRow => ({
   id: 'fencing',

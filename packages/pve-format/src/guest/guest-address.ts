@@ -38,7 +38,7 @@ function reachable(text: string | undefined): string[] {
 const innerDevice =
   /^(lo\d*$|docker|br-[\da-f]{12}|veth|vEthernet \((WSL|Default)|virbr|lx[cd]br|incusbr|hassio|cni|flannel|cali|cilium|kube-|podman|tailscale|wg)/
 /** The list is capped, because the guest controls what it reports and the result is sent to every browser. */
-const mostAddresses = 8
+const maxAddresses = 8
 
 /**
  * The externally reachable addresses that a container or guest agent reports. Sorted by IPv4 first, then configured
@@ -59,5 +59,5 @@ export function reachableAgentAddresses(devices: readonly GuestInterface[], conf
       rank: (address.includes(':') ? 4 : 0) + (isCard ? 0 : 2) + (isPrivateAddress(address) ? 0 : 1),
     }))
   })
-  return [...new Set(found.toSorted((a, b) => a.rank - b.rank).map(({ address }) => address))].slice(0, mostAddresses)
+  return [...new Set(found.toSorted((a, b) => a.rank - b.rank).map(({ address }) => address))].slice(0, maxAddresses)
 }

@@ -77,26 +77,26 @@ export class OpenIdProvider {
     return pathname === '/userinfo' && account ? json(account) : json({ error: 'invalid_token' }, 401)
   }
 
-  #authorize(asked: URLSearchParams, response: ServerResponse): void {
+  #authorize(params: URLSearchParams, response: ServerResponse): void {
     const page = (status: number, body: string) =>
       void response
         .writeHead(status, { 'content-type': 'text/html; charset=utf-8' })
         .end(`<!doctype html><meta name="viewport" content="width=device-width"><title>OpenID</title>${body}`)
-    const redirect = asked.get('redirect_uri') ?? ''
+    const redirect = params.get('redirect_uri') ?? ''
     if (!URL.canParse(redirect) || (this.redirects && !this.redirects.includes(redirect)))
       return page(400, `<h1>Invalid redirect_uri</h1><p>${escaped(redirect)}</p>`)
     const leadBack = (answer: Record<string, string>) => {
       const target = new URL(redirect)
-      for (const [name, value] of Object.entries({ ...answer, state: asked.get('state') ?? '' }))
+      for (const [name, value] of Object.entries({ ...answer, state: params.get('state') ?? '' }))
         target.searchParams.set(name, value)
       response.writeHead(302, { location: target.href }).end()
     }
-    const login = asked.get('login')
+    const login = params.get('login')
     if (login === '') return leadBack({ error: 'access_denied', error_description: 'The user has denied access' })
     const account = this.#accounts.find((candidate) => candidate.preferred_username === login)
     if (!account) {
       const link = (name: string, label: string) => {
-        const query = new URLSearchParams([...asked, ['login', name]])
+        const query = new URLSearchParams([...params, ['login', name]])
         return `<p><a href="?${escaped(query.toString())}">${escaped(label)}</a></p>`
       }
       const people = this.#accounts.map((candidate) => link(candidate.preferred_username, candidate.preferred_username))
@@ -106,21 +106,21 @@ export class OpenIdProvider {
     this.#grants.set(code, {
       account,
       redirect,
-      client: asked.get('client_id') ?? '',
-      nonce: asked.get('nonce') ?? '',
-      challenge: asked.get('code_challenge') ?? '',
+      client: params.get('client_id') ?? '',
+      nonce: params.get('nonce') ?? '',
+      challenge: params.get('code_challenge') ?? '',
     })
     leadBack({ code })
   }
 
-  #exchange(asked: URLSearchParams): object | null {
-    const code = asked.get('code') ?? ''
+  #exchange(params: URLSearchParams): object | null {
+    const code = params.get('code') ?? ''
     const grant = this.#grants.get(code)
     this.#grants.delete(code)
     const challenge = createHash('sha256')
-      .update(asked.get('code_verifier') ?? '')
+      .update(params.get('code_verifier') ?? '')
       .digest('base64url')
-    if (!grant || grant.redirect !== asked.get('redirect_uri') || grant.challenge !== challenge) return null
+    if (!grant || grant.redirect !== params.get('redirect_uri') || grant.challenge !== challenge) return null
     const access = randomBytes(18).toString('base64url')
     this.#tokens.set(access, grant.account)
     const now = Math.floor(Date.now() / 1000)

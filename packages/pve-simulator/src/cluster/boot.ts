@@ -24,20 +24,21 @@ export async function runStartAllTask(
   world: World,
   node: Node,
   worker: TaskWorker,
-  wish: StartAllOptions,
+  options: StartAllOptions,
 ): Promise<void> {
   if (!world.isWritable(node)) {
     worker.log('waiting for quorum ...')
     while (!world.isWritable(node)) await worker.sleep(1)
   }
   for (const guest of world.guestsOn(node.name)) {
-    const wanted = wish.vmids.length === 0 || wish.vmids.includes(guest.vmid)
-    const auto = wish.force || Number(guest.config.onboot ?? 0) === 1
+    const wanted = options.vmids.length === 0 || options.vmids.includes(guest.vmid)
+    const auto = options.force || Number(guest.config.onboot ?? 0) === 1
     if (!wanted || !auto || isTemplate(guest) || isRunning(guest) || world.haManaged(guest)) continue
     worker.log(`Starting ${guest.type === 'lxc' ? 'CT' : 'VM'} ${guest.vmid}`)
     const type = guest.type === 'lxc' ? 'vzstart' : 'qmstart'
-    const upid = world.tasks.start({ node: node.name, type, id: String(guest.vmid), authid: wish.authid }, (starter) =>
-      startGuest(world, guest, starter),
+    const upid = world.tasks.start(
+      { node: node.name, type, id: String(guest.vmid), authid: options.authid },
+      (starter) => startGuest(world, guest, starter),
     )
     const task = world.tasks.byUpid.get(upid)
     await worker.until(() => task?.endtime !== undefined, 300)

@@ -124,8 +124,8 @@ describe('statistics', () => {
 describe('a storage that hangs', () => {
   it('blocks the three workers of a node, but not pveproxy’s own calls', async () => {
     bench = await testBench({ scenario: 'dead-storage' })
-    const asked = [1, 2, 3].map(() => bench.ask('GET', '/nodes/attic/storage'))
-    const replies = await Promise.all(asked)
+    const pending = [1, 2, 3].map(() => bench.ask('GET', '/nodes/attic/storage'))
+    const replies = await Promise.all(pending)
     expect(replies.map((reply) => [reply.status, reply.text])).toEqual([1, 2, 3].map(() => [596, '']))
     expect((await bench.login('root@pam')).status).toBe(596)
     expect((await bench.ask('GET', '/cluster/resources')).status).toBe(200)
@@ -165,9 +165,9 @@ describe('HA', () => {
     await bench.ask('POST', '/cluster/ha/resources', { as: 'root', form: { sid: 'vm:111' } })
     await bench.advance(40)
     expect(bench.world.guests.get(111)?.state).toBe('running')
-    const asked = (await bench.ask('POST', '/nodes/alder/qemu/111/status/stop', { as: 'lena@pve' })).data
+    const pending = (await bench.ask('POST', '/nodes/alder/qemu/111/status/stop', { as: 'lena@pve' })).data
     await bench.advance(3)
-    expect(bench.world.tasks.byUpid.get(String(asked))).toMatchObject({ type: 'hastop', status: 'OK' })
+    expect(bench.world.tasks.byUpid.get(String(pending))).toMatchObject({ type: 'hastop', status: 'OK' })
     expect(bench.world.guests.get(111)?.state).toBe('running')
     await bench.advance(40)
     expect(bench.world.guests.get(111)?.state).toBe('stopped')

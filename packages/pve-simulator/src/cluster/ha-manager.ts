@@ -183,8 +183,10 @@ const forcedShutdown: (
 ) => Promise<void> = async (world, service, guest, worker) => {
   worker.log('task started by HA resource agent')
   await takeFlock(worker, guest)
-  const wish = { seconds: service.timeout ?? 60, force: true }
-  await (guest.type === 'lxc' ? shutDownContainer(world, guest, worker, wish) : shutDownVm(world, guest, worker, wish))
+  const options = { seconds: service.timeout ?? 60, force: true }
+  await (guest.type === 'lxc'
+    ? shutDownContainer(world, guest, worker, options)
+    : shutDownVm(world, guest, worker, options))
 }
 
 const moveService: (

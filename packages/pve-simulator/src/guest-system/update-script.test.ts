@@ -21,9 +21,9 @@ async function open(system: GuestSystemDescription): Promise<void> {
   bench = await testBench({ description: { beginsAt: 1.8e12, nodes: [{ name: 'pve' }], storages, guests }, speed: 1 })
 }
 
-function run(...words: string[]): string {
+function run(...args: string[]): string {
   const guest = bench.world.guests.get(100)
-  return (guest && runUpdateScript(bench.world, guest, ['/bin/sh', '-s', '--', ...words])?.output) ?? ''
+  return (guest && runUpdateScript(bench.world, guest, ['/bin/sh', '-s', '--', ...args])?.output) ?? ''
 }
 const digest = () => /@digest (\w+)/.exec(run('count'))?.[1] ?? ''
 const state = () => /@state (\S+)/.exec(run('state', id))?.[1]

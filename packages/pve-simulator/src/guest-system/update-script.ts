@@ -12,11 +12,11 @@ export function runUpdateScript(
   command: readonly string[],
 ): { status: number; output: string } | undefined {
   if (command.slice(0, 3).join(' ') !== '/bin/sh -s --') return undefined
-  const words = command.slice(3).join(' ')
-  if (words === 'count') return framed('count', countReport(guest))
-  if (words === 'health')
+  const args = command.slice(3).join(' ')
+  if (args === 'count') return framed('count', countReport(guest))
+  if (args === 'health')
     return framed('health', healthReport(guest, !isBooted(guest, world.now(), world.scheduler.speed)))
-  if (!/^(?:state [0-9a-f]{16}|start [0-9a-f]{16} [0-9a-f]{64})$/.test(words))
+  if (!/^(?:state [0-9a-f]{16}|start [0-9a-f]{16} [0-9a-f]{64})$/.test(args))
     return { status: 2, output: 'Usage: count | health | start ID DIGEST | state ID\n' }
   const [, id = '', digest] = command.slice(3)
   if (digest !== undefined) startInstallation(world, guest, id, digest)

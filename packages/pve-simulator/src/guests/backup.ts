@@ -45,7 +45,12 @@ const nodeLocks = new WeakMap<Node, Flock>()
 
 const stamp = (world: World): string => new Date(world.now()).toISOString().slice(0, 19).replace('T', ' ')
 
-export async function runBackupTask(world: World, node: Node, worker: TaskWorker, wish: BackupOptions): Promise<void> {
+export async function runBackupTask(
+  world: World,
+  node: Node,
+  worker: TaskWorker,
+  options: BackupOptions,
+): Promise<void> {
   const lock = nodeLocks.get(node) ?? new Flock()
   nodeLocks.set(node, lock)
   if (!lock.tryTake(worker)) {
@@ -53,14 +58,14 @@ export async function runBackupTask(world: World, node: Node, worker: TaskWorker
     await worker.lock(lock, '/var/run/vzdump.lock', 3 * 3600)
     worker.log('INFO: got global lock')
   } else await worker.lock(lock, '/var/run/vzdump.lock')
-  worker.log(`INFO: starting new backup job: vzdump ${wish.command}`)
+  worker.log(`INFO: starting new backup job: vzdump ${options.command}`)
   let failed = 0
-  for (const vmid of wish.vmids) {
+  for (const vmid of options.vmids) {
     const guest = world.guests.get(vmid)
     if (!guest) continue
     try {
-      refuseStop(world, guest, wish)
-      await backupGuest(world, guest, worker, wish)
+      refuseStop(world, guest, options)
+      await backupGuest(world, guest, worker, options)
     } catch (error) {
       if (error instanceof TaskInterrupt) {
         interrupted(world, guest, worker, error.message)
@@ -101,7 +106,7 @@ function refuseStop(world: World, guest: Guest, { mode }: BackupOptions): void {
     )
 }
 
-async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish: BackupOptions): Promise<void> {
+async function backupGuest(world: World, guest: Guest, worker: TaskWorker, options: BackupOptions): Promise<void> {
   const began = world.now()
   const kind = guest.type === 'lxc' ? 'CT' : 'VM'
   worker.log(`INFO: Starting Backup of VM ${guest.vmid} (${guest.type})`)
@@ -109,15 +114,15 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
   worker.log(`INFO: status = ${isRunning(guest) ? 'running' : 'stopped'}`)
   if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
   requireDisksExist(world, guest)
-  if (world.readOnlyStorages.has(wish.storage.id))
-    throw new Error(`unable to create temporary directory '/mnt/pve/${wish.storage.id}/dump/${guest.vmid}.tmp'`)
-  const limit = backupLimitOf(wish.keep)
+  if (world.readOnlyStorages.has(options.storage.id))
+    throw new Error(`unable to create temporary directory '/mnt/pve/${options.storage.id}/dump/${guest.vmid}.tmp'`)
+  const limit = backupLimitOf(options.keep)
   // A protected backup does not count towards the limit.
   if (
     limit > 0 &&
-    !wish.remove &&
-    !wish.isProtected &&
-    backupsOf(guest, wish).filter((backup) => !backup.protected).length >= limit
+    !options.remove &&
+    !options.isProtected &&
+    backupsOf(guest, options).filter((backup) => !backup.protected).length >= limit
   )
     throw new Error(
       `There is a max backup limit of ${limit} enforced by the target storage or the vzdump parameters. Either increase the limit or delete old backups.`,
@@ -127,12 +132,12 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish:
     worker.log(`INFO: ${kind} Name: ${nameOf(guest)}`)
     for (const drive of savedDisks(guest))
       worker.log(`INFO: include disk '${drive.key}' '${drive.volid}' ${formatPveSize(drive.size)}`)
-    worker.log(`INFO: backup mode: ${isRunning(guest) ? wish.mode : 'stop'}`)
-    if (wish.limit !== undefined) worker.log(`INFO: bandwidth limit: ${wish.limit} KiB/s`)
+    worker.log(`INFO: backup mode: ${isRunning(guest) ? options.mode : 'stop'}`)
+    if (options.limit !== undefined) worker.log(`INFO: bandwidth limit: ${options.limit} KiB/s`)
     worker.log('INFO: ionice priority: 7')
     if (guest.snapshots.length > 0) worker.log('INFO: snapshots found (not included into backup)')
-    await copy(world, guest, worker, wish)
-    if (wish.remove) removeOld(guest, worker, wish)
+    await copy(world, guest, worker, options)
+    if (options.remove) removeOld(guest, worker, options)
   } finally {
     // A killed task does not get here, so its lock stays.
     if (lockOf(guest) === 'backup') clearLock(world, guest)
@@ -148,28 +153,28 @@ const backupsOf = ({ vmid, type, node }: Guest, { storage }: BackupOptions) =>
       volume.content === 'backup' && volume.vmid === vmid && volume.name.includes(type === 'lxc' ? 'lxc' : 'qemu'),
   )
 
-function removeOld(guest: Guest, worker: TaskWorker, wish: BackupOptions): void {
-  const { storage, keep } = wish
-  const words = Object.entries(keep).map(([rule, count]) => `${rule}=${count}`)
-  worker.log(`INFO: prune older backups with retention: ${words.toSorted().join(', ')}`)
-  const gone = backupsToPrune(backupsOf(guest, wish), keep)
+function removeOld(guest: Guest, worker: TaskWorker, options: BackupOptions): void {
+  const { storage, keep } = options
+  const rules = Object.entries(keep).map(([rule, count]) => `${rule}=${count}`)
+  worker.log(`INFO: prune older backups with retention: ${rules.toSorted().join(', ')}`)
+  const gone = backupsToPrune(backupsOf(guest, options), keep)
   for (const { name } of gone) worker.log(`INFO: removing backup '${storage.id}:${name}'`)
   storage.volumes = storage.volumes.filter((volume) => !gone.includes(volume))
   for (const { size } of gone) addUsedBytes(storage, guest.node, -size)
   worker.log(`INFO: pruned ${gone.length} backup(s)${gone.length > 0 ? ' not covered by keep-retention policy' : ''}`)
 }
 
-async function copy(world: World, guest: Guest, worker: TaskWorker, wish: BackupOptions): Promise<void> {
-  const { storage } = wish
+async function copy(world: World, guest: Guest, worker: TaskWorker, options: BackupOptions): Promise<void> {
+  const { storage } = options
   const started = new Date(world.now()).toISOString()
   const name = `vzdump-${guest.type}-${guest.vmid}-${started.slice(0, 10).replaceAll('-', '_')}-${started.slice(11, 19).replaceAll(':', '_')}`
-  const packed = wish.packed ?? '.zst'
+  const packed = options.packed ?? '.zst'
   const group = guest.type === 'lxc' ? 'ct' : 'vm'
   const format = storage.type === 'pbs' ? `pbs-${group}` : `${guest.type === 'lxc' ? 'tar' : 'vma'}${packed}`
   const file = storage.type === 'pbs' ? `${group}/${guest.vmid}/${started.slice(0, 19)}Z` : `${name}.${format}`
   const key = storage.config['encryption-key']
   worker.log(`INFO: creating vzdump archive '${isFileBased(storage) ? pathOf(storage) : storage.id}/dump/${file}'`)
-  const isOff = !isRunning(guest) || wish.mode === 'stop'
+  const isOff = !isRunning(guest) || options.mode === 'stop'
   // Without a disk to save, PVE packs only the configuration.
   if (guest.type === 'qemu' && isOff && savedDisks(guest).length > 0) await startForBackup(world, guest, worker)
   if (guest.type === 'qemu') freezeText(world, guest, worker)
@@ -180,16 +185,16 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
   }
   const { system } = guest
   const size = Math.max(bootDiskBytes(guest), 64 * 1024 ** 2)
-  const seconds = size / wish.speed
+  const seconds = size / options.speed
   for (let second = 3; second < seconds; second += seconds > 180 ? seconds / 60 : 3) {
     await worker.sleep(seconds > 180 ? seconds / 60 : 3)
-    worker.log(progress(size, second / seconds, second, wish.speed))
+    worker.log(progress(size, second / seconds, second, options.speed))
     if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   }
   // The archive's name contains the time in seconds. Timers may fire slightly early, and two archives must not get the
   // same name.
   await worker.sleep(Math.max(1.1, Math.min(3, seconds)))
-  worker.log(progress(size, isStorageFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), wish.speed))
+  worker.log(progress(size, isStorageFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), options.speed))
   if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   if (guest.type === 'qemu')
     worker.log(`INFO: backup is sparse: ${(size / 2 / 1024 ** 3).toFixed(2)} GiB (50%) total zero data`)
@@ -207,8 +212,8 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     system,
     ...(key !== undefined && { encrypted: String(key) }),
     ctime: Math.floor(Date.parse(started) / 1e3),
-    ...(wish.isProtected && { protected: true }),
-    ...(wish.notes === undefined ? {} : { notes: fillNotes(wish.notes, guest) }),
+    ...(options.isProtected && { protected: true }),
+    ...(options.notes === undefined ? {} : { notes: fillNotes(options.notes, guest) }),
     ...(storage.shared ? {} : { node: guest.node }),
   })
 }

@@ -18,22 +18,22 @@ export interface ConfigChange {
  * Validates and applies a configuration change under the lock, because the configuration may have changed while waiting
  * for it.
  */
-export function changeConfig(call: ApiCall, guest: Guest, wish: ConfigChange, log: (line: string) => void): void {
+export function changeConfig(call: ApiCall, guest: Guest, change: ConfigChange, log: (line: string) => void): void {
   requireMatchingDigest(call, guest)
-  const hibernated = lockOf(guest) === 'suspended' && wish.remove.includes('vmstate')
+  const hibernated = lockOf(guest) === 'suspended' && change.remove.includes('vmstate')
   if (!call.flag('skiplock') && !hibernated) requireUnlocked(guest)
-  checkBoot(guest, wish.set)
-  checkMemory(guest, wish.set)
-  needNoProtection(guest, wish.remove)
+  checkBoot(guest, change.set)
+  checkMemory(guest, change.set)
+  needNoProtection(guest, change.remove)
   requireWritableConfig(call.world, guest)
   if (hibernated)
     for (const key of ['lock', 'runningmachine', 'runningcpu', 'running-nets-host-mtu']) delete guest.config[key]
-  for (const key of wish.revert) {
+  for (const key of change.revert) {
     delete guest.pending[key]
     guest.pendingDelete.delete(key)
   }
-  const set = withGeneratedMacs(allocateDrives(call, guest, wish.set, log), guest.vmid)
-  for (const key of wish.remove) {
+  const set = withGeneratedMacs(allocateDrives(call, guest, change.set, log), guest.vmid)
+  for (const key of change.remove) {
     if (key.startsWith('unused')) needFree(call, guest, String(guest.config[key] ?? ''))
     removeKey(guest, key, call.flag('force'))
   }
@@ -47,7 +47,7 @@ export function changeConfig(call: ApiCall, guest: Guest, wish: ConfigChange, lo
     ),
   )
   for (const [key, value] of Object.entries(set)) setKey(guest, key, value, key in unplugged)
-  keepOrder(guest, cds, wish.remove)
+  keepOrder(guest, cds, change.remove)
   call.world.touch()
   if (Object.keys(unplugged).length > 0) throw badParamsError(unplugged)
 }

@@ -32,24 +32,24 @@ export function checkDrives(call: ApiCall, config: Config): void {
     if (!driveKeyPattern.test(key)) continue
     const text = String(value)
     const source = /import-from=([^,]+)/.exec(text)?.[1]
-    const wish = wanted(key, text)
+    const newDrive = wanted(key, text)
     if (source?.startsWith('/') && call.authid !== 'root@pam')
       throw serverError('Only root can pass arbitrary filesystem paths. at /usr/share/perl5/PVE/Storage.pm line 651.')
-    if (source !== undefined && wish?.size !== '0')
+    if (source !== undefined && newDrive?.size !== '0')
       throw badParamsError({ [key]: "'import-from' requires special syntax - use <storage ID>:0,import-from=<source>" })
-    if (wish) checkStorage(call, wish)
+    if (newDrive) checkStorage(call, newDrive)
     else if (!/^(?:file=|volume=)?(?:none|cdrom)?(?:,|$)/.test(text)) checkVolume(call, key, text)
     if (source !== undefined && !source.startsWith('/')) checkImportSource(call, key, source)
   }
 }
 
-function checkStorage(call: ApiCall, wish: Wanted): void {
-  const storage = call.world.storage(wish.storage)
+function checkStorage(call: ApiCall, newDrive: Wanted): void {
+  const storage = call.world.storage(newDrive.storage)
   if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
-  if (wish.size === 'cloudinit') return
+  if (newDrive.size === 'cloudinit') return
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
   const kinds = storage.content.split(',')
-  if (/^(?:rootfs|mp\d+)$/.test(wish.key)) {
+  if (/^(?:rootfs|mp\d+)$/.test(newDrive.key)) {
     if (!kinds.includes('rootdir'))
       throw badParamsError({ storage: `storage '${storage.id}' does not support container directories` })
   } else if (!kinds.includes('images'))
@@ -78,8 +78,8 @@ export function allocateDrives(
 ): Config {
   const result: Config = {}
   for (const [key, value] of Object.entries(config)) {
-    const wish = driveKeyPattern.test(key) ? wanted(key, String(value)) : undefined
-    result[key] = wish ? allocate(call, { ...guest, config: { ...guest.config, ...result } }, wish, log) : value
+    const newDrive = driveKeyPattern.test(key) ? wanted(key, String(value)) : undefined
+    result[key] = newDrive ? allocate(call, { ...guest, config: { ...guest.config, ...result } }, newDrive, log) : value
   }
   return result
 }
@@ -87,39 +87,41 @@ export function allocateDrives(
 function allocate(
   call: ApiCall,
   guest: Pick<Guest, 'vmid' | 'config' | 'type' | 'node'>,
-  wish: Wanted,
+  newDrive: Wanted,
   log: (line: string) => void,
 ): string {
-  const storage = call.world.storage(wish.storage)
-  if (wish.size === 'cloudinit') {
-    const drive = cloudInitDrive(storage, guest, wish)
+  const storage = call.world.storage(newDrive.storage)
+  if (newDrive.size === 'cloudinit') {
+    const drive = cloudInitDrive(storage, guest, newDrive)
     const made = drive.split(',')[0] ?? ''
     announce(storage, made, 4 * 1024 ** 2, { format: 'qcow2', full: false, log })
-    log(`${wish.key}: successfully created disk '${drive}'`)
+    log(`${newDrive.key}: successfully created disk '${drive}'`)
     return drive
   }
   // A copy keeps the format of its source (qemu-server: src/PVE/QemuServer.pm, resolve_dst_disk_format).
   const format =
-    wish.options.find((part) => part.startsWith('format='))?.slice(7) ?? formatOfFile(wish.importFrom ?? '')
-  if (guest.type === 'lxc' && Number(wish.size) === 0 && storage.type === 'dir')
+    newDrive.options.find((part) => part.startsWith('format='))?.slice(7) ?? formatOfFile(newDrive.importFrom ?? '')
+  if (guest.type === 'lxc' && Number(newDrive.size) === 0 && storage.type === 'dir')
     return `${storage.id}:${guest.vmid}/subvol-${guest.vmid}-disk-0.subvol,size=0T`
   const volid = nextVolumeName(storage, guest, format)
   const bytes =
-    wish.importFrom === undefined ? Math.round(Number(wish.size) * gib) : importSourceSize(call, wish.importFrom, log)
-  if (wish.importFrom !== undefined) log(`create full clone of drive (${wish.importFrom})`)
+    newDrive.importFrom === undefined
+      ? Math.round(Number(newDrive.size) * gib)
+      : importSourceSize(call, newDrive.importFrom, log)
+  if (newDrive.importFrom !== undefined) log(`create full clone of drive (${newDrive.importFrom})`)
   if (guest.type === 'qemu') announce(storage, volid, bytes, { format, full: isStorageFull(storage, guest.node), log })
   addUsedBytes(storage, guest.node, storage.type === 'dir' && format === 'raw' ? 0 : Math.floor(bytes * 0.05))
-  if (wish.importFrom !== undefined) {
+  if (newDrive.importFrom !== undefined) {
     log(`allocated target volume '${volid}'`)
     log(`transferred 0.0 B of ${formatBytes(bytes)} (0.00%)`)
     log(`transferred ${formatBytes(bytes)} of ${formatBytes(bytes)} (100.00%)`)
   }
-  const options = wish.options.filter((part) => !part.startsWith('format='))
+  const options = newDrive.options.filter((part) => !part.startsWith('format='))
   // The firmware of PVE 9.2 comes with the certificates of 2023 (qemu-server: src/PVE/QemuServer/OVMF.pm).
-  if (options.includes('pre-enrolled-keys=1') && wish.importFrom === undefined && call.world.pve !== '8.4')
+  if (options.includes('pre-enrolled-keys=1') && newDrive.importFrom === undefined && call.world.pve !== '8.4')
     options.push('ms-cert=2023k')
   const text = [volid, ...options, `size=${formatPveSize(bytes)}`].join(',')
-  if (guest.type === 'qemu') log(`${wish.key}: successfully created disk '${text}'`)
+  if (guest.type === 'qemu') log(`${newDrive.key}: successfully created disk '${text}'`)
   return text
 }
 
@@ -139,10 +141,10 @@ function announce(
     throw new Error(`unable to create image: qemu-img: ${path}: Could not write qcow2 header: No space left on device`)
 }
 
-function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, wish: Wanted): string {
+function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, newDrive: Wanted): string {
   const there = drivesOf(guest.config).find((drive) => isCloudInitVolume(drive.volid))
-  if (there && there.key !== wish.key)
-    throw serverError(`${wish.key} - cloud-init drive is already attached at '${there.key}'`)
+  if (there && there.key !== newDrive.key)
+    throw serverError(`${newDrive.key} - cloud-init drive is already attached at '${there.key}'`)
   const name = isFileBased(storage) ? `${guest.vmid}/vm-${guest.vmid}-cloudinit.qcow2` : `vm-${guest.vmid}-cloudinit`
   return `${storage.id}:${name},media=cdrom`
 }

@@ -37,7 +37,7 @@ export function runScriptInGuest(world: World, guest: Guest, script: string): vo
   const { startedAt } = guest
   world.scheduler.after(installSec, () => {
     if (end === undefined || guest.startedAt !== startedAt) return
-    const words = unknown === undefined ? '0\nSetting up' : `100\nE: Unable to locate package ${unknown}`
-    guest.files.set(end, `${((world.now() - startedAt) / 1000).toFixed(2)} 0.00\n${words}\n`)
+    const output = unknown === undefined ? '0\nSetting up' : `100\nE: Unable to locate package ${unknown}`
+    guest.files.set(end, `${((world.now() - startedAt) / 1000).toFixed(2)} 0.00\n${output}\n`)
   })
 }

@@ -42,7 +42,7 @@ export const localDevices = (guest: Guest): { key: string; mapping: string | und
 const isReplicatedTo = (world: World, guest: Guest, target: string): boolean =>
   world.replications.some((job) => job.guest === guest.vmid && job.target === target)
 
-interface Wish {
+interface Options {
   readonly target: string
   readonly withLocalDisks: boolean
   readonly storage?: string | undefined
@@ -52,11 +52,11 @@ interface Wish {
  * Checks the disks while the lock is held, and reports each that cannot be moved (qemu-server: src/PVE/QemuMigrate.pm,
  * pve-container: src/PVE/LXC/Migrate.pm).
  */
-export function volumeMigrationErrors(world: World, guest: Guest, wish: Wish): { volid: string; why: string }[] {
+export function volumeMigrationErrors(world: World, guest: Guest, options: Options): { volid: string; why: string }[] {
   return localVolumes(world, guest).flatMap((volume) => {
     if (isHostPath(guest, volume)) return [{ volid: volume.volid, why: 'local file/device' }]
     const storage = world.storages.get(volume.storage ?? '')
-    const why = storage && whyNot(world, guest, { volume, storage, wish })
+    const why = storage && whyNot(world, guest, { volume, storage, options })
     return why === undefined ? [] : [{ volid: volume.volid, why }]
   })
 }
@@ -64,18 +64,18 @@ export function volumeMigrationErrors(world: World, guest: Guest, wish: Wish): {
 function whyNot(
   world: World,
   guest: Guest,
-  { volume, storage, wish }: { volume: LocalVolume; storage: Storage; wish: Wish },
+  { volume, storage, options }: { volume: LocalVolume; storage: Storage; options: Options },
 ): string | undefined {
   const running = isRunning(guest) && guest.type === 'qemu'
-  const into = world.storages.get(wish.storage ?? storage.id) ?? storage
-  if (!isOnNode(into, wish.target)) return `storage '${into.id}' is not available on node '${wish.target}'`
+  const into = world.storages.get(options.storage ?? storage.id) ?? storage
+  if (!isOnNode(into, options.target)) return `storage '${into.id}' is not available on node '${options.target}'`
   if (volume.cdrom) return isCloudInitVolume(volume.volid) ? undefined : 'local cdrom image'
   if (volume.snapshots.length > 0) {
-    if (running && !isReplicatedTo(world, guest, wish.target))
+    if (running && !isReplicatedTo(world, guest, options.target))
       return 'online storage migration not possible if non-replicated snapshot exists'
     if (!snapshotsTravel(guest, storage, volume)) return 'non-migratable snapshot exists'
   }
-  if (running && volume.attached && !wish.withLocalDisks)
+  if (running && volume.attached && !options.withLocalDisks)
     return "can't live migrate attached local disks without with-local-disks option"
   if (isTemplate(guest) && isBaseOfClones(world, volume.volid)) return 'referenced by linked clone(s)'
   const base = /\bbase(?:vol)?-\d+-disk-\d+(?:\.\w+)?(?=\/)/.exec(volume.volid)?.[0]

@@ -27,7 +27,7 @@ export async function runMigrationTask(
   world: World,
   guest: Guest,
   worker: TaskWorker,
-  wish: MigrationOptions,
+  options: MigrationOptions,
 ): Promise<void> {
   const log = (text: string): void => worker.log(`${stamp(world)} ${text}`)
   const began = world.now()
@@ -36,7 +36,7 @@ export async function runMigrationTask(
   if (guest.config.lock !== undefined)
     throw new Error(`${guest.type === 'lxc' ? 'CT' : 'VM'} is locked (${guest.config.lock})`)
   const source = guest.node
-  const target = world.node(wish.target)
+  const target = world.node(options.target)
   const why = replicationRefusal(world, guest, target) ?? notPrepared(guest, target)
   if (why !== undefined) {
     log(`ERROR: migration aborted (duration ${duration(world.now() - began)}): ${why}`)
@@ -45,14 +45,14 @@ export async function runMigrationTask(
   if (guest.type === 'qemu' && isRunning(guest))
     log('conntrack state migration not supported or disabled, active connections might get dropped')
   log(
-    `starting migration of ${guest.type === 'lxc' ? 'CT' : 'VM'} ${guest.vmid} to node '${wish.target}' (${target.ip})`,
+    `starting migration of ${guest.type === 'lxc' ? 'CT' : 'VM'} ${guest.vmid} to node '${options.target}' (${target.ip})`,
   )
   guest.config.lock = 'migrate'
   world.touch()
   worker.unlock(guest.flock)
   try {
     requireDisksExist(world, guest)
-    await move(world, guest, worker, { ...wish, log })
+    await move(world, guest, worker, { ...options, log })
   } catch (error) {
     delete guest.config.lock
     if (error instanceof Unstarted) throw error
@@ -107,15 +107,15 @@ async function move(
   world: World,
   guest: Guest,
   worker: TaskWorker,
-  wish: MigrationOptions & { log: (text: string) => void },
+  options: MigrationOptions & { log: (text: string) => void },
 ): Promise<void> {
   const running = isRunning(guest)
   const disks = localVolumes(world, guest)
   const lxc = guest.type === 'lxc'
   for (const drive of disks)
-    wish.log(`found local ${lxc ? 'volume' : 'disk'} '${drive.volid}' (${drive.attached ? 'attached' : 'unused'})`)
-  const errors = volumeMigrationErrors(world, guest, wish)
-  for (const { volid, why } of errors) wish.log(`can't migrate local ${lxc ? 'volume' : 'disk'} '${volid}': ${why}`)
+    options.log(`found local ${lxc ? 'volume' : 'disk'} '${drive.volid}' (${drive.attached ? 'attached' : 'unused'})`)
+  const errors = volumeMigrationErrors(world, guest, options)
+  for (const { volid, why } of errors) options.log(`can't migrate local ${lxc ? 'volume' : 'disk'} '${volid}': ${why}`)
   if (errors.length > 0)
     throw new Error(
       lxc ? "can't migrate CT - check log" : "Problem found while scanning volumes - can't migrate VM - check log",
@@ -123,16 +123,16 @@ async function move(
   const restart = guest.type === 'lxc' && running
   if (restart) handleGuestExit(world, guest)
   const live = running && guest.type === 'qemu'
-  if (live) await copyMemory(guest, worker, { ...wish, to: world.node(wish.target), disks })
-  else if (disks.length > 0) await copyDisks(world, worker, { ...wish, to: world.node(wish.target), disks })
-  const isConnected = () => world.hears(world.node(guest.node), world.node(wish.target))
+  if (live) await copyMemory(guest, worker, { ...options, to: world.node(options.target), disks })
+  else if (disks.length > 0) await copyDisks(world, worker, { ...options, to: world.node(options.target), disks })
+  const isConnected = () => world.hears(world.node(guest.node), world.node(options.target))
   if (!isConnected()) {
     // SSH only notices a dead peer when the peer comes back, or after TCP has given up.
     await worker.until(isConnected, deadPeerSec)
     throw new Error("command 'ssh' failed: exit code 255")
   }
-  guest.node = wish.target
-  guest.disksOn = wish.target
+  guest.node = options.target
+  guest.disksOn = options.target
   world.touch()
   if (restart) {
     delete guest.config.lock
@@ -144,7 +144,7 @@ async function move(
     worker.unlock(guest.flock)
     world.touch()
     if (failed !== null) {
-      wish.log(`ERROR: ${failed}`)
+      options.log(`ERROR: ${failed}`)
       throw new Unstarted('migration problems')
     }
     guest.config.lock = 'migrate'

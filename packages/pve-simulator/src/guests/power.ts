@@ -96,14 +96,19 @@ export interface ShutdownOptions {
 }
 
 /** Asks the guest to shut down and waits, holding the lock (qemu-server: src/PVE/QemuServer.pm, _do_vm_stop). */
-export async function shutDownVm(world: World, guest: Guest, worker: TaskWorker, wish: ShutdownOptions): Promise<void> {
+export async function shutDownVm(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  options: ShutdownOptions,
+): Promise<void> {
   if (!(await askMachine(world, guest, worker))) {
-    if (!wish.force) throw new Error('VM quit/powerdown failed')
+    if (!options.force) throw new Error('VM quit/powerdown failed')
     worker.log('VM quit/powerdown failed - terminating now with SIGTERM')
     return killMachine(world, guest, worker)
   }
-  if (await worker.until(() => !isRunning(guest) || guest.state === 'shutdown', wish.seconds)) return
-  if (!wish.force) throw new Error('VM quit/powerdown failed - got timeout')
+  if (await worker.until(() => !isRunning(guest) || guest.state === 'shutdown', options.seconds)) return
+  if (!options.force) throw new Error('VM quit/powerdown failed - got timeout')
   worker.log('VM still running - terminating now with SIGTERM')
   await killMachine(world, guest, worker)
 }
@@ -167,15 +172,15 @@ export async function shutDownContainer(
   world: World,
   guest: Guest,
   worker: TaskWorker,
-  wish: ShutdownOptions,
+  options: ShutdownOptions,
 ): Promise<void> {
   if (hearsButton(world, guest)) goesDown(world, guest)
-  if (await worker.until(() => !isRunning(guest), wish.seconds)) return
-  if (wish.force) {
+  if (await worker.until(() => !isRunning(guest), options.seconds)) return
+  if (options.force) {
     await worker.sleep(1)
     return handleGuestExit(world, guest)
   }
-  worker.log(`command 'lxc-stop -n ${guest.vmid} --nokill --timeout ${wish.seconds}' failed: exit code 1`)
-  if (await worker.until(() => !isRunning(guest), wish.seconds + 5)) return
+  worker.log(`command 'lxc-stop -n ${guest.vmid} --nokill --timeout ${options.seconds}' failed: exit code 1`)
+  if (await worker.until(() => !isRunning(guest), options.seconds + 5)) return
   throw new Error('container did not stop')
 }

@@ -54,10 +54,10 @@ function vzdump(call: ApiCall): string | null {
   rejectRootOnlyParams(call, ['tmpdir', 'dumpdir', 'script', 'job-id'])
   const { world, node } = call
   if (call.flag('stop')) return stopAll(call)
-  const asked = call.list('vmid')
-  if (asked.length === 0 && !call.flag('all') && call.text('pool') === undefined)
+  const selected = call.list('vmid')
+  if (selected.length === 0 && !call.flag('all') && call.text('pool') === undefined)
     throw badParamsError({ vmid: 'property is missing and it is not optional' })
-  for (const vmid of asked) call.need(`/vms/${vmid}`, 'VM.Backup')
+  for (const vmid of selected) call.need(`/vms/${vmid}`, 'VM.Backup')
   needOptionRights(call)
   const defaults = defaultsOf(call)
   const storage = world.storage(defaults.storage)
@@ -73,7 +73,7 @@ function vzdump(call: ApiCall): string | null {
   if (asks !== undefined) call.need(aclPath, 'Datastore.Allocate')
   const keep = parseRetentionRules(asks ?? defaults['prune-backups'])
   const limit = call.number('bwlimit')
-  const wish: BackupOptions = {
+  const options: BackupOptions = {
     vmids,
     storage,
     mode: call.text('mode') ?? defaults.mode,
@@ -90,7 +90,7 @@ function vzdump(call: ApiCall): string | null {
   const notifyOf = (isDone: boolean) => async (failure: unknown) => {
     await notifyAllTargets(world, {
       title: `vzdump backup status (${node.name}): ${isDone ? 'backup successful' : 'backup failed'}`,
-      message: `Details\n=======\n${wish.command}`,
+      message: `Details\n=======\n${options.command}`,
       severity: isDone ? 'info' : 'error',
       fields: { type: 'vzdump', hostname: node.name },
     })
@@ -99,7 +99,7 @@ function vzdump(call: ApiCall): string | null {
   const id = vmids.length === 1 ? String(vmids[0]) : ''
   return world.tasks.start(
     { node: node.name, type: 'vzdump', id, authid: call.authid, interruptText: 'interrupted by signal' },
-    (worker) => runBackupTask(world, node, worker, wish).then(notifyOf(true), notifyOf(false)),
+    (worker) => runBackupTask(world, node, worker, options).then(notifyOf(true), notifyOf(false)),
   )
 }
 

@@ -14,13 +14,13 @@ const kindOf = (guest: Guest): string => (guest.type === 'lxc' ? 'CT' : 'VM')
 export function requestHaPowerAction(
   call: ApiCall,
   guest: Guest,
-  wish: 'start' | 'stop' | 'shutdown',
+  options: 'start' | 'stop' | 'shutdown',
 ): string | undefined {
   const { world } = call
   const service = world.haManaged(guest)
   if (!service || service.request === 'ignored') return undefined
-  const starting = wish === 'start'
-  const seconds = wish === 'stop' ? 0 : (call.number('timeout') ?? 60)
+  const starting = options === 'start'
+  const seconds = options === 'stop' ? 0 : (call.number('timeout') ?? 60)
   return world.tasks.start(
     { node: call.node.name, type: starting ? 'hastart' : 'hastop', id: String(guest.vmid), authid: call.authid },
     async (worker) => {

@@ -169,10 +169,10 @@ function managerStatus(call: ApiCall): Row {
 }
 
 function requests(world: World): Row {
-  const asked = world.members().filter((node) => node.maintenanceAsked)
-  if (asked.length === 0) return {}
+  const selected = world.members().filter((node) => node.maintenanceAsked)
+  if (selected.length === 0) return {}
   return {
-    node_request: Object.fromEntries(asked.map((node) => [node.name, node.maintenance ? { maintenance: 1 } : {}])),
+    node_request: Object.fromEntries(selected.map((node) => [node.name, node.maintenance ? { maintenance: 1 } : {}])),
   }
 }
 

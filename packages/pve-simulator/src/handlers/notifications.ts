@@ -101,8 +101,8 @@ async function test(call: ApiCall): Promise<null> {
   try {
     await sendToWebhook(call.world, hook, { title: 'Test notification', message, severity: 'info', fields: {} })
   } catch (error) {
-    const words = error instanceof Error ? error.message : String(error)
-    throw serverError(`could not notify via endpoint(s): ${hook.name}: ${words}`)
+    const text = error instanceof Error ? error.message : String(error)
+    throw serverError(`could not notify via endpoint(s): ${hook.name}: ${text}`)
   }
   return null
 }

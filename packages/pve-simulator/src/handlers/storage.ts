@@ -54,13 +54,13 @@ function figures(call: ApiCall, storage: Storage): Row {
  * worker.
  */
 async function askAll(call: ApiCall, contents: readonly string[] = []) {
-  const asked = [...call.world.storages.values()].filter(
+  const selected = [...call.world.storages.values()].filter(
     (storage) =>
       isOnNode(storage, call.node.name) &&
       !storage.disabled &&
       (contents.length === 0 || contents.some((candidate) => storage.content.split(',').includes(candidate))),
   )
-  await call.storageAnswers(asked.map(({ id }) => id))
+  await call.storageAnswers(selected.map(({ id }) => id))
 }
 
 async function onNode(call: ApiCall): Promise<Row[]> {

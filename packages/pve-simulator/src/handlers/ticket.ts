@@ -132,14 +132,14 @@ const roots = ['/', '/access', '/access/groups', '/nodes', '/pool', '/sdn', '/st
 
 function permissionsOf(call: ApiCall): Row {
   const { world } = call
-  const asked = call.text('userid') ?? call.authid
-  if (asked !== call.authid && tokenOwnerOf(asked) !== call.authid) call.need('/access', 'Sys.Audit')
+  const requested = call.text('userid') ?? call.authid
+  if (requested !== call.authid && tokenOwnerOf(requested) !== call.authid) call.need('/access', 'Sys.Audit')
   const path = call.text('path')
   const paths =
     path === undefined ? [...roots, ...world.access.acl.map((entry) => entry.path), ...poolMembers(call)] : [path]
   const result: Row = {}
   for (const other of new Set(paths)) {
-    const held = world.permissions.of(asked, other)
+    const held = world.permissions.of(requested, other)
     if (held.size > 0)
       result[other] = Object.fromEntries([...held].map(([name, propagate]) => [name, propagate ? 1 : 0]))
   }

@@ -53,13 +53,15 @@ interface Asked {
   readonly seen: { authid: string; key: string }
 }
 
-async function handle(world: World, entry: Node, asked: Asked): Promise<ApiResponse> {
-  const { request, method, path, seen } = asked
+async function handle(world: World, entry: Node, requested: Asked): Promise<ApiResponse> {
+  const { request, method, path, seen } = requested
   const upload = isUpload(method, path)
   checkFraming(request, upload)
   // Missing permissions are reported before the file is read.
   if (upload) authenticate(world, entry, method, request.headers)
-  const given = upload ? await readUpload(request, entry.root - entry.rootUsed) : await readParams(request, asked.query)
+  const given = upload
+    ? await readUpload(request, entry.root - entry.rootUsed)
+    : await readParams(request, requested.query)
   await requireClusterFileSystem(world, entry)
   const decodedPath = path.split('/').map(decodePart).join('/')
   const route = routeOf(world, method, path)

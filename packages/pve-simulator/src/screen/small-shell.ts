@@ -40,14 +40,14 @@ export function startShell(machine: ShellHost, output: Output): Shell {
     runEditor({ text, save, write, readKey, rows: () => size.rows })
 
   async function answer(command: string): Promise<string> {
-    const [name = '', ...words] = command.split(/\s+/)
+    const [name = '', ...args] = command.split(/\s+/)
     if (name === 'help') return `Commands: ${names.join(', ')}`
     if (machine.session && !commands.has(command)) {
       const [, line = command, end] = /^(.*) <<'(\w+)'$/.exec(command) ?? []
       const input = end === undefined ? '' : await readHereDocument(end)
       return (await runLine({ ...machine.session, edit }, line, input)).output.replace(/\n$/, '')
     }
-    if (name === 'echo') return words.join(' ')
+    if (name === 'echo') return args.join(' ')
     if (machine.processes && processLoop.test(command))
       return [...[...machine.processes].map(([pid, comm]) => `@@ /proc/${pid} ${comm}`), '@@ END'].join('\n')
     return (commands.get(command) ?? commands.get(name))?.() ?? `${name}: command not found`

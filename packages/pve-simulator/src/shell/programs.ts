@@ -30,7 +30,7 @@ export interface ProgramResult {
   readonly output: string
 }
 
-type Program = (world: World, node: Node, words: readonly string[]) => Promise<ProgramResult> | ProgramResult
+type Program = (world: World, node: Node, args: readonly string[]) => Promise<ProgramResult> | ProgramResult
 
 const presentTo = (world: World, node: Node): Node[] => world.members().filter((other) => world.hears(node, other))
 const ok = (output = ''): ProgramResult => ({ status: 0, output })
@@ -133,9 +133,9 @@ const systemctl: Program = (world, node, [what, service = '']) => {
 const isUpgrading = ({ upgrade }: Node): boolean => upgrade?.isOver === false
 
 /** The upgrade is not among these commands, because it runs in a systemd unit. */
-const aptGet: Program = (world, node, words) => {
-  if (words[0] === 'clean' || words[0] === 'purge') return removePackages(world, node, words)
-  if (!words.includes('-s')) {
+const aptGet: Program = (world, node, args) => {
+  if (args[0] === 'clean' || args[0] === 'purge') return removePackages(world, node, args)
+  if (!args.includes('-s')) {
     const errors = aptUpdateErrorLines(node)
     return errors.length === 0 ? ok('Reading package lists...\n') : { status: 100, output: `${errors.join('\n')}\n` }
   }
@@ -149,10 +149,10 @@ const aptGet: Program = (world, node, words) => {
 const upgradeSec = 60
 
 /** The systemd unit runs the upgrade and ends. */
-const systemdRun: Program = (world, node, words) => {
-  if (words[0] === '-qu') return runEmptyUnit(world, node, words)
+const systemdRun: Program = (world, node, args) => {
+  if (args[0] === '-qu') return runEmptyUnit(world, node, args)
   if (isUpgrading(node)) return { status: 1, output: `Unit ${upgradeUnit}.service was already loaded.\n` }
-  const log = [`digest ${words.at(-1) ?? ''}`, 'Reading package lists...']
+  const log = [`digest ${args.at(-1) ?? ''}`, 'Reading package lists...']
   const upgrade: NonNullable<Node['upgrade']> = { log, status: undefined, isOver: false }
   node.upgrade = upgrade
   world.scheduler.after(upgradeSec, () => {
@@ -165,14 +165,14 @@ const systemdRun: Program = (world, node, words) => {
   return ok()
 }
 
-const pvesm: Program = (world, node, words) => {
-  if (words[0] === 'path') {
-    const [, id = '', name = ''] = /^([^:]+):snippets\/(.+)$/.exec(words[1] ?? '') ?? []
+const pvesm: Program = (world, node, args) => {
+  if (args[0] === 'path') {
+    const [, id = '', name = ''] = /^([^:]+):snippets\/(.+)$/.exec(args[1] ?? '') ?? []
     const storage = world.storages.get(id)
     return storage ? ok(`${pathOf(storage)}/snippets/${name}\n`) : dies(`storage '${id}' does not exist`)
   }
-  const storage = world.storages.get(words[2] ?? '')
-  if (!storage) return dies(`storage '${words[2] ?? ''}' does not exist`)
+  const storage = world.storages.get(args[2] ?? '')
+  if (!storage) return dies(`storage '${args[2] ?? ''}' does not exist`)
   const listed = isOnNode(storage, node.name) && storage.content.split(',').includes('snippets')
   const state = storage.disabled ? 'disabled' : storage.offlineOn.has(node.name) ? 'inactive' : 'active'
   return ok(`Name Type Status\n${listed ? `${storage.id} ${storage.type} ${state} 1 1 1 1%\n` : ''}`)
@@ -195,8 +195,8 @@ const links: Program = (world, node) => {
   return ok(`Local node ID ${node.id}, transport knet\n${rows.join('\n')}\n`)
 }
 
-const journalctl: Program = (world, node, words) => {
-  const service = words.at(-1) ?? ''
+const journalctl: Program = (world, node, args) => {
+  const service = args.at(-1) ?? ''
   const lines = world.log
     .filter((line) => line.node === node.name && line.tag === service)
     .slice(-50)
@@ -294,8 +294,8 @@ export const simulatedPrograms: Readonly<Record<string, Program>> = {
   lvchange,
   lvconvert,
   unshare,
-  zfs: (world, node, words) =>
-    words.includes('-Hp') ? zfsUsage(world, node, words) : ok(zfsSnapshotListOutput(world, words.at(-1) ?? '')),
+  zfs: (world, node, args) =>
+    args.includes('-Hp') ? zfsUsage(world, node, args) : ok(zfsSnapshotListOutput(world, args.at(-1) ?? '')),
   uname: (_, node, [what]) => ok(`${what === '-r' ? node.kernel : node.name}\n`),
   chronyc: (_, node) =>
     ok(

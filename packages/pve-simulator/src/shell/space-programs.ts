@@ -12,7 +12,7 @@ import {
 import { totalBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
-type Program = (world: World, node: Node, words: readonly string[]) => ReturnType<typeof printed>
+type Program = (world: World, node: Node, args: readonly string[]) => ReturnType<typeof printed>
 
 const mib = 1024 ** 2
 const printed = (lines: readonly string[], status = 0) => ({
@@ -29,9 +29,9 @@ const disksOn = (world: World, node: Node, type: string) =>
     }),
   )
 
-export const lvs: Program = (world, node, words) => {
-  if (words.includes('segtype'))
-    return findThinPool(node, words.at(-1)) ? printed(['  thin-pool']) : noVolume(words.at(-1))
+export const lvs: Program = (world, node, args) => {
+  if (args.includes('segtype'))
+    return findThinPool(node, args.at(-1)) ? printed(['  thin-pool']) : noVolume(args.at(-1))
   return printed(
     disksOn(world, node, 'lvmthin').map(
       // LVM only knows the usage of active volumes.
@@ -61,19 +61,19 @@ export const lvextend: Program = (world, node, [option, size = '', name]) => {
   return printed([`  Logical volume ${name} successfully resized.`])
 }
 
-export const lvconvert: Program = (world, node, words) => {
-  const pool = findThinPool(node, words.at(-1))
-  if (!pool) return noVolume(words.at(-1))
+export const lvconvert: Program = (world, node, args) => {
+  const pool = findThinPool(node, args.at(-1))
+  if (!pool) return noVolume(args.at(-1))
   if (pool.fault === 'failed') return printed(['  Active pools cannot be repaired.'], 5)
   setPoolFault(world, node, pool, null)
-  return printed([`  WARNING: LV ${words.at(-1)}_meta0 holds a backup of the unrepaired metadata.`])
+  return printed([`  WARNING: LV ${args.at(-1)}_meta0 holds a backup of the unrepaired metadata.`])
 }
 
-export const lvchange: Program = (world, node, words) => {
-  const pool = findThinPool(node, words.at(-1))
-  if (words.includes('-an') && pool?.fault === 'failed') setPoolFault(world, node, pool, 'damaged')
-  return words.includes('-ay') && pool?.fault === 'damaged'
-    ? printed([`  Check of pool ${words.at(-1)} failed (status:64). Manual repair required!`], 5)
+export const lvchange: Program = (world, node, args) => {
+  const pool = findThinPool(node, args.at(-1))
+  if (args.includes('-an') && pool?.fault === 'failed') setPoolFault(world, node, pool, 'damaged')
+  return args.includes('-ay') && pool?.fault === 'damaged'
+    ? printed([`  Check of pool ${args.at(-1)} failed (status:64). Manual repair required!`], 5)
     : printed([])
 }
 
@@ -86,8 +86,8 @@ export const zfsUsage: Program = (world, node) =>
   )
 
 /** Stands for the two scripts that look below the mounts: one measures, the other deletes. */
-export const unshare: Program = (_, node, words) => {
-  const emptied = /cd -P \/mnt\/(\S+)/.exec(words.at(-1) ?? '')?.[1]
+export const unshare: Program = (_, node, args) => {
+  const emptied = /cd -P \/mnt\/(\S+)/.exec(args.at(-1) ?? '')?.[1]
   const listed = [...node.space.directories].filter(([path]) => emptied === undefined || path === emptied)
   if (emptied !== undefined) shrinkDirectory(node, emptied)
   return printed(listed.map(([path, bytes]) => `${bytes}\t${path}`))

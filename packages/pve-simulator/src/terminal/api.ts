@@ -50,8 +50,8 @@ export const listing =
 /** A tool that sends one call. Its operands fill the path's `*` and then the parameters in `names`. */
 export const tool =
   (call: string, names: readonly string[] = [], fixed: Params = {}): Program =>
-  async (words, session) => {
-    const { operands, options } = parseOptions(words)
+  async (args, session) => {
+    const { operands, options } = parseOptions(args)
     const next = () => {
       const operand = operands.shift()
       if (operand === undefined) throw new Error('not enough arguments')
@@ -63,10 +63,10 @@ export const tool =
     return typeof data === 'string' && data.startsWith('UPID:') ? awaitTask(session, data) : format(data)
   }
 
-function parseOptions(words: readonly string[]): { operands: string[]; options: Params } {
+function parseOptions(args: readonly string[]): { operands: string[]; options: Params } {
   const operands: string[] = []
   const options = new Map<string, string | string[]>()
-  const rest = [...words]
+  const rest = [...args]
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (!word.startsWith('--')) {
       operands.push(word)
@@ -94,6 +94,6 @@ export const asOverSsh = (...commands: string[]): Record<string, Program> =>
   Object.fromEntries(
     commands.map((command): [string, Program] => {
       const [name = '', ...first] = command.split(' ')
-      return [command, (words, { world, node }) => simulatedPrograms[name]?.(world, node, [...first, ...words]) ?? '']
+      return [command, (args, { world, node }) => simulatedPrograms[name]?.(world, node, [...first, ...args]) ?? '']
     }),
   )

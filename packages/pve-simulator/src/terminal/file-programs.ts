@@ -27,18 +27,18 @@ function existing(session: Session, path: string): string[] {
 /** A program that takes a source and a target as its last words, and prints nothing. */
 const fromTo =
   (act: (session: Session, from: string, to: string) => Promise<void>): Program =>
-  async (words, session) => {
-    const [from, to] = operandsOf(words).slice(-2)
+  async (args, session) => {
+    const [from, to] = operandsOf(args).slice(-2)
     if (from === undefined || to === undefined) throw new Error('missing file operand')
     await act(session, from, to)
     return ''
   }
 
 export const filePrograms: Programs = {
-  cat: (words, session) => (words.length === 0 ? session.input : words.map((path) => readFile(session, path)).join('')),
+  cat: (args, session) => (args.length === 0 ? session.input : args.map((path) => readFile(session, path)).join('')),
   cp: fromTo((session, from, to) => writeFile(session, to, readFile(session, from))),
-  mkdir: (words, { node }) => {
-    for (const path of operandsOf(words)) createHostPath(node, absolutePath(path))
+  mkdir: (args, { node }) => {
+    for (const path of operandsOf(args)) createHostPath(node, absolutePath(path))
     return ''
   },
   chmod: ([mode, ...files], { node }) => {
@@ -53,54 +53,54 @@ export const filePrograms: Programs = {
     if (!node || !isUp(node)) throw new Error(`connect to host ${host ?? from}: No route to host`)
     return writeFile(session, to, readFile({ ...session, node }, path))
   }),
-  async rm(words, session) {
-    for (const path of operandsOf(words))
-      if (!hasFlag(words, 'f') || filesAt(session, path).length > 0) await removeFile(session, path)
+  async rm(args, session) {
+    for (const path of operandsOf(args))
+      if (!hasFlag(args, 'f') || filesAt(session, path).length > 0) await removeFile(session, path)
     return ''
   },
-  async touch(words, session) {
-    for (const path of operandsOf(words)) if (filesAt(session, path).length === 0) await writeFile(session, path, '')
+  async touch(args, session) {
+    for (const path of operandsOf(args)) if (filesAt(session, path).length === 0) await writeFile(session, path, '')
     return ''
   },
   'truncate -s 0': ([path = ''], session) => writeFile(session, path, '').then(() => ''),
-  async install(words, session) {
-    await writeFile(session, words.at(-1) ?? '', session.input)
+  async install(args, session) {
+    await writeFile(session, args.at(-1) ?? '', session.input)
     return ''
   },
-  ls(words, session) {
-    const path = absolutePath(operandsOf(words)[0] ?? '.')
+  ls(args, session) {
+    const path = absolutePath(operandsOf(args)[0] ?? '.')
     const below = existing(session, path).map((file) => file.slice(path.length).replace(/^\//, '') || file)
-    return toText(hasFlag(words, 'R') ? below : [...new Set(below.map((file) => file.split('/')[0] || file))])
+    return toText(hasFlag(args, 'R') ? below : [...new Set(below.map((file) => file.split('/')[0] || file))])
   },
-  find: ([path = '.', ...words], session) =>
-    words.includes('sha256sum') ? sums(session, existing(session, path)) : toText(existing(session, path)),
-  test(words, session) {
-    const isNegated = words[0] === '!'
-    const [left, middle = '', right] = words.slice(Number(isNegated))
+  find: ([path = '.', ...args], session) =>
+    args.includes('sha256sum') ? sums(session, existing(session, path)) : toText(existing(session, path)),
+  test(args, session) {
+    const isNegated = args[0] === '!'
+    const [left, middle = '', right] = args.slice(Number(isNegated))
     const holds = middle === '=' ? left === right : filesAt(session, middle).length > 0
     return { status: Number(holds === isNegated), output: '' }
   },
-  sha256sum: (words, session) => (words.length === 0 ? `${sha256(session.input)}  -\n` : sums(session, words)),
+  sha256sum: (args, session) => (args.length === 0 ? `${sha256(session.input)}  -\n` : sums(session, args)),
   'sha256sum -c': (_, session) => {
     const [digest, path = ''] = session.input.trim().split('  ')
     return digest === sha256(readFile(session, path)) ? `${path}: OK\n` : { status: 1, output: `${path}: FAILED\n` }
   },
-  async tar(words, session) {
-    const files = existing(session, `${valueAfter(words, '-C') ?? '.'}/${words.at(-1)}`)
+  async tar(args, session) {
+    const files = existing(session, `${valueAfter(args, '-C') ?? '.'}/${args.at(-1)}`)
     await writeFile(
       session,
-      valueAfter(words, '-cf') ?? '',
+      valueAfter(args, '-cf') ?? '',
       files.map((file) => `${file}\n${readFile(session, file)}`).join(''),
     )
     return ''
   },
-  diff(words, session) {
-    const [before = [], after = []] = operandsOf(words).map((path) => toLines(readFile(session, path)))
+  diff(args, session) {
+    const [before = [], after = []] = operandsOf(args).map((path) => toLines(readFile(session, path)))
     return unifiedDiff(before, after) ?? ''
   },
-  stat: (words, { node }) =>
+  stat: (args, { node }) =>
     toText(
-      words
+      args
         .filter((word) => word.startsWith('/'))
         .map((path) => {
           if (!hasHostPath(node, path)) throw new Error(`${path}: No such file or directory`)

@@ -12,7 +12,7 @@ export interface Session {
 
 /** Returns its output, or throws its error. */
 export type Program = (
-  words: readonly string[],
+  args: readonly string[],
   context: Session & { readonly input: string },
 ) => Promise<ProgramResult | string> | ProgramResult | string
 
@@ -21,11 +21,11 @@ export type Programs = Readonly<Record<string, Program>>
 
 export const toText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')
 export const toLines = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'))
-export const operandsOf = (words: readonly string[]): string[] => words.filter((word) => !word.startsWith('-'))
-export const hasFlag = (words: readonly string[], letter: string): boolean =>
-  words.some((word) => /^-[^-]/.test(word) && word.includes(letter))
-export const valueAfter = (words: readonly string[], option: string): string | undefined =>
-  words.find((_, index) => words[index - 1] === option)
+export const operandsOf = (args: readonly string[]): string[] => args.filter((word) => !word.startsWith('-'))
+export const hasFlag = (args: readonly string[], letter: string): boolean =>
+  args.some((word) => /^-[^-]/.test(word) && word.includes(letter))
+export const valueAfter = (args: readonly string[], option: string): string | undefined =>
+  args.find((_, index) => args[index - 1] === option)
 export const gigabytes = (bytes: number): string => `${(bytes / 1024 ** 3).toFixed(1)}G`
 
 export const cellText = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? '-'))

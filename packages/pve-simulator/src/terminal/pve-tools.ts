@@ -31,13 +31,13 @@ function guestTools(name: 'qm' | 'pct', type: 'qemu' | 'lxc'): Programs {
 /** A volume's ID may have a slash, which is not a part of the path. */
 const pvesh =
   (method: string): Program =>
-  ([path = '', ...words], session) =>
-    tool(`${method} ${path.replace(/(?<=\/content\/).+/, encodeURIComponent)}`)(words, session)
+  ([path = '', ...args], session) =>
+    tool(`${method} ${path.replace(/(?<=\/content\/).+/, encodeURIComponent)}`)(args, session)
 
-const execInContainer: Program = ([vmid, ...words], { world, node }) => {
+const execInContainer: Program = ([vmid, ...args], { world, node }) => {
   const guest = world.guest(node.name, Number(vmid), 'lxc')
   if (!isRunning(guest)) throw new Error(`container '${vmid}' not running!`)
-  const name = words.find((word) => word !== '--') ?? ''
+  const name = args.find((word) => word !== '--') ?? ''
   const command = guestShellHost(world, guest).commands.get(name)
   return command ? `${command()}\n` : { status: 127, output: `${name}: command not found\n` }
 }
@@ -74,7 +74,7 @@ export const pveTools: Programs = {
   'pct exec': execInContainer,
   'pct move-volume': tool('POST ~/lxc/*/move_volume', ['volume', 'storage']),
   'pct restore': tool('POST ~/lxc', ['vmid', 'ostemplate'], { restore: '1' }),
-  vzdump: (words, session) => tool('POST ~/vzdump', words[0]?.startsWith('--') ? [] : ['vmid'])(words, session),
+  vzdump: (args, session) => tool('POST ~/vzdump', args[0]?.startsWith('--') ? [] : ['vmid'])(args, session),
   'pvecm create': tool('POST /cluster/config', ['clustername']),
   'ha-manager status': listing('/cluster/ha/status/current', 'type status'),
   'ha-manager config': tool('GET /cluster/ha/resources'),

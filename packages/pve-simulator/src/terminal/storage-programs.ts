@@ -31,11 +31,11 @@ const usageHead = ['Name', 'Size', 'Used', 'Avail', 'Use%']
 const shares = ['nfs', 'cifs']
 
 export const storagePrograms: Programs = {
-  df: (words, session) =>
+  df: (args, session) =>
     table([
       usageHead,
       usage('/', session.node.root, session.node.rootUsed),
-      ...(words.includes('/') ? [] : usageOf(session, shares)),
+      ...(args.includes('/') ? [] : usageOf(session, shares)),
     ]),
   du: (_, session) =>
     table([
@@ -59,9 +59,9 @@ export const storagePrograms: Programs = {
   ...asOverSsh('zfs list -H', 'lvextend', 'lvchange', 'lvconvert', 'unshare', 'pct fstrim', 'pct fsck'),
   'zfs list': (_, session) => table([usageHead, ...usageOf(session, ['zfspool'])]),
   'zpool iostat': listing('~/disks/zfs', 'name alloc free'),
-  'zpool status': async (words, session) => {
+  'zpool status': async (args, session) => {
     if ((await readRows(session, '~/disks/zfs')).length === 0) return 'no pools available\n'
-    const pools = operandsOf(words)
+    const pools = operandsOf(args)
     return (pools.length > 0 ? tool('GET ~/disks/zfs/*') : listing('~/disks/zfs', 'name health'))(pools, session)
   },
   arc_summary: () => 'The simulation has no figures of the ZFS cache.\n',

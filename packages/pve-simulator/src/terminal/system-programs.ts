@@ -20,8 +20,8 @@ import {
   withoutEffect,
 } from './program.ts'
 
-const restart: Program = async (words, { world, node }) => {
-  for (const service of operandsOf(words)) {
+const restart: Program = async (args, { world, node }) => {
+  for (const service of operandsOf(args)) {
     const result = await simulatedPrograms.systemctl?.(world, node, ['restart', service])
     if (result?.status) return result
     if (service === 'corosync') await adoptLocalCorosyncFile(world, node)
@@ -41,18 +41,18 @@ const upgrade: Program = (_, { node }) => {
   return toText([...installUpdates(node), `${count} upgraded`])
 }
 
-const journal: Program = async (words, session) => {
-  const service = valueAfter(words, '-u')
+const journal: Program = async (args, session) => {
+  const service = valueAfter(args, '-u')
   if (service !== undefined) return simulatedPrograms.journalctl?.(session.world, session.node, [service]) ?? ''
-  const keptMib = /--vacuum-size=(\d+)M/.exec(words.join(' '))?.[1]
+  const keptMib = /--vacuum-size=(\d+)M/.exec(args.join(' '))?.[1]
   if (keptMib !== undefined) {
     shrinkDirectory(session.node, 'var/log/journal', Number(keptMib) * 1024 ** 2)
     return 'Vacuuming done.\n'
   }
-  const entries = await callApi(session, 'GET ~/journal', { lastentries: valueAfter(words, '-n') ?? '50' })
+  const entries = await callApi(session, 'GET ~/journal', { lastentries: valueAfter(args, '-n') ?? '50' })
   // The first and last entries are cursors.
   const lines = Array.isArray(entries) ? entries.slice(1, -1).map(cellText) : []
-  return toText(lines.filter((line) => line.includes(valueAfter(words, '-g') ?? ''))) || '-- No entries --\n'
+  return toText(lines.filter((line) => line.includes(valueAfter(args, '-g') ?? ''))) || '-- No entries --\n'
 }
 
 const guestUsage =
@@ -63,11 +63,11 @@ const guestUsage =
     return table([columns.map((key) => key.toUpperCase()), ...running.map((guest) => columns.map((key) => guest[key]))])
   }
 
-const ip: Program = (words, session) => {
-  if (words.includes('replace')) return withoutEffect(words, session)
-  const type = valueAfter(words, 'type')
+const ip: Program = (args, session) => {
+  if (args.includes('replace')) return withoutEffect(args, session)
+  const type = valueAfter(args, 'type')
   const rows = liveInterfaces(session.node).filter((row) => type === undefined || row.type === type)
-  return words.includes('route')
+  return args.includes('route')
     ? table(rows.filter(({ gateway }) => gateway).map(({ gateway, iface }) => ['default via', gateway, 'dev', iface]))
     : table(rows.map(({ iface, active, cidr }) => [iface, active ? 'UP' : 'DOWN', cidr ?? '']))
 }
@@ -85,12 +85,12 @@ export const systemPrograms: Programs = {
   'systemctl reload ssh': () => '',
   'sshd -t': () => '',
   'sshd -T': () => 'authorizedkeysfile .ssh/authorized_keys /etc/ssh/steward_authorized_keys\n',
-  'systemctl stop': (words, { world, node }) => {
-    for (const service of operandsOf(words)) setServiceState(world, node, service, 'dead')
+  'systemctl stop': (args, { world, node }) => {
+    for (const service of operandsOf(args)) setServiceState(world, node, service, 'dead')
     return ''
   },
-  'systemctl status': (words, { node }) =>
-    table(operandsOf(words).map((name) => [`${name}.service`, node.services.get(name) ?? 'not installed'])),
+  'systemctl status': (args, { node }) =>
+    table(operandsOf(args).map((name) => [`${name}.service`, node.services.get(name) ?? 'not installed'])),
   'systemctl --failed': (_, { node }) =>
     table([['UNIT', 'STATE'], ...[...node.services].filter(([, state]) => state === 'failed')]),
   'systemctl reboot': reboot,

@@ -11,21 +11,21 @@ function toRegExp(pattern: string, isExtended: boolean): RegExp {
   )
 }
 
-const grep: Program = (words, session) => {
-  const [pattern = '', ...paths] = operandsOf(words)
-  const expression = toRegExp(pattern, hasFlag(words, 'E'))
-  const files = hasFlag(words, 'r') || hasFlag(words, 's') ? paths.flatMap((path) => filesAt(session, path)) : paths
+const grep: Program = (args, session) => {
+  const [pattern = '', ...paths] = operandsOf(args)
+  const expression = toRegExp(pattern, hasFlag(args, 'E'))
+  const files = hasFlag(args, 'r') || hasFlag(args, 's') ? paths.flatMap((path) => filesAt(session, path)) : paths
   const search = (text: string, prefix: string) =>
     toLines(text).flatMap((line, index) =>
-      expression.test(line) === hasFlag(words, 'v')
+      expression.test(line) === hasFlag(args, 'v')
         ? []
-        : `${prefix}${hasFlag(words, 'n') ? `${index + 1}:` : ''}${line}`,
+        : `${prefix}${hasFlag(args, 'n') ? `${index + 1}:` : ''}${line}`,
     )
   const found =
     paths.length === 0
       ? search(session.input, '')
       : files.flatMap((file) => search(readFile(session, file), files.length > 1 ? `${file}:` : ''))
-  return { status: Number(found.length === 0), output: hasFlag(words, 'q') ? '' : toText(found) }
+  return { status: Number(found.length === 0), output: hasFlag(args, 'q') ? '' : toText(found) }
 }
 
 /** Applies `/…/d` and `s/…/…/`, which `;t` makes the last edit of its line. */
@@ -43,13 +43,13 @@ function editLine(original: string, scripts: readonly string[]): string[] {
   return [line]
 }
 
-const sed: Program = async (words, session) => {
-  const operands = operandsOf(words)
-  const scripts = operands.slice(0, Math.max(1, words.filter((word) => word === '-e').length))
+const sed: Program = async (args, session) => {
+  const operands = operandsOf(args)
+  const scripts = operands.slice(0, Math.max(1, args.filter((word) => word === '-e').length))
   const path = operands[scripts.length]
   const before = path === undefined ? session.input : readFile(session, path)
   const after = toText(toLines(before).flatMap((line) => editLine(line, scripts)))
-  const suffix = words.find((word) => word.startsWith('-i'))?.slice(2)
+  const suffix = args.find((word) => word.startsWith('-i'))?.slice(2)
   if (suffix === undefined || path === undefined) return after
   if (suffix !== '') await writeFile(session, path + suffix, before)
   await writeFile(session, path, after)
@@ -71,17 +71,17 @@ function unescape(text: string): string {
 
 const someLines =
   (pick: (lines: string[], count: number) => string[]): Program =>
-  (words, session) => {
-    const path = words.find((word) => /^[^-\d]/.test(word))
+  (args, session) => {
+    const path = args.find((word) => /^[^-\d]/.test(word))
     const text = path === undefined ? session.input : readFile(session, path)
-    return toText(pick(toLines(text), Number(valueAfter(words, '-n') ?? 10)))
+    return toText(pick(toLines(text), Number(valueAfter(args, '-n') ?? 10)))
   }
 
 export const textPrograms: Programs = {
   grep,
   sed,
-  echo: (words) => `${words.join(' ')}\n`,
-  'printf %b': (words) => unescape(words.join('')),
+  echo: (args) => `${args.join(' ')}\n`,
+  'printf %b': (args) => unescape(args.join('')),
   head: someLines((lines, count) => lines.slice(0, count)),
   tail: someLines((lines, count) => lines.slice(-count)),
   sort: someLines((lines) => lines.toSorted()),

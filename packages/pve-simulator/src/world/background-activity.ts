@@ -49,7 +49,7 @@ function happen(world: World, life: BackgroundActivityDescription, turn: number)
   if (!guest || lockOf(guest) !== undefined) return
   const storage = world.storages.get(life.storage ?? '')
   if (life.kind === 'backup' && storage) {
-    const wish = {
+    const options = {
       vmids: [guest.vmid],
       storage,
       mode: 'snapshot',
@@ -66,7 +66,7 @@ function happen(world: World, life: BackgroundActivityDescription, turn: number)
       authid: 'root@pam',
       interruptText: 'interrupted by signal',
     }
-    world.tasks.start(request, (worker) => runBackupTask(world, node, worker, wish))
+    world.tasks.start(request, (worker) => runBackupTask(world, node, worker, options))
   } else if (isRunning(guest)) restart(world, node, guest.vmid)
 }
 

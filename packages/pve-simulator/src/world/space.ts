@@ -32,11 +32,11 @@ export function releaseBytes(storage: Storage, node: Node, bytes: number): void 
     node.rootUsed = Math.max(0, node.rootUsed - bytes)
 }
 
-export function shrinkDirectory(node: Node, path: string, atMost = 0): void {
+export function shrinkDirectory(node: Node, path: string, limit = 0): void {
   const before = node.space.directories.get(path) ?? 0
-  if (before <= atMost) return
-  node.space.directories.set(path, atMost)
-  node.rootUsed = Math.max(0, node.rootUsed - before + atMost)
+  if (before <= limit) return
+  node.space.directories.set(path, limit)
+  node.rootUsed = Math.max(0, node.rootUsed - before + limit)
 }
 
 const trimmed = new WeakSet<Guest>()

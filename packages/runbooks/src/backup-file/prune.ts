@@ -12,10 +12,10 @@ import type { Step } from '../step.ts'
 import { backupPermissions, deleteBackupStep } from './backup-file.ts'
 
 /** Each backup is a step of its own. The oldest go first, and another run deletes the rest. */
-const deletedAtMost = 200
+const maxDeleted = 200
 
-const keep = (label: RunMessageKey, first = '0', rare = false) =>
-  number({ label, min: 0, max: 9999, first: () => first, rare }).default(0)
+const keep = (label: RunMessageKey, first = '0', advanced = false) =>
+  number({ label, min: 0, max: 9999, initial: () => first, advanced }).default(0)
 const placesOf = ({ storages }: FormContext) =>
   storages.filter(({ content, state }) => state === 'available' && content.includes('backup'))
 const chosenPlaces = (about: FormContext) =>
@@ -29,7 +29,7 @@ const Input = z
       suggest: (about) => placesOf(about).toSorted((a, b) => Number(b.shared) - Number(a.shared))[0]?.storage ?? null,
     }),
     node: node({
-      rare: (about) => chosenPlaces(about).length === 1 || chosenPlaces(about).some(({ shared }) => shared),
+      advanced: (about) => chosenPlaces(about).length === 1 || chosenPlaces(about).some(({ shared }) => shared),
       fits: ({ name }, about) => chosenPlaces(about).some((row) => row.node === name),
       suggest: (about) => chosenPlaces(about)[0]?.node ?? null,
     }),
@@ -122,7 +122,7 @@ export function groupPruned(
   names: ReadonlyMap<number, string>,
 ): Pick<Readings, 'guests' | 'left'> {
   const prunable = files.filter((file) => marked.has(file.volid) && !file.protected)
-  const chosen = new Set(prunable.slice(-deletedAtMost))
+  const chosen = new Set(prunable.slice(-maxDeleted))
   const pruned = [...Map.groupBy(files, ({ vmid }) => vmid)].map(([vmid, own]): Pruned => {
     const [deleted, kept] = [own.filter((file) => chosen.has(file)), own.filter((file) => !chosen.has(file))]
     return {

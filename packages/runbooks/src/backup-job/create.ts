@@ -53,13 +53,13 @@ const Input = z
       label: 'job.time',
       help: 'job.time-why',
       max: 5,
-      form: /^([01]\d|2[0-3]):[0-5]\d$/,
+      pattern: /^([01]\d|2[0-3]):[0-5]\d$/,
       rule: say('job.time-rule'),
       expand(value) {
         const [, hour, minute] = /^(\d\d?)[:.](\d\d)(?::00)?$/.exec(suggestCalendarEvent(value) ?? toAscii(value)) ?? []
         return hour === undefined ? null : { time: `${hour.padStart(2, '0')}:${minute}` }
       },
-      first: () => '02:30',
+      initial: () => '02:30',
     }),
     retention: choice(
       [
@@ -76,7 +76,7 @@ const Input = z
     ).optional(),
     recent: number({ label: 'job.recent', help: 'job.recent-why', min: 1, max: 365, shown: hasOwnRules }).default(7),
     weekly: number({ label: 'job.keep-weekly', min: 0, max: 104, shown: hasOwnRules }).default(4),
-    monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, rare: true, shown: hasOwnRules }).default(0),
+    monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, advanced: true, shown: hasOwnRules }).default(0),
   })
   .refine(
     ({ which, guests: some }) => which === 'all' || some !== undefined,
@@ -223,7 +223,7 @@ async function previewOf(input: Input, pve: PveReader): Promise<Readings['previe
 }
 
 /** How many guests get their own warning. More would bury the rest of the plan. */
-const mostNamed = 30
+const maxNamed = 30
 
 function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { storage: name } = input
@@ -243,8 +243,8 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
       ...deletionChecks(preview.retention ?? []),
     ],
     partial
-      .slice(0, mostNamed)
+      .slice(0, maxNamed)
       .flatMap((guest) => excludedDiskChecks(guest).map((check) => ({ ...check, id: `${guest.vmid}/${check.id}` }))),
-    partial.length > mostNamed && warn('partial', say('job.more-partial', { count: partial.length })),
+    partial.length > maxNamed && warn('partial', say('job.more-partial', { count: partial.length })),
   )
 }

@@ -19,7 +19,7 @@ export type GuestRetention = {
 }
 
 /** How many guests get their own line. More would bury the rest of the plan. */
-const mostNamed = 30
+const maxNamed = 30
 
 export const printRetention = (rules: Readonly<Record<string, number | undefined>>): string =>
   Object.entries(rules)
@@ -143,7 +143,7 @@ export function deletionChecks(
     .map((guest) => ({ ...guest, deleted: guest.deleted.filter((volid) => !guest.former?.includes(volid)) }))
     .filter(({ deleted }) => deleted.length > 0)
   return listChecks(
-    losing.slice(0, mostNamed).map(({ vmid, name, kept, deleted, timeZone }) =>
+    losing.slice(0, maxNamed).map(({ vmid, name, kept, deleted, timeZone }) =>
       warn(
         `deletes-${vmid}`,
         say(by === 'job' ? 'job.replaces' : 'job.deletes', {
@@ -154,6 +154,6 @@ export function deletionChecks(
         }),
       ),
     ),
-    losing.length > mostNamed && warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed })),
+    losing.length > maxNamed && warn('deletes', say('job.deletes-more', { count: losing.length - maxNamed })),
   )
 }

@@ -18,7 +18,7 @@ export const customSettingsShape = ({ nodeOf, shown, usesApt, suggestMirror, sug
   packages: text({
     label: 'snippet.packages',
     help: 'snippet.packages-why',
-    form: /^\w[\w.+:@~=-]*(?:[\s,，]+\w[\w.+:@~=-]*)*[\s,，]*$/,
+    pattern: /^\w[\w.+:@~=-]*(?:[\s,，]+\w[\w.+:@~=-]*)*[\s,，]*$/,
     rule: say('snippet.packages-rule'),
     shown,
   }).optional(),
@@ -33,7 +33,7 @@ export const customSettingsShape = ({ nodeOf, shown, usesApt, suggestMirror, sug
   timezone: text({
     label: 'snippet.timezone',
     help: 'snippet.timezone-why',
-    form: /^[A-Za-z][\w+-]*(?:\/[\w+-]+){0,2}$/,
+    pattern: /^[A-Za-z][\w+-]*(?:\/[\w+-]+){0,2}$/,
     rule: say('snippet.timezone-rule'),
     refused: (name) => (name.trim() === '' || isTimeZone(name.trim()) ? null : say('snippet.timezone-rule')),
     shown,
@@ -41,7 +41,7 @@ export const customSettingsShape = ({ nodeOf, shown, usesApt, suggestMirror, sug
   packageMirror: text({
     label: 'snippet.mirror',
     help: 'snippet.mirror-why',
-    form: mirrorAddress,
+    pattern: mirrorAddress,
     rule: say('template.mirror-rule'),
     shown: (about) => shown(about) && usesApt(about),
     ...(suggestMirror && { suggest: suggestMirror }),
@@ -60,14 +60,14 @@ export const customSettingsShape = ({ nodeOf, shown, usesApt, suggestMirror, sug
     help: 'snippet.storage-why',
     none: 'template.cpu-auto',
     fits: (row, about) => row.node === nodeOf(about) && isFileBasedStorage(row.kind),
-    rare: true,
+    advanced: true,
     shown,
     ...(suggestStorage && { suggest: suggestStorage }),
   }).optional(),
   everyNode: toggle({
     label: 'snippet.every-node',
     help: 'snippet.every-node-why',
-    rare: true,
+    advanced: true,
     shown: (about) => shown(about) && about.nodes.length > 1,
   }).optional(),
 })

@@ -44,7 +44,7 @@ const Input = z.object({
     .min(1)
     .max(32),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 /** corosync.conf as read over SSH from the node `at`. */
 type File = { at: string; digest: string; text: string }
@@ -65,7 +65,7 @@ export type CorosyncEditReadings = {
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
-export const corosyncEdit = defineRunbook<Wanted, CorosyncEditReadings>({
+export const corosyncEdit = defineRunbook<Input, CorosyncEditReadings>({
   id: 'corosync-edit',
   input: Input,
   subject: () => membershipLock,
@@ -94,7 +94,7 @@ export const corosyncEdit = defineRunbook<Wanted, CorosyncEditReadings>({
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
-export async function readCorosyncEdit(input: Wanted, pve: PveReader): Promise<CorosyncEditReadings> {
+export async function readCorosyncEdit(input: Input, pve: PveReader): Promise<CorosyncEditReadings> {
   const [membership, shared, { quorate, node }] = await Promise.all([
     pve.cluster.membership(),
     pve.cluster.sharedVersion(),
@@ -115,7 +115,7 @@ export async function readCorosyncEdit(input: Wanted, pve: PveReader): Promise<C
   return { members, quorate, version, file, foreign, alone, hasOtherLines, ...(restart && { restart }) }
 }
 
-export function corosyncEditSteps(input: Wanted, readings: CorosyncEditReadings): Step[] {
+export function corosyncEditSteps(input: Input, readings: CorosyncEditReadings): Step[] {
   return readings.alone
     ? directEditSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
     : [
@@ -128,7 +128,7 @@ export function corosyncEditSteps(input: Wanted, readings: CorosyncEditReadings)
  * Finds requested addresses that a node does not have, which would take it out of the cluster. Host names are left for
  * the nodes to resolve.
  */
-async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: PveReader) {
+async function findForeign({ members }: Input, now: readonly MemberNow[], pve: PveReader) {
   const found = members
     .filter(({ name }) => now.some((node) => node.name === name))
     .map(async (member) => {
@@ -146,7 +146,7 @@ async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: 
 const totalOf = (members: readonly { votes: number }[]) => members.reduce((sum, { votes }) => sum + votes, 0)
 
 export function corosyncEditChecks(
-  { members: wanted }: Wanted,
+  { members: wanted }: Input,
   { members, quorate, file, foreign, alone, restart, hasOtherLines }: CorosyncEditReadings,
 ): RunCheck[] {
   if (!members) return [block('member', say('corosync.single'))]
@@ -198,12 +198,12 @@ function changesIn(wanted: readonly LinkedMember[], members: readonly MemberNow[
   })
 }
 
-const changeOf = ({ members: wanted }: Wanted, { members, version }: CorosyncEditReadings, next: number): Change => [
+const changeOf = ({ members: wanted }: Input, { members, version }: CorosyncEditReadings, next: number): Change => [
   ...changesIn(wanted, members ?? []),
   ...(version === null ? [] : [{ what: 'config_version', from: String(version), to: String(next) }]),
 ]
 
-function writeStep(input: Wanted, readings: CorosyncEditReadings): Step {
+function writeStep(input: Input, readings: CorosyncEditReadings): Step {
   const { members: wanted } = input
   const { version, file, restart } = readings
   const next = restart?.version ?? (version ?? 0) + 1

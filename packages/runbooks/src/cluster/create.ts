@@ -14,7 +14,7 @@ const Input = z.object({
   /** pve-cluster: src/PVE/API2/ClusterConfig.pm, clustername. */
   name: text({
     max: 15,
-    form: /^[A-Za-z0-9]([A-Za-z0-9-]{0,13}[A-Za-z0-9])?$/,
+    pattern: /^[A-Za-z0-9]([A-Za-z0-9-]{0,13}[A-Za-z0-9])?$/,
     label: 'cluster.name',
     help: 'cluster.name-why',
     rule: say('cluster.name-rule'),
@@ -28,7 +28,7 @@ const Input = z.object({
     refused: (value, { typed }) => (value !== '' && value === typed['link0'] ? say('cluster.link-twice') : null),
   }).optional(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   node: string | null
   /** The name of the cluster that the node already belongs to. */
@@ -40,7 +40,7 @@ type Readings = {
 export const membershipLock = { kind: 'cluster', id: 'membership' } as const
 
 /** Makes a cluster of one node, which others can join later. */
-export const clusterCreate = defineRunbook<Wanted, Readings>({
+export const clusterCreate = defineRunbook<Input, Readings>({
   id: 'cluster-create',
   input: Input,
   form: { title: 'cluster.create-form' },
@@ -67,7 +67,7 @@ export const clusterCreate = defineRunbook<Wanted, Readings>({
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })
 
-function linkChecks({ link0, link1 }: Wanted, { node, addresses }: Readings): RunCheck[] {
+function linkChecks({ link0, link1 }: Input, { node, addresses }: Readings): RunCheck[] {
   const chosen = [link0, ...(link1 === undefined ? [] : [link1])]
   const each = chosen.map((address, number) => {
     const params = { address, number, node: node ?? '' }
@@ -88,7 +88,7 @@ function redundancy(addresses: readonly AddressNow[], link0: string, link1: stri
   return first && isInSameSubnet(first, link1) ? [warn('redundant', say('cluster.same-network'))] : []
 }
 
-const createStep = ({ name, link0, link1 }: Wanted, node: string): Step => ({
+const createStep = ({ name, link0, link1 }: Input, node: string): Step => ({
   id: 'create',
   title: say('cluster.create-step', { name }),
   act: pveAct(

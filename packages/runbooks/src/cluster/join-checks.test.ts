@@ -26,9 +26,9 @@ const onNewcomer = (...changes: Situation[]): Situation => ({
   at: async (target) => readerFor('stranger' in target ? combine(newcomer, ...changes) : common),
 })
 
-const refusing = (address: string, words = 'authentication failure'): Situation => ({
+const refusing = (address: string, message = 'authentication failure'): Situation => ({
   async at(target) {
-    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused(words)
+    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused(message)
     return readerFor(newcomer)
   },
 })

@@ -12,7 +12,7 @@ const Input = z.object({
   // `pvecm qdevice setup` takes no host name (pve-cluster: src/PVE/CLI/pvecm.pm).
   address: address({ label: 'qdevice.address', help: 'qdevice.address-why' }),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Member = { name: string; online: boolean; addresses: string[] }
 type Readings = {
@@ -56,7 +56,7 @@ export async function qdeviceHost(
 }
 
 /** Adds a QDevice: an external vote with which one half of a split cluster keeps quorum. */
-export const qdeviceSetup = defineRunbook<Wanted, Readings>({
+export const qdeviceSetup = defineRunbook<Input, Readings>({
   id: 'qdevice-setup',
   input: Input,
   form: { title: 'qdevice.setup-form' },
@@ -123,7 +123,7 @@ async function stillWhole(pve: PveReader): Promise<TranslatableMessage | null> {
   return away.length === 0 ? null : say('qdevice.offline', { names: namesOf(away) })
 }
 
-function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
+function setupSteps({ address }: Input, { members }: Readings): Step[] {
   const names = members.map(({ name }) => name)
   const [runner = ''] = names
   return [

@@ -27,7 +27,7 @@ import { diffDesiredState, keysNeedingRestart, type DesiredStateDifference, type
 import { DesiredGuestInput } from './schema.ts'
 import { guestDocumentOf } from './state.ts'
 
-type Wanted = z.output<typeof DesiredGuestInput>
+type Input = z.output<typeof DesiredGuestInput>
 export type DesiredStateReadings = ConfigReadings & {
   grow: readonly (DiskGrowthReadings & { disk: string; gib: number })[]
   add: readonly (NewDisk & { to: StorageNow | null })[]
@@ -52,10 +52,10 @@ export const upgradeDesiredState = (
   })),
 })
 
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Changes a guest to match a document, with the same steps as the forms for each setting. */
-export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
+export const guestDesiredState = defineRunbook<Input, DesiredStateReadings>({
   ...book,
   id: 'guest-wanted',
   input: DesiredGuestInput,
@@ -71,7 +71,7 @@ export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
 })
 
 export async function readDesiredState(
-  { vmid, digest, ...wanted }: Wanted,
+  { vmid, digest, ...wanted }: Input,
   pve: PveReader,
 ): Promise<DesiredStateReadings> {
   let difference: DesiredStateDifference = { change: noChange, grow: [], add: [], order: null, refused: [] }
@@ -191,7 +191,7 @@ function stepsOf(readings: DesiredStateReadings): Step[] {
 }
 
 /** In addition to permissions on the guest: the storages for new disks, and the bridges for network cards. */
-function placesNeeded({ vmid, networks }: Wanted, { add, grow, order, wanted }: DesiredStateReadings): Permission[] {
+function placesNeeded({ vmid, networks }: Input, { add, grow, order, wanted }: DesiredStateReadings): Permission[] {
   const storages = new Set([...add, ...grow].map(({ storage }) => storage))
   const bridges = new Set(Object.keys(wanted).flatMap((key) => networks?.[key]?.bridge ?? []))
   return [

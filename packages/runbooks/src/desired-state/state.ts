@@ -60,7 +60,7 @@ const holdsData = ({ role }: Disk) => role === 'disk' || role === 'root' || role
 
 /** The editable state of a guest, read from its configuration for the next start. Passwords and keys are left out. */
 export function guestDocumentOf(kind: GuestKind, config: ConfigValues, node: string): DesiredGuest {
-  const now = (name: keyof typeof guestOptionShape) => fieldOf(guestOptionShape[name])?.now?.(config) ?? ''
+  const now = (name: keyof typeof guestOptionShape) => fieldOf(guestOptionShape[name])?.current?.(config) ?? ''
   const figure = (name: keyof typeof guestOptionShape) => (now(name) === '' ? undefined : Number(now(name)))
   const order = kind === 'qemu' ? parseBootOrder(config['boot']) : null
   const disks = parseDisks(config)

@@ -81,7 +81,7 @@ export const ImportInput = z
       .text({
         label: 'template.url',
         help: 'template.url-why',
-        form: /^https?:\/\/[^\s/]+\/\S+$/,
+        pattern: /^https?:\/\/[^\s/]+\/\S+$/,
         rule: say('template.url-rule'),
         remark: privateHostRemark,
         shown: comesFrom('url'),
@@ -209,7 +209,7 @@ export const ImportInput = z
       .size({
         label: 'template.size',
         help: 'import.size-why',
-        rare: true,
+        advanced: true,
         shown: isNew,
         suggest: (about) => systemIn(about)?.minGib?.toString() ?? '',
       })
@@ -223,7 +223,7 @@ export const ImportInput = z
           { value: 'sata', label: 'import.bus-sata' },
           { value: 'ide', label: 'import.bus-ide' },
         ],
-        { label: 'import.bus', help: 'import.bus-why', rare: true },
+        { label: 'import.bus', help: 'import.bus-why', advanced: true },
       )
       .default('auto'),
     boot: field.toggle({ label: 'import.boot', shown: (about) => !isNew(about) }).default(false),

@@ -93,17 +93,17 @@ test('an undo gets the checks of its call', async () => {
 })
 
 test('a guard reads nodes, quorum and votes from PVE instead of the last poll', async () => {
-  const asked: unknown[] = []
+  const pending: unknown[] = []
   const pve = readerFor({
-    'cluster.nodes': (options) => (asked.push(options), []),
-    'cluster.quorate': (_, options) => (asked.push(options), true),
-    'safety.votes': (options) => (asked.push(options), null),
+    'cluster.nodes': (options) => (pending.push(options), []),
+    'cluster.quorate': (_, options) => (pending.push(options), true),
+    'safety.votes': (options) => (pending.push(options), null),
   })
   const own = stepOf(destroy, {
     guard: ({ cluster, safety }) => Promise.all([cluster.nodes(), cluster.quorate(), safety.votes()]).then(() => null),
   })
   await withSafetyChecks([own], {})[0]?.guard?.(pve)
-  expect(asked).toEqual([{ fresh: true }, { fresh: true }, { fresh: true }])
+  expect(pending).toEqual([{ fresh: true }, { fresh: true }, { fresh: true }])
 })
 
 test.each([

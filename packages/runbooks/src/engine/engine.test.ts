@@ -134,7 +134,7 @@ describe('cancelling a run that creates something', () => {
   })
 
   test('announces what it ends at once, and what happens to the objects that were created', async () => {
-    const told = async (...steps: Step[]) => {
+    const describe = async (...steps: Step[]) => {
       let found: unknown
       open(...steps)
       toy.onSleep = () => {
@@ -146,9 +146,9 @@ describe('cancelling a run that creates something', () => {
     }
     const wait = step(2, { act: null })
     const more = step(3, {})
-    expect(await told(wait)).toEqual({ ends: 'waiting', made: 'keeps', says: null })
-    expect(await told(making(), wait, more)).toEqual({ ends: 'waiting', made: 'asks', says: toySays('gone') })
-    expect(await told(making({ harmless: true }), wait, more)).toMatchObject({ ends: 'waiting', made: 'removes' })
+    expect(await describe(wait)).toEqual({ ends: 'waiting', made: 'keeps', says: null })
+    expect(await describe(making(), wait, more)).toEqual({ ends: 'waiting', made: 'asks', says: toySays('gone') })
+    expect(await describe(making({ harmless: true }), wait, more)).toMatchObject({ ends: 'waiting', made: 'removes' })
   })
 
   test('in a batch: finishes the child runs that have begun and skips the others', async () => {

@@ -37,8 +37,8 @@ export async function advanceStep(doing: StepContext): Promise<StepResult> {
   if (isFirstTry && (await step.isNeeded?.(ports.proof)) === false) return skipUnneeded(doing)
   if (step.act === null) return prove(doing)
   if (record.state !== 'doing') {
-    const asked = await awaitConfirmation(doing)
-    if (asked) return asked
+    const confirmation = await awaitConfirmation(doing)
+    if (confirmation) return confirmation
     const ready = await prepareWrite(doing, step.act)
     if (ready) return ready
     const ended = await sendOnce(doing, step.act)

@@ -22,9 +22,9 @@ export const commentLine = (text: string): string => `# ${text.replaceAll(/[\p{C
 /** Manual steps become comments, because they happen on another system than the one that runs the script. */
 export const manualStepLines = (
   act: Extract<PlannedAction, { kind: 'person' }>,
-  words: ExportInput['words'],
+  texts: ExportInput['words'],
 ): string[] => [
-  commentLine(words(act.says)),
+  commentLine(texts(act.says)),
   ...act.commands.flatMap(({ on, lines }) => lines.map((line) => commentLine(`${on}: ${line}`))),
 ]
 

@@ -105,9 +105,9 @@ as_before() {
 /** Wraps a shell call so that it only runs if the configuration that it changes is still as it was exported. */
 export function withConfigGuard({ before }: ExportedStep, call: string): string[] {
   if (!before) return [call]
-  const asked = Object.entries(before.lines).map(([key, line]) => {
+  const requested = Object.entries(before.lines).map(([key, line]) => {
     const words = [before.guest, key, ...(line === null ? [] : [JSON.stringify(line).slice(1, -1)])]
     return ['as_before', ...words.map(shellWord)].join(' ')
   })
-  return [`if ${asked.join(' && ')}; then`, `  ${call}`, 'fi']
+  return [`if ${requested.join(' && ')}; then`, `  ${call}`, 'fi']
 }

@@ -81,11 +81,11 @@ export function toCurl({ title, steps, words }: ExportInput): ExportResult {
   }
 }
 
-function toLines(step: ExportedStep, words: ExportInput['words']): string[] {
+function toLines(step: ExportedStep, texts: ExportInput['words']): string[] {
   const { title, act } = step
-  const head = commentLine(words(title))
+  const head = commentLine(texts(title))
   if (act.kind === 'look') return [head]
-  if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
+  if (act.kind === 'person') return [head, ...manualStepLines(act, texts)]
   if (act.kind === 'shell') return [head, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
   const fields = parameterPairs(act).map(
     ([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${shellArgument(value)}`,

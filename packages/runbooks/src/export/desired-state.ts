@@ -125,9 +125,9 @@ export function declaredStateOf(steps: readonly PlannedStep[]): DeclaredState | 
   for (const { act } of steps) {
     if (act.kind === 'look') continue
     if (!isPveAct(act) || (act.at !== null && !('node' in act.at))) return null
-    const asked = `${act.method} ${formatPlannedText(act.path, placeholderVariable)}`
+    const call = `${act.method} ${formatPlannedText(act.path, placeholderVariable)}`
     const understood = effects.some(([pattern, take]) => {
-      const found = pattern.exec(asked)?.slice(1).map(decodeURIComponent)
+      const found = pattern.exec(call)?.slice(1).map(decodeURIComponent)
       return found !== undefined && take(draft, { found, parameters: act.parameters })
     })
     if (!understood) return null

@@ -188,11 +188,11 @@ const askFor = (steps: readonly PlannedStep[], at: number): string[] =>
     (blank) => `${placeholderVariable(blank)} = input("${placeholderVariable(blank)}: ")`,
   )
 
-function callOf(step: ExportedStep, words: ExportInput['words']): string[] {
+function callOf(step: ExportedStep, texts: ExportInput['words']): string[] {
   const { title, act } = step
-  const about = ['', commentLine(words(title))]
+  const about = ['', commentLine(texts(title))]
   if (act.kind === 'look') return about
-  if (act.kind === 'person') return [...about, ...manualStepLines(act, words)]
+  if (act.kind === 'person') return [...about, ...manualStepLines(act, texts)]
   if (act.kind === 'shell') return [...about, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
   const path = sum(act.path, (name) => `quote(${name}, safe="")`)
   const verb = act.method.toLowerCase()

@@ -111,7 +111,7 @@ export type FieldKind =
   /** A cloud image from the catalogue, or one of the choices in `more`. */
   | { kind: 'image'; more: readonly Choice[] }
 
-type Asking = {
+type CommonOptions = {
   label: RunMessageKey
   /** While this returns false, the field is left out of the form and the input. */
   shown?: (about: FormContext) => boolean
@@ -121,19 +121,19 @@ type Asking = {
   /** Label for "nothing chosen". */
   none?: RunMessageKey
   /** Initial value, if the schema has no default; `now` is in milliseconds. */
-  first?: (now: number) => FieldValue
+  initial?: (now: number) => FieldValue
   /** Suggests a value from earlier fields, until the user enters something else. Returns null for no suggestion. */
   suggest?: (about: FormContext) => string | boolean | null
   /** The page that links to the form has already chosen the value. */
   given?: boolean
   /** Rarely changed: the field is in "all settings". */
-  rare?: boolean | ((about: FormContext) => boolean)
+  advanced?: boolean | ((about: FormContext) => boolean)
   /** The value from the guest's configuration: shown at first, and only sent if it was changed. */
-  now?: (config: ConfigValues) => FieldValue
+  current?: (config: ConfigValues) => FieldValue
   /** An empty field is sent as null, which removes the setting. */
   clears?: true
   /** The field's choices or checks need the guest's configuration, which the form then reads first. */
-  byConfig?: true
+  needsConfig?: true
   /** A check that needs data of the cluster: why this value is refused. */
   refused?: (value: string, about: FormContext) => TranslatableMessage | null
   /** Reads another spelling: the values, also of other fields, that the text stands for. null leaves it as it is. */
@@ -148,20 +148,20 @@ type Asking = {
  * Describes a value of a runbook's input beyond its type: forms use it to draw the field, and show `rule` if the value
  * is invalid.
  */
-export type Field = FieldKind & Asking & { rule: TranslatableMessage }
+export type Field = FieldKind & CommonOptions & { rule: TranslatableMessage }
 
 /** The schemas made by the functions of this file. */
 export const fieldRegistry = z.registry<Field>()
 
-export type FieldOptions = Partial<Asking>
+export type FieldOptions = Partial<CommonOptions>
 
-function ask<Schema extends z.ZodType>(
+function register<Schema extends z.ZodType>(
   schema: Schema,
   kind: FieldKind,
   rule: TranslatableMessage,
-  asking: FieldOptions,
+  options: FieldOptions,
 ): Schema {
-  fieldRegistry.add(schema, { label: `field.${kind.kind}`, ...kind, ...asking, rule })
+  fieldRegistry.add(schema, { label: `field.${kind.kind}`, ...kind, ...options, rule })
   return schema
 }
 
@@ -177,176 +177,187 @@ const storageId = /^[A-Za-z][A-Za-z0-9._-]*$/
 const nodeName = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
 export const Vmid = z.number().int().min(100).max(999_999_999)
 
-type Text = { min?: number; max?: number; lines?: number; form?: RegExp; rule?: TranslatableMessage }
+type Text = { min?: number; max?: number; lines?: number; pattern?: RegExp; rule?: TranslatableMessage }
 export const text = ({
   min = 0,
   max = 2000,
   lines = 1,
-  form,
+  pattern,
   rule,
   empty,
-  ...asking
+  ...options
 }: Text & Pick<Extract<FieldKind, { kind: 'text' }>, 'empty' | 'scan' | 'code'> & FieldOptions = {}) => {
   const schema = z.string().min(min).max(max)
-  return ask(
-    form ? schema.regex(form) : schema,
+  return register(
+    pattern ? schema.regex(pattern) : schema,
     { kind: 'text', lines, ...(empty && { empty }) },
     rule ?? say('rule.text', { max }),
-    asking,
+    options,
   )
 }
 
-export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & FieldOptions) =>
-  ask(
+export const number = ({ min, max, unit, ...options }: { min: number; max: number; unit?: string } & FieldOptions) =>
+  register(
     z.number().int().min(min).max(max),
     { kind: 'number', min, max, ...(unit !== undefined && { unit }) },
     say('rule.number', { min, max }),
-    asking,
+    options,
   )
 
 /** Size of a disk in GiB. */
-export const size = ({ min = 1, max = 131_072, ...asking }: { min?: number; max?: number } & FieldOptions = {}) =>
-  number({ min, max, unit: 'GiB', label: 'field.size', ...asking })
+export const size = ({ min = 1, max = 131_072, ...options }: { min?: number; max?: number } & FieldOptions = {}) =>
+  number({ min, max, unit: 'GiB', label: 'field.size', ...options })
 
-export const toggle = (asking: FieldOptions = {}) => ask(z.boolean(), { kind: 'switch' }, say('rule.wrong'), asking)
+export const toggle = (options: FieldOptions = {}) =>
+  register(z.boolean(), { kind: 'switch' }, say('rule.wrong'), options)
 
 export const choice = <const Value extends string>(
   choices: readonly { value: Value; label: RunMessageKey; help?: RunMessageKey }[],
-  asking: FieldOptions = {},
-) => ask(z.enum(choices.map(({ value }) => value)), { kind: 'choice', choices }, say('rule.choose'), asking)
+  options: FieldOptions = {},
+) => register(z.enum(choices.map(({ value }) => value)), { kind: 'choice', choices }, say('rule.choose'), options)
 
 type Checklist = { item: RegExp; min?: number } & Pick<Extract<FieldKind, { kind: 'checklist' }>, 'options'>
-export const checklist = ({ item, min = 0, options, ...asking }: Checklist & FieldOptions) =>
-  ask(z.array(z.string().regex(item)).min(min).max(100), { kind: 'checklist', options }, say('rule.checklist'), asking)
+export const checklist = ({ item, min = 0, options, ...common }: Checklist & FieldOptions) =>
+  register(
+    z.array(z.string().regex(item)).min(min).max(100),
+    { kind: 'checklist', options },
+    say('rule.checklist'),
+    common,
+  )
 
 type Fits<Row> = { fits?: (row: Row, about: FormContext) => boolean }
 
-export const guest = ({ fits, ...asking }: Fits<GuestRow> & FieldOptions = {}) =>
+export const guest = ({ fits, ...options }: Fits<GuestRow> & FieldOptions = {}) =>
   // The schema is cloned, because `Vmid` is also used for values without a field.
-  ask(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), asking)
+  register(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), options)
 
-export const guests = ({ fits, max = 50, ...asking }: Fits<GuestRow> & { max?: number } & FieldOptions = {}) =>
-  ask(z.array(Vmid).min(1).max(max), { kind: 'guests', ...(fits && { fits }) }, say('rule.guests', { max }), asking)
+export const guests = ({ fits, max = 50, ...options }: Fits<GuestRow> & { max?: number } & FieldOptions = {}) =>
+  register(
+    z.array(Vmid).min(1).max(max),
+    { kind: 'guests', ...(fits && { fits }) },
+    say('rule.guests', { max }),
+    options,
+  )
 
-export const node = ({ fits, ...asking }: Fits<NodeRow> & FieldOptions = {}) =>
-  ask(z.string().regex(nodeName), { kind: 'node', ...(fits && { fits }) }, say('rule.choose'), asking)
+export const node = ({ fits, ...options }: Fits<NodeRow> & FieldOptions = {}) =>
+  register(z.string().regex(nodeName), { kind: 'node', ...(fits && { fits }) }, say('rule.choose'), options)
 
-export const storage = ({ fits, ...asking }: Fits<StorageRow> & FieldOptions = {}) =>
-  ask(z.string().regex(storageId), { kind: 'storage', ...(fits && { fits }) }, say('rule.choose'), asking)
+export const storage = ({ fits, ...options }: Fits<StorageRow> & FieldOptions = {}) =>
+  register(z.string().regex(storageId), { kind: 'storage', ...(fits && { fits }) }, say('rule.choose'), options)
 
 /** PVE's own form creates stricter names, but a guest may use any bridge of its node. */
 export const bridgeName = /^\w[\w.-]{0,31}$/
 
-export const bridge = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.string().regex(bridgeName), { kind: 'bridge', node: of }, say('rule.choose'), asking)
+export const bridge = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
+  register(z.string().regex(bridgeName), { kind: 'bridge', node: of }, say('rule.choose'), options)
 
 /** pve-common: src/PVE/JSONSchema.pm, pve_verify_iface; the kernel allows 15 characters. */
 const interfaceName = /^(?=.{2,15}$)[A-Za-z][A-Za-z0-9_]+([:.]\d+)?$/
 
-export const ports = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.array(z.string().regex(interfaceName)).max(32), { kind: 'ports', node: of }, say('rule.choose'), asking)
+export const ports = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
+  register(z.array(z.string().regex(interfaceName)).max(32), { kind: 'ports', node: of }, say('rule.choose'), options)
 
 export const networkInterface = ({
   node: of,
-  ...asking
+  ...options
 }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.string().regex(interfaceName), { kind: 'interface', node: of }, say('rule.choose'), asking)
+  register(z.string().regex(interfaceName), { kind: 'interface', node: of }, say('rule.choose'), options)
 
 export const listedTemplate = ({
   node: of,
-  ...asking
+  ...options
 }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.string().regex(/^[\w.+-]{1,200}$/), { kind: 'listed-template', node: of }, say('rule.choose'), asking)
+  register(z.string().regex(/^[\w.+-]{1,200}$/), { kind: 'listed-template', node: of }, say('rule.choose'), options)
 
 const deviceId =
   /^(usb:[0-9a-f]{4}:[0-9a-f]{4}|pci:([0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|(usb|pci)-mapping:[A-Za-z][A-Za-z0-9_-]{1,99})$/
-export const device = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.string().regex(deviceId), { kind: 'device', node: of }, say('rule.choose'), asking)
+export const device = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
+  register(z.string().regex(deviceId), { kind: 'device', node: of }, say('rule.choose'), options)
 
-export const ownAddress = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(z.union([z.ipv4(), z.ipv6()]), { kind: 'own-address', node: of }, say('rule.choose'), asking)
+export const ownAddress = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
+  register(z.union([z.ipv4(), z.ipv6()]), { kind: 'own-address', node: of }, say('rule.choose'), options)
 
-export const certificate = (asking: FieldOptions = {}) =>
-  ask(
+export const certificate = (options: FieldOptions = {}) =>
+  register(
     z
       .string()
       .toUpperCase()
       .regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/),
     { kind: 'certificate' },
     say('rule.certificate'),
-    asking,
+    options,
   )
 
-export const moreNodes = (asking: FieldOptions = {}) =>
-  ask(
+export const moreNodes = (options: FieldOptions = {}) =>
+  register(
     z.array(z.string().regex(/^[A-Za-z0-9:][A-Za-z0-9.:-]{0,252} \d{1,5} ([0-9A-F]{2}:){31}[0-9A-F]{2}$/)).max(30),
     { kind: 'more-nodes' },
     say('rule.certificate'),
-    asking,
+    options,
   )
 
-export const disk = ({ of, ...asking }: { of?: (about: FormContext) => GuestRow | null } & FieldOptions = {}) =>
-  ask(
+export const disk = ({ of, ...options }: { of?: (about: FormContext) => GuestRow | null } & FieldOptions = {}) =>
+  register(
     z.string().regex(/^(scsi|virtio|sata|ide|efidisk|tpmstate)\d{1,2}$|^rootfs$|^mp\d{1,3}$/),
     { kind: 'disk', ...(of && { of }) },
     say('rule.choose'),
-    asking,
+    options,
   )
 
-export const bootOrder = (asking: FieldOptions = {}) =>
-  ask(
+export const bootOrder = (options: FieldOptions = {}) =>
+  register(
     z
       .array(z.string().regex(/^(scsi|virtio|sata|ide|net|usb|hostpci)\d{1,2}$/))
       .min(1)
       .max(64),
     { kind: 'boot-order' },
     say('setting.boot-rule'),
-    asking,
+    options,
   )
 
-export const nic = (asking: FieldOptions = {}) =>
-  ask(z.string().regex(/^net\d{1,2}$/), { kind: 'nic' }, say('rule.choose'), asking)
+export const nic = (options: FieldOptions = {}) =>
+  register(z.string().regex(/^net\d{1,2}$/), { kind: 'nic' }, say('rule.choose'), options)
 
 /** A name that PVE accepts for a guest (pve-common: src/PVE/JSONSchema.pm, dns-name). */
 const dnsName =
   /^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/
 export const dottedNameRemark = (name: string): TranslatableMessage | null =>
   name.includes('.') ? say('rule.name-dot', { name: name.split('.')[0] ?? '' }) : null
-export const guestName = (asking: FieldOptions = {}) =>
-  ask(z.string().regex(dnsName), { kind: 'name' }, say('rule.name'), {
+export const guestName = (options: FieldOptions = {}) =>
+  register(z.string().regex(dnsName), { kind: 'name' }, say('rule.name'), {
     remark: dottedNameRemark,
-    ...asking,
+    ...options,
   })
 
 /** A user account inside the guest. */
-export const userName = (asking: FieldOptions = {}) =>
-  text({ max: 32, label: 'field.user', form: /^[a-z_][a-z0-9_-]*$/, rule: say('rule.user'), ...asking })
+export const userName = (options: FieldOptions = {}) =>
+  text({ max: 32, label: 'field.user', pattern: /^[a-z_][a-z0-9_-]*$/, rule: say('rule.user'), ...options })
 
 /** An unused VMID. */
-export const freeVmid = (asking: FieldOptions = {}) =>
-  ask(Vmid.clone(), { kind: 'vmid' }, say('rule.vmid'), {
+export const freeVmid = (options: FieldOptions = {}) =>
+  register(Vmid.clone(), { kind: 'vmid' }, say('rule.vmid'), {
     refused(vmid, { guests: all }) {
       const owner = all.find(({ id }) => id === vmid)
       return owner ? say('rule.vmid-taken', { vmid, name: owner.name ?? owner.id }) : null
     },
-    ...asking,
+    ...options,
   })
 
 type Address = { prefix?: boolean } & Pick<Extract<FieldKind, { kind: 'address' }>, 'gatewayOf'>
 /** An IPv4 or IPv6 address; with `prefix` it includes the prefix length. */
-export const address = ({ prefix = false, gatewayOf, ...asking }: Address & FieldOptions = {}) =>
-  ask(
+export const address = ({ prefix = false, gatewayOf, ...options }: Address & FieldOptions = {}) =>
+  register(
     prefix
       ? z.union([z.cidrv4(), z.cidrv6()]).refine(isHostAddress, { params: { says: say('rule.machine-address') } })
       : z.union([z.ipv4(), z.ipv6()]),
     { kind: 'address', ...(gatewayOf && { gatewayOf }) },
     say(prefix ? 'rule.cidr' : 'rule.address'),
-    asking,
+    options,
   )
 
 /** One or more addresses in PVE's format: separated by spaces. */
-export const nameservers = (asking: FieldOptions = {}) =>
-  ask(
+export const nameservers = (options: FieldOptions = {}) =>
+  register(
     z
       .string()
       .transform((text) =>
@@ -358,7 +369,7 @@ export const nameservers = (asking: FieldOptions = {}) =>
       .refine((text) => text !== '' && text.split(' ').every((other) => normalizeAddress(other) !== null)),
     { kind: 'text' },
     say('rule.addresses'),
-    asking,
+    options,
   )
 
 export const isPublicKey = (line: string): boolean =>
@@ -373,50 +384,50 @@ const PublicKey = z
   })
   .refine(isPublicKeyLine)
 /** Public SSH keys, one on each line. */
-export const sshKeys = ({ min = 0, ...asking }: { min?: number } & FieldOptions = {}) =>
-  ask(z.array(PublicKey).min(min).max(50), { kind: 'keys' }, say('rule.keys'), asking)
+export const sshKeys = ({ min = 0, ...options }: { min?: number } & FieldOptions = {}) =>
+  register(z.array(PublicKey).min(min).max(50), { kind: 'keys' }, say('rule.keys'), options)
 
 /** pve-common: src/PVE/JSONSchema.pm, pve-tag */
-export const tags = (asking: FieldOptions = {}) =>
-  ask(
+export const tags = (options: FieldOptions = {}) =>
+  register(
     z.array(z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_+.-]{0,123}$/)).max(50),
     { kind: 'tags' },
     say('rule.tags'),
-    asking,
+    options,
   )
 
-export const pool = (asking: FieldOptions = {}) =>
-  ask(z.string().regex(/^[A-Za-z0-9._/-]{1,100}$/), { kind: 'pool' }, say('rule.choose'), asking)
+export const pool = (options: FieldOptions = {}) =>
+  register(z.string().regex(/^[A-Za-z0-9._/-]{1,100}$/), { kind: 'pool' }, say('rule.choose'), options)
 
-export const backup = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
-  ask(
+export const backup = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
+  register(
     z
       .string()
       .max(400)
       .refine((volid) => parseBackupName(volid) !== null),
     { kind: 'backup', node: of },
     say('rule.choose'),
-    asking,
+    options,
   )
 
 /** A volume that is uploaded in the form, or that already exists. */
-export const file = ({ to, ...asking }: { to: (about: FormContext) => UploadPlace | null } & FieldOptions) =>
-  ask(
+export const file = ({ to, ...options }: { to: (about: FormContext) => UploadPlace | null } & FieldOptions) =>
+  register(
     // PVE lists files whatever their names, including names with spaces; a comma would break the drive's line.
     z.string().regex(/^[A-Za-z][\w.-]*:(iso|vztmpl|import)\/[^\p{Cc}/,]+$/u),
     { kind: 'file', to },
     say('rule.file'),
-    asking,
+    options,
   )
 
 /** An image by its id in the catalogue, or one of `more`. */
-export const image = ({ more, ...asking }: { more: readonly Choice[] } & FieldOptions) => {
+export const image = ({ more, ...options }: { more: readonly Choice[] } & FieldOptions) => {
   const known = new Set([...imageCatalog, ...more.map(({ value }) => ({ id: value }))].map(({ id }) => id))
-  return ask(
+  return register(
     z.string().refine((id) => known.has(id)),
     { kind: 'image', more },
     say('rule.choose'),
-    { first: () => imageCatalog[0]?.id ?? '', ...asking },
+    { initial: () => imageCatalog[0]?.id ?? '', ...options },
   )
 }
 
@@ -460,17 +471,17 @@ const Kept = z.strictObject({ secret: z.string().min(1).max(200), id: z.string()
 export function secret({
   min = 1,
   max = 4096,
-  ...asking
+  ...options
 }: { min?: number; max?: number; holds?: 'backup-key' } & FieldOptions = {}) {
   const typed = z
     .string()
     .min(min)
     .max(max)
     .transform((given): Secret => new TypedSecret(given))
-  return ask(
+  return register(
     z.union([typed, Kept]),
     { kind: 'secret' },
     min > 1 ? say('rule.secret', { min }) : say('rule.secret-empty'),
-    asking,
+    options,
   )
 }

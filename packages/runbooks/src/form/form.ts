@@ -67,7 +67,7 @@ export const isShown = (field: Field, about: FormContext): boolean => field.show
 export const needsConfig = (form: RunForm): boolean =>
   fieldsOf(form).some(
     (field) =>
-      field.now !== undefined || field.byConfig || field.kind === 'nic' || (field.kind === 'disk' && !field.of),
+      field.current !== undefined || field.needsConfig || field.kind === 'nic' || (field.kind === 'disk' && !field.of),
   )
 
 /** The initial values of a new form. */
@@ -79,7 +79,7 @@ export const initialFieldValues = (
   Object.fromEntries(fieldsOf(form).map((field) => [field.name, firstOf(field, about, now)]))
 
 function firstOf(field: FormField, { config }: Pick<FormContext, 'config'>, now: number): FieldValue {
-  const known = (config && field.now?.(config)) ?? field.first?.(now) ?? field.standard
+  const known = (config && field.current?.(config)) ?? field.initial?.(now) ?? field.standard
   if (known !== null) return known
   if (field.kind === 'choice') return field.choices[0]?.value ?? ''
   return field.kind === 'switch' ? false : field.kind === 'guests' ? [] : ''
@@ -180,8 +180,8 @@ export function parseForm(form: RunForm, context: FormContext): ParsedForm {
 function read(field: FormField, { typed, config }: FormContext): unknown {
   const value = typed[field.name]
   if (value === undefined) return undefined
-  if (field.now && config) {
-    if (String(field.now(config)) === String(value)) return undefined
+  if (field.current && config) {
+    if (String(field.current(config)) === String(value)) return undefined
     // An emptied field removes the setting from the configuration.
     if (value === '') return null
   }

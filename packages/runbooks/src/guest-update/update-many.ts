@@ -16,7 +16,7 @@ type Input = z.infer<typeof Input>
 type Queued = QueuedGuest & { name: string; totalSec: number; downSec: number; rollsBack: boolean; isBackedUp: boolean }
 type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
 
-const mostBroken = 2
+const maxBroken = 2
 
 const isAlone = ({ isCritical, isOwn }: QueuedGuest): boolean => isCritical || isOwn
 
@@ -45,7 +45,7 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
   batch: ({ by }, { guests }) => ({
     atOnce: updatesAtOnce,
     waitsForGuests: true,
-    stopsAfter: { count: mostBroken, problems: breakageKeys },
+    stopsAfter: { count: maxBroken, problems: breakageKeys },
     runs: guests.map((guest) => ({
       runbook: 'guest-update',
       input: { vmid: guest.vmid, by },
@@ -100,7 +100,7 @@ function orderChecks(guests: readonly Queued[]): RunCheck[] {
     ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
     last.length > 0 && ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) })),
     ok('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
-    guests.length > mostBroken && ok('stops', say('guest-update.stops-after')),
+    guests.length > maxBroken && ok('stops', say('guest-update.stops-after')),
   )
 }
 

@@ -35,13 +35,13 @@ const Input = z.object({
       row.node === guest?.node && row.content.includes(guest.kind === 'lxc' ? 'rootdir' : 'images'),
     suggest: (about) => bestStorage(about, about.guest?.node ?? '', about.guest?.kind === 'lxc' ? 'rootdir' : 'images'),
   }),
-  gib: size({ first: () => '32' }),
+  gib: size({ initial: () => '32' }),
   /** Mount path inside the container. */
   path: text({
     label: 'hardware.path',
     help: 'hardware.path-why',
     max: 200,
-    form: /^\/[^\s,\p{Cc}]+$/u,
+    pattern: /^\/[^\s,\p{Cc}]+$/u,
     rule: say('hardware.path-rule'),
     shown: ({ guest }) => guest?.kind === 'lxc',
     suggest: () => '/mnt/data',
@@ -54,11 +54,11 @@ const Input = z.object({
       { value: 'sata', label: 'import.bus-sata' },
       { value: 'ide', label: 'import.bus-ide' },
     ],
-    { label: 'import.bus', help: 'import.bus-why', rare: true, shown: ({ guest }) => guest?.kind !== 'lxc' },
+    { label: 'import.bus', help: 'import.bus-why', advanced: true, shown: ({ guest }) => guest?.kind !== 'lxc' },
   ).default('auto'),
   backup: toggle({ label: 'hardware.backup' }).default(true),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
@@ -69,7 +69,7 @@ type Readings = GuestReadings & {
 }
 
 /** Adds a disk to a VM, or a mount point to a container. */
-export const guestDiskAdd = defineRunbook<Wanted, Readings>({
+export const guestDiskAdd = defineRunbook<Input, Readings>({
   id: 'guest-disk-add',
   input: Input,
   form: { title: 'hardware.add-disk' },
@@ -131,7 +131,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
 })
 
 function lineFor(
-  { storage, gib, path = '', backup }: Wanted,
+  { storage, gib, path = '', backup }: Input,
   slot: string,
   { to, controller }: Pick<Readings, 'to' | 'controller'>,
 ): string {
@@ -143,19 +143,19 @@ function lineFor(
 
 const gibibyte = 1024 ** 3
 
-function placeChecks(wanted: Wanted, { guest, to, slot }: Readings): RunCheck[] {
+function placeChecks(wanted: Input, { guest, to, slot }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc' && wanted.path === undefined) return [block('path', say('hardware.path-rule'))]
   return slot === null ? [block('slot', say('import.no-place'))] : newDiskStorageChecks(wanted, to)
 }
 
 /** Whether a storage accepts a new disk. */
-export function newDiskStorageChecks({ storage }: Pick<Wanted, 'storage'>, to: StorageNow | null): RunCheck[] {
+export function newDiskStorageChecks({ storage }: Pick<Input, 'storage'>, to: StorageNow | null): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
   return []
 }
 
-export const spaceForDisk = (guest: EffectGuest, { storage, gib }: Pick<Wanted, 'storage' | 'gib'>): TakesSpace => ({
+export const spaceForDisk = (guest: EffectGuest, { storage, gib }: Pick<Input, 'storage' | 'gib'>): TakesSpace => ({
   ...takesSpace({ node: guest.node, storage }, 'disk', gib * gibibyte),
   diskOf: guest,
 })

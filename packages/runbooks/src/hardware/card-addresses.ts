@@ -61,19 +61,22 @@ export const cardAddressShape = {
 }
 export type CardAddresses = { [Name in keyof typeof cardAddressShape]?: string | undefined }
 
-export const hasRequiredAddresses = (asked: CardAddresses): boolean =>
-  ([4, 6] as const).every((version) => asked[`ipv${version}`] !== 'static' || asked[`address${version}`] !== undefined)
+export const hasRequiredAddresses = (requested: CardAddresses): boolean =>
+  ([4, 6] as const).every(
+    (version) => requested[`ipv${version}`] !== 'static' || requested[`address${version}`] !== undefined,
+  )
 
 /** The address options of a network card's line. `now` are the options that it has. */
-export const cardAddressOptions = (asked: CardAddresses, now: Readonly<Record<string, string>>): NewLines => ({
-  ...partsOf(4, asked, now),
-  ...partsOf(6, asked, now),
+export const cardAddressOptions = (requested: CardAddresses, now: Readonly<Record<string, string>>): NewLines => ({
+  ...partsOf(4, requested, now),
+  ...partsOf(6, requested, now),
 })
 
-function partsOf(version: Version, asked: CardAddresses, now: Readonly<Record<string, string>>): NewLines {
+function partsOf(version: Version, requested: CardAddresses, now: Readonly<Record<string, string>>): NewLines {
   const { ip, gateway } = keysOf(version)
-  const wanted = asked[`ipv${version}`]
+  const wanted = requested[`ipv${version}`]
   if (wanted === undefined || wanted === now[ip] || (wanted === 'none' && (now[ip] ?? 'manual') === 'manual')) return {}
-  if (wanted === 'static') return { [ip]: asked[`address${version}`], [gateway]: asked[`gateway${version}`] ?? null }
+  if (wanted === 'static')
+    return { [ip]: requested[`address${version}`], [gateway]: requested[`gateway${version}`] ?? null }
   return { [ip]: wanted === 'none' ? null : wanted, [gateway]: null }
 }

@@ -25,7 +25,7 @@ const Input = z
     vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template }),
     /** The CD drive to use; by default the one that fits best. */
     drive: text({
-      form: /^(ide|sata|scsi)\d{1,2}$/,
+      pattern: /^(ide|sata|scsi)\d{1,2}$/,
       label: 'field.disk',
       given: true,
       shown: (about) => fieldValueOf(about, 'drive') !== '',
@@ -58,12 +58,12 @@ const Input = z
     ({ media, file: volid }) => media === 'none' || volid !== undefined,
     refinementError(say('rule.file'), 'file'),
   )
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ConfigReadings & { drive: string | null; order: string | null }
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Inserts an ISO image into a VM's CD drive, or ejects it. A VM without a drive gets one. */
-export const guestCd = defineRunbook<Wanted, Readings>({
+export const guestCd = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-cd',
   permissions: [{ privilege: 'VM.Config.CDROM' }, configPermissions],

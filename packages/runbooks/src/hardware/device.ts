@@ -22,20 +22,20 @@ const Input = z.object({
   vmid: ofVm,
   device: deviceField({ node: ({ guest }) => guest?.node ?? null, help: 'device.why' }),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ConfigReadings & {
   key: string | null
   device: PassthroughDevice | null
   /** Other devices of the same IOMMU group, which can only be passed through together. */
   group: readonly string[]
 }
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /**
  * Passes a USB or PCI device of the node through to a VM, and reports the drawbacks: no migration, and the node loses
  * the device.
  */
-export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
+export const guestDeviceAdd = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-device-add',
   input: Input,

@@ -32,7 +32,7 @@ const Input = z.object({
     },
   }),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
   /** The disk's current storage; null if the disk does not exist. */
@@ -49,7 +49,7 @@ type Readings = GuestReadings & {
 }
 
 /** Moves a disk to another storage, or converts it to qcow2 where it is; a VM may be running. */
-export const guestDiskMove = defineRunbook<Wanted, Readings>({
+export const guestDiskMove = defineRunbook<Input, Readings>({
   id: 'guest-disk-move',
   input: Input,
   form: { title: 'hardware.move-disk' },
@@ -105,7 +105,7 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
   ],
 })
 
-function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
+function moveChecks({ disk, storage }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
   const { from, hostPath, snapshots, to } = readings
   if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
@@ -121,7 +121,7 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
   )
 }
 
-function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
+function moveStep({ disk, storage }: Input, readings: Readings): Step {
   const guest = requireGuest(readings)
   const converts = isConversion(disk, readings)
   // The step is proven by what it changes: the format, or else the storage.

@@ -49,7 +49,7 @@ const Input = z
       ],
       {
         label: 'hardware.model',
-        rare: true,
+        advanced: true,
         shown: (about) => about.guest?.kind !== 'lxc' && formCardSettings(about) === null,
         suggest: ({ config }) => (isWindows(config?.['ostype'] ?? '') ? 'e1000' : 'virtio'),
       },
@@ -71,11 +71,11 @@ const Input = z
     ...cardAddressShape,
     /** The rate limit; null for none. */
     rate: text({
-      form: /^\d{1,6}(\.\d{1,3})?$/,
+      pattern: /^\d{1,6}(\.\d{1,3})?$/,
       rule: say('setting.rate-rule'),
       label: 'setting.rate',
       help: 'setting.rate-why',
-      rare: true,
+      advanced: true,
       clears: true,
       suggest: (about) => formCardSettings(about)?.options['rate'] ?? '',
     })
@@ -92,7 +92,7 @@ const Input = z
         mtu !== '' && Number(mtu) < 576 && !(mtu === '1' && guest?.kind === 'qemu')
           ? say('rule.number', { min: 576, max: 65_520 })
           : null,
-      rare: true,
+      advanced: true,
       clears: true,
       suggest: (about) => formCardSettings(about)?.options['mtu'] ?? '',
     })
@@ -100,12 +100,12 @@ const Input = z
       .optional(),
   })
   .refine(hasRequiredAddresses, refinementError(say('rule.cidr')))
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ConfigReadings & { key: string | null }
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Adds a network card, or changes the bridge, VLAN or state of an existing one, whose MAC address is kept. */
-export const guestNetwork = defineRunbook<Wanted, Readings>({
+export const guestNetwork = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-network',
   permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
@@ -140,7 +140,7 @@ export const guestNetwork = defineRunbook<Wanted, Readings>({
 })
 
 function lineFor(
-  { bridge, vlan, model, firewall, connected, rate, mtu, ...addresses }: Wanted,
+  { bridge, vlan, model, firewall, connected, rate, mtu, ...addresses }: Input,
   key: string,
   config: ConfigValues,
   kind: 'qemu' | 'lxc',

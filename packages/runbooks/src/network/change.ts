@@ -27,7 +27,7 @@ const is =
   (...types: readonly string[]) =>
   ({ config }: FormContext) =>
     types.includes(config?.['type'] ?? '')
-const stands = (key: string) => ({ now: (config: InterfaceSettings) => config[key] ?? '' })
+const stands = (key: string) => ({ current: (config: InterfaceSettings) => config[key] ?? '' })
 
 const Input = z.object({
   node: nodeField({ given: true }),
@@ -37,16 +37,16 @@ const Input = z.object({
     label: 'network.ports',
     help: 'network.ports-why',
     shown: is('bridge', 'bond'),
-    now: (config) => config['bridge_ports'] ?? config['slaves'] ?? '',
+    current: (config) => config['bridge_ports'] ?? config['slaves'] ?? '',
   })
     .nullable()
     .optional(),
-  mode: bondMode({ shown: is('bond'), now: (config) => config['bond_mode'] ?? 'balance-rr' }).optional(),
+  mode: bondMode({ shown: is('bond'), current: (config) => config['bond_mode'] ?? 'balance-rr' }).optional(),
   vlanAware: toggle({
     label: 'network.vlan-aware',
     help: 'network.vlan-aware-why',
     shown: is('bridge'),
-    now: (config) => config['bridge_vlan_aware'] === '1',
+    current: (config) => config['bridge_vlan_aware'] === '1',
   }).optional(),
   cidr: cidr(stands('cidr')).nullable().optional(),
   gateway: gateway(stands('gateway')).nullable().optional(),
@@ -55,14 +55,14 @@ const Input = z.object({
   mtu: mtu(stands('mtu')).nullable().optional(),
   comments: comment(stands('comments')).nullable().optional(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 export const isEditableInterfaceType = (type: string): boolean =>
   ['bridge', 'bond', 'vlan', 'eth', 'alias'].includes(type)
 
 /** The interface after the change; settings that are left out are kept. */
 function wantedOf(
-  { node: _node, name, ports, mode, vlanAware, ...rest }: Wanted,
+  { node: _node, name, ports, mode, vlanAware, ...rest }: Input,
   readings: NetworkReadings,
 ): InterfaceSettings {
   const now = findInterface(name, readings)
@@ -79,7 +79,7 @@ function wantedOf(
 }
 
 /** Changes ports, addresses or options of an existing interface. */
-export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
+export const networkEdit = defineRunbook<Input, NetworkReadings>({
   id: 'network-edit',
   input: Input,
   form: { title: 'network.edit-form' },

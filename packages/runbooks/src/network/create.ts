@@ -67,7 +67,7 @@ export const networkBridge = creating({
     name: text({
       min: 2,
       max: 10,
-      form: /^[A-Za-z][A-Za-z0-9_]+$/,
+      pattern: /^[A-Za-z][A-Za-z0-9_]+$/,
       label: 'network.name',
       rule: say('network.name-rule'),
       suggest: () => 'vmbr1',
@@ -92,7 +92,7 @@ export const networkBond = creating({
     // PVE recognizes a bond by its name.
     name: text({
       max: 8,
-      form: /^bond\d{1,4}$/,
+      pattern: /^bond\d{1,4}$/,
       label: 'network.name',
       rule: say('network.bond-rule'),
       suggest: () => 'bond0',

@@ -11,27 +11,31 @@ export const chosenNode = (about: FormContext): string | null => fieldValueOf(ab
 const isIpv6 = (given: string) => z.ipv6().safeParse(given).success
 
 /** The node's own IPv4 address with its prefix length. */
-export const cidr = (asking: Ask = {}) =>
-  text({ label: 'network.cidr', help: 'network.cidr-why', rule: say('network.cidr-rule'), max: 18, ...asking }).refine(
+export const cidr = (options: Ask = {}) =>
+  text({ label: 'network.cidr', help: 'network.cidr-why', rule: say('network.cidr-rule'), max: 18, ...options }).refine(
     (given) => parseCidr(given) !== null,
   )
-export const gateway = (asking: Ask = {}) =>
-  text({ label: 'network.gateway', help: 'network.gateway-why', rule: say('rule.address'), max: 15, ...asking }).refine(
-    (given) => parseIpv4(given) !== null,
-  )
-export const cidr6 = (asking: Ask = {}) =>
-  text({ label: 'network.cidr6', rule: say('network.cidr-rule'), rare: true, max: 49, ...asking }).refine(
+export const gateway = (options: Ask = {}) =>
+  text({
+    label: 'network.gateway',
+    help: 'network.gateway-why',
+    rule: say('rule.address'),
+    max: 15,
+    ...options,
+  }).refine((given) => parseIpv4(given) !== null)
+export const cidr6 = (options: Ask = {}) =>
+  text({ label: 'network.cidr6', rule: say('network.cidr-rule'), advanced: true, max: 49, ...options }).refine(
     (given) => z.cidrv6().safeParse(given).success,
   )
-export const gateway6 = (asking: Ask = {}) =>
-  text({ label: 'network.gateway6', rule: say('rule.address'), rare: true, max: 45, ...asking }).refine(isIpv6)
-export const mtu = (asking: Partial<Parameters<typeof number>[0]> = {}) =>
-  number({ min: 1280, max: 65_520, label: 'network.mtu', help: 'network.mtu-why', rare: true, ...asking })
-export const comment = (asking: Ask = {}) =>
-  text({ max: 200, form: /^[^\p{Cc}]*$/u, label: 'network.comment', rare: true, ...asking })
+export const gateway6 = (options: Ask = {}) =>
+  text({ label: 'network.gateway6', rule: say('rule.address'), advanced: true, max: 45, ...options }).refine(isIpv6)
+export const mtu = (options: Partial<Parameters<typeof number>[0]> = {}) =>
+  number({ min: 1280, max: 65_520, label: 'network.mtu', help: 'network.mtu-why', advanced: true, ...options })
+export const comment = (options: Ask = {}) =>
+  text({ max: 200, pattern: /^[^\p{Cc}]*$/u, label: 'network.comment', advanced: true, ...options })
 
 /** Modes under their kernel names; the help text says what each requires of the switch. */
-export const bondMode = (asking: Parameters<typeof choice>[1] = {}) =>
+export const bondMode = (options: Parameters<typeof choice>[1] = {}) =>
   choice(
     [
       { value: 'active-backup', label: 'network.mode-active-backup', help: 'network.mode-active-backup-why' },
@@ -42,7 +46,7 @@ export const bondMode = (asking: Parameters<typeof choice>[1] = {}) =>
       { value: 'balance-rr', label: 'network.mode-balance-rr', help: 'network.mode-balance-rr-why' },
       { value: 'broadcast', label: 'network.mode-broadcast', help: 'network.mode-broadcast-why' },
     ],
-    { label: 'network.mode', ...asking },
+    { label: 'network.mode', ...options },
   )
 
 export type InterfaceFormValues = Readonly<

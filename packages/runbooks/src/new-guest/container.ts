@@ -93,7 +93,7 @@ const Input = z
       fits: (row, about) => row.node === nodeOf(about) && row.content.includes('rootdir'),
       suggest: (about) => bestStorage(about, nodeOf(about), 'rootdir'),
     }),
-    gib: field.size({ first: () => '8' }),
+    gib: field.size({ initial: () => '8' }),
     bridge: field.bridge({ node: (about) => nodeOf(about) || null }),
     network: field
       .choice(
@@ -115,8 +115,10 @@ const Input = z
         }),
       })
       .optional(),
-    privileged: field.toggle({ label: 'new.ct-privileged', help: 'new.ct-privileged-why', rare: true }).default(false),
-    nesting: field.toggle({ label: 'new.ct-nesting', help: 'new.ct-nesting-why', rare: true }).default(true),
+    privileged: field
+      .toggle({ label: 'new.ct-privileged', help: 'new.ct-privileged-why', advanced: true })
+      .default(false),
+    nesting: field.toggle({ label: 'new.ct-nesting', help: 'new.ct-nesting-why', advanced: true }).default(true),
     start: field.toggle({ label: 'new.start' }).default(true),
   })
   .refine(({ from, file }) => from === 'list' || file !== undefined, refinementError(say('rule.file'), 'file'))

@@ -35,7 +35,7 @@ test.each([
 
 test('KVM is suggested as off, and shown, if the node does not support it', () => {
   const kvm = fieldsOf(form).find(({ name }) => name === 'kvm')
-  const rare = (known: FormContext) => (typeof kvm?.rare === 'function' ? kvm.rare(known) : kvm?.rare)
+  const rare = (known: FormContext) => (typeof kvm?.advanced === 'function' ? kvm.advanced(known) : kvm?.advanced)
   const without = about({}, false)
   expect([suggested('kvm', without), rare(without)]).toEqual([false, false])
   expect(kvm?.why?.('', without)).toMatchObject({ key: 'kvm.proposed-off', params: { node: 'ash' } })

@@ -98,7 +98,7 @@ const Input = z
       .text({
         label: 'template.url',
         help: 'new.url-why',
-        form: /^https?:\/\/[^\s/]+\/\S+$/,
+        pattern: /^https?:\/\/[^\s/]+\/\S+$/,
         rule: say('template.url-rule'),
         remark: privateHostRemark,
         shown: isFetched,
@@ -153,7 +153,7 @@ const Input = z
         ],
         {
           label: 'template.firmware',
-          rare: true,
+          advanced: true,
           suggest: (about) => (isWindows(about) ? 'secure-boot' : 'bios'),
           remark: (value, about) => (isWindows(about) && value === 'bios' ? say('new.windows-bios') : null),
         },
@@ -208,12 +208,12 @@ export const vmCreate = defineRunbook<Input, Readings>({
   locks: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidLocks(newid)],
   async read(input, pve) {
     const place = await readPlacement(input, pve)
-    const asked = downloadOf(input)
+    const download = downloadOf(input)
     return {
       ...place,
       cpus: place.online ? await readCpus([input.node], pve) : [],
       version: place.online ? await pve.node.version(input.node) : null,
-      download: asked && place.online ? await readDownload(asked, pve) : null,
+      download: download && place.online ? await readDownload(download, pve) : null,
     }
   },
   stored: {

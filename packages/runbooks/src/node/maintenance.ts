@@ -11,7 +11,7 @@ import { upgradeWithDefaults } from '../stored-readings.ts'
 import { findHaMoves, unmovableGuestChecks, type GuestMove } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   node: NodeNow | null
   quorate: boolean | null
@@ -27,7 +27,7 @@ type Readings = {
  * HA's own maintenance mode: HA moves its guests off the node, and back when the mode ends
  * (docs/dev/pve-behaviour.md §4.15).
  */
-export const nodeMaintenance = defineRunbook<Wanted, Readings>({
+export const nodeMaintenance = defineRunbook<Input, Readings>({
   id: 'node-maintenance',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -72,7 +72,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
-export function maintenanceModeStep({ node, on }: Wanted): Step {
+export function maintenanceModeStep({ node, on }: Input): Step {
   const isAsRequested = async (pve: PveReader) => (await pve.node.inMaintenance(node)) === on
   return {
     id: 'mode',
@@ -126,7 +126,7 @@ function arrivalOf(
 const namesOf = (guests: readonly GuestNow[]): string => guests.map(({ name }) => name).join(', ')
 
 /** Waits until HA has moved `guests` off the node. */
-export function awaitHaMovedAwayStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
+export function awaitHaMovedAwayStep({ node }: Input, guests: readonly GuestNow[]): Step {
   const arrival = arrivalOf(guests, (there) => there !== node)
   return {
     id: 'emptied',

@@ -14,11 +14,11 @@ const Input = z.object({
   /** The notes when editing began. */
   before: Notes,
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = { now: string; digest: string; quorate: boolean | null }
 
 /** Changes the notes of a node. */
-export const nodeNotes = defineRunbook<Wanted, Readings>({
+export const nodeNotes = defineRunbook<Input, Readings>({
   id: 'node-notes',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),

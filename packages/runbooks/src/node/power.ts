@@ -17,7 +17,7 @@ const Input = z.object({
   /** The node was emptied for this: a guest that has arrived since stops the run. */
   empty: z.literal(true).optional(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   node: NodeNow | null
   guests: readonly GuestNow[]
@@ -33,7 +33,7 @@ type Readings = {
 /**
  * Restarts or shuts down a node, after a forecast: guests that stop, guests that HA moves, and the effect on quorum.
  */
-export const nodePower = defineRunbook<Wanted, Readings>({
+export const nodePower = defineRunbook<Input, Readings>({
   id: 'node-power',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -93,7 +93,7 @@ export const nodePower = defineRunbook<Wanted, Readings>({
   permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath, beforeReading: true }],
 })
 
-function nodeCheck({ node: name }: Wanted, { node }: Readings): RunCheck[] {
+function nodeCheck({ node: name }: Input, { node }: Readings): RunCheck[] {
   if (!node) return [block('node', say('node-power.missing', { node: name }))]
   return [
     node.online
@@ -107,13 +107,13 @@ function nodeCheck({ node: name }: Wanted, { node }: Readings): RunCheck[] {
  * starts them again. In maintenance mode the policy does not apply (pve-ha-manager: src/PVE/HA/LRM.pm,
  * shutdown_request).
  */
-function haFate({ command, policy, node }: Pick<Wanted, 'command'> & Pick<Readings, 'policy' | 'node'>) {
+function haFate({ command, policy, node }: Pick<Input, 'command'> & Pick<Readings, 'policy' | 'node'>) {
   if (node?.maintenance || policy === 'migrate') return 'moves'
   if (policy === null) return 'unknown'
   return policy === 'freeze' || (policy === 'conditional' && command === 'reboot') ? 'waits' : 'recovers'
 }
 
-function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy, allSeen }: Readings): RunCheck[] {
+function forecast({ node: name, command }: Input, { node, guests, tasks, policy, allSeen }: Readings): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => !guest.ha.managed)
   const byHa = running.filter((guest) => guest.ha.managed)
@@ -135,7 +135,7 @@ function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy
   )
 }
 
-export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick<Readings, 'uptime'>): Step {
+export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<Readings, 'uptime'>): Step {
   return {
     id: command,
     title: say(`node-power.step-${command}`),

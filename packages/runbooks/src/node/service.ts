@@ -13,14 +13,14 @@ const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
   service: z.enum(pveServices),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = { node: NodeNow | null; state: ServiceNow; /** Last error of its journal. */ log: string | null }
 
 /**
  * Starts a service that has stopped. PVE's own call does it if the node can answer; without pvedaemon, pveproxy or the
  * cluster file system it cannot, and the command runs in a shell of the node.
  */
-export const nodeStartService = defineRunbook<Wanted, Readings>({
+export const nodeStartService = defineRunbook<Input, Readings>({
   id: 'node-start-service',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -51,7 +51,7 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
 /** Without these services, a node with HA resets itself after a minute. */
 const memberServices = new Set<PveService>(['corosync', 'pve-cluster'])
 
-function stateCheck({ node: name, service }: Wanted, { node, state }: Readings): RunCheck {
+function stateCheck({ node: name, service }: Input, { node, state }: Readings): RunCheck {
   const params = { node: name, service }
   if (!node) return block('node', say('node-power.missing', { node: name }))
   if (state === 'running') return block('state', say('service.runs', params))
@@ -60,9 +60,9 @@ function stateCheck({ node: name, service }: Wanted, { node, state }: Readings):
     : warn('state', say('service.unread', params))
 }
 
-const haCheck = ({ service }: Wanted): RunCheck => warn('ha', say('service.one-at-a-time', { service }))
+const haCheck = ({ service }: Input): RunCheck => warn('ha', say('service.one-at-a-time', { service }))
 
-function startStep(input: Wanted, { state }: Readings): Step {
+function startStep(input: Input, { state }: Readings): Step {
   const { node, service } = input
   return {
     id: 'start',
@@ -81,7 +81,7 @@ function startStep(input: Wanted, { state }: Readings): Step {
   }
 }
 
-const byApi = ({ node, service }: Wanted): Act =>
+const byApi = ({ node, service }: Input): Act =>
   pveAct(
     'POST /nodes/{node}/services/{service}/start',
     { node, service },

@@ -15,7 +15,7 @@ const Input = z.object({
     label: 'notify.url',
     help: 'notify.url-why',
     max: 500,
-    form: /^https?:\/\/[^\s/{}]+\/[^\s{}]*$/,
+    pattern: /^https?:\/\/[^\s/{}]+\/[^\s{}]*$/,
     rule: say('notify.url-rule'),
   }),
   /** The webhook's key in base64, as PVE requires. Steward supplies it to the plan. */

@@ -13,7 +13,7 @@ import { upgradeWithDefaults } from '../stored-readings.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 
 const Input = z.object({ node: nodeName })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 /** The cluster's file, and the node's own if it can be read; `digest` none: it does not exist. */
 type Files = { at: string; digest: string; text: string; own: string }
 type Readings = {
@@ -29,7 +29,7 @@ type Readings = {
  * cluster file system only writes with quorum, so a wrong copy is never corrected by itself
  * (docs/dev/pve-behaviour.md §6.9).
  */
-export const corosyncRepair = defineRunbook<Wanted, Readings>({
+export const corosyncRepair = defineRunbook<Input, Readings>({
   id: 'corosync-repair',
   input: Input,
   subject: () => membershipLock,
@@ -87,7 +87,7 @@ async function isOnlineForOthers(pve: PveReader, node: string): Promise<boolean>
   return now !== null && now.quorate && now.members.some(({ name, online }) => name === node && online)
 }
 
-function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readings): RunCheck[] {
+function checksFor({ node }: Input, { members, quorate, files, foreign }: Readings): RunCheck[] {
   const member = members?.find(({ name }) => name === node)
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]
@@ -120,7 +120,7 @@ const others = (members: MembershipNow['members']) => members.filter(({ online }
  * The cluster's file and the node's get the same text with a new version, because corosync exits if it meets another
  * version than its own.
  */
-function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: MembershipNow['members']): Step[] {
+function bySsh({ node }: Input, { at, digest, text, own }: Files, members: MembershipNow['members']): Step[] {
   const content = editCorosync(text, members)
   if (content === null) return []
   const hasNewText = async (pve: PveReader, local: boolean) =>
@@ -158,7 +158,7 @@ function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: Memb
 }
 
 /** The node's own copy of the cluster's file dates from its last contact: another member has the current one. */
-const byHandStep = ({ node }: Wanted, members: MembershipNow['members']): Step => ({
+const byHandStep = ({ node }: Input, members: MembershipNow['members']): Step => ({
   ...heard(node),
   id: 'copy',
   title: say('corosync-repair.copy', { node }),

@@ -21,7 +21,7 @@ import {
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   guest: ConfiguredGuest | null
   life: NodeLiveness
@@ -45,7 +45,7 @@ const configFileOf = ({ node, kind, vmid }: GuestLocation): string =>
  * Removes a guest that a dead or removed node has left. PVE only removes guests on their own node, so the guest is
  * first assigned to another one; disks that were only on the old node are lost with that node.
  */
-export const guestDiscard = defineRunbook<Wanted, Readings>({
+export const guestDiscard = defineRunbook<Input, Readings>({
   id: 'guest-discard',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -128,7 +128,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
 const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
   unprotectStep({ kind, node, vmid: () => vmid, plannedVmid: vmid }, say('discard.unprotect'))
 
-function checksFor({ by, vmid }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
+function checksFor({ by, vmid }: Input, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { life, quorate, unfreeable, neededBy } = readings
   if (guest.node === by)
     return [

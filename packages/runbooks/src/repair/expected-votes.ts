@@ -12,7 +12,7 @@ const Input = z.object({
   /** Any of the remaining nodes: corosync informs the others that it reaches. */
   node: nodeName,
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   side: ClusterPartition | null
   /** Members that this side cannot reach. */
@@ -30,7 +30,7 @@ type Readings = {
  * `pvecm expected`: gives quorum to the remaining nodes. If it is done on both sides of a split, every shared disk gets
  * two writers, so each missing node must fail to answer in every possible way, and a user must confirm that it is off.
  */
-export const clusterExpected = defineRunbook<Wanted, Readings>({
+export const clusterExpected = defineRunbook<Input, Readings>({
   id: 'cluster-expected',
   input: Input,
   subject: () => membershipLock,
@@ -80,7 +80,7 @@ const isMovable = ({ ran, ha, disks }: ConfiguredGuest, shared: readonly string[
   disks.every(({ volid, cdrom }) => cdrom || shared.some((storage) => volid.startsWith(`${storage}:`)))
 
 /** Quorum is only the means: the guests of the missing nodes are still down, and the nodes must return or go. */
-function nextRuns({ node: target }: Wanted, { inMaintenance, missing, movable }: Readings): NextRun[] {
+function nextRuns({ node: target }: Input, { inMaintenance, missing, movable }: Readings): NextRun[] {
   const next: NextRun[] = []
   if (inMaintenance)
     next.push({
@@ -137,7 +137,7 @@ function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: Cl
 }
 
 export function expectedStep(
-  { node }: Wanted,
+  { node }: Input,
   { missing, votes }: Pick<Readings, 'missing' | 'votes'>,
   planned: ClusterPartition,
 ): Step {
@@ -160,7 +160,7 @@ export function expectedStep(
 }
 
 /** Nodes that come back now count again; until then, one more failure loses quorum again. */
-function watchStep({ node }: Wanted, { online }: ClusterPartition): Step {
+function watchStep({ node }: Input, { online }: ClusterPartition): Step {
   return {
     id: 'watch',
     title: say('expected.watch'),

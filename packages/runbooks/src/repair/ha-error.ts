@@ -12,13 +12,13 @@ import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/guest/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid, wanted: z.enum(['started', 'stopped']) })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 /**
  * Clears the HA error state of a guest. HA ignores it until it has been disabled; only then can the requested state be
  * set (docs/dev/pve-behaviour.md §14.1).
  */
-export const haClearError = defineRunbook<Wanted, GuestReadings>({
+export const haClearError = defineRunbook<Input, GuestReadings>({
   id: 'ha-clear-error',
   input: Input,
   replaces: ['guest-power'],
@@ -84,7 +84,7 @@ const disableStep = (guest: GuestNow): Step => ({
   undo: { notPossible: say('ha-error.undo') },
 })
 
-function wantedStep(guest: GuestNow, wanted: Wanted['wanted']): Step {
+function wantedStep(guest: GuestNow, wanted: Input['wanted']): Step {
   const { vmid } = guest
   const isAsRequested = ({ ha, status }: GuestNow) =>
     wanted === 'started'

@@ -13,7 +13,7 @@ import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck, nodeBackReason }
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 /** A removed node's directory, as listed over SSH. `digest` is null if the directory does not exist. */
 type Folder = { at: string; files: readonly string[]; digest: string | null }
@@ -31,7 +31,7 @@ type Readings = {
  * Removes the files that a removed node has left in /etc/pve/nodes. Over SSH, only the files that were listed; by hand,
  * the effect is only visible if guests are among them.
  */
-export const nodeDirectoryRemove = defineRunbook<Wanted, Readings>({
+export const nodeDirectoryRemove = defineRunbook<Input, Readings>({
   id: 'node-folder-remove',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -92,7 +92,7 @@ async function readKeys(pve: PveReader, node: string): Promise<number | null> {
   return printed?.status === 0 ? printed.output.split('\n').filter((line) => line.includes(' root@')).length : null
 }
 
-function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, left }: Readings): RunCheck[] {
+function checksFor({ node }: Input, { isMember, quorate, life, folder, keys, left }: Readings): RunCheck[] {
   if (isMember) return [block('member', say('folder.member', { node }))]
   if (folder?.digest === null && !keys) return [block('folder', say('folder.none', { node }))]
   // The effect would not be visible, so there is a command instead of a run.
@@ -108,7 +108,7 @@ function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, le
   ]
 }
 
-function removeStep({ node }: Wanted, { folder }: Readings): Step {
+function removeStep({ node }: Input, { folder }: Readings): Step {
   const isRemoved = async (pve: PveReader) =>
     folder ? (await readFolder(pve, node))?.digest === null : (await pve.node.filedGuests(node)).length === 0
   return {
@@ -122,7 +122,7 @@ function removeStep({ node }: Wanted, { folder }: Readings): Step {
   }
 }
 
-function keysStep({ node }: Wanted, { at }: Folder): Step {
+function keysStep({ node }: Input, { at }: Folder): Step {
   const isRemoved = async (pve: PveReader) => (await readKeys(pve, node)) === 0
   return {
     id: 'keys',

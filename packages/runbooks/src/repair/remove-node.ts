@@ -16,7 +16,7 @@ import { hasDisksOn } from './start-elsewhere.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
@@ -37,7 +37,7 @@ type Readings = {
  * Permanently removes a node that is off from the cluster. PVE only removes it from corosync.conf; the lists that refer
  * to it are corrected first, because some of their entries cannot be removed afterwards (docs/dev/pve-behaviour.md §6.11).
  */
-export const nodeRemove = defineRunbook<Wanted, Readings>({
+export const nodeRemove = defineRunbook<Input, Readings>({
   id: 'node-remove',
   input: Input,
   subject: () => membershipLock,
@@ -119,7 +119,7 @@ const nextForGuests = (readings: Readings): NextRun[] =>
     .flatMap((guest) => leftoverNext(guest, readings))
     .toSorted((a, b) => Number(a.runbook === 'guest-discard') - Number(b.runbook === 'guest-discard'))
 
-const declarationOf = ({ node }: Wanted, { life, minority }: Readings) =>
+const declarationOf = ({ node }: Input, { life, minority }: Readings) =>
   minority
     ? nodesOffDeclaration([node, ...minority.missing.map((other) => other.node)])
     : nodesOffDeclaration([node], life)
@@ -171,7 +171,7 @@ function leftoverNext(
   ]
 }
 
-function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Readings): RunCheck[] {
+function checksFor({ node }: Input, { members, quorate, life, mentions, left, qdevice, hasHa }: Readings): RunCheck[] {
   const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
   const { services, orphans } = mentions
   return listChecks(

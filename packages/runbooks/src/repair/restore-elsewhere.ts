@@ -39,7 +39,7 @@ const Input = z.object({
       row.node === fieldValueOf(about, 'target') && (row.content.includes('images') || row.content.includes('rootdir')),
   }).optional(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Readings = {
   guest: ConfiguredGuest | null
@@ -59,7 +59,7 @@ type Readings = {
  * Restores the last backup of a guest whose node does not answer. It gets a new VMID and new disks, so the old guest is
  * not touched, whatever its node does later.
  */
-export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
+export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
   id: 'guest-restore-elsewhere',
   input: Input,
   form: { title: 'restore.form' },
@@ -79,8 +79,8 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
     const backup = target?.online ? await pve.guest.lastBackup(vmid, name) : null
     // The guest's own configuration is on the node that does not answer.
     const own = guest && { name: guest.name }
-    const asked = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
-    const held = asked && (await pve.storage.backupConfig({ node: name, volid: asked.volid }))
+    const place = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
+    const held = place && (await pve.storage.backupConfig({ node: name, volid: place.volid }))
     return {
       nodeParts: held ? nodeBoundDevicesIn(held) : [],
       // The guest's disks are only created by the restore, so they cannot be checked before.
@@ -91,7 +91,7 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
       backup,
       ageSec: backup ? pve.now() - backup.takenAt : 0,
       newid,
-      contents: asked && (await readBackupContents(pve, asked)),
+      contents: place && (await readBackupContents(pve, place)),
     }
   },
   stored: {
@@ -130,7 +130,7 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
   ],
 })
 
-function checksFor({ target: name }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
+function checksFor({ target: name }: Input, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { target, backup, contents, newid } = readings
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]

@@ -14,7 +14,7 @@ const Input = z.object({
     .min(1)
     .max(500),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Left = Pick<ConfiguredGuest, 'vmid' | 'name' | 'ran'>
 type Readings = {
   life: NodeLiveness
@@ -22,14 +22,14 @@ type Readings = {
   left: Left[]
 }
 
-const startedOf = ({ guests }: Wanted, { left }: Readings): Wanted['guests'] =>
+const startedOf = ({ guests }: Input, { left }: Readings): Input['guests'] =>
   guests.filter(({ vmid }) => !left.some((guest) => guest.vmid === vmid))
 
 /**
  * Starts the guests of a node that is off on other nodes: a user confirms once that it is off, and the check is
  * repeated for each guest.
  */
-export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
+export const nodeStartElsewhere = defineRunbook<Input, Readings>({
   id: 'node-start-elsewhere',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),

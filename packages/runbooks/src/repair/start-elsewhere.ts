@@ -26,7 +26,7 @@ const Input = z.object({
   }),
   start: z.boolean().default(true),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Readings = {
   guest: ConfiguredGuest | null
@@ -47,7 +47,7 @@ type Readings = {
  * directory of the node that it belongs to. If the old node were still running, moving the configuration would give one
  * disk two writers, so that node has to be proven off, and is checked again right before.
  */
-export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
+export const guestStartElsewhere = defineRunbook<Input, Readings>({
   id: 'guest-start-elsewhere',
   input: Input,
   form: { title: 'elsewhere.form' },
@@ -115,7 +115,7 @@ export async function isLastGuestOfRemovedNode(pve: PveReader, { node: from }: C
   )
 }
 
-async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Promise<Readings> {
+async function readForStart({ vmid, target: name }: Input, pve: PveReader): Promise<Readings> {
   const [guest, nodes, quorate] = await Promise.all([
     pve.guest.filed(vmid),
     pve.cluster.nodes(),
@@ -186,7 +186,7 @@ const storageOf = ({ volid }: ConfiguredDisk): string => volid.split(':')[0] ?? 
 const contentOf = (kind: ConfiguredGuest['kind'], { cdrom }: ConfiguredDisk): string =>
   cdrom ? 'iso' : kind === 'lxc' ? 'rootdir' : 'images'
 
-function checksFor({ target: name, start }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
+function checksFor({ target: name, start }: Input, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { target, quorate, life } = readings
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]

@@ -36,8 +36,8 @@ const Input = z.object({
       guest && (about.nodes.find((node) => acceptsGuests(node) && isTarget(node.name, guest, about))?.name ?? null),
   }),
   schedule: scheduleField({}).default(defaultSchedule),
-  rate: rateField({ rare: true }).optional(),
-  comment: commentField({ rare: true }).optional(),
+  rate: rateField({ advanced: true }).optional(),
+  comment: commentField({ advanced: true }).optional(),
 })
 type Input = z.infer<typeof Input>
 

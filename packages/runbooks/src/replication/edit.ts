@@ -21,10 +21,10 @@ import {
 
 const Input = z.object({
   id: jobIdField(),
-  schedule: scheduleField({ now: (config) => config['schedule'] ?? defaultSchedule }).optional(),
-  rate: rateField({ now: (config) => config['rate'] ?? '' }).nullish(),
-  comment: commentField({ now: (config) => config['comment'] ?? '' }).nullish(),
-  enabled: toggle({ label: 'storage-edit.enabled', now: (config) => !isPveTrue(config['disable']) }).optional(),
+  schedule: scheduleField({ current: (config) => config['schedule'] ?? defaultSchedule }).optional(),
+  rate: rateField({ current: (config) => config['rate'] ?? '' }).nullish(),
+  comment: commentField({ current: (config) => config['comment'] ?? '' }).nullish(),
+  enabled: toggle({ label: 'storage-edit.enabled', current: (config) => !isPveTrue(config['disable']) }).optional(),
 })
 type Input = z.infer<typeof Input>
 

@@ -11,7 +11,7 @@ export const jobIdField = () =>
   text({
     label: 'replication.id',
     max: 20,
-    form: /^[1-9]\d{2,8}-\d{1,9}$/,
+    pattern: /^[1-9]\d{2,8}-\d{1,9}$/,
     rule: say('replication.id-rule'),
     given: true,
   })
@@ -29,26 +29,26 @@ const everyMinutes = String.raw`\*/([1-9]|[1-5]\d)`
 export const defaultSchedule = '*/15'
 
 /** The common calendar events. A number alone is left out: PVE reads it as a minute, users as an hour. */
-export const scheduleField = (asking: FieldOptions) =>
+export const scheduleField = (options: FieldOptions) =>
   text({
     label: 'replication.schedule',
     help: 'replication.schedule-help',
     max: 128,
-    form: new RegExp(String.raw`^(hourly|daily|(${days} )?(${everyMinutes}|${hours}:[0-5]\d))$`),
+    pattern: new RegExp(String.raw`^(hourly|daily|(${days} )?(${everyMinutes}|${hours}:[0-5]\d))$`),
     rule: say('replication.schedule-rule'),
     expand(value) {
       // Only what PVE cannot read: its `weekly` is another day than that of cron.
       const schedule = /^@|[a-z]-[a-z]|^(\S+ ){4}/i.test(value) ? suggestCalendarEvent(value) : null
       return schedule === null ? null : { schedule }
     },
-    ...asking,
+    ...options,
   })
 
-export const rateField = (asking: FieldOptions) =>
-  number({ label: 'replication.rate', help: 'replication.rate-help', min: 1, max: 100_000, unit: 'MB/s', ...asking })
+export const rateField = (options: FieldOptions) =>
+  number({ label: 'replication.rate', help: 'replication.rate-help', min: 1, max: 100_000, unit: 'MB/s', ...options })
 
-export const commentField = (asking: FieldOptions) =>
-  text({ label: 'replication.comment', min: 1, max: 200, form: /^\P{Cc}+$/u, ...asking })
+export const commentField = (options: FieldOptions) =>
+  text({ label: 'replication.comment', min: 1, max: 200, pattern: /^\P{Cc}+$/u, ...options })
 
 export type ClusterReadings = {
   quorate: boolean | null

@@ -43,7 +43,7 @@ export type TestReadings = {
 }
 
 /** A full thin pool stops the real guests, so a test never fills a storage beyond this. */
-const mostFilled = 0.9
+const maxFillRatio = 0.9
 
 export async function readForTest({ vmid, volume, storage }: TestInput, pve: PveReader): Promise<TestReadings> {
   const guest = await pve.guest.find(vmid)
@@ -112,7 +112,7 @@ function chooseStorage(
   pve: PveReader,
 ): string | null {
   const hasRoom = ({ free, filled }: StorageWithUsage) =>
-    free !== null && filled !== null && filled < 1 && free - diskBytes >= (free / (1 - filled)) * (1 - mostFilled)
+    free !== null && filled !== null && filled < 1 && free - diskBytes >= (free / (1 - filled)) * (1 - maxFillRatio)
   const rank = ({ storage }: StorageWithUsage) =>
     2 * Number(pve.may(`/storage/${storage}`, 'Datastore.AllocateSpace')) + Number(storage === usual)
   const [best] = storages

@@ -84,12 +84,12 @@ function resourceChecks({ node }: GuestNow, copy: CopyPlan, { memoryFree }: Test
 /** A slow disk's speed, to estimate how long the test takes. */
 const bytesPerSec = 50 * 1024 ** 2
 const leastMarginSec = 600
-const mostMarginSec = 3 * 3600
+const maxMarginSec = 3 * 3600
 
 /** PVE cannot throttle a restore from a Backup Server, and a job for all guests would back up the copy too. */
 function backupHourChecks({ bytes }: FileNow, { backups, readAt }: TestReadings): RunCheck[] {
   if (backups?.isRunning) return [{ ...block('backup-hours', say('restore-test.backup-running')), passes: true }]
-  const marginSec = Math.min(mostMarginSec, leastMarginSec + (bytes ?? 0) / bytesPerSec)
+  const marginSec = Math.min(maxMarginSec, leastMarginSec + (bytes ?? 0) / bytesPerSec)
   const inSec = (backups?.nextAt ?? Infinity) - readAt
   if (inSec > marginSec) return []
   const says = say('restore-test.backup-soon', { count: Math.max(1, Math.ceil(inSec / 60)) })

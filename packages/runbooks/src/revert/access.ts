@@ -13,7 +13,7 @@ const Input = z.object({
   // PVE splits lists of users at these characters.
   ...revertInputShape(/^[^\s,;\p{Cc}]{1,200}$/u),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = {
   now: StoredSettings
   quorate: boolean | null
@@ -25,7 +25,7 @@ type Readings = {
 type Entry = { holder: string; role: string; from: boolean | null; to: boolean | null }
 
 /** Gives users, groups and tokens their former roles on one path. */
-export const accessRevert = defineRunbook<Wanted, Readings>({
+export const accessRevert = defineRunbook<Input, Readings>({
   id: 'access-put-back',
   input: Input,
   subject: ({ path }) => ({ kind: 'cluster', id: `acl ${path}` }),
@@ -62,7 +62,7 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
 })
 
 /** Roles are granted before others are withdrawn, so that the user keeps the permission for the next step. */
-function entriesOf({ lines }: Wanted, now: StoredSettings): Entry[] {
+function entriesOf({ lines }: Input, now: StoredSettings): Entry[] {
   const all = Object.entries(lines).flatMap(([holder, line]) => {
     const [present, former] = [parseAclRoles(now[holder] ?? null), parseAclRoles(line)]
     return [...new Set([...former.keys(), ...present.keys()])].map((role) => ({

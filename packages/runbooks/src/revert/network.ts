@@ -27,12 +27,12 @@ import {
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */
 const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 /** null: the interface does not exist. */
 type Change = { name: string; from: NodeInterface | null; to: NodeInterface | null }
 
 /** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
-export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
+export const networkRevert = defineRunbook<Input, NetworkReadings>({
   id: 'network-put-back',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -111,7 +111,7 @@ const changesOf = (lines: SettingLines, readings: NetworkReadings): Change[] =>
     .filter((change) => !isSame(change))
     .toSorted((a, b) => turnOf(a) - turnOf(b))
 
-function checksOf({ node, lines, replaced }: Wanted, readings: NetworkReadings): RunCheck[] {
+function checksOf({ node, lines, replaced }: Input, readings: NetworkReadings): RunCheck[] {
   const changes = changesOf(lines, readings)
   const now = linesOfNetwork(readings.interfaces)
   const left = Object.entries(lines).flatMap(([key, line]) => {

@@ -22,7 +22,7 @@ const Input = z.object({
   id: z.string().regex(/^[A-Za-z0-9][\w.:-]{0,100}$/),
   ...revertInputShape(/^[a-z][\w-]{0,40}$/),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 /** The settings of an object; null: it does not exist. */
 type State = StoredSettings | null
 type Readings = {
@@ -46,7 +46,7 @@ type Readings = {
 }
 
 /** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
-export const settingsRevert = defineRunbook<Wanted, Readings>({
+export const settingsRevert = defineRunbook<Input, Readings>({
   id: 'settings-put-back',
   input: Input,
   subject: ({ kind, id }) => (kind === 'storage' ? { kind, id } : { kind: 'cluster', id: `${kind} ${id}` }),
@@ -124,7 +124,7 @@ const newJobId = (id: string): string | undefined =>
 const isForRoot = (key: string) => ['script', 'tmpdir', 'dumpdir'].includes(key)
 
 /** A script runs as root on every node, so a link to a plan must not be able to name any other than a former one. */
-async function findUnrecorded({ id, lines }: Wanted, pve: PveReader): Promise<string[]> {
+async function findUnrecorded({ id, lines }: Input, pve: PveReader): Promise<string[]> {
   const wanted = Object.entries(lines).filter(([key, line]) => isForRoot(key) && line !== null)
   const changes = wanted.length === 0 ? [] : await pve.cluster.changesOf('job', id)
   return wanted.flatMap(([key, line]) =>
@@ -147,16 +147,16 @@ function haCosts(former: State): TranslatableMessage | null {
   return state === 'stopped' || state === 'disabled' ? say('put-back.ha-stops') : say('put-back.ha-costs', { state })
 }
 
-const listOf = ({ kind }: Wanted): SettingsList => settingsLists[kind]
-const wasAdded = ({ kind, lines }: Wanted) => lines[alwaysPresentSetting[kind]] === null
-const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[alwaysPresentSetting[kind]] === 'string'
+const listOf = ({ kind }: Input): SettingsList => settingsLists[kind]
+const wasAdded = ({ kind, lines }: Input) => lines[alwaysPresentSetting[kind]] === null
+const wasRemoved = ({ kind, lines }: Input) => typeof lines[alwaysPresentSetting[kind]] === 'string'
 
-const isPossible = (input: Wanted, now: State, key: string) =>
+const isPossible = (input: Input, now: State, key: string) =>
   canRevert(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
   !(needsStorage(key) && input.lines[key] !== null && !applySettingLines(now ?? {}, input.lines)['storage'])
 
 /** The object as it will be, with the settings that can be reverted. */
-function formerOf(input: Wanted, now: State): State {
+function formerOf(input: Input, now: State): State {
   if (wasAdded(input)) return listOf(input).add ? null : now
   const lines = Object.entries(input.lines).filter(([key]) => isPossible(input, now, key))
   return applySettingLines(now ?? {}, Object.fromEntries(lines))
@@ -172,7 +172,7 @@ const differing = (list: SettingsList, from: State, to: State): string[] =>
 const isSame = (list: SettingsList, from: State, to: State): boolean =>
   (from === null) === (to === null) && differing(list, from, to).length === 0
 
-function checksOf(input: Wanted, readings: Readings): RunCheck[] {
+function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { id, lines } = input
   const { now, guest, unusable, shorter, rules = [], excluded, newId, unrecorded, goneGroup } = readings
   const list = listOf(input)
@@ -213,7 +213,7 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
 
 type Change = { from: State; to: State }
 
-function write(input: Wanted, { from, to }: Change): PveAct {
+function write(input: Input, { from, to }: Change): PveAct {
   const { id } = input
   const list = listOf(input)
   if (to === null) return pveshAct(`DELETE ${list.entry}`, { id, sid: id, storage: id }, { node: null })
@@ -250,7 +250,7 @@ function write(input: Wanted, { from, to }: Change): PveAct {
   )
 }
 
-function step(input: Wanted, { from, to }: Change): Step {
+function step(input: Input, { from, to }: Change): Step {
   const { kind, id } = input
   const list = listOf(input)
   const now = (pve: PveReader) => pve.cluster.kept(kind, id)

@@ -41,13 +41,19 @@ const Input = z.object({
     help: 'savepoint.label-why',
     min: 1,
     max: 60,
-    form: /^\P{Cc}*[^\p{Cc}\s]\P{Cc}*$/u,
+    pattern: /^\P{Cc}*[^\p{Cc}\s]\P{Cc}*$/u,
     rule: say('savepoint.label-rule', { max: 60 }),
     empty: say('savepoint.label-empty'),
   }),
   vmids: guests({ label: 'savepoint.guests', max: maxSavePointGuests, fits: ({ template }) => !template }),
   keepDays: number({ label: 'savepoint.days', help: 'savepoint.days-why', min: 1, max: 7 }).default(3),
-  keepHours: number({ label: 'savepoint.hours', help: 'savepoint.hours-why', min: 0, max: 23, rare: true }).optional(),
+  keepHours: number({
+    label: 'savepoint.hours',
+    help: 'savepoint.hours-why',
+    min: 0,
+    max: 23,
+    advanced: true,
+  }).optional(),
   /** The name of the snapshots, chosen by Steward with the plan. */
   name: z
     .string()

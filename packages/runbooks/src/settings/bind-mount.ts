@@ -32,19 +32,19 @@ const mappedIn = (about: FormContext) => oneUser.exec(mountIn(about)?.options['i
 const id = { min: 0, max: 65_535, shown: (about: FormContext) => fieldValueOf(about, 'owners') === 'user' }
 
 const Input = z.object({
-  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, needsConfig: true }),
   /** The mount point to change; without it, one is added. */
-  key: text({ form: /^mp\d{1,3}$/, label: 'setting.mount-point', given: true, rare: true }).optional(),
+  key: text({ pattern: /^mp\d{1,3}$/, label: 'setting.mount-point', given: true, advanced: true }).optional(),
   folder: text({
     max: 400,
-    form: absolutePathPattern,
+    pattern: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder',
     suggest: (about) => mountIn(about)?.volume ?? null,
   }),
   path: text({
     max: 400,
-    form: absolutePathPattern,
+    pattern: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder-inside',
     suggest: (about) =>
@@ -82,12 +82,12 @@ const Input = z.object({
     suggest: (about) => mappedIn(about)?.[2] ?? null,
   }).default(1000),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
-const book = containerRunbookBase<Wanted>(() => true)
+const book = containerRunbookBase<Input>(() => true)
 
 /** Mounts a directory of the node in a container. It never changes the owners of files on the node. */
-export const guestBindMount = defineRunbook<Wanted, Readings>({
+export const guestBindMount = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-folder',
   permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
@@ -122,7 +122,7 @@ export const guestBindMount = defineRunbook<Wanted, Readings>({
 
 const plain = (path: string) => path.replace(/\/$/, '')
 
-function lineFor(input: Wanted, before: string, maps: boolean): string {
+function lineFor(input: Input, before: string, maps: boolean): string {
   const { userInside, userOnNode } = input
   const idmaps = {
     keep: undefined,
@@ -141,7 +141,7 @@ function lineFor(input: Wanted, before: string, maps: boolean): string {
 /** With write access to these directories, a container controls its node. */
 const systemFolder = /^\/(bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr)(\/|$)|^\/var(\/lib)?\/?$/
 
-function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtected }: Readings): RunCheck[] {
+function placeChecks(input: Input, { guest, key, before, pathUsedBy, isProtected }: Readings): RunCheck[] {
   if (key === null) return [block('slot', say('import.no-place'))]
   const line = before[key] ?? null
   const isFolder = line !== null && isHostPath(parseDisk(key, line))
@@ -165,7 +165,7 @@ export function idOnNode(idMap: string, type: 'u' | 'g', inside: number): number
   return null
 }
 
-function ownerChecks(input: Wanted, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Readings): RunCheck[] {
+function ownerChecks(input: Input, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Readings): RunCheck[] {
   const { owners, folder, userInside: inside, userOnNode } = input
   const node = guest?.node ?? ''
   if (!isShifted) return [ok('owners', say('setting.owners-are-same'))]

@@ -24,9 +24,9 @@ function deviceIn(about: FormContext) {
 const everyone = '0666'
 
 const Input = z.object({
-  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, needsConfig: true }),
   /** The device to change; without it, one is added. */
-  key: text({ form: /^dev\d{1,3}$/, label: 'field.device', given: true, rare: true }).optional(),
+  key: text({ pattern: /^dev\d{1,3}$/, label: 'field.device', given: true, advanced: true }).optional(),
   /** The device type only serves to suggest the path. */
   type: choice(
     [
@@ -39,7 +39,7 @@ const Input = z.object({
   ).optional(),
   path: text({
     max: 400,
-    form: /^\/dev(?!.*\/\.\.?(\/|$))(\/[^\s/,;=\p{Cc}]+)+$/u,
+    pattern: /^\/dev(?!.*\/\.\.?(\/|$))(\/[^\s/,;=\p{Cc}]+)+$/u,
     rule: say('setting.device-rule'),
     label: 'setting.device-path',
     suggest: (about) => deviceIn(about)?.value ?? usualPaths[fieldValueOf(about, 'type')] ?? null,
@@ -57,16 +57,16 @@ const Input = z.object({
   }).optional(),
   readOnly: toggle({
     label: 'setting.read-only',
-    rare: true,
+    advanced: true,
     suggest: (about) => isPveTrue(deviceIn(about)?.options['deny-write']),
   }).default(false),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string; usedBy: string | null }
-const book = containerRunbookBase<Wanted>(() => true)
+const book = containerRunbookBase<Input>(() => true)
 
 /** Gives a container a device of its node, such as a GPU or a USB stick. The node can still use it. */
-export const guestContainerDevice = defineRunbook<Wanted, Readings>({
+export const guestContainerDevice = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-container-device',
   permissions: [{ privilege: 'VM.Config' }, configPermissions],
@@ -107,7 +107,7 @@ function freeKey(taken: ConfigValues): string {
   return `dev${at}`
 }
 
-function lineFor({ path, group, forAll, readOnly }: Wanted, before: string): string {
+function lineFor({ path, group, forAll, readOnly }: Input, before: string): string {
   const { options } = parseDevice(before)
   return withProperties(formatPropertyLine(path, options), {
     gid: numberAsOption(group ?? null),

@@ -28,7 +28,7 @@ const Input = z.object({
   disk: diskField({ refused: (disk) => (disk === 'rootfs' ? say('setting.not-for-root') : null) }),
   path: text({
     max: 400,
-    form: absolutePathPattern,
+    pattern: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder-inside',
     shown: isContainer,
@@ -70,12 +70,12 @@ const Input = z.object({
     { label: 'setting.cache', shown: isVm, suggest: (about) => optionIn(about, 'cache') ?? 'none' },
   ).optional(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ConfigReadings & { isProtected: boolean }
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Changes the options of a disk or mount point. Its volume stays the same. */
-export const guestDiskOptions = defineRunbook<Wanted, Readings>({
+export const guestDiskOptions = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-disk-options',
   permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
@@ -115,7 +115,7 @@ export const guestDiskOptions = defineRunbook<Wanted, Readings>({
 })
 
 /** An option that already has the requested meaning keeps its spelling. */
-function partsOf(input: Wanted, line: string, isOfVm: boolean): NewLines {
+function partsOf(input: Input, line: string, isOfVm: boolean): NewLines {
   const { options } = parseProperty(line)
   const flag = (name: string, wanted: boolean | undefined, on = '1') => ({
     [name]: wanted === isPveTrue(options[name]) ? undefined : onOrAbsent(wanted, on),

@@ -13,13 +13,13 @@ import { isAnyGiven, onOrAbsent, withProperties } from '../guest/config/lines.ts
 const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
 const mountsIn = (config: ConfigValues) => (featuresIn(config)['mount'] ?? '').split(/[; ]+/).filter(Boolean)
 const feature = (name: string, label: RunMessageKey, help?: RunMessageKey) =>
-  toggle({ label, ...(help && { help }), now: (config) => isPveTrue(featuresIn(config)[name]) }).optional()
+  toggle({ label, ...(help && { help }), current: (config) => isPveTrue(featuresIn(config)[name]) }).optional()
 const mount = (type: string, label: RunMessageKey) =>
   toggle({
     label,
     // The kernel does not let an unprivileged container mount network shares.
     shown: ({ config }) => !isPveTrue(config?.['unprivileged']) || mountsIn(config ?? {}).includes(type),
-    now: (config) => mountsIn(config).includes(type),
+    current: (config) => mountsIn(config).includes(type),
   }).optional()
 
 const Input = z
@@ -36,17 +36,17 @@ const Input = z
     ({ nesting, keyctl, fuse, mknod, nfs, cifs }) => isAnyGiven(nesting, keyctl, fuse, mknod, nfs, cifs),
     refinementError(say('config.none')),
   )
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 /** Only nesting of an unprivileged container needs no root@pam (pve-container: src/PVE/LXC.pm). */
 function needsRoot({ before, wanted, isUnprivileged }: ContainerReadings): boolean {
   const [was, is] = [before, wanted].map(({ features }) => withProperties(features ?? '', { nesting: null }))
   return !isUnprivileged || was !== is
 }
-const book = containerRunbookBase<Wanted>(needsRoot)
+const book = containerRunbookBase<Input>(needsRoot)
 
 /** Changes a container's features, which allow more than PVE's default, such as running Docker. */
-export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
+export const guestFeatures = defineRunbook<Input, ContainerReadings>({
   ...book,
   id: 'guest-features',
   input: Input,
@@ -66,7 +66,7 @@ export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   ],
 })
 
-function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Wanted, config: ConfigValues): string | null {
+function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Input, config: ConfigValues): string | null {
   const types: Readonly<Record<string, boolean | undefined>> = { nfs, cifs }
   const added = Object.keys(types).filter((type) => types[type])
   const mounts = [...new Set([...mountsIn(config), ...added])].filter((type) => types[type] !== false)

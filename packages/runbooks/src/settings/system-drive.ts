@@ -16,7 +16,7 @@ import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
-  vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template, byConfig: true }),
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template, needsConfig: true }),
   drive: choice(
     [
       { value: 'efi', label: 'setting.drive-efi' },
@@ -38,7 +38,7 @@ const Input = z.object({
     shown: (about) => fieldValueOf(about, 'drive') === 'efi',
   }).default(false),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
@@ -52,7 +52,7 @@ type Readings = GuestReadings & {
 const bytes = 4 * 1024 ** 2
 
 /** Adds one of the small drives that PVE fills itself: EFI variables, the state of a TPM, or cloud-init data. */
-export const guestSystemDrive = defineRunbook<Wanted, Readings>({
+export const guestSystemDrive = defineRunbook<Input, Readings>({
   id: 'guest-system-drive',
   input: Input,
   form: { title: 'setting.drive-form' },
@@ -117,7 +117,7 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
   next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })
 
-function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
+function slotFor(drive: Input['drive'], taken: ConfigValues): string | null {
   if (drive !== 'cloudinit') return drive === 'efi' ? 'efidisk0' : 'tpmstate0'
   // Cloud kernels have no driver for IDE, so it goes where the VM's disks are.
   const bus = Object.keys(taken).some((key) => /^scsi\d/.test(key)) ? 'scsi' : 'ide'
@@ -125,7 +125,7 @@ function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
 }
 
 /** PVE ignores the size of these drives (qemu-server: src/PVE/API2/Qemu.pm, create_disks). */
-function lineFor({ drive, storage, secureBoot }: Wanted, { to }: Readings): string {
+function lineFor({ drive, storage, secureBoot }: Input, { to }: Readings): string {
   if (drive === 'cloudinit') return `${storage}:cloudinit`
   if (drive === 'tpm') return `${storage}:1,version=v2.0`
   return `${storage}:1${formatOptionFor(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${secureBoot ? 1 : 0}`

@@ -79,8 +79,8 @@ export function withReboot(book: Runbook): Runbook {
       const says = impact.says?.key === say('config.may-wait').key ? null : impact.says
       return { ...impact, downtime: 'restart', says }
     },
-    next: (input, readings, told) =>
-      rebootIn(readings) === undefined ? (book.next?.(input, readings, told) ?? []) : [],
+    next: (input, readings, remarks) =>
+      rebootIn(readings) === undefined ? (book.next?.(input, readings, remarks) ?? []) : [],
   }
 }
 

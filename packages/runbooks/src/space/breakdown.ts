@@ -6,7 +6,7 @@ import { mebibyte, sum } from './limits.ts'
 import { fileNameOf } from './proposal.ts'
 
 type Part = SpaceReport['parts'][number]
-const mostLines = 5
+const maxLines = 5
 
 const kindOf = (volume: ListedVolume): Part['kind'] =>
   isGuestDisk(volume)
@@ -73,7 +73,7 @@ export function growthOf(
   ]
     .filter(({ bytes }) => bytes >= mebibyte)
     .toSorted((a, b) => b.bytes - a.bytes)
-    .slice(0, mostLines)
+    .slice(0, maxLines)
   const rest = change === null ? 0 : change - sum(lines.map(({ bytes }) => bytes))
   const title = say(lines.length > 0 ? 'space.grown-rest' : 'space.grown-all')
   return Math.abs(rest) < mebibyte ? lines : [...lines, { title, detail: say('space.grown-rest-why'), bytes: rest }]
@@ -83,7 +83,7 @@ export function growthOf(
 export const largestDisksOf = ({ volumes, guests }: Inventory): SpaceReport['largest'] =>
   volumes
     .filter((volume) => isGuestDisk(volume) && (volume.used ?? 0) >= 16 * mebibyte)
-    .slice(0, mostLines)
+    .slice(0, maxLines)
     .map(({ volid, vmid, used }) => ({
       title: say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? `VMID ${vmid}` }),
       detail: say('space.names', { names: fileNameOf(volid) }),

@@ -14,9 +14,9 @@ type Grown = readonly { mount: string; bytes: number }[]
 /** What each file system of a guest has gained in the last day. */
 export type GrowthInside = (vmid: number) => Promise<Grown>
 
-const mostGuests = 100
+const maxGuests = 100
 /** Each may cost a call to its agent. */
-const mostGrownGuests = 8
+const maxGrownGuests = 8
 
 const totalOf = (grown: Grown): number => sum(grown.map(({ bytes }) => bytes))
 
@@ -29,7 +29,7 @@ export async function readDiskGrowthLines(
   // Thick LVM has allocated every block beforehand.
   const guests = inventories.flatMap(({ kind, residents }) => (kind === 'lvm' ? [] : residents))
   const growing: { guest: GuestOnStorage; grown: Grown }[] = []
-  for (const guest of largestFirst(guests.filter(({ disks }) => disks.length > 0)).slice(0, mostGuests)) {
+  for (const guest of largestFirst(guests.filter(({ disks }) => disks.length > 0)).slice(0, maxGuests)) {
     const grown = (await growthInside(guest.vmid)).filter(({ bytes }) => bytes >= mebibyte)
     if (grown.length > 0) growing.push({ guest, grown })
   }
@@ -39,7 +39,7 @@ export async function readDiskGrowthLines(
   const lines: SpaceReport['growth'] = []
   for (const { guest, grown } of growing
     .toSorted((a, b) => totalOf(b.grown) - totalOf(a.grown))
-    .slice(0, mostGrownGuests))
+    .slice(0, maxGrownGuests))
     for (const { disks, bytes } of await divideByDisk(pve, guest, grown))
       lines.push({
         title: say('space.grown-disk', { name: guest.name }),

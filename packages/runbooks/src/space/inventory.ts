@@ -2,7 +2,7 @@ import type { StoredSettings } from '@steward/pve-format'
 import type { ListedVolume, PolledGuest, PveReader, StorageConfigNow, StorageNow, ThinPoolNow } from '../pve-reader.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
-import { mostProposalsOfKind } from './limits.ts'
+import { maxProposalsOfKind } from './limits.ts'
 import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
 import { fileNameOf } from './proposal.ts'
 import { findThinPool, thinPoolNameOf } from './thin-pool.ts'
@@ -56,7 +56,7 @@ export async function readInventory(
     ),
   )
 
-  const asked = kind === 'zfspool' && datasets.size === 0 ? await askLargestDisks(pve, row, listed) : null
+  const selected = kind === 'zfspool' && datasets.size === 0 ? await askLargestDisks(pve, row, listed) : null
 
   function usedBy(volume: ListedVolume): number | null {
     const name = fileNameOf(volume.volid)
@@ -64,7 +64,10 @@ export async function readInventory(
     if (kind === 'pbs') return null
     if (!isGuestDisk(volume) || kind === 'lvm') return volume.used ?? volume.bytes
     return (
-      thin?.get(`${settings['vgname']}/${name}`) ?? datasets.get(name)?.used ?? asked?.get(volume.volid) ?? volume.used
+      thin?.get(`${settings['vgname']}/${name}`) ??
+      datasets.get(name)?.used ??
+      selected?.get(volume.volid) ??
+      volume.used
     )
   }
 
@@ -77,7 +80,7 @@ export async function readInventory(
 /** PVE reports a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */
 async function askLargestDisks(pve: PveReader, { node, storage }: StorageNow, disks: readonly ListedVolume[]) {
   const sizes = new Map<string, number | undefined>()
-  for (const { volid } of disks.toSorted((a, b) => (b.bytes ?? 0) - (a.bytes ?? 0)).slice(0, mostProposalsOfKind))
+  for (const { volid } of disks.toSorted((a, b) => (b.bytes ?? 0) - (a.bytes ?? 0)).slice(0, maxProposalsOfKind))
     sizes.set(volid, (await pve.storage.volume({ node, storage, volid }))?.used)
   return sizes
 }

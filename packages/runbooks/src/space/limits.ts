@@ -12,9 +12,9 @@ export const targetShare = 0.7
 export const fullShare = 0.995
 
 /** A page with more proposals of one kind helps nobody, and each costs requests. */
-export const mostProposalsOfKind = 12
+export const maxProposalsOfKind = 12
 /** Each file is a step of its own. Another change deletes the rest. */
-export const mostFilesInProposal = 200
+export const maxFilesInProposal = 200
 
 export const percent = (share: number): number => Math.round(share * 100)
 export const shareOf = ({ used, free }: Pick<SpaceUsage, 'used' | 'free'>): number =>

@@ -51,7 +51,7 @@ const Input = z
     url: text({
       label: 'template.url',
       help: 'template.url-why',
-      form: /^https?:\/\/[^\s/]+\/\S+$/,
+      pattern: /^https?:\/\/[^\s/]+\/\S+$/,
       rule: say('template.url-rule'),
       remark: privateHostRemark,
     }),

@@ -131,13 +131,13 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
 }
 
 /** The catalogue's cause, in terms of this download. */
-function whyNot(words: string, { storage }: FileLocation) {
-  if (hasCause(words, 'storage-full') || hasCause(words, 'download-not-written'))
+function whyNot(message: string, { storage }: FileLocation) {
+  if (hasCause(message, 'storage-full') || hasCause(message, 'download-not-written'))
     return say('storage.ran-full', { storage })
-  if (hasCause(words, 'host-unreachable') || hasCause(words, 'download-refused')) return say('storage.download-cut')
-  if (hasCause(words, 'file-type-wrong')) return say('storage.not-an-image')
-  if (!hasCause(words, 'download-checksum-wrong')) return null
-  const [, got, wanted] = /got '(\w{8})\w*' != expect '(\w{8})/.exec(words) ?? []
+  if (hasCause(message, 'host-unreachable') || hasCause(message, 'download-refused')) return say('storage.download-cut')
+  if (hasCause(message, 'file-type-wrong')) return say('storage.not-an-image')
+  if (!hasCause(message, 'download-checksum-wrong')) return null
+  const [, got, wanted] = /got '(\w{8})\w*' != expect '(\w{8})/.exec(message) ?? []
   return got !== undefined && wanted !== undefined
     ? say('storage.mismatch-sums', { got, wanted })
     : say('storage.mismatch')

@@ -42,7 +42,7 @@ export const FromGuestSchema = z
       label: 'convert.packages',
       help: 'convert.packages-why',
       max: 1000,
-      form: /^[A-Za-z0-9][A-Za-z0-9+._-]*(?: +[A-Za-z0-9][A-Za-z0-9+._-]*)*$/,
+      pattern: /^[A-Za-z0-9][A-Za-z0-9+._-]*(?: +[A-Za-z0-9][A-Za-z0-9+._-]*)*$/,
       rule: say('convert.packages-rule'),
     }).optional(),
     inside: choice(
@@ -50,7 +50,7 @@ export const FromGuestSchema = z
         { value: 'agent', label: 'convert.by-agent', help: 'convert.by-agent-why' },
         { value: 'hand', label: 'convert.by-hand' },
       ],
-      { label: 'convert.inside', rare: true },
+      { label: 'convert.inside', advanced: true },
     ).default('agent'),
   })
   .refine(({ way, name }) => way === 'itself' || name !== undefined, refinementError(say('rule.name'), 'name'))

@@ -71,7 +71,7 @@ export const TemplateInput = z
     url: text({
       label: 'template.url',
       help: 'template.url-why',
-      form: /^https?:\/\/[^\s/]+\/\S+$/,
+      pattern: /^https?:\/\/[^\s/]+\/\S+$/,
       rule: say('template.url-rule'),
       remark: privateHostRemark,
       shown: isOwn('url'),
@@ -120,7 +120,7 @@ export const TemplateInput = z
       },
     }),
     bridge: bridge({ node: (about) => fieldValueOf(about, 'node') || null }),
-    vlan: number({ label: 'template.vlan', min: 1, max: 4094, rare: true }).optional(),
+    vlan: number({ label: 'template.vlan', min: 1, max: 4094, advanced: true }).optional(),
     firmware: choice(
       [
         { value: 'auto', label: 'template.firmware-auto', help: 'template.firmware-auto-why' },
@@ -130,7 +130,7 @@ export const TemplateInput = z
       ],
       {
         label: 'template.firmware',
-        rare: true,
+        advanced: true,
         refused(value, about) {
           const fits: readonly string[] | undefined = imageOf(about)?.firmware
           return value === 'auto' || !fits || fits.includes(value) ? null : say('template.firmware-not')
@@ -143,14 +143,14 @@ export const TemplateInput = z
         { value: 'host', label: 'template.cpu-host', help: 'template.cpu-host-why' },
       ],
       // Without KVM, the node's own CPU type is not available.
-      { label: 'template.cpu', rare: true, shown: ({ typed }) => typed['kvm'] !== false },
+      { label: 'template.cpu', advanced: true, shown: ({ typed }) => typed['kvm'] !== false },
     ).default('auto'),
     kvm: kvmField((about) => fieldValueOf(about, 'node')),
 
     user: text({
       label: 'template.user',
       help: 'template.user-why',
-      form: /^[a-z_][a-z0-9_-]{0,31}$/,
+      pattern: /^[a-z_][a-z0-9_-]{0,31}$/,
       rule: say('template.user-rule'),
       suggest: userOf,
       why: (user) => (user === '' ? say('template.user-own') : null),
@@ -165,22 +165,22 @@ export const TemplateInput = z
     github: text({
       label: 'template.github',
       help: 'template.account-why',
-      form: /^[A-Za-z0-9](?:[A-Za-z0-9-]{0,38})$/,
+      pattern: /^[A-Za-z0-9](?:[A-Za-z0-9-]{0,38})$/,
       rule: say('template.account-rule'),
     }).optional(),
     password: secret({ min: 8, help: 'template.password-why' }).optional(),
     gitlab: text({
       label: 'template.gitlab',
-      form: /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,254}$/,
+      pattern: /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,254}$/,
       rule: say('template.account-rule'),
-      rare: true,
+      advanced: true,
     }).optional(),
     agent: toggle({
       label: 'template.agent',
       help: 'template.agent-why',
       shown: (about) => canInstallAgent(fieldValueOf(about, 'image')) && !hasOwnFiles(about),
       // Scripts have to ask for it, because a token cannot run the shell command.
-      first: () => true,
+      initial: () => true,
     }).default(false),
     ...customSettingsShape({
       nodeOf: (about) => fieldValueOf(about, 'node'),
@@ -196,13 +196,13 @@ export const TemplateInput = z
     cicustom: text({
       label: 'snippet.existing',
       help: 'snippet.existing-why',
-      form: /^(?:(?:^|\b,)(?:user|vendor|network|meta)=[A-Za-z][\w.-]*:snippets\/[^\s,/=]+)+$/,
+      pattern: /^(?:(?:^|\b,)(?:user|vendor|network|meta)=[A-Za-z][\w.-]*:snippets\/[^\s,/=]+)+$/,
       rule: say('snippet.existing-rule'),
       shown: hasOwnFiles,
     }).optional(),
-    dns: nameservers({ label: 'template.dns', help: 'template.dns-why', rare: true }).optional(),
-    domain: guestName({ label: 'template.domain', remark: () => null, rare: true }).optional(),
-    upgrade: toggle({ label: 'template.upgrade', rare: true }).default(true),
+    dns: nameservers({ label: 'template.dns', help: 'template.dns-why', advanced: true }).optional(),
+    domain: guestName({ label: 'template.domain', remark: () => null, advanced: true }).optional(),
+    upgrade: toggle({ label: 'template.upgrade', advanced: true }).default(true),
   })
   .refine(
     ({ image: id, url }) => id !== 'url' || imageFileNameOf(url ?? '') !== null,

@@ -51,7 +51,7 @@ export const mirrorShape = {
   mirrorUrl: text({
     label: 'template.mirror-url',
     help: 'template.mirror-url-why',
-    form: mirrorAddress,
+    pattern: mirrorAddress,
     rule: say('template.mirror-rule'),
     remark: privateHostRemark,
     shown: (about) => fromCatalog(about) && about.typed['mirror'] === 'other',

@@ -57,10 +57,10 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
  * as the plan has announced that it may.
  */
 function rebootWanted(node: string): (pve: PveReader) => Promise<boolean> {
-  let asked: boolean | null = null
+  let isRequested: boolean | null = null
   return async (pve) => {
-    asked ??= (await upgradeOn(node, pve))?.rebootWanted ?? (await pve.node.rebootNeeded(node)) ?? true
-    return asked
+    isRequested ??= (await upgradeOn(node, pve))?.rebootWanted ?? (await pve.node.rebootNeeded(node)) ?? true
+    return isRequested
   }
 }
 

@@ -33,15 +33,15 @@ test('a tile neither offers nor accepts turning off the guest in which Steward r
   const tokens = { has: () => true, actorOf: async () => ({}) }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
   const presses = createTileActionService({ clock: { now: () => 0 }, seen, tokens, service } as never)
-  const asked = {
+  const request = {
     board: testBoardId,
     tile: testTile('1', 'Steward', '101', { actions: ['restart', 'shutdown'] }),
     key: '',
     address: '',
   }
-  expect(presses.possible(testBoardId, asked.tile)).toEqual(['restart'])
-  expect(await presses.press({ ...asked, action: 'shutdown' })).toEqual({ result: 'not-now', runs: [] })
-  expect(await presses.press({ ...asked, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
+  expect(presses.possible(testBoardId, request.tile)).toEqual(['restart'])
+  expect(await presses.press({ ...request, action: 'shutdown' })).toEqual({ result: 'not-now', runs: [] })
+  expect(await presses.press({ ...request, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
   expect(start).toHaveBeenCalledOnce()
 })
 

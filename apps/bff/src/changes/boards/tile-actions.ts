@@ -19,12 +19,12 @@ const patienceSec = 120
  */
 const stateLagSec = 20
 
-type Asked = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
-type Press = Pick<Asked, 'board' | 'action'> & { at: number; runs: { cluster: string; id: number }[] }
+type RequestOptions = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
+type Press = Pick<RequestOptions, 'board' | 'action'> & { at: number; runs: { cluster: string; id: number }[] }
 
 export type TileActionService = {
   /** Starts a run for each affected guest, and returns their numbers. */
-  press(asked: Asked): Promise<{ result: 'started' | 'paused' | 'not-now'; runs: number[] }>
+  press(request: RequestOptions): Promise<{ result: 'started' | 'paused' | 'not-now'; runs: number[] }>
   /** The last action on a tile, while it is worth showing. */
   shown(tile: string): Promise<TileView['pressed']>
   /** The actions that are possible with a tile's guests now. */
@@ -64,7 +64,11 @@ export function createTileActionService({ clock, log, tokens, service, runs, liv
       return row && !known?.isSuspect?.(id) ? [{ cluster, row }] : []
     })
 
-  async function startOne({ board, key, address }: Asked, cluster: string, input: { vmid: number; action: string }) {
+  async function startOne(
+    { board, key, address }: RequestOptions,
+    cluster: string,
+    input: { vmid: number; action: string },
+  ) {
     const actor = await tokens.actorOf(board, { cluster, address })
     if (!actor)
       throw new AppError('forbidden', 'This board has no token for the cluster.', { reason: { key: 'board-no-token' } })
@@ -84,15 +88,15 @@ export function createTileActionService({ clock, log, tokens, service, runs, liv
   }
 
   return {
-    async press(asked) {
-      const { board, tile, action } = asked
+    async press(request) {
+      const { board, tile, action } = request
       const started: Press['runs'] = []
       let result: 'started' | 'paused' | 'not-now' = 'not-now'
       for (const { cluster, row } of guestsOf(tile)) {
         const power = powerFor(action, row)
         if (power === null) continue
         try {
-          const { id } = await startOne(asked, cluster, { vmid: row.vmid, action: power })
+          const { id } = await startOne(request, cluster, { vmid: row.vmid, action: power })
           started.push({ cluster, id })
         } catch (error) {
           log.info({ err: error, board, tile: tile.id }, 'a board action was not carried out')

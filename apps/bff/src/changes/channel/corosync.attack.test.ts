@@ -86,17 +86,17 @@ const sendLocal = (content: string, present = node.read(local), shell = '/bin/sh
   node.ask(`corosync-conf replace-local ${sha256(present)} ${content.length}`, { input: content, shell })
 
 describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
-  test.each(Object.entries(attacks))('corosync’s own file is not replaced: %s', (_, [content, words]) => {
+  test.each(Object.entries(attacks))('corosync’s own file is not replaced: %s', (_, [content, message]) => {
     node.write('/etc/pve/.members', renderMembersFile({ attic: true, barn: false }, false))
     const { status, err } = sendLocal(content, sampleCorosyncConf, shell)
-    expect(err).toMatch(words)
+    expect(err).toMatch(message)
     expect(status).toBe(1)
     expect(node.read(local)).toBe(sampleCorosyncConf)
   })
 
-  test.each(Object.entries(attacks))('the file is not replaced: %s', (_, [content, words]) => {
+  test.each(Object.entries(attacks))('the file is not replaced: %s', (_, [content, message]) => {
     const { status, err } = send(content, { shell })
-    expect(err).toMatch(words)
+    expect(err).toMatch(message)
     expect(status).toBe(1)
     expect(node.read(file)).toBe(sampleCorosyncConf)
     expect(node.has(`${file}.new`)).toBe(false)

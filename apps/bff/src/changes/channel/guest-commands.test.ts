@@ -86,9 +86,9 @@ describe('a guest’s configuration', () => {
   test.each([
     ['its node is online', { attic: true, barn: true }, 'barn is online'],
     ['the target is not a member', { barn: false, cellar: true }, 'attic is no member'],
-  ])('stays when %s', (_, online, words) => {
+  ])('stays when %s', (_, online, args) => {
     node.write(members, renderMembersFile(online))
-    expect(move()).toMatchObject({ status: 1, err: `steward-dispatch: ${words}\n` })
+    expect(move()).toMatchObject({ status: 1, err: `steward-dispatch: ${args}\n` })
     expect(node.has(from)).toBe(true)
   })
 

@@ -33,7 +33,7 @@ test('a container gets the same script as a VM, and none of the caller’s input
   for (const command of inGuest) expect(node.send(command, { input: 'id\n' }).out).toBe(guestScript)
   expect(node.calls()).toEqual(
     ['count', 'health', `start 0123456789abcdef ${'0'.repeat(64)}`, 'state 0123456789abcdef'].map(
-      (words) => `pct exec 108 -- /bin/sh -s -- ${words}`,
+      (args) => `pct exec 108 -- /bin/sh -s -- ${args}`,
     ),
   )
 })

@@ -138,11 +138,11 @@ function openSocket({ host, port }: SshAddress): Promise<Socket> {
 }
 
 function failureOf(error: Error & { level?: string }, target: SshTarget, seen: string | null): SshFailure {
-  const words = sanitizeText(error.message, 300)
+  const message = sanitizeText(error.message, 300)
   if (seen !== null && seen !== target.hostKey)
     return new SshFailure('host-key-changed', 'the server presented a different host key', { seen })
-  if (error.level === 'client-authentication') return new SshFailure('key-refused', words)
-  return new SshFailure('unreachable', words)
+  if (error.level === 'client-authentication') return new SshFailure('key-refused', message)
+  return new SshFailure('unreachable', message)
 }
 
 function exec(client: Client, command: string, options: SshOptions) {

@@ -111,8 +111,8 @@ describe.runIf(isSshdInstalled())('over a real sshd', () => {
       const session = await openSsh(sshd.target)
       const tried = async (line: string) => {
         const { status, output } = await session.exec(line)
-        const told = JSON.stringify(line).slice(0, 200)
-        expect([status, output.split(':')[0]], told).toEqual([126, 'steward-dispatch refuses'])
+        const shown = JSON.stringify(line).slice(0, 200)
+        expect([status, output.split(':')[0]], shown).toEqual([126, 'steward-dispatch refuses'])
       }
       for (let at = 0; at < forbiddenCommands.length; at += 6)
         await Promise.all(forbiddenCommands.slice(at, at + 6).map(tried))

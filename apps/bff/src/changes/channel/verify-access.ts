@@ -51,7 +51,7 @@ const unlisted: readonly string[] = [
  */
 const openings: Readonly<Record<string, (client: Client, target: SshTarget) => Promise<string | null>>> = {
   shell: (client) =>
-    asked((done) =>
+    pending((done) =>
       client.shell(false, (error, stream) => {
         if (error) return done(error)
         stream.on('exit', (status: number | null) =>
@@ -60,26 +60,26 @@ const openings: Readonly<Record<string, (client: Client, target: SshTarget) => P
         stream.resume().end('id\n')
       }),
     ),
-  terminal: (client) => asked((done) => client.exec(harmless, { pty: true }, done)),
-  'agent-forwarding': (client) => asked((done) => client.exec(harmless, done)),
-  'x11-forwarding': (client) => asked((done) => client.exec(harmless, { x11: true }, done)),
-  sftp: (client) => asked((done) => client.sftp(done)),
+  terminal: (client) => pending((done) => client.exec(harmless, { pty: true }, done)),
+  'agent-forwarding': (client) => pending((done) => client.exec(harmless, done)),
+  'x11-forwarding': (client) => pending((done) => client.exec(harmless, { x11: true }, done)),
+  sftp: (client) => pending((done) => client.sftp(done)),
   // Forwards to the SSH server itself, which certainly exists: "connection refused" would come from the other end and
   // would not prove a refusal.
   'port-forwarding': (client, { port }) =>
-    asked((done) =>
+    pending((done) =>
       client.forwardOut('127.0.0.1', 0, '127.0.0.1', port, (error) =>
         done(error && 'reason' in error && error.reason === prohibited ? error : null),
       ),
     ),
-  'listening-port': (client) => asked((done) => client.forwardIn('127.0.0.1', 0, done)),
+  'listening-port': (client) => pending((done) => client.forwardIn('127.0.0.1', 0, done)),
 }
 
 const openingMs = 10_000
 /** SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254, 5.1). */
 const prohibited = 1
 
-function asked(ask: (done: (error?: Error | null) => void) => void): Promise<string | null> {
+function pending(ask: (done: (error?: Error | null) => void) => void): Promise<string | null> {
   return new Promise((resolve) => {
     // A timeout does not count as a refusal.
     const timer = setTimeout(() => resolve(null), openingMs)
@@ -157,8 +157,8 @@ async function isShut(
 ): Promise<ChannelProbe> {
   const session = await openSsh(target, what === 'agent-forwarding' ? new EmptyAgent() : null)
   try {
-    const words = await open(session.client, target)
-    return { what, expects: 'refused', ok: words !== null, words: words ?? '' }
+    const failure = await open(session.client, target)
+    return { what, expects: 'refused', ok: failure !== null, words: failure ?? '' }
   } catch (error) {
     if (error instanceof SshFailure) throw error
     return {

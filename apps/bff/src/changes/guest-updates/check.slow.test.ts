@@ -1,7 +1,19 @@
 import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, passTime } from '../../testing/steward.ts'
 import { params, type RunWorld } from '../runs/testing/world.ts'
-import { check, detailsOf, harmless, openLab, setSystem, skipDays, turnOn, updateProblems } from './testing/lab.ts'
+import {
+  check,
+  container,
+  detailsOf,
+  dns,
+  harmless,
+  openLab,
+  setSystem,
+  skipDays,
+  turnOn,
+  updateProblems,
+  vm,
+} from './testing/lab.ts'
 
 let world: RunWorld
 afterEach(() => world.end())

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, type TestBrowser } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
-import { openLab, setSystem, turnOn, update } from './testing/lab.ts'
+import { container, dns, openLab, setSystem, turnOn, update, vm } from './testing/lab.ts'
 
 let world: RunWorld
 let owner: TestBrowser

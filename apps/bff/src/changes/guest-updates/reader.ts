@@ -17,14 +17,14 @@ type Call = { words: readonly string[]; command: ShellCommand; withinSec: number
 const firstPollMs = 300
 const longestPollMs = 3000
 /** The script limits its output, but a guest can send anything. */
-const mostCharacters = 512 * 1024
+const maxCharacters = 512 * 1024
 
 /** When the agent cannot start a program, PVE's daemon drops the connection, and its proxy answers 596. */
 const isAgentFailure = (error: unknown): boolean =>
   error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
 
 export function guestUpdateReader(
-  { api, asked, clock, cluster }: ReaderContext,
+  { api, translateErrors, clock, cluster }: ReaderContext,
   { shell, sources }: { shell: ShellReads; sources: GuestUpdateSources },
 ): GuestUpdateReader {
   /** The agent returns the final status only once, so a lost response counts as no answer. */
@@ -36,7 +36,7 @@ export function guestUpdateReader(
       for (let ms = firstPollMs; clock.monotonic() < until; ms = Math.min(2 * ms, longestPollMs)) {
         await clock.sleep(ms)
         const { data } = await api().call('agentExecStatus', { node, vmid, pid })
-        if (data.exited === 1) return decodeOutput((data['out-data'] ?? '').slice(0, mostCharacters))
+        if (data.exited === 1) return decodeOutput((data['out-data'] ?? '').slice(0, maxCharacters))
       }
       return null
     } catch (error) {
@@ -48,7 +48,7 @@ export function guestUpdateReader(
   async function run<Result>(guest: GuestLocation, call: Call, parse: (output: string) => Result) {
     const output =
       guest.kind === 'qemu'
-        ? await asked(() => runByAgent(guest, call))
+        ? await translateErrors(() => runByAgent(guest, call))
         : (await shell(call.command, guest.node))?.output
     return output === null || output === undefined ? null : parse(output)
   }
@@ -56,7 +56,7 @@ export function guestUpdateReader(
   /** A VM's `ostype` may be wrong, and Windows has no shell for the script. */
   async function windowsName({ kind, node, vmid }: GuestLocation): Promise<string | null> {
     if (kind !== 'qemu') return null
-    const reply = await asked(() =>
+    const reply = await translateErrors(() =>
       api()
         .call('agentOsinfo', { node, vmid })
         .catch((error: unknown) => (isAgentFailure(error) ? null : Promise.reject(error))),
@@ -70,7 +70,7 @@ export function guestUpdateReader(
   return {
     ...sources,
     tasksSince: (node, since) =>
-      asked(async () => {
+      translateErrors(async () => {
         const read = (from: PveApi) => from.call('nodeTasks', { node, since, source: 'all', limit: 500 })
         // A schedule's token only sees its own tasks.
         const { data } = await read(cluster.reader?.() ?? api()).catch(() => read(api()))

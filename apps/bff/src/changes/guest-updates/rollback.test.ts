@@ -5,7 +5,9 @@ import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import {
   breaking,
   check,
+  container,
   detailsOf,
+  dns,
   ended,
   harmless,
   isAt,
@@ -17,6 +19,7 @@ import {
   untilRun,
   update,
   updateProblems,
+  vm,
 } from './testing/lab.ts'
 
 let world: RunWorld

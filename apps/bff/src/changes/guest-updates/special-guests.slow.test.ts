@@ -2,7 +2,19 @@ import os from 'node:os'
 import { afterEach, expect, test, vi } from 'vitest'
 import { callAsRoot, eventually, guestsOf, passTime } from '../../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from '../runs/testing/world.ts'
-import { breaking, ended, harmless, openLab, setSystem, turnOn, update } from './testing/lab.ts'
+import {
+  bound,
+  breaking,
+  container,
+  dns,
+  ended,
+  harmless,
+  openLab,
+  setSystem,
+  turnOn,
+  update,
+  vm,
+} from './testing/lab.ts'
 
 let world: RunWorld
 afterEach(async () => {

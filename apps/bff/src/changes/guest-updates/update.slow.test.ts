@@ -5,9 +5,12 @@ import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import {
   backupsIn,
+  bound,
   breaking,
   check,
+  container,
   detailsOf,
+  dns,
   ended,
   harmless,
   isAt,
@@ -21,6 +24,7 @@ import {
   untilRun,
   update,
   updateProblems,
+  vm,
 } from './testing/lab.ts'
 
 let world: RunWorld

@@ -11,7 +11,7 @@ import type { ClusterView } from '../../pve/clusters/views.ts'
 import { lastKnownConfig } from '../../pve/readers/round-results.ts'
 import { type BackupListing, readBackups } from '../../pve/lookups/backups.ts'
 
-type Asked = {
+type RequestOptions = {
   clusterView: ClusterView
   api: PveApi
   node: string
@@ -30,7 +30,7 @@ export async function readNodeRecoveryOptions({
   node,
   endpoints,
   renumbered,
-}: Asked): Promise<NodeLoss> {
+}: RequestOptions): Promise<NodeLoss> {
   const { poller, view } = clusterView
   const clusterState = poller.clusterState()
   const ran = createWasRunningLookup(poller)

@@ -17,7 +17,7 @@ type Offer = { via: string; port: number; ticket: string }
 const timeoutMs = 15_000
 
 export async function useConsole<Result>(
-  { api, guest, offer, mostBytes }: { api: PveApi; guest: GuestLocation; offer: Offer; mostBytes: number },
+  { api, guest, offer, maxBytes }: { api: PveApi; guest: GuestLocation; offer: Offer; maxBytes: number },
   use: (stream: ConsoleStream) => Promise<Result>,
 ): Promise<Result> {
   const path = `/nodes/${guest.node}/${guest.kind}/${guest.vmid}/vncwebsocket`
@@ -41,7 +41,7 @@ export async function useConsole<Result>(
   socket.addEventListener('message', ({ data }: { data: unknown }) => {
     const chunk = data instanceof ArrayBuffer ? Buffer.from(data) : Buffer.from(String(data))
     total += chunk.length
-    if (total > mostBytes) return fail('the console has sent too much')
+    if (total > maxBytes) return fail('the console has sent too much')
     chunks.push(chunk)
     buffered += chunk.length
     notify()

@@ -22,7 +22,7 @@ export function parseProcesses(output: string): ProcessNow[] | null {
 /** Lists the processes of a container whose console is a shell (docs/dev/pve-behaviour.md §15.1). */
 export async function listProcesses(api: PveApi, guest: GuestLocation): Promise<ProcessNow[]> {
   const { via, data } = await api.call('lxcTerminal', { node: guest.node, vmid: guest.vmid })
-  return useConsole({ api, guest, offer: { via, ...data }, mostBytes: 512 * 1024 }, async (stream) => {
+  return useConsole({ api, guest, offer: { via, ...data }, maxBytes: 512 * 1024 }, async (stream) => {
     stream.write(`${data.user}:${data.ticket}\n`)
     await stream.read('OK'.length)
     const type = () => stream.write(`0:${command.length + 1}:${command}\r`)

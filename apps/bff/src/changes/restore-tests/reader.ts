@@ -8,12 +8,12 @@ import { listProcesses } from './processes.ts'
 import { takeScreenshot } from './screenshot.ts'
 
 export function restoreTestReader(
-  { api, asked }: ReaderContext,
+  { api, translateErrors }: ReaderContext,
   save: (mark: string, png: Buffer) => Promise<void>,
 ): RestoreTestReader {
   /** A console that cannot be used leaves the copy uninspected; it does not stop the test. */
   const throughConsole = <Result>({ vmid }: GuestLocation, use: () => Promise<Result>) =>
-    asked(async () => {
+    translateErrors(async () => {
       if (!isTestVmid(vmid)) throw new TypeError(`guest ${vmid} is not the copy of a restore test`)
       try {
         return await use()
@@ -26,7 +26,7 @@ export function restoreTestReader(
 
   return {
     backupActivity: () =>
-      asked(async () => {
+      translateErrors(async () => {
         const [tasks, jobs] = await Promise.all([api().call('clusterTasks', {}), api().call('clusterBackup', {})])
         const starts = jobs.data.flatMap((job) => (job.enabled === 0 ? [] : (job['next-run'] ?? [])))
         return {
@@ -35,11 +35,11 @@ export function restoreTestReader(
         }
       }),
     mayUseEmptyBridge: () =>
-      asked(async () => {
+      translateErrors(async () => {
         const { data } = await api().call('accessPermissions', { path: emptyBridgePath })
         return 'SDN.Use' in (data[emptyBridgePath] ?? {})
       }),
-    recentTasks: (node) => asked(() => readRecentTasks(api(), node)),
+    recentTasks: (node) => translateErrors(() => readRecentTasks(api(), node)),
     processes: (copy) => throughConsole(copy, () => listProcesses(api(), copy)),
     async saveScreenshot(copy, mark) {
       const png = await throughConsole(copy, () => takeScreenshot(api(), copy))

@@ -5,20 +5,17 @@ import { ConsoleFailed, useConsole, type ConsoleStream } from './console-stream.
 
 export type Frame = { width: number; height: number; rgb: Buffer }
 
-const mostPixels = 3840 * 2160
+const maxPixels = 3840 * 2160
 const bytesPerPixel = 4
 
 /** A picture of a VM's screen as PNG. PVE's API has no call for that, so one frame is read over VNC (RFC 6143). */
 export async function takeScreenshot(api: PveApi, guest: GuestLocation): Promise<Buffer> {
   const { via, data } = await api.call('qemuConsole', { node: guest.node, vmid: guest.vmid, websocket: true })
-  const mostBytes = 2 * mostPixels * bytesPerPixel
-  const { width, height, rgb } = await useConsole(
-    { api, guest, offer: { via, ...data }, mostBytes },
-    async (stream) => {
-      await signIn(stream, data.password ?? data.ticket)
-      return readFrame(stream)
-    },
-  )
+  const maxBytes = 2 * maxPixels * bytesPerPixel
+  const { width, height, rgb } = await useConsole({ api, guest, offer: { via, ...data }, maxBytes }, async (stream) => {
+    await signIn(stream, data.password ?? data.ticket)
+    return readFrame(stream)
+  })
   // Loaded on demand, because it would otherwise stay in memory for a few pictures a month.
   const { encode } = await import('fast-png')
   return Buffer.from(encode({ width, height, data: rgb, channels: 3 }))
@@ -58,7 +55,7 @@ const desktopSize = -223
 const setEncodings = Buffer.from([2, 0, 0, 2, 0, 0, 0, 0, 0xff, 0xff, 0xff, 0x21])
 
 function emptyFrame(width: number, height: number): Frame {
-  if (width * height === 0 || width * height > mostPixels) throw new ConsoleFailed('the screen has an unusable size')
+  if (width * height === 0 || width * height > maxPixels) throw new ConsoleFailed('the screen has an unusable size')
   return { width, height, rgb: Buffer.alloc(width * height * 3) }
 }
 

@@ -109,8 +109,8 @@ export function createRestoreTestToken({ clock, database, tokens }: Deps): Resto
     const spec = specOf(await idOf(), existing)
     const role = editedRole(spec, existing)
     if (role !== null) {
-      const words = inEnglish(say('schedule.role-differs', { role }))
-      throw new AppError('token-refused', words, { reason: { key: 'role-edited', params: { role } } })
+      const message = inEnglish(say('schedule.role-differs', { role }))
+      throw new AppError('token-refused', message, { reason: { key: 'role-edited', params: { role } } })
     }
     const steps = [
       createUserStep(user, spec.comment),

@@ -82,7 +82,7 @@ function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
   const asks = steps.find(
-    ({ id, confirmation: confirmation }) => confirmation && isDone(confirmation.since) && !isDone(id),
+    ({ id, confirmation }) => confirmation && isDone(confirmation.since) && !isDone(id),
   )?.confirmation
   return asks ? { returnsAt: confirmationDeadline(asks, record) } : {}
 }
@@ -161,8 +161,8 @@ export async function toRunReply(
 }
 
 function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'asks'> {
-  const asked = stepAwaitingConfirmation(record)
-  const asks = steps.find(({ id }) => id === asked?.id)?.confirmation
+  const confirming = stepAwaitingConfirmation(record)
+  const asks = steps.find(({ id }) => id === confirming?.id)?.confirmation
   return asks ? { asks: { says: asks.says, until: confirmationDeadline(asks, record) } } : {}
 }
 
@@ -193,11 +193,11 @@ function againOf({ state }: RunRecord, batch: BatchProgress | null): NextRun[] {
 /** Possible next actions, depending on the result. */
 function nextOf(record: RunRecord) {
   const book = findRunbook(record.runbook)
-  const told = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
+  const remarks = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
   if (record.state === 'needs-attention') return leftIn(record)
   const leftOpen = record.state === 'cancelled' && book?.afterCancel?.(record.steps)
   if (leftOpen) return book?.alternatives?.(record.input, record.facts, new Set([leftOpen.key]))
-  if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, told)
+  if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, remarks)
   const hasFailed =
     record.state === 'failed' || record.state === 'partly' || (record.state === 'undone' && record.problem !== null)
   const litter = (record.litter ?? []).map((volume): NextRun => ({
@@ -207,8 +207,8 @@ function nextOf(record: RunRecord) {
   }))
   // A process that holds the lock file would block the alternatives too.
   const isLocked =
-    told.has('engine.lock-file') || record.steps.some(({ problem }) => problem?.params?.['cause'] === 'guest-busy')
-  const otherwise = hasFailed && !isLocked ? book?.alternatives?.(record.input, record.facts, told) : []
+    remarks.has('engine.lock-file') || record.steps.some(({ problem }) => problem?.params?.['cause'] === 'guest-busy')
+  const otherwise = hasFailed && !isLocked ? book?.alternatives?.(record.input, record.facts, remarks) : []
   return [...litter, ...(otherwise ?? [])]
 }
 

@@ -9,7 +9,7 @@ import { whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
 import { selectedGuests } from './guests.ts'
 
 /** Each plan takes several requests. Guests that were skipped go to the end of the queue, so the next time gets further. */
-const mostTried = 50
+const maxCandidates = 50
 
 /** Tests the guest whose last test is oldest. One that cannot be tested is recorded as skipped, and the next is tried. */
 export async function fireRestoreTest(
@@ -28,7 +28,7 @@ export async function fireRestoreTest(
   let says = say('schedule.no-guests')
   let tried = 0
   for (const { vmid } of queue) {
-    if (tried === mostTried) break
+    if (tried === maxCandidates) break
     if (!(await requesterHas(actor, { path: `/vms/${vmid}`, privilege: 'VM.Backup' }))) continue
     tried += 1
     const made = await makePlan(actor, { runbook: 'restore-test', input: { vmid } })

@@ -2,19 +2,23 @@ import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import {
   backupsIn,
+  bound,
   breaking,
+  container,
   detailsOf,
+  dns,
   ended,
   isAt,
   openLab,
-  openLabFor,
   setSystem,
   skipDays,
   snapshotsOf,
   turnOn,
   untilRun,
-  update,
   updateProblems,
+  openLabFor,
+  update,
+  vm,
 } from '../guest-updates/testing/lab.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import { passToNextTime, readSchedule, saveHourly, scheduleParams } from './testing.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { GuestRow, RunCheck, ScheduleAction, SchedulePlan } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { say } from '@steward/runbooks'
+import { listChecks, say } from '@steward/runbooks'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../channel/service.ts'
@@ -134,11 +134,11 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
 }
 
 /** Asking PVE takes a request for each guest. */
-const mostAsked = 30
+const maxQueried = 30
 
 async function snapshotChecks({ cluster, auth, clusterView: { poller } }: Actor, guests: readonly GuestRow[]) {
   const unable: GuestRow[] = []
-  for (const guest of guests.filter(({ state }) => state !== 'unknown').slice(0, mostAsked)) {
+  for (const guest of guests.filter(({ state }) => state !== 'unknown').slice(0, maxQueried)) {
     const { kind, node, vmid } = guest
     const call = kind === 'qemu' ? 'qemuFeature' : 'lxcFeature'
     const reply = await cluster

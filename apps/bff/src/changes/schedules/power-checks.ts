@@ -3,7 +3,7 @@ import { say } from '@steward/runbooks'
 import type { Actor } from '../../users/access/actor.ts'
 import type { Planner } from '../runs/plan/plans.ts'
 import { joinNames } from './guests.ts'
-import { mostPlanned } from './storage-checks.ts'
+import { maxPlanned } from './storage-checks.ts'
 
 /** Unlike a lock or a running task, these do not pass by themselves. */
 const isLastingObstacle = ({ says }: RunCheck): boolean =>
@@ -16,7 +16,7 @@ export async function nextStartChecks(
   makePlan: Planner,
 ): Promise<RunCheck[]> {
   const checks: RunCheck[] = []
-  for (const guest of guests.filter(({ state }) => state !== 'unknown').slice(0, mostPlanned)) {
+  for (const guest of guests.filter(({ state }) => state !== 'unknown').slice(0, maxPlanned)) {
     const { vmid, state } = guest
     const input = { vmid, action: state === 'running' ? 'reboot' : 'start' }
     const made = await makePlan(actor, { runbook: 'guest-power', input }).catch(() => null)

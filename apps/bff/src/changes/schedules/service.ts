@@ -51,7 +51,7 @@ type Deps = PlanDeps & {
 
 type ScheduleToken = Pick<RecurringSchedule, 'user' | 'actor'> & { recurring: Pick<Recurring, 'grants'> }
 
-const mostSchedules = 2000
+const maxSchedules = 2000
 
 export function createScheduleService(deps: Deps): ScheduleService {
   const { clock, scheduler, monitor, tokens, testToken, checkAccess, note } = deps
@@ -183,9 +183,9 @@ export function createScheduleService(deps: Deps): ScheduleService {
     const block = plan.checks.find(({ level }) => level === 'block')
     if (block) throw new AppError('run-blocked', inEnglish(block.says))
     if (plan.hash !== hash) throw new AppError('run-plan-changed', 'Something has changed. Review the schedule again.')
-    if (!replaces && scheduler.all().length >= mostSchedules)
-      throw new AppError('limit-reached', `At most ${mostSchedules} schedules can be stored.`, {
-        reason: { key: 'schedule-limit', params: { max: mostSchedules } },
+    if (!replaces && scheduler.all().length >= maxSchedules)
+      throw new AppError('limit-reached', `At most ${maxSchedules} schedules can be stored.`, {
+        reason: { key: 'schedule-limit', params: { max: maxSchedules } },
       })
     if (replaces && replaces.user !== setUp?.plan.token && replaces.recurring.grants.length > 0)
       await assertIdle(actor, replaces.id)

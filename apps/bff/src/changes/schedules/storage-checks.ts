@@ -5,7 +5,7 @@ import type { Planner } from '../runs/plan/plans.ts'
 import { problemsOf, storagesOfGuest } from '../runs/reader/problems.ts'
 
 /** Each plan takes several requests. */
-export const mostPlanned = 10
+export const maxPlanned = 10
 
 const stopsSnapshot = ({ id, level, unchecked }: RunCheck): boolean =>
   /^(?:room|metadata|reserved|open|problem)-/.test(id) && (level === 'block' || unchecked === true)
@@ -29,7 +29,7 @@ export async function snapshotStorageChecks(
   let planned = 0
   for (const guest of guests) {
     if (guest.state === 'unknown' || !storagesOf(guest).some(([place]) => unchecked.has(place))) continue
-    if ((planned += 1) > mostPlanned) break
+    if ((planned += 1) > maxPlanned) break
     const input = { vmid: guest.vmid, series: 'plan', label: '0', keepCount: 1 }
     const made = await makePlan(actor, { runbook: 'guest-snapshot-rotate', input }).catch(() => null)
     // A plan that its own checks block, as for a locked guest, has not looked at any storage.

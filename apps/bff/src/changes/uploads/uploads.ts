@@ -29,7 +29,7 @@ export type UploadService = {
    *
    * @throws AppError that names the field.
    */
-  announce(actor: Actor, wish: UploadRequest): Promise<Upload>
+  announce(actor: Actor, request: UploadRequest): Promise<Upload>
   /** Receives the data, and returns when PVE has all of it. */
   receive(actor: Actor, id: string, file: Readable): Promise<Upload>
   find(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
@@ -42,7 +42,7 @@ export type UploadService = {
 
 type Kept = {
   upload: Upload
-  wish: UploadRequest
+  request: UploadRequest
   cluster: string
   user: string
   touchedAt: number
@@ -96,7 +96,7 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
       sleep: (ms, signal) => clock.sleep(ms, signal),
     })
     if (end.outcome === 'ok' || end.outcome === 'warnings') change(kept, { state: 'done' })
-    else change(kept, { state: 'failed', problem: whyNotStored(end.exitStatus, kept.wish), words: end.exitStatus })
+    else change(kept, { state: 'failed', problem: whyNotStored(end.exitStatus, kept.request), words: end.exitStatus })
   }
 
   async function note(actor: Actor, { upload }: Kept) {
@@ -116,7 +116,7 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
   }
 
   return {
-    async announce(actor, wish) {
+    async announce(actor, request) {
       const { cluster, user } = actor
       const open = [...all.values()].filter(({ upload }) => !isOver(upload))
       if (open.length >= inAll || open.filter((other) => other.user === user).length >= perUser)
@@ -124,26 +124,26 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
           reason: { key: 'too-many-uploads' },
         })
       if (cluster.freeze) throw new AppError('frozen', 'All changes to this cluster are paused.')
-      const name = normalizeUploadName(wish.name)
-      await checkPlace(actor, { ...wish, name })
-      await checkNew(actor, { ...wish, name })
+      const name = normalizeUploadName(request.name)
+      await checkPlace(actor, { ...request, name })
+      await checkNew(actor, { ...request, name })
       const id = randomBytes(12).toString('hex')
       const upload: Upload = {
         id,
-        node: wish.node,
-        storage: wish.storage,
-        volid: `${wish.storage}:${wish.content}/${name}`,
-        bytes: wish.bytes,
+        node: request.node,
+        storage: request.storage,
+        volid: `${request.storage}:${request.content}/${name}`,
+        bytes: request.bytes,
         sent: 0,
         state: 'ready',
-        sha256: wish.sha256 ?? null,
+        sha256: request.sha256 ?? null,
         upid: null,
         problem: null,
         words: null,
       }
       const ending = new AbortController()
       const kept = { upload, user, ending, cluster: cluster.record.id, touchedAt: unixSeconds(clock) }
-      all.set(id, { ...kept, wish: { ...wish, name } })
+      all.set(id, { ...kept, request: { ...request, name } })
       return upload
     },
     async receive(actor, id, file) {
@@ -151,18 +151,18 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
       if (kept.upload.state !== 'ready')
         throw new AppError('bad-input', 'This file has already been sent.', { reason: { key: 'upload-repeated' } })
       change(kept, { state: 'sending' })
-      const { wish, ending } = kept
+      const { request, ending } = kept
       try {
         const upid = await uploadFile(actor.cluster.transport, actor.auth, {
-          ...wish,
-          via: connectionTo(actor.cluster, wish.node),
+          ...request,
+          via: connectionTo(actor.cluster, request.node),
           file,
           onPiece: watch(kept),
           signal: ending.signal,
         })
         change(kept, { state: 'storing', upid })
       } catch (error) {
-        const whole = kept.upload.sent === wish.bytes
+        const whole = kept.upload.sent === request.bytes
         const isPve = error instanceof PveError && (error.status !== null || whole)
         // If the browser disconnects, the file ends with an error of its own.
         const isClosed =
@@ -172,16 +172,20 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
         change(kept, {
           state: 'failed',
           problem:
-            (await hasNoRoom(actor, wish)) ??
-            (isClosed ? say('upload.closed', { node: wish.node }) : say(isPve ? 'upload.refused' : 'upload.cut')),
+            (await hasNoRoom(actor, request)) ??
+            (isClosed ? say('upload.closed', { node: request.node }) : say(isPve ? 'upload.refused' : 'upload.cut')),
           words: isClosed ? null : errorMessageOf(error),
         })
         await note(actor, kept)
         // The browser's request ended cleanly but too early, which is not PVE's fault.
-        if (file.readableEnded && kept.upload.sent < wish.bytes)
-          throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`, {
-            reason: { key: 'upload-size' },
-          })
+        if (file.readableEnded && kept.upload.sent < request.bytes)
+          throw new AppError(
+            'bad-input',
+            `The file has ${kept.upload.sent} bytes, but ${request.bytes} were announced.`,
+            {
+              reason: { key: 'upload-size' },
+            },
+          )
         throw error
       }
       follow(actor, kept, kept.upload.upid ?? '')
@@ -229,8 +233,8 @@ async function hasNoRoom(
   return free !== undefined && free < bytes ? say('upload.temp-full', { node }) : null
 }
 
-const whyNotStored = (words: string, { storage }: UploadRequest): TranslatableMessage =>
-  words.includes('No space left') ? say('storage.ran-full', { storage }) : say('upload.not-stored')
+const whyNotStored = (message: string, { storage }: UploadRequest): TranslatableMessage =>
+  message.includes('No space left') ? say('storage.ran-full', { storage }) : say('upload.not-stored')
 
 const refused = (field: keyof UploadRequest, says: TranslatableMessage) =>
   new AppError('bad-input', inEnglish(says), { fields: { [field]: inEnglish(says) }, says: { [field]: says } })

@@ -75,7 +75,7 @@ function emptyLog(sqlite: SQLite.Database): () => void {
   return () => clearInterval(timer)
 }
 
-const mostPrepared = 200
+const maxPrepared = 200
 
 /**
  * Caches prepared statements. Kysely prepares one per query, and their native memory is invisible to the garbage
@@ -91,7 +91,7 @@ function keepPrepared(sqlite: SQLite.Database) {
     kept.delete(sql)
     kept.set(sql, statement)
     const [oldest] = kept.keys()
-    if (kept.size > mostPrepared && oldest !== undefined) kept.delete(oldest)
+    if (kept.size > maxPrepared && oldest !== undefined) kept.delete(oldest)
     return statement
   }
 }

@@ -87,7 +87,7 @@ const renewMs = 30 * dayMs
 /**
  * A renewed certificate keeps up to this many earlier names, because behind NAT they can only be learnt from visitors.
  */
-const namesAtMost = 40
+const maxNames = 40
 
 /** Loaded on demand: the X.509 library takes 25 MB of memory and is needed once a year. */
 const authority = () => import('./authority.ts')
@@ -124,7 +124,7 @@ function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
         wanted.every((name) => isFor(shown, name))
       if (server && isGood) return server
       const before = shown ? namesOf(shown).filter(isPermitted) : []
-      const all = [...new Set([...wanted, ...before])].slice(0, namesAtMost)
+      const all = [...new Set([...wanted, ...before])].slice(0, maxNames)
       const issued = await (await authority()).issueServerCertificate(root, all, clock.now())
       keep(serverFile, issued)
       return issued

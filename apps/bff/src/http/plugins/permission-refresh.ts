@@ -17,8 +17,8 @@ export function installPermissionRefresh(
   app.addHook('preHandler', async (request) => {
     const session = deps.requestAuth.session(request)
     if (!session) return
-    const asked = OfCluster.safeParse(request.params).data?.cluster
-    const holders = [...session.holders.values()].filter(({ cluster }) => asked === undefined || cluster === asked)
+    const parsed = OfCluster.safeParse(request.params).data?.cluster
+    const holders = [...session.holders.values()].filter(({ cluster }) => parsed === undefined || cluster === parsed)
     await Promise.all(
       holders.map(async ({ cluster: id, user }) => {
         const cluster = deps.registry.find(id)

@@ -13,13 +13,13 @@ export function consoleHandlers({ requestAuth, consoles }: Deps): Pick<Handlers,
     openConsole({ params, body }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       const session = requestAuth.require(request).idHash
-      const asked = { api: cluster.api(auth), session, isText: body.mode === 'text', serial: body.serial }
-      if (body.node !== undefined) return consoles.open({ ...asked, subject: { kind: 'node', node: body.node } })
+      const requested = { api: cluster.api(auth), session, isText: body.mode === 'text', serial: body.serial }
+      if (body.node !== undefined) return consoles.open({ ...requested, subject: { kind: 'node', node: body.node } })
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       const guest = clusterView.view.rows('guests').find(({ vmid }) => vmid === body.vmid)
       if (!guest) throw new AppError('not-found', 'There is no such guest.')
       const { kind, node, vmid } = guest
-      return consoles.open({ ...asked, subject: { kind, node, vmid } })
+      return consoles.open({ ...requested, subject: { kind, node, vmid } })
     },
   }
 }

@@ -46,7 +46,7 @@ export const storageHandlers = ({
 })
 
 /** Each download uses one of the connections to its node, and a task there. */
-const mostDownloads = { perUser: 2, inAll: 4 }
+const maxDownloads = { perUser: 2, inAll: 4 }
 
 /** Registers the download of a file from a backup, which is streamed and never stored here. */
 export function installBackupFileRoute(app: FastifyInstance, { requestAuth, clock, audit }: Deps) {
@@ -62,7 +62,7 @@ export function installBackupFileRoute(app: FastifyInstance, { requestAuth, cloc
       const bytes = request.query.bytes === undefined ? null : Number(request.query.bytes)
       const { cluster, user, auth } = requestAuth.ticket(request, request.params.cluster)
       const own = [...active].filter((task) => task.user === user)
-      if (own.length >= mostDownloads.perUser || active.size >= mostDownloads.inAll)
+      if (own.length >= maxDownloads.perUser || active.size >= maxDownloads.inAll)
         throw new TooManyAttempts('Other downloads from backups are still running. Wait until one has ended.')
 
       const download = { user }

@@ -26,7 +26,7 @@ export function createImageUpdateChecker({
   outside: ExternalClient
   clock: Clock
 }): ImageUpdateChecker {
-  const asked = new Map<string, { since: number; answer: Promise<Answer> }>()
+  const lookups = new Map<string, { since: number; answer: Promise<Answer> }>()
 
   async function ask(id: string): Promise<Answer> {
     const image = findImage(id)
@@ -41,13 +41,13 @@ export function createImageUpdateChecker({
   }
 
   async function remembered(id: string): Promise<Answer> {
-    const known = asked.get(id)
+    const known = lookups.get(id)
     if (known) {
       const answer = await known.answer
       if (ageMs(clock, known.since * 1000) < ('trouble' in answer ? troubleSec : rememberedSec) * 1000) return answer
     }
     const answer = ask(id)
-    if (findImage(id)) asked.set(id, { since: unixSeconds(clock), answer })
+    if (findImage(id)) lookups.set(id, { since: unixSeconds(clock), answer })
     return answer
   }
 

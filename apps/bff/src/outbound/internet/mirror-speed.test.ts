@@ -8,12 +8,12 @@ import { createWebClient } from '../../runtime/web-client.ts'
 /** A proxy in place of the internet. */
 let server: Server
 let port: number
-let asked: string[] = []
+let calls: string[] = []
 beforeEach(async () => {
-  asked = []
+  calls = []
   server = createServer((request, response) => {
     const url = new URL(request.url ?? '')
-    asked.push(url.href)
+    calls.push(url.href)
     if (url.hostname.startsWith('mirrors.ustc')) return
     if (url.hostname.startsWith('mirrors.bfsu')) response.writeHead(503).end()
     else if (url.hostname.startsWith('mirrors.aliyun')) response.writeHead(302, { location: 'http://127.0.0.2/' }).end()
@@ -41,7 +41,7 @@ test('the node measures the mirror, and reports why one does not respond', async
     trouble: { params: { words: '404 Not Found' } },
   })
   expect(await measure('tuna', refusal('timeout', 'no answer'))).toMatchObject({ trouble: { key: 'outside.slow' } })
-  expect(asked).toEqual([])
+  expect(calls).toEqual([])
 })
 
 test('without the permission to use the node, Steward reads only the beginning of a file', async () => {
@@ -53,7 +53,7 @@ test('without the permission to use the node, Steward reads only the beginning o
   expect(await measure('bfsu', forbidden)).toMatchObject({ trouble: { key: 'outside.refused' } })
   // A redirect to the private network is not followed.
   expect(await measure('aliyun', forbidden)).toMatchObject({ trouble: { key: 'outside.address' } })
-  expect(asked.map((url) => new URL(url).hostname)).toEqual([
+  expect(calls.map((url) => new URL(url).hostname)).toEqual([
     'deb.debian.org',
     'mirrors.ustc.edu.cn',
     'mirrors.bfsu.edu.cn',

@@ -8,7 +8,7 @@ import type { WebClient } from '../../runtime/web-client.ts'
 /** PVE itself would wait longer for a host that does not respond. */
 const answerMs = 10_000
 
-type Asked = {
+type RequestOptions = {
   /** Makes the PVE node request a URL. */
   requestFromNode: (url: string, answerMs: number) => Promise<unknown>
   outside: Pick<WebClient, 'speed'>
@@ -20,7 +20,7 @@ type Asked = {
  */
 export async function measureMirror(
   id: string,
-  { requestFromNode: lookFromNode, outside }: Asked,
+  { requestFromNode: lookFromNode, outside }: RequestOptions,
 ): Promise<MirrorSpeed> {
   const mirror = packageMirrors.find((candidate) => candidate.id === id)
   if (!mirror) throw new AppError('not-found', 'There is no such mirror.')

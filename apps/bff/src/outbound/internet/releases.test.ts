@@ -9,7 +9,7 @@ import { releaseFeedUrlOf } from './releases.ts'
 let world: RunWorld
 let server: Server
 let port: number
-let asked = 0
+let count = 0
 let answer: { status: number; text: string }
 const release = (tag: string, more: object = {}) => ({
   status: 200,
@@ -23,7 +23,7 @@ const release = (tag: string, more: object = {}) => ({
 
 beforeAll(async () => {
   server = createServer((_, response) => {
-    asked += 1
+    count += 1
     response.writeHead(answer.status).end(answer.text)
   })
   port = await listenOnFreePort(server)
@@ -55,7 +55,7 @@ test('no request is sent until it is switched on, then one a day, and a newer ve
   world.steward.clock.jump(2 * 86_400)
   await world.root.signIn(cluster)
   await save({ isOn: false })
-  expect(asked).toBe(0)
+  expect(count).toBe(0)
 
   expect(await save()).toMatchObject({
     isNewer: true,
@@ -66,12 +66,12 @@ test('no request is sent until it is switched on, then one a day, and a newer ve
   await world.restart()
   await world.root.signIn(cluster)
   expect(await read()).toMatchObject({ isNewer: true })
-  expect(asked).toBe(1)
+  expect(count).toBe(1)
 
   answer = release('v0.0.1')
   // After the restart the clock is two days behind.
   world.steward.clock.jump(3 * 86_400)
-  await eventually(() => asked === 2, 'the question of the next day')
+  await eventually(() => count === 2, 'the question of the next day')
   await world.root.signIn(cluster)
   expect(await eventually(async () => !(await read()).isNewer && read(), 'the answer')).toMatchObject({
     newest: { version: '0.0.1' },

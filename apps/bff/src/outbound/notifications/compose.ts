@@ -22,7 +22,7 @@ export type ClusterLink = { id: string; name: string; origin: string | null }
 
 /** How many problems a message names, and how many of them with their cause: nobody reads more on a phone. */
 const most = 12
-const mostDetailed = 5
+const maxDetailed = 5
 
 const speech = new Map<Locale, Promise<RuleTranslator>>()
 
@@ -86,7 +86,7 @@ export async function composeNotification(
   const lines = [
     ...problems.map((row, index) => [
       say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
-      ...(index < mostDetailed ? [`– ${detailOf(row)}`] : []),
+      ...(index < maxDetailed ? [`– ${detailOf(row)}`] : []),
     ]),
     ...resolved.map((row) => [resolvedTitleOf(row)]),
   ]

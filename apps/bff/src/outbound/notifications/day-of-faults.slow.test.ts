@@ -41,7 +41,7 @@ const forward = (seconds: number) => advanceClocks(world, seconds)
 const pass = (seconds: number) => advanceAndAwaitCheck(world, seconds)
 
 /** Expects these messages next, in any order, and then none for some minutes. */
-async function told(...messages: string[]) {
+async function expectMessages(...messages: string[]) {
   const before = received.length
   for (let step = 0; step < 150 && received.length < before + messages.length; step += 1) {
     await pass(15)
@@ -57,28 +57,28 @@ const post = (path: string) => callAsRoot(world.simulator, { method: 'POST', pat
 test('a day of faults sends each message once to the right users, and then "resolved"', async () => {
   const { simulator } = world
   await simulator.event('node-power-off', { node: 'chestnut' })
-  await told(...both('chestnut is offline'))
+  await expectMessages(...both('chestnut is offline'))
   await simulator.event('node-power-on', { node: 'chestnut' })
-  await told(...both('Resolved: chestnut is offline'))
+  await expectMessages(...both('Resolved: chestnut is offline'))
 
   await simulator.event('guest-set', { vmid: 103, behaviour: 'ignores-acpi', agent: 'dead' })
   await post('/nodes/beech/qemu/103/status/shutdown')
-  await told('admin: files: shutdown hangs')
+  await expectMessages('admin: files: shutdown hangs')
   await post('/nodes/beech/qemu/103/status/stop')
-  await told('admin: Resolved: files: shutdown hangs')
+  await expectMessages('admin: Resolved: files: shutdown hangs')
   await simulator.event('guest-set', { vmid: 103, behaviour: 'obedient', agent: 'alive' })
   await post('/nodes/beech/qemu/103/status/start')
 
   const backup = { node: 'ash', taskType: 'vzdump', id: '101', seconds: 30 }
   await simulator.event('task-start', { ...backup, endsAs: 'No space left on device' })
-  await told('admin: Backup of home-assistant failed on ash: the backup storage is full')
+  await expectMessages('admin: Backup of home-assistant failed on ash: the backup storage is full')
   await simulator.event('task-start', backup)
-  await told('admin: Resolved: Backup of home-assistant failed on ash: the backup storage is full')
+  await expectMessages('admin: Resolved: Backup of home-assistant failed on ash: the backup storage is full')
 
   await simulator.event('storage-fill', { storage: 'nas', percent: 97 })
-  await told(...both('Storage nas is 97 % full'))
+  await expectMessages(...both('Storage nas is 97 % full'))
   await simulator.event('storage-fill', { storage: 'nas', percent: 50 })
-  await told(...both('Resolved: Storage nas is 97 % full'))
+  await expectMessages(...both('Resolved: Storage nas is 97 % full'))
 
   // All nodes wait for the storage and are found one after the other. In the end PVE has no data of any of them.
   await simulator.event('storage-hang', { storage: 'nas' })
@@ -87,40 +87,40 @@ test('a day of faults sends each message once to the right users, and then "reso
   // The metrics must stand still for half a minute, and the problem then needs as long to be confirmed.
   await eventually(() => received.length === before + 2, 'the storage to be named', { withinSec: 120 })
   expect(received.splice(before).toSorted()).toEqual(both('Storage nas unavailable on ash'))
-  await told()
-  await told()
+  await expectMessages()
+  await expectMessages()
   await simulator.event('storage-recover', { storage: 'nas' })
-  await told(...both('Resolved: Storage nas unavailable on ash'))
+  await expectMessages(...both('Resolved: Storage nas unavailable on ash'))
 
   await simulator.event('node-power-off', { node: 'chestnut' })
-  await told(...both('chestnut is offline'))
+  await expectMessages(...both('chestnut is offline'))
   await simulator.event('node-power-on', { node: 'chestnut' })
-  await told(...both('Resolved: chestnut is offline'))
+  await expectMessages(...both('Resolved: chestnut is offline'))
   // From now on the node goes and returns repeatedly.
   await simulator.event('node-power-off', { node: 'chestnut' })
-  await told(...both('chestnut is offline'))
+  await expectMessages(...both('chestnut is offline'))
   await simulator.event('node-power-on', { node: 'chestnut' })
-  await told()
+  await expectMessages()
   // A brief outage now sends nothing, and one that lasts sends one message.
   const beforeBriefOutage = received.length
   await simulator.event('node-power-off', { node: 'chestnut' })
   for (let step = 0; step < 3; step += 1) await pass(15)
   await simulator.event('node-power-on', { node: 'chestnut' })
   for (let step = 0; step < 6; step += 1) await pass(15)
-  await told()
+  await expectMessages()
   expect(received.slice(beforeBriefOutage)).toEqual([])
   await simulator.event('node-power-off', { node: 'chestnut' })
-  await told(...both('chestnut is offline'))
+  await expectMessages(...both('chestnut is offline'))
   await simulator.event('node-power-on', { node: 'chestnut' })
-  await told()
+  await expectMessages()
   for (let step = 0; step < 4; step += 1) await pass(300)
-  await told(...both('Resolved: chestnut is offline'))
+  await expectMessages(...both('Resolved: chestnut is offline'))
 
   for (const vmid of [101, 103, 105]) await simulator.event('guest-set', { vmid, state: 'io-error' })
-  await told(...both('home-assistant paused: I/O error · 3 problems'))
+  await expectMessages(...both('home-assistant paused: I/O error · 3 problems'))
   await world.restart(world.steward.clock)
   await world.root.signIn(cluster)
-  await told()
+  await expectMessages()
   for (const vmid of [101, 103, 105]) await simulator.event('guest-set', { vmid, state: 'running' })
-  await told(...both('3 problems resolved'))
+  await expectMessages(...both('3 problems resolved'))
 }, 300_000)

@@ -11,15 +11,15 @@ const deliver = createMessageSender({ proxy: null, pushKeys: {} as never })
 const message: NotificationMessage = { title: 'ash is offline', lines: [], severity: 'critical', link: null }
 
 test('a service in the private network gets no request until it is allowed, and the error names the setting', async () => {
-  const asked: string[] = []
+  const calls: string[] = []
   const server = createServer((request, response) => {
-    asked.push(request.url ?? '')
+    calls.push(request.url ?? '')
     response.end('ok')
   })
   const url = `http://127.0.0.1:${await listenOnFreePort(server)}/hook`
   const send = (isPrivate: boolean) => deliver({ kind: 'webhook', typed: { url }, isPrivate }, message)
   await expect(send(false)).rejects.toMatchObject({ isPrivate: true })
-  expect(asked).toEqual([])
+  expect(calls).toEqual([])
   await expect(send(true)).resolves.toContain('200')
   server.close()
 })

@@ -64,7 +64,7 @@ export function parseDeliveryRefusal(
 }
 
 /** The upper limit for the retry delay that a service can request. */
-const mostWaitSec = 24 * 3600
+const maxWaitSec = 24 * 3600
 
 /** The retry delay that a service requests. `Retry-After` has seconds or a date; Telegram and Discord use the body. */
 function waitIn({ retryAfter }: Answer, said: Said, nowMs: number): number {
@@ -73,7 +73,7 @@ function waitIn({ retryAfter }: Answer, said: Said, nowMs: number): number {
   const header = retryAfter ?? ''
   const inHeader = /^\d+$/.test(header) ? Number(header) : (Date.parse(header) - nowMs) / 1000
   const known = [inHeader, Number(inBody ?? 0)].filter((seconds) => seconds > 0)
-  return Math.min(mostWaitSec, Math.ceil(Math.max(0, ...known)))
+  return Math.min(maxWaitSec, Math.ceil(Math.max(0, ...known)))
 }
 
 const isObject = (value: unknown): value is Said => typeof value === 'object' && value !== null

@@ -119,9 +119,11 @@ test('existing problems of a new cluster are reported later, unless they are cri
 
 test('critical problems are repeated if the target is set up so', () => {
   const worst = row('a', { severity: 'critical' })
-  const told = [toldOf(worst), toldOf(row('b'))]
-  expect(due([worst, row('b')], { told, now: noon + 7 * 3600 }).problems).toEqual([])
-  expect(due([worst, row('b')], { told, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems).toEqual(['a'])
+  const known = [toldOf(worst), toldOf(row('b'))]
+  expect(due([worst, row('b')], { told: known, now: noon + 7 * 3600 }).problems).toEqual([])
+  expect(due([worst, row('b')], { told: known, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems).toEqual([
+    'a',
+  ])
 })
 
 test('a lasting problem that pages show at once is only reported after half a minute', () => {

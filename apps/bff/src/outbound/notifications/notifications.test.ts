@@ -81,13 +81,13 @@ test('a node that goes off is reported once, and once when it is back, even afte
   await save(ntfy())
   await world.simulator.event('node-power-off', { node: 'chestnut' })
   await inTime(() => titles().some((title) => title.includes('chestnut')), 'the news of the dead node')
-  const told = received.find(({ body }) => String(body['title']).includes('chestnut'))
-  expect(told).toMatchObject({
+  const reply = received.find(({ body }) => String(body['title']).includes('chestnut'))
+  expect(reply).toMatchObject({
     path: '/',
     headers: { authorization: 'Bearer tk_secret_token' },
     body: { topic: 'home' },
   })
-  expect(String(told?.body['click'])).toMatch(/^http:\/\/steward\.lan\/c\/cluster\/findings\?id=/)
+  expect(String(reply?.body['click'])).toMatch(/^http:\/\/steward\.lan\/c\/cluster\/findings\?id=/)
 
   await world.restart()
   await world.root.signIn('cluster')
@@ -119,9 +119,9 @@ test('a target that keeps refusing is a problem that everybody sees and other ta
   await save({ ...ntfy('closed'), name: 'Lena' }, ids.mail)
   await world.simulator.event('node-power-off', { node: 'chestnut' })
   await inTime(() => titles().some((title) => title.includes('Lena')), 'the news of the target that refuses')
-  const told = received.filter(({ body }) => String(body['title']).includes('Lena'))
-  expect(told).toMatchObject([{ body: { topic: 'home', title: '[Steward] Lena does not accept notifications' } }])
-  expect(String(told[0]?.body['message'])).toContain('403 forbidden')
+  const delivered = received.filter(({ body }) => String(body['title']).includes('Lena'))
+  expect(delivered).toMatchObject([{ body: { topic: 'home', title: '[Steward] Lena does not accept notifications' } }])
+  expect(String(delivered[0]?.body['message'])).toContain('403 forbidden')
   const { rows } = await world.root.call('listFindings', { params: { cluster: 'cluster' } })
   expect(rows).toContainEqual(expect.objectContaining({ rule: 'notification-target-failing', state: 'open' }))
 

@@ -228,9 +228,9 @@ test('a monthly report is not repeated when the clock is set back, nor held up b
 test('a refused report is dropped, and neither clears a failure nor delays other messages', async () => {
   await save('phone', { monthly: true })
   await runRound(await start(), 32 * 86_400)
-  const asked: string[] = []
+  const calls: string[] = []
   refusing.set('ntfy', (title) => {
-    asked.push(title)
+    calls.push(title)
     return title.startsWith('Monthly') ? new DeliveryError('200 keywords not in content', { trouble: 'form' }) : null
   })
   const notifier = await start()
@@ -239,7 +239,7 @@ test('a refused report is dropped, and neither clears a failure nor delays other
   tell(ash())
   for (let minute = 0; minute < 90; minute += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['ntfy: ash is offline'])
-  expect(asked.filter((title) => title.startsWith('Monthly'))).toHaveLength(3)
+  expect(calls.filter((title) => title.startsWith('Monthly'))).toHaveLength(3)
   // This is also true after a restart.
   await runRound(await start())
   expect(sent).toHaveLength(1)

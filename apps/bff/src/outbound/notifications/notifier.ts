@@ -166,18 +166,18 @@ export async function createNotifier({
     const { id: target, choices } = recipient
     let isAllTold = true
     for (const cluster of clusters()) {
-      const told = await knownProblems(recipient, cluster.id)
+      const known = await knownProblems(recipient, cluster.id)
       const due = findDueNotifications({
         concerns: createProblemFilter({ target, route: choices.route, cluster }),
         choices,
-        told,
+        told: known,
         rows: cluster.findings,
         now: unixSeconds(clock),
       })
       if (due.dropped.length > 0) {
         const ids = due.dropped.map(({ id }) => id)
         await store.drop(recipient.id, cluster.id, ids)
-        for (const id of ids) told.delete(id)
+        for (const id of ids) known.delete(id)
       }
       if (due.problems.length + due.resolved.length === 0) continue
       isAllTold = false
@@ -205,11 +205,11 @@ export async function createNotifier({
     const shape = shapes[recipient.failing?.forms ?? 0] ?? 'full'
     await send(recipient, await composeNotification(due, choices.locale, { ...cluster, origin }, shape), (at) => {
       if (due.problems.length > 0) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
-      const told = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
+      const notified = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
       const over = due.resolved.map(({ id }) => id)
       for (const id of over) known.delete(id)
-      for (const problem of told) known.set(problem.id, problem)
-      return { target, cluster: cluster.id, told, over }
+      for (const problem of notified) known.set(problem.id, problem)
+      return { target, cluster: cluster.id, told: notified, over }
     })
   }
 
@@ -292,10 +292,16 @@ export async function createNotifier({
     const groups: ProblemGroup[] = []
     for (const recipient of recipients)
       for (const cluster of clusters()) {
-        const told = await knownProblems(recipient, cluster.id)
+        const known = await knownProblems(recipient, cluster.id)
         const isFailing = recipient.failing !== null
         groups.push(
-          ...groupProblemsByDeliveryStatus({ target: recipient, isFailing, cluster, told, now: unixSeconds(clock) }),
+          ...groupProblemsByDeliveryStatus({
+            target: recipient,
+            isFailing,
+            cluster,
+            told: known,
+            now: unixSeconds(clock),
+          }),
         )
       }
     return groups

@@ -2,7 +2,7 @@ import { isMachineReadTarget, type ProblemDeliveryState, type ProblemGroup } fro
 import type { StoredTarget, NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { deliveryStatusResolver, type DeliveryStatus } from './due-notifications.ts'
 import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
-type Asked = {
+type RequestOptions = {
   target: Pick<StoredTarget, 'id' | 'choices'>
   isFailing: boolean
   cluster: ClusterProblems
@@ -22,7 +22,7 @@ export function groupProblemsByDeliveryStatus({
   cluster,
   told,
   now,
-}: Asked): ProblemGroup[] {
+}: RequestOptions): ProblemGroup[] {
   if (isMachineReadTarget(choices.kind)) return []
   // An unreadable cluster is not found by a rule, and every page shows it at the top.
   const rows = [...cluster.findings.values()].filter(

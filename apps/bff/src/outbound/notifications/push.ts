@@ -11,7 +11,7 @@ export type PushKeys = {
 }
 
 /** Push services accept 4096 bytes. Mozilla's counts them for Android after encryption and base64. */
-const mostBytes = 2800
+const maxBytes = 2800
 /** How long the push service keeps an undelivered message. After a day it is outdated. */
 const keptSec = 86_400
 /** Push services want a contact for misbehaving senders, and some refuse domains that do not exist. */
@@ -45,7 +45,7 @@ export function createPushKeys(store: PushKeyStore): PushKeys {
 }
 
 export function pushPayloadOf(message: NotificationMessage): string {
-  return payload(truncateMessageToFit(message, (short) => utf8Length(payload(short)) <= mostBytes))
+  return payload(truncateMessageToFit(message, (short) => utf8Length(payload(short)) <= maxBytes))
 }
 
 const payload = ({ title, lines, severity, link }: NotificationMessage) =>

@@ -14,8 +14,8 @@ type Deps = {
 }
 
 /** A service that refuses a report will not accept it later; one that does not respond is tried for some hours. */
-const mostRefusals = 3
-const mostTries = 20
+const maxRefusals = 3
+const maxTries = 20
 const setBackMs = 62 * 86_400_000
 
 /** Sends the monthly reports, one attempt at a time, because alerts must not wait for them. */
@@ -47,7 +47,7 @@ export function createMonthlyReporter({ clock, store, reports, hand, linkOf }: D
       await store.noteFailedReport(target, reporting.entry)
       const refusals = reporting.refusals + (answer.trouble === 'form' || answer.trouble === 'refused' ? 1 : 0)
       Object.assign(reporting, { tries, refusals, againMs: clock.monotonic() + retryDelayMs(tries) })
-      if (refusals < mostRefusals && tries < mostTries) return
+      if (refusals < maxRefusals && tries < maxTries) return
     } else await store.note({ ...attempt, state: 'sent', answer }, null)
     reporting.done.add(found.id)
     Object.assign(reporting, { entry: null, tries: 0, refusals: 0, againMs: 0 })

@@ -26,9 +26,9 @@ type Sensor = { key: string; name: string; value: Value } & (
 )
 
 /** Home Assistant lists each sensor separately. A cluster with more guests needs a tag that selects them. */
-const mostGuests = 200
+const maxGuests = 200
 /** The most removed sensors to retract. It is unlikely that more were ever announced. */
-const mostRemoved = 1000
+const maxRemoved = 1000
 /** After this long without an update, the sensors become unavailable in Home Assistant. */
 const expireSec = 120
 
@@ -80,7 +80,7 @@ export function homeAssistantMessagesOf(
       model: 'Proxmox VE',
     },
     origin: { name: 'Steward' },
-    components: Object.fromEntries([...removed.slice(0, mostRemoved), ...components]),
+    components: Object.fromEntries([...removed.slice(0, maxRemoved), ...components]),
   }
   return [
     { topic: `homeassistant/device/${device}/config`, payload: JSON.stringify(config) },
@@ -97,7 +97,7 @@ function sensorsOf(
   const grave = open.filter(({ severity }) => severity !== 'notice')
   const guests = source.guests
     .filter((guest) => !guest.template && (tags.length === 0 || guest.tags.some((tag) => tags.includes(tag))))
-    .slice(0, mostGuests)
+    .slice(0, maxGuests)
   const storages = new Map(source.storages.map((row) => [row.shared ? row.storage : row.id, row]))
   const isKnown = source.quorum !== 'unknown'
   return [

@@ -21,14 +21,14 @@ import { deliveryAddressOf, type LinkBaseResolver } from './recipient.ts'
 import type { MqttMessage } from './sensors.ts'
 
 export type TargetInput = TargetSettings & { secrets: Record<string, string> }
-type Asking = { id: string; typed: TargetInput; origin: string | null }
+type RequestOptions = { id: string; typed: TargetInput; origin: string | null }
 
 export type TargetService = {
   list(): Promise<NotificationTarget[]>
-  save(asking: Asking, actor: Requester): Promise<NotificationTarget>
+  save(request: RequestOptions, actor: Requester): Promise<NotificationTarget>
   remove(id: string, actor: Requester): Promise<void>
   /** Sends a test message with the entered values, whether or not they are saved. */
-  test(asking: Asking, actor: Requester): Promise<TestNotificationReply>
+  test(request: RequestOptions, actor: Requester): Promise<TestNotificationReply>
   notifications(): Promise<Notification[]>
   fates(): Promise<ProblemGroup[]>
   /** Sends the messages about a new cluster's existing problems now. */
@@ -67,7 +67,11 @@ export function createTargetService({
   })
 
   /** Secrets that were not typed again are kept, unless they would be sent to another server now. */
-  async function storedOf({ id, typed: { secrets: typed, ...choices }, origin }: Asking): Promise<StoredTarget> {
+  async function storedOf({
+    id,
+    typed: { secrets: typed, ...choices },
+    origin,
+  }: RequestOptions): Promise<StoredTarget> {
     const fields: readonly TargetField[] = targetFields[choices.kind]
     const before = await find(id)
     // The address of a webhook is a secret itself.
@@ -98,8 +102,8 @@ export function createTargetService({
 
   return {
     list: async () => Promise.all((await store.targets()).map(shown)),
-    async save(asking, actor) {
-      const target = await storedOf(asking)
+    async save(request, actor) {
+      const target = await storedOf(request)
       const others = (await store.targets()).filter(({ id }) => id !== target.id)
       if (others.length >= most)
         throw new AppError('bad-input', `There can be ${most} notification targets at most.`, {
@@ -118,8 +122,8 @@ export function createTargetService({
       await removeSensors(target)
       await noteTarget('notification-target-removed', actor, target)
     },
-    async test(asking, actor) {
-      const target = await storedOf(asking)
+    async test(request, actor) {
+      const target = await storedOf(request)
       await noteTarget('notification-target-tested', actor, target)
       const { locale } = target.choices
       try {

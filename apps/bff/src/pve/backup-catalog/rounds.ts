@@ -5,7 +5,7 @@ import type { PollingRound, RoundContext } from '../readers/scheduler/round.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
 
 const daySec = 86_400
-const creationsAtMost = 500
+const maxCreations = 500
 /** Turns can be many seconds apart, and until the last one a guest's backups are split between two owners. */
 const archivesPerTurn = 10
 
@@ -29,7 +29,7 @@ export const containerCreationsRound: PollingRound = {
       .map((id) => (ends.has(id) ? { id, due: String(ends.get(id)) } : { id }))
   },
   async read({ id: node }, { api, signal, gathered }) {
-    const { data } = await api.call('nodeTasks', { node, typefilter: 'vzcreate', limit: creationsAtMost }, { signal })
+    const { data } = await api.call('nodeTasks', { node, typefilter: 'vzcreate', limit: maxCreations }, { signal })
     const created = data
       .filter(({ status = '' }) => /^(?:OK|WARNINGS)/.test(status))
       .toSorted((a, b) => a.starttime - b.starttime)

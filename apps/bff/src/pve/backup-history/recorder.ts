@@ -33,7 +33,7 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
   const isConnected = (cluster: Cluster) => clusters().includes(cluster)
 
   /** Returns how many logs it has requested. */
-  async function recordTasks(cluster: Cluster, node: string, reading: Reading, logsAtMost: number): Promise<number> {
+  async function recordTasks(cluster: Cluster, node: string, reading: Reading, maxLogs: number): Promise<number> {
     const { id } = cluster.record
     const stored = await store.taskIds(id, node)
     const since = unixSeconds(clock) - shownHistorySec
@@ -43,9 +43,9 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     )
     const unread = fresh.filter(({ log }) => log === null)
     const records = fresh.filter(({ log }) => log !== null).map((task) => toTaskRecord(node, task))
-    const asked = unread.slice(0, logsAtMost)
-    const read = await readLogs(cluster, node, asked)
-    if (!isConnected(cluster)) return asked.length
+    const selected = unread.slice(0, maxLogs)
+    const read = await readLogs(cluster, node, selected)
+    if (!isConnected(cluster)) return selected.length
     await store.saveTasks(id, [...records, ...read])
     share(cluster, [...records, ...read])
     for (const { upid } of read) stored.add(upid)
@@ -53,8 +53,8 @@ export function createBackupRecorder({ clock, log, store, clusters, renumbered, 
     const before = (await store.periods(id)).get(node)
     await store.savePeriod(id, node, extendPeriod(before, { from, readAt: reading.readAt }))
     // After a failure, the rest waits for the node's next reading.
-    if (asked.length === unread.length || read.length < asked.length) done.add(reading)
-    return asked.length
+    if (selected.length === unread.length || read.length < selected.length) done.add(reading)
+    return selected.length
   }
 
   /** The verdicts need the logs that only the recorder reads, and the tasks that PVE no longer lists. */

@@ -1,6 +1,6 @@
 import type { BackupTaskRecord, KnownPeriod } from '../../data/store/tables/backup-history.ts'
 import type { FinishedBackupTask } from '../readers/round-results.ts'
-import { backupTasksAtMost } from '../readers/rounds/backup-tasks.ts'
+import { maxBackupTasks } from '../readers/rounds/backup-tasks.ts'
 
 /** Fourteen nights, in any time zone. */
 export const shownHistorySec = 15 * 86_400
@@ -25,7 +25,7 @@ export function toTaskRecord(
 export function knownSince(tasks: readonly FinishedBackupTask[], isStored: (upid: string) => boolean): number {
   const unread = tasks.find(({ upid, log, results }) => log === null && results.size === 0 && !isStored(upid))
   if (unread) return unread.at
-  return tasks.length < backupTasksAtMost ? 0 : (tasks.at(-1)?.startedAt ?? 0)
+  return tasks.length < maxBackupTasks ? 0 : (tasks.at(-1)?.startedAt ?? 0)
 }
 
 /** The known period after a new reading. It begins anew if there is a gap between the two. */

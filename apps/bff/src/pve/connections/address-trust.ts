@@ -18,7 +18,7 @@ export type TrustedEndpoint = {
   isUserConfirmed: boolean
 }
 
-type Asked = { host: string; port: number; node: string | null }
+type RequestOptions = { host: string; port: number; node: string | null }
 type Deps = {
   cluster: Cluster
   proof: TrustProof | undefined
@@ -26,19 +26,19 @@ type Deps = {
   useCode: (code: string) => void
 }
 
-export async function trustAddress(asked: Asked, deps: Deps): Promise<TrustedEndpoint> {
+export async function trustAddress(request: RequestOptions, deps: Deps): Promise<TrustedEndpoint> {
   const { cluster } = deps
   const known = await knownCertificates(cluster)
-  const ofNode = [...known].find(([, node]) => node !== null && node === asked.node)
+  const ofNode = [...known].find(([, node]) => node !== null && node === request.node)
   // Pinned to the node's own certificate, the address either is that node or does not work.
-  if (ofNode) return { endpoint: { ...asked, fingerprint: ofNode[0], from: 'cluster' }, isUserConfirmed: false }
-  const seen = await probeCertificate({ host: asked.host, port: asked.port, isAllowedAddress })
+  if (ofNode) return { endpoint: { ...request, fingerprint: ofNode[0], from: 'cluster' }, isUserConfirmed: false }
+  const seen = await probeCertificate({ host: request.host, port: request.port, isAllowedAddress })
   if (known.has(seen.fingerprint)) {
-    const node = known.get(seen.fingerprint) ?? asked.node
-    return { endpoint: { ...asked, node, fingerprint: seen.fingerprint, from: 'cluster' }, isUserConfirmed: false }
+    const node = known.get(seen.fingerprint) ?? request.node
+    return { endpoint: { ...request, node, fingerprint: seen.fingerprint, from: 'cluster' }, isUserConfirmed: false }
   }
   await demandProof(deps)
-  return { endpoint: { ...asked, fingerprint: seen.fingerprint, from: 'person' }, isUserConfirmed: true }
+  return { endpoint: { ...request, fingerprint: seen.fingerprint, from: 'person' }, isUserConfirmed: true }
 }
 
 /** Whether this new certificate of a known address may replace the old one. */

@@ -89,9 +89,9 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
       const before = registry.get(id)
       if (change.name !== undefined) assertClusterNameFree(registry, change.name, id)
       // Checked before it is stored: an invalid address would keep Steward from starting again.
-      const asked = change.endpoints?.map((next) => ({ ...next, host: parseHostInput(next.host) }))
+      const requested = change.endpoints?.map((next) => ({ ...next, host: parseHostInput(next.host) }))
       const trusted: TrustedEndpoint[] = []
-      for (const next of asked ?? []) {
+      for (const next of requested ?? []) {
         const same = before.record.endpoints.find((item) => item.host === next.host && item.port === next.port)
         const { proof } = change
         trusted.push(
@@ -100,7 +100,7 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
             : await trustAddress(next, { cluster: before, proof, useCode: deps.useCode }),
         )
       }
-      const endpoints = asked && trusted.map(({ endpoint }) => endpoint)
+      const endpoints = requested && trusted.map(({ endpoint }) => endpoint)
       if (endpoints?.length === 0)
         throw new AppError('bad-input', 'A cluster needs at least one address.', {
           reason: { key: 'no-address' },
@@ -153,10 +153,10 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
     async takeIn(id, { node, host, port }, actor) {
       const cluster = registry.get(id)
       const isThere = (item: StoredEndpoint) => item.host === host && item.port === port
-      const told = (await cluster.reader()?.call('nodes', {}))?.data.find((row) => row.node === node)
-      if (!told?.ssl_fingerprint) return
+      const reported = (await cluster.reader()?.call('nodes', {}))?.data.find((row) => row.node === node)
+      if (!reported?.ssl_fingerprint) return
       const { endpoints } = cluster.record
-      const joined: StoredEndpoint = { node, host, port, fingerprint: told.ssl_fingerprint, from: 'cluster' }
+      const joined: StoredEndpoint = { node, host, port, fingerprint: reported.ssl_fingerprint, from: 'cluster' }
       await registry.change(id, {
         endpoints: [...endpoints.filter((item) => item.node !== node && !isThere(item)), joined],
       })

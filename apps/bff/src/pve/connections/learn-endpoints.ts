@@ -40,13 +40,15 @@ export async function learnEndpoints(
       ? { ...endpoint, port: pvePort }
       : endpoint
   const held = named.map(withPort).flatMap((endpoint): StoredEndpoint[] => {
-    const told = nodes.find((node) => node.node === endpoint.node)
-    if (told) {
+    const reported = nodes.find((node) => node.node === endpoint.node)
+    if (reported) {
       const { removedAt: _, ...member } = endpoint
       // Values from the cluster may be updated by the cluster, such as a renewed certificate, over a connection that is
       // still trusted.
       return [
-        endpoint.from === 'cluster' ? { ...member, fingerprint: told.ssl_fingerprint ?? member.fingerprint } : member,
+        endpoint.from === 'cluster'
+          ? { ...member, fingerprint: reported.ssl_fingerprint ?? member.fingerprint }
+          : member,
       ]
     }
     // Only a node with quorum can know that another was removed.

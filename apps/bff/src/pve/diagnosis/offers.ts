@@ -1,7 +1,7 @@
 import type { FindingSubject, Repair } from '@steward/contracts'
 import { repairsOf, repairsOfStuckGuide, rules, uniqueRepairs } from '@steward/diagnostics'
 
-type Asked = {
+type RequestOptions = {
   guide: string
   subject: FindingSubject
   rule?: string | undefined
@@ -9,7 +9,7 @@ type Asked = {
 }
 
 /** The plans that carry out a guide, for clients that ask by its name and do not read a problem's `repairs`. */
-export function offersFor({ guide, subject, rule, params = {} }: Asked): Extract<Repair, { kind: 'plan' }>[] {
+export function offersFor({ guide, subject, rule, params = {} }: RequestOptions): Extract<Repair, { kind: 'plan' }>[] {
   const named = rules.filter(({ id }) => id === rule)
   // Without its name, the repairs that belong to a single rule do not apply.
   const sources =

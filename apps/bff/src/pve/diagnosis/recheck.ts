@@ -6,7 +6,7 @@ import type { RefreshRequest } from '../readers/scheduler/round-schedule.ts'
 
 const withinMs = 60_000
 /** Caps the extra requests, however many problems are open. */
-const mostReadings = 4
+const maxReadings = 4
 
 /** The readings that show that the cause of a failed task has gone. */
 const showCauseGone = ['guestConfigs', 'storageConfig', 'nodeNetwork'] as const
@@ -48,5 +48,5 @@ export function readingsToRecheck(findings: Iterable<FindingRow>): RefreshReques
         return target === undefined ? [] : [[`${round} ${target}`, { round, target, withinMs }] as const]
       }),
     )
-  return [...new Map(readings).values()].slice(0, mostReadings)
+  return [...new Map(readings).values()].slice(0, maxReadings)
 }

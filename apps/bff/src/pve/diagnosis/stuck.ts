@@ -167,8 +167,12 @@ const toActive = (task: PveTask): ActiveTask => ({
   lastLine: null,
 })
 
-type Asking = { options: { answerMs: number }; clock: Ask['clock'] }
-async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }: Asking): Promise<GuestCurrentStatus> {
+type RequestOptions = { options: { answerMs: number }; clock: Ask['clock'] }
+async function readCurrent(
+  api: Ask['api'],
+  guest: GuestRow,
+  { options, clock }: RequestOptions,
+): Promise<GuestCurrentStatus> {
   const place = { node: guest.node, vmid: guest.vmid }
   if (guest.kind === 'lxc') {
     const { data } = await api.call('lxcStatus', place, options)

@@ -8,7 +8,7 @@ const gpuCandidates: readonly string[] = [0, 1, 2, 3].flatMap((at) => [
 ])
 
 const bootSec = 60
-const linesAtMost = 5000
+const maxLines = 5000
 /** A PCI address excludes the firmware's framebuffer, whose device goes away when the real driver loads. */
 const initialized =
   /^\w{3} [ \d]\d [\d:]{8} \S+ kernel: \[drm\] Initialized \w+ [\d. ]+ for [\da-f]{4}:[\da-f]{2}:[\da-f]{2}\.\d on minor (\d{1,2})$/
@@ -32,7 +32,7 @@ async function readFromJournal(node: string, context: RoundContext): Promise<str
   if (bootedAt === null) return undefined
   const held = cache.get(gathered)?.get(node)
   if (held?.bootedAt === bootedAt) return held.devices
-  const window = { node, until: bootedAt + bootSec, lastentries: linesAtMost }
+  const window = { node, until: bootedAt + bootSec, lastentries: maxLines }
   const reply = await api.call('nodeJournal', window, { signal }).catch(() => null)
   if (!reply) return undefined
   const devices = parseGpuDevices(reply.data)

@@ -11,8 +11,8 @@ import { readEarlierSettings, readStartFacts } from './start-facts.ts'
 import { readTaskLogEnds } from './task-log.ts'
 
 /** When hundreds of guests fail at once, they have the same cause. */
-const logsAtMost = 50
-const startsAtMost = 8
+const maxLogs = 50
+const maxStarts = 8
 
 const cached = new WeakMap<ClusterState['tasks'], Map<string, TaskRow>>()
 
@@ -33,7 +33,7 @@ function lastFailures({ tasks }: ClusterState): Map<string, TaskRow> {
       ? [[key, last] as const]
       : [],
   )
-  const found = new Map(failures.slice(0, logsAtMost))
+  const found = new Map(failures.slice(0, maxLogs))
   cached.set(tasks, found)
   return found
 }
@@ -48,7 +48,7 @@ type Value = RoundContext['gathered']['failedTasks']['value']
 /** Adds readings, and drops the oldest. A slow round's list of tasks may be too old to show which still matter. */
 function record({ gathered, nowSec, showNow }: RoundContext, added: Partial<Value>): void {
   const merge = <Entry>(held: ReadonlyMap<string, Entry>, more?: ReadonlyMap<string, Entry>) =>
-    new Map([...held, ...(more ?? [])].slice(-2 * logsAtMost))
+    new Map([...held, ...(more ?? [])].slice(-2 * maxLogs))
   const { logs, starts } = gathered.failedTasks.value
   const value = { logs: merge(logs, added.logs), starts: merge(starts, added.starts) }
   gathered.failedTasks = { ...gathered.failedTasks, value, readAt: nowSec() }
@@ -102,7 +102,7 @@ const failedStarts = (clusterState: ClusterState): TaskRow[] =>
   [...lastFailures(clusterState).values()]
     .filter((task) => isStartTask(task.type) && clusterState.guests.get(task.subject)?.state === 'stopped')
     .filter((task) => isReadable(clusterState, task))
-    .slice(0, startsAtMost)
+    .slice(0, maxStarts)
 
 /** Repeats while the guest is off, to notice that the cause has gone. */
 export const failedStartRound: PollingRound = {

@@ -5,7 +5,7 @@ import { readPathExistence } from '@steward/runbooks'
 import type { RoundContext } from '../readers/scheduler/round.ts'
 import { readGpuDevices } from './gpu-devices.ts'
 
-const volumesAtMost = 4
+const maxVolumes = 4
 const recentSec = 7 * 86_400
 
 /** Looks up what the log of a failed start does not say. */
@@ -37,7 +37,7 @@ async function readExistingVolumes(
   const { api, signal, clusterState } = context
   const found: Record<string, boolean> = {}
   const disks = parseDisks(config).filter(({ role }) => role !== 'unused' && role !== 'cloudinit')
-  for (const { storage, volume } of disks.slice(0, volumesAtMost)) {
+  for (const { storage, volume } of disks.slice(0, maxVolumes)) {
     if (storage === null || clusterState.storages.get(`${node}/${storage}`)?.fault !== null) continue
     // A read-only token may not see the disks of guests.
     const reply = await (context.backupViewerOf(storage) ?? api)

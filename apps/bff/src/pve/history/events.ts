@@ -7,7 +7,7 @@ import type { HistoryDeps } from './read-history.ts'
 import { storageHistoryId } from './track-objects.ts'
 
 const most = 200
-const mostStorages = 5
+const maxStorages = 5
 /** Objects of a new cluster that appear within this time existed before. */
 const arrivingSec = 600
 const daySec = 86_400
@@ -165,5 +165,5 @@ async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<
     .flat()
     .filter((growth) => by(growth) >= (growth.max ?? growth.now) / 100)
     .toSorted((a, b) => by(b) - by(a))
-    .slice(0, mostStorages)
+    .slice(0, maxStorages)
 }

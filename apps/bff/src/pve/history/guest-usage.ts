@@ -10,9 +10,9 @@ type Span = keyof typeof rrdStepSec
 type Move = Pick<StateChange, 'at' | 'node' | 'beforeNode'>
 
 /** Each guest costs one call, with a reply of up to half a megabyte. */
-const mostGuests = 40
+const maxGuests = 40
 /** No span has more steps. */
-const mostSteps = 500
+const maxSteps = 500
 
 /** What each guest has used of a node over time, from PVE's own charts, read with the user's ticket. */
 export async function readGuestUsage(
@@ -22,7 +22,7 @@ export async function readGuestUsage(
   span: Span,
 ): Promise<NodeGuestUsage> {
   const { clusterView, clock } = deps
-  const moves = await readMoves(deps, unixSeconds(clock) - mostSteps * rrdStepSec[span])
+  const moves = await readMoves(deps, unixSeconds(clock) - maxSteps * rrdStepSec[span])
   const guests = clusterView.view
     .rows('guests')
     .filter(
@@ -32,7 +32,7 @@ export async function readGuestUsage(
     .toSorted((a, b) => (b.memory ?? 0) - (a.memory ?? 0))
   const series = new Map<string, RrdPoint[]>()
   // One call at a time: a node has three workers for all its users.
-  for (const guest of guests.slice(0, mostGuests)) {
+  for (const guest of guests.slice(0, maxGuests)) {
     const points = await readPoints(api, node, guest, span)
     if (points === null) continue
     const { since } = clusterView.originOf(guest.id)

@@ -20,8 +20,8 @@ type Question = { kind: HistoryKind; id: string; days: number }
 
 const daySec = 86_400
 /** The most points per series: a chart has no room for more. */
-const mostPoints = 400
-const mostStates = 100
+const maxPoints = 400
+const maxStates = 100
 /** The period that a forecast is based on. Older values say little about the future. */
 const trendSec = 30 * daySec
 
@@ -51,7 +51,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
     states: states
       .filter(({ at }) => at >= from)
       .toReversed()
-      .slice(0, mostStates),
+      .slice(0, maxStates),
     series: series.flatMap((metric) => seriesOf(metric, { from, to, isGone: subject.goneAt !== null })),
     problems,
   } satisfies ObjectHistory
@@ -80,7 +80,7 @@ function seriesOf(
   { unit, name, step, max, blocks }: StoredSeries,
   { from, to, isGone }: { from: number; to: number; isGone: boolean },
 ): HistorySeries[] {
-  const run = timeSeriesFromBlocks(blocks, step, { from, to, most: mostPoints })
+  const run = timeSeriesFromBlocks(blocks, step, { from, to, most: maxPoints })
   if (run.values.every((value) => value === null)) return []
   const canFill = unit === 'used' && max !== null && !isGone
   return [{ unit, name, max, ...run, full: canFill ? trendOf({ step, blocks }, max, to) : null }]

@@ -4,7 +4,7 @@ import { type NodeClock, parseJournalLine } from '../node-log/lines.ts'
 
 const maxLength = 600
 const eventsPerCause = 20
-const timesAtMost = 20
+const maxTimes = 20
 export const eventsKeptSec = 86_400
 
 /**
@@ -43,7 +43,7 @@ export function addEvents(
     const { times = [], at: lastAt = 0 } = events.get(keyOf(fault)) ?? {}
     const isNew = at >= (times.at(-1) ?? 0) + 60
     if (at > lastAt)
-      events.set(keyOf(fault), { ...message, ...fault, times: isNew ? [...times, at].slice(-timesAtMost) : times })
+      events.set(keyOf(fault), { ...message, ...fault, times: isNew ? [...times, at].slice(-maxTimes) : times })
   }
   const recent = [...events.values()].filter(({ at }) => now - at < eventsKeptSec).toSorted((a, b) => b.at - a.at)
   return [...Map.groupBy(recent, ({ cause }) => cause).values()].flatMap((same) => same.slice(0, eventsPerCause))

@@ -36,8 +36,8 @@ const call = async (_: string, { node, storage, vmid = 150 }: { node: string; st
 const api = { call } as unknown as PveApi
 
 async function listed(of: { vmid?: number }) {
-  const asked = { api, storages, access: {} as AccessFilter, alive: ['ash', 'birch'], renumbered: await renumbered() }
-  return (await readBackups({ ...asked, ...of, catalog: emptyRoundResults().backups })).rows
+  const request = { api, storages, access: {} as AccessFilter, alive: ['ash', 'birch'], renumbered: await renumbered() }
+  return (await readBackups({ ...request, ...of, catalog: emptyRoundResults().backups })).rows
 }
 
 test('a guest keeps its backups when a join changes its VMID, and the guest with its old VMID does not get them', async () => {

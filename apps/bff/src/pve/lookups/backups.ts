@@ -4,7 +4,7 @@ import { currentVmidOfBackup, type RenumberedGuest } from '../clusters/renumbere
 import type { AccessFilter } from '../permissions/visibility.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
 
-type Asked = {
+type RequestOptions = {
   api: PveApi
   storages: Iterable<StorageRow>
   access: AccessFilter
@@ -20,8 +20,8 @@ type Asked = {
 export type BackupListing = { rows: GuestBackup[]; unread: string[] }
 
 /** The backups on each storage, read from a node that can use it, as far as the user may see them. Those of former guests are left out. */
-export async function readBackups(asked: Asked): Promise<BackupListing> {
-  const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
+export async function readBackups(request: RequestOptions): Promise<BackupListing> {
+  const { api, storages, access, alive, renumbered, vmid: of, isHidden } = request
   // PVE files a backup under the VMID that its guest had then.
   const former = renumbered.flatMap(({ from, to }) => (to === of ? [from] : []))
   const filters = of === undefined ? [{}] : [...new Set([of, ...former])].map((vmid) => ({ vmid }))
@@ -49,7 +49,7 @@ export async function readBackups(asked: Asked): Promise<BackupListing> {
   )
   const rows = lists
     .flat()
-    .map((backup) => ({ ...backup, ...asked.catalog.marksOf(backup) }))
+    .map((backup) => ({ ...backup, ...request.catalog.marksOf(backup) }))
     .filter(({ isOfFormerGuest }) => !isOfFormerGuest)
   return { rows: rows.toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
 }

@@ -4,14 +4,14 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { baseTemplateVmid, isDataDisk, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import type { ClusterView } from '../clusters/views.ts'
 
-type Asked = { clusterView: ClusterView; api: PveApi }
+type RequestOptions = { clusterView: ClusterView; api: PveApi }
 type Config = { row: GuestRow; values: ConfigValues }
 
 /** This many configurations are read at a time: a node has only three workers for all its users. */
 const atOnce = 4
 
 /** All visible templates, each with the data from its notes and its clones. */
-export async function listTemplates({ clusterView, api }: Asked): Promise<TemplatesReply> {
+export async function listTemplates({ clusterView, api }: RequestOptions): Promise<TemplatesReply> {
   const { poller, view } = clusterView
   const { guests, storages } = poller.clusterState()
   const seen = [...guests.values()].flatMap((row) => view.access.row.guests(row) ?? [])

@@ -19,12 +19,12 @@ const laterSeconds = 15 * 60
 const unitSeconds = 7 * 86_400
 
 type Source = { api: PveApi; node: string; unit: string | undefined }
-type Asked = { at?: number | undefined; page?: string | undefined }
+type RequestOptions = { at?: number | undefined; page?: string | undefined }
 
 const empty: NodeLogReply = { lines: [], earlier: null, later: null, hasLater: false }
 
 /** Reads one page of a node's journal with the user's ticket. See docs/dev/pve-behaviour.md §16.1. */
-export async function readNodeJournal(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
+export async function readNodeJournal(source: Source, { at, page: token }: RequestOptions): Promise<NodeLogReply> {
   if (token === undefined)
     return source.unit === undefined || source.unit === 'kernel' ? openJournal(source, at) : openUnit(source, at)
   const page = decodeLogPageToken(token)

@@ -14,10 +14,16 @@ const normalClosure = 1000
 const unsentBytes = 32 * 1024 * 1024
 
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
-type Asked = { api: PveApi; session: string; subject: ConsoleSubject; isText: boolean; serial?: SerialPort | undefined }
+type RequestOptions = {
+  api: PveApi
+  session: string
+  subject: ConsoleSubject
+  isText: boolean
+  serial?: SerialPort | undefined
+}
 
 export type ConsoleProxy = {
-  open(asked: Asked): Promise<ConsoleReply>
+  open(request: RequestOptions): Promise<ConsoleReply>
   /** Connects the browser to a console that was opened, and forwards the data of both sides. */
   connect(id: string, session: string, browser: WebSocket): void
   endSession(session: string): void
@@ -48,8 +54,8 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
   }
 
   return {
-    async open(asked) {
-      const { api, session, subject } = asked
+    async open(request) {
+      const { api, session, subject } = request
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
       const waiting = [...offered.values()].filter((other) => other.session === session)
       if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
@@ -57,7 +63,7 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
           reason: { key: 'too-many-consoles', params: { max: perSession } },
         })
       const { node } = subject
-      const { password, ...offer } = await (asked.isText ? askForText(asked) : askForScreen(asked))
+      const { password, ...offer } = await (request.isText ? askForText(request) : askForScreen(request))
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
       const id = randomBytes(18).toString('hex')
       // The port is open on the node that answered, not on the guest's node.
@@ -102,7 +108,7 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
   }
 }
 
-async function askForScreen({ api, subject }: Asked) {
+async function askForScreen({ api, subject }: RequestOptions) {
   const { node } = subject
   const { via, data } = await (subject.kind === 'node'
     ? api.call('nodeShell', { node, websocket: true })
@@ -110,7 +116,7 @@ async function askForScreen({ api, subject }: Asked) {
   return { via, port: data.port, ticket: data.ticket, login: null, password: data.password ?? data.ticket }
 }
 
-async function askForText({ api, subject, serial }: Asked) {
+async function askForText({ api, subject, serial }: RequestOptions) {
   const { node } = subject
   const { via, data } = await (subject.kind === 'node'
     ? api.call('nodeTerminal', { node })

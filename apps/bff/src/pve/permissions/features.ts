@@ -45,12 +45,15 @@ export function checkFeaturePermissions(input: FeatureCheckInput & { now: number
 
 function checkFeature(feature: FeatureId, judged: FeatureCheckInput): FeatureCheck {
   const { permissions, major } = judged
-  const asked = needs[feature].map((need) =>
+  const requested = needs[feature].map((need) =>
     need.privilege === 'VM.GuestAgent.Audit' && major !== null && major < 9
       ? { ...need, privilege: 'VM.Monitor' }
       : need,
   )
-  const checked = asked.map((need) => ({ ...need, granted: hasPrivilegeAt(permissions, need.path, need.privilege) }))
+  const checked = requested.map((need) => ({
+    ...need,
+    granted: hasPrivilegeAt(permissions, need.path, need.privilege),
+  }))
   const missing = checked.filter((need) => !need.granted)
   const partly = missing.some((need) =>
     Object.keys(permissions).some(

@@ -57,12 +57,12 @@ describe('permissions', () => {
 
   test('data from a guest agent is visible only with the permission to ask the agent', () => {
     const address = { text: '192.0.2.7', toldAt: 5 }
-    const told = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
+    const row = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
     const seenBy = (permissions: PermissionMap['']) =>
-      accessFilterOf('a@pve', { '/vms': permissions ?? {} }, new Set()).row.guests(told)
+      accessFilterOf('a@pve', { '/vms': permissions ?? {} }, new Set()).row.guests(row)
     expect(seenBy({ 'VM.Audit': 1 })).toMatchObject({ address: null, addresses: [], proposedWebPage: null })
     const auditor = accessFilterOf('a@pve', { '/vms': { 'VM.Audit': 1 } }, new Set())
-    expect(auditor.row.guests({ ...told, kind: 'lxc' })?.addresses).toEqual([address])
+    expect(auditor.row.guests({ ...row, kind: 'lxc' })?.addresses).toEqual([address])
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 })?.address?.text).toBe('192.0.2.7')
     // The permission to run commands in a guest includes the lesser agent permissions.
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Unrestricted': 1 })?.address?.text).toBe('192.0.2.7')

@@ -45,7 +45,7 @@ const answersOf = ({ guest, birch, quorate, memory = 0, tasks = [], more = [] }:
  * A poller of a cluster that gives the same responses until the test changes them. Time passes only when it says so.
  */
 async function setUp({ watched = true } = {}) {
-  const asked: string[] = []
+  const calls: string[] = []
   const said: Said = { guest: 'stopped', birch: 'online', quorate: true }
   let now = 1_000_000
   let sleepers: (() => void)[] = []
@@ -55,7 +55,7 @@ async function setUp({ watched = true } = {}) {
   let isAsked = false
   const api = {
     async call(name: string, _: unknown, { keepRow = (row: unknown) => row } = {}) {
-      asked.push(name)
+      calls.push(name)
       if (name === 'qemuStatus') return { data: { status: 'running', qmpstatus: 'running' }, via: 'alder' }
       return { data: (answersOf(said)[name] ?? []).map((row) => keepRow(row)), via: 'alder' }
     },
@@ -91,13 +91,13 @@ async function setUp({ watched = true } = {}) {
   const settled = () => new Promise((done) => setImmediate(done))
   /** How often the status of the cluster is read while this many seconds pass. */
   async function readIn(seconds: number) {
-    asked.length = 0
+    calls.length = 0
     for (let second = 0; second < seconds; second += 1) {
       now += 1000
       for (const wake of sleepers.splice(0)) wake()
       await settled()
     }
-    return asked.filter((name) => name === 'clusterStatus').length
+    return calls.filter((name) => name === 'clusterStatus').length
   }
   poller.start()
   await settled()
@@ -111,7 +111,7 @@ async function setUp({ watched = true } = {}) {
   return {
     poller,
     said,
-    asked,
+    asked: calls,
     readIn,
     rebuildsIn,
     list,
@@ -287,7 +287,7 @@ describe('a start task that has ended', () => {
     endtime: 1001,
     status,
   })
-  const statesAsked = (asked: string[]) => asked.filter((name) => name === 'qemuStatus').length
+  const statesAsked = (calls: string[]) => calls.filter((name) => name === 'qemuStatus').length
 
   test('shows its guest running before PVE’s list does, with one call', async () => {
     const { poller, said, asked, readIn } = await setUp()

@@ -329,11 +329,11 @@ function clusterOf(
   { quorum, nodes }: ClusterState,
   { nodeDetails }: RoundResults,
 ): Pick<ClusterStatus, 'name' | 'singleNode' | 'quorum' | 'version'> {
-  const asked = nodes.get(respondingNodeOf(readings) ?? '')
+  const responder = nodes.get(respondingNodeOf(readings) ?? '')
   return {
     name: readings.status?.find((row) => row.type === 'cluster')?.name ?? null,
     singleNode: quorum.state === 'single-node' ? true : quorum.state === 'unknown' ? null : false,
     quorum,
-    version: asked?.version ?? parseManagerVersion([...nodeDetails.values()][0]?.pveversion),
+    version: responder?.version ?? parseManagerVersion([...nodeDetails.values()][0]?.pveversion),
   }
 }

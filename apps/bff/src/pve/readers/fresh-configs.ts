@@ -34,7 +34,7 @@ const atOnce = 6
 /** The clocks of nodes differ a little. */
 const skewSec = 10
 
-type Asked = { id: string; node: string; kind: 'qemu' | 'lxc' }
+type RequestOptions = { id: string; node: string; kind: 'qemu' | 'lxc' }
 
 /**
  * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
@@ -59,14 +59,14 @@ export function createFreshConfigReader({
   let held: { atMs: number; value: Promise<GuestConfigs> } | null = null
 
   const lastOf = (id: string): InputReading<GuestConfig> | undefined => {
-    const [swept, asked] = [gathered.inputs.guestConfigs.read.get(id), own.get(id)]
-    return swept && asked ? (swept.readAt > asked.readAt ? swept : asked) : (swept ?? asked)
+    const [swept, requestedAt] = [gathered.inputs.guestConfigs.read.get(id), own.get(id)]
+    return swept && requestedAt ? (swept.readAt > requestedAt.readAt ? swept : requestedAt) : (swept ?? requestedAt)
   }
 
   async function readAll(): Promise<GuestConfigs> {
     const guests = await listGuests()
     const changed = await changedAt()
-    const isOld = ({ id }: Asked) => {
+    const isOld = ({ id }: RequestOptions) => {
       const last = lastOf(id)
       return !last || written.has(id) || (changed.get(id) ?? 0) >= last.readAt - skewSec
     }
@@ -91,7 +91,7 @@ export function createFreshConfigReader({
   }
 
   /** If the list cannot be read, the last known guests are used. */
-  async function listGuests(): Promise<Asked[]> {
+  async function listGuests(): Promise<RequestOptions[]> {
     const reply = await api.call('clusterResources', { type: 'vm' }, { signal }).catch(() => null)
     if (!reply) return [...clusterState().guests.values()].map(({ id, node, kind }) => ({ id, node, kind }))
     return reply.data.flatMap(({ vmid, node, type }) =>
@@ -111,7 +111,7 @@ export function createFreshConfigReader({
     )
   }
 
-  async function readOne({ id, node, kind }: Asked) {
+  async function readOne({ id, node, kind }: RequestOptions) {
     const readAt = unixSeconds(clock)
     const question = (questions += 1)
     written.delete(id)

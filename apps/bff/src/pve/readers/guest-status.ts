@@ -13,10 +13,10 @@ export function interpretGuestStatus(
   data: RawCurrent,
   tookMs: number,
 ): Pick<GuestCurrentStatus, 'status' | 'qmpstatus' | 'qemuAnswers'> {
-  const told = data['running-qemu'] !== undefined || data.qmpstatus !== 'running'
+  const reported = data['running-qemu'] !== undefined || data.qmpstatus !== 'running'
   return {
     status: data.status,
     qmpstatus: data.qmpstatus ?? null,
-    qemuAnswers: data.status !== 'running' || told || tookMs < frozenAfterMs,
+    qemuAnswers: data.status !== 'running' || reported || tookMs < frozenAfterMs,
   }
 }

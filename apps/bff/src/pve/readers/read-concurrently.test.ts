@@ -6,7 +6,7 @@ type Item = { node: string; id: number }
 /** Nodes that answer after a moment, or never. Time passes only with the responses. */
 function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   const done = new Set<Item>()
-  const asked: Item[] = []
+  const calls: Item[] = []
   const inFlight: string[] = []
   let most = 0
   const stop = new AbortController()
@@ -15,11 +15,11 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
     signal: stop.signal,
     due: () =>
       Map.groupBy(
-        items.filter((item) => !asked.includes(item)),
+        items.filter((item) => !calls.includes(item)),
         ({ node }) => node,
       ),
     async read(item) {
-      asked.push(item)
+      calls.push(item)
       expect(inFlight).not.toContain(item.node)
       inFlight.push(item.node)
       most = Math.max(most, inFlight.length)
@@ -29,7 +29,7 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
     },
     mayGoOn: () => true,
   })
-  return { running, asked, done, stop, most: () => most }
+  return { running, asked: calls, done, stop, most: () => most }
 }
 
 const itemsOf = (nodes: number, each: number): Item[] =>

@@ -19,26 +19,26 @@ type Deps<Item> = {
  * that hangs is asked once and delays only itself.
  */
 export async function readDueConcurrently<Item>({ clock, signal, due, read, mayGoOn }: Deps<Item>): Promise<void> {
-  const asked = new Map<string, Promise<void>>()
+  const pending = new Map<string, Promise<void>>()
   const isAllowed = () => !signal.aborted && mayGoOn()
   while (isAllowed()) {
     const queues = due()
-    if (queues.size + asked.size === 0) return
+    if (queues.size + pending.size === 0) return
     let isCurrent = true
     const later = clock.sleep(recheckMs, signal).then(() => void (isCurrent = false))
-    while (isCurrent && isAllowed() && queues.size + asked.size > 0) {
+    while (isCurrent && isAllowed() && queues.size + pending.size > 0) {
       for (const [node, [next, ...rest]] of queues) {
-        if (asked.size >= atOnce) break
-        if (asked.has(node) || next === undefined) continue
+        if (pending.size >= atOnce) break
+        if (pending.has(node) || next === undefined) continue
         // Move this node to the back of the queue.
         queues.delete(node)
         if (rest.length > 0) queues.set(node, rest)
-        asked.set(
+        pending.set(
           node,
-          read(next).finally(() => void asked.delete(node)),
+          read(next).finally(() => void pending.delete(node)),
         )
       }
-      await Promise.race([...asked.values(), later])
+      await Promise.race([...pending.values(), later])
     }
   }
 }

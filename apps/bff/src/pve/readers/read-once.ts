@@ -95,8 +95,8 @@ async function readSection(reader: SectionReader, { api, clock }: ReadOnceDeps, 
   } catch (error) {
     // Without this list there is nothing to check.
     if (section === 'resources' || !(error instanceof PveError)) throw error
-    const told = { code: errorCodeOf(error), message: errorMessageOf(error), since: unixSeconds(clock) }
-    state.sections.set(section, { part: section, readAt: null, error: told, via: null })
+    const message = { code: errorCodeOf(error), message: errorMessageOf(error), since: unixSeconds(clock) }
+    state.sections.set(section, { part: section, readAt: null, error: message, via: null })
   }
 }
 

@@ -51,7 +51,7 @@ export const respondingNodeOf = ({ status }: ClusterReadings): string | null =>
   status?.find((row) => row.type === 'node' && row.local)?.name ?? null
 
 type Section = Pick<SectionStatus, 'readAt' | 'error'> & { via: string | null }
-type Asked = {
+type RequestOptions = {
   status: Section | undefined
   ha: Section | undefined
   /** Since when the same nodes are online (Unix seconds): older reports of the HA manager do not count. */
@@ -63,7 +63,7 @@ type Asked = {
 /** The own view of the node that answered the cluster-wide calls. */
 export function respondingNodeView(
   readings: ClusterReadings,
-  { status, ha, since = 0, brokenService = null }: Asked,
+  { status, ha, since = 0, brokenService = null }: RequestOptions,
 ): NodeClusterView {
   // One node's response must not be completed with another's: in a split they contradict each other.
   const isOwnHa = !ha?.error && ha?.via === status?.via && (ha?.readAt ?? 0) >= since

@@ -43,14 +43,14 @@ export function createUnchangedGuestTracker() {
      */
     begin() {
       isHolding = true
-      const told = (news = new Set())
+      const notify = (news = new Set())
       const taken = (places ??= new Map(rows.flatMap((row) => (row.vmid === undefined ? [] : [[row.id, row]]))))
       return (row: unknown): unknown => {
         if (typeof row !== 'object' || row === null || !('id' in row) || typeof row.id !== 'string') return row
         const before = taken.get(row.id)
         if (before !== undefined && isResting(before, row)) return before
         if ('vmid' in row) {
-          told.add(row.id)
+          notify.add(row.id)
           // Remember this row for the next comparison: a lock that disappears is a change too. The cast is safe because
           // the row is validated before use; a row that had to be normalised is a different object, so its guest counts
           // as changed.

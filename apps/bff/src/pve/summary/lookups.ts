@@ -44,13 +44,13 @@ export function diskCountsOf(clusterView: ClusterView): ClusterSummary['disks'] 
 }
 
 /** Each forecast reads a month of history, and a large cluster has a hundred storages. */
-const forecastsAtMost = 8
+const maxForecasts = 8
 
 export async function storageForecastsOf(deps: HistoryDeps): Promise<ClusterSummary['forecasts']> {
   const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && usageRatio(row) !== null)
   const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
     .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
-    .slice(0, forecastsAtMost)
+    .slice(0, maxForecasts)
   const forecasts = await Promise.all(
     fullest.map(async ({ id }) => {
       const past = await readHistory(deps, { kind: 'storage', id, days: 1 })

@@ -38,7 +38,7 @@ const pageSize = 50
  * The most versions to search for one page. A user who sees few objects gets a shorter page instead of a search through
  * the whole year.
  */
-const mostSearched = 2000
+const maxSearched = 2000
 const oneWithinSec = 3
 const allWithinSec = 5
 /** PVE's log is a ring of some hundred entries. */
@@ -119,7 +119,7 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
         return { seen, hasOlder: stored.length === most }
       }
       const newest = await search(pageSize * 4)
-      const { seen, hasOlder } = newest.hasOlder && newest.seen.length < pageSize ? await search(mostSearched) : newest
+      const { seen, hasOlder } = newest.hasOlder && newest.seen.length < pageSize ? await search(maxSearched) : newest
       const versions = seen.slice(0, pageSize)
       if (fresh)
         await addNames(

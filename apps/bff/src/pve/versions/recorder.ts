@@ -37,7 +37,7 @@ type Known = {
 }
 
 /** After the initial scan, thousands of guests are compared in several rounds. */
-const mostPerRound = 2000
+const maxPerRound = 2000
 const saveMs = 3600_000
 const sweepMs = 24 * 3600_000
 const keptSec = 366 * 86_400
@@ -69,7 +69,7 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     const isDecided = (target: string) => kind !== 'guest' || !unconfirmed.has(target)
     const taken = new Map<string, SettingsReading>()
     const firsts: InitialSettings[] = []
-    for (const [target, read] of news.slice(0, mostPerRound)) {
+    for (const [target, read] of news.slice(0, maxPerRound)) {
       const found = source.settings(read.value, target)
       if (found === null || !isDecided(target)) continue
       const last = done.get(target)
@@ -88,7 +88,7 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     await store.beginAll(firsts)
     for (const [target, read] of taken) done.set(target, read)
     for (const target of done.keys()) if (!readings.has(target)) done.delete(target)
-    if (news.length <= mostPerRound) parts.set(kind, version)
+    if (news.length <= maxPerRound) parts.set(kind, version)
   }
 
   type Seen = Omit<VersionedObject, 'subject'> & {

@@ -117,11 +117,11 @@ const ignoredAfterSec = 15
 
 function behaviourOf({ id }: GuestRow, { readings, now, tasks }: Context): WorldEntry {
   if (readings.qemuAnswers.read.get(id)?.value === false) return { behaviour: 'frozen-qemu' }
-  const asked = tasks.some(
+  const wasRequested = tasks.some(
     ({ type, subject, state, startedAt }) =>
       subject === id && isShutdown(type) && state === 'running' && now - startedAt > ignoredAfterSec,
   )
-  return asked ? { behaviour: 'ignores-acpi' } : {}
+  return wasRequested ? { behaviour: 'ignores-acpi' } : {}
 }
 
 function agentOf(id: string, { readings, names }: Context): WorldEntry {

@@ -127,7 +127,7 @@ const ownServices =
   /^(chrony|corosync|cron|ksmtuned|lxcfs|postfix|proxmox-firewall|pve-cluster|pve-firewall|pve-ha-crm|pve-ha-lrm|pvedaemon|pvefw-logger|pveproxy|pvescheduler|pvestatd|qmeventd|spiceproxy|sshd|syslog|systemd-journald|systemd-timesyncd)$/
 
 function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Context): WorldEntry | null {
-  const told = (readings.nodeServices.read.get(node)?.value ?? []).flatMap(
+  const reported = (readings.nodeServices.read.get(node)?.value ?? []).flatMap(
     (service): [name: string, state: string][] => {
       if (!ownServices.test(service.service)) return []
       const isFailed = service.state === 'failed' || service['active-state'] === 'failed'
@@ -142,7 +142,7 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Cont
   const found = readings.pvestatd.read.get('*')?.value.find((entry) => entry.node === node)
   const silent = (found ? !found.runs : unknown === 'statistics-stalled') ? 'pvestatd' : null
   const services = Object.fromEntries([
-    ...told,
+    ...reported,
     ...[gone, silent].flatMap((service) => (service === null ? [] : [[service, 'dead'] as const])),
   ])
   return Object.keys(services).length === 0 ? null : services

@@ -150,8 +150,8 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
       for (const path of ['live', 'guests']) expect(encodings.get(`${cluster}/${path}`), path).toBe('gzip')
 
       const image = Buffer.alloc(12 * 1024 * 1024, 1)
-      const wish = { node: 'ash', storage: 'local', content: 'iso', name: `${program}.iso`, bytes: image.length }
-      const { id } = JSON.parse(await ask('POST', `${cluster}/uploads`, wish))
+      const requested = { node: 'ash', storage: 'local', content: 'iso', name: `${program}.iso`, bytes: image.length }
+      const { id } = JSON.parse(await ask('POST', `${cluster}/uploads`, requested))
       await ask('PUT', `${cluster}/uploads/${id}`, image)
 
       const { console: screen } = JSON.parse(await ask('POST', `${cluster}/consoles`, { node: 'ash' }))

@@ -26,7 +26,7 @@ beforeEach(async () => {
 })
 
 /** The last request to PVE that ends like this. */
-const asked = async (end: string) =>
+const lookUp = async (end: string) =>
   (await world.simulator.ask<{ log: { path: string; node: string }[] }>('/requests')).log.findLast(({ path }) =>
     path.endsWith(end),
   )
@@ -56,7 +56,7 @@ test('signs in with the permissions of PVE’s user, and returns to the requeste
   // Like every ticket, this one is renewed without the provider.
   await world.simulator.ask('/requests/reset', {})
   world.steward.clock.jump(50 * 60)
-  await eventually(async () => (await asked('/access/ticket')) !== undefined, 'the ticket to be renewed')
+  await eventually(async () => (await lookUp('/access/ticket')) !== undefined, 'the ticket to be renewed')
   expect((await browser.call('readSession')).session?.mode).toBe('signed-in')
 
   expect((await browser.refusal('finishOpenId', { body: { answer } })).code).toBe('openid-expired')
@@ -91,7 +91,7 @@ test('reports the cause of a failure: refused there, unknown in PVE, no response
 test('uses the node that started it, and reports if that node does not respond', async () => {
   const browser = world.steward.browser()
   const answer = await atProvider((await begin(browser)).url, 'lena')
-  const node = (await asked('/access/openid/auth-url'))?.node
+  const node = (await lookUp('/access/openid/auth-url'))?.node
   await world.simulator.event('node-power-off', { node })
   expect((await browser.refusal('finishOpenId', { body: { answer } })).code).toBe('openid-node-away')
   await world.simulator.event('node-power-on', { node })

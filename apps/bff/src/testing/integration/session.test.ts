@@ -85,9 +85,9 @@ describe('sign-in', () => {
 
   test('a second factor by TOTP works, and a mistyped digit does not cost the password step', async () => {
     const browser = steward.browser()
-    const asked = await browser.signIn(cluster, 'otto@pve')
-    expect(asked).toMatchObject({ kind: 'second-factor', methods: expect.arrayContaining(['totp', 'recovery']) })
-    const { challenge } = asked as { challenge: string }
+    const reply = await browser.signIn(cluster, 'otto@pve')
+    expect(reply).toMatchObject({ kind: 'second-factor', methods: expect.arrayContaining(['totp', 'recovery']) })
+    const { challenge } = reply as { challenge: string }
     expect(
       (await browser.refusal('answerSecondFactor', { body: { challenge, method: 'totp', response: '000000' } })).code,
     ).toBe('second-factor-refused')

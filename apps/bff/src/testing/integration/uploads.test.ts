@@ -30,7 +30,7 @@ const sumOf = (mib: number) => {
   return hash.digest('hex')
 }
 
-const wish = (name: string, mib: number, more: object = {}) => ({
+const uploadOf = (name: string, mib: number, more: object = {}) => ({
   params,
   body: { node: 'ash', storage: 'local', content: 'iso' as const, name, bytes: mib * piece.length, ...more },
 })
@@ -70,19 +70,19 @@ const volumes = async () => {
 }
 
 test('a file passes through Steward unchanged, and exists when its task has ended', async () => {
-  const { id, volid } = await world.root.call('announceUpload', wish('my file.iso', 20, { sha256: sumOf(20) }))
+  const { id, volid } = await world.root.call('announceUpload', uploadOf('my file.iso', 20, { sha256: sumOf(20) }))
   expect(volid).toBe('local:iso/my_file.iso')
   const { status, body } = await send(id, 20 * piece.length, bytes(20)).answer
   expect(status, body).toBe(200)
   await expectEventually(() => state(id)).toMatchObject({ state: 'done', sha256: sumOf(20) })
   expect(await volumes()).toContain(`"volid":"${volid}"`)
-  expect((await world.root.refusal('announceUpload', wish('my file.iso', 1))).says).toHaveProperty('name')
+  expect((await world.root.refusal('announceUpload', uploadOf('my file.iso', 1))).says).toHaveProperty('name')
   const [entry] = await world.root.call('listAudit', { query: { text: 'my_file' } })
   expect(entry).toMatchObject({ action: 'upload', user: 'root@pam', outcome: 'done' })
 })
 
 test('a refusal by PVE after the upload is shown with PVE’s own message', async () => {
-  const { id } = await world.root.call('announceUpload', wish('other.iso', 2, { sha256: sumOf(3) }))
+  const { id } = await world.root.call('announceUpload', uploadOf('other.iso', 2, { sha256: sumOf(3) }))
   expect((await send(id, 2 * piece.length, bytes(2)).answer).status).toBe(200)
   await expectEventually(() => state(id)).toMatchObject({ state: 'failed' })
   expect((await state(id)).words).toContain('checksum mismatch')
@@ -90,7 +90,7 @@ test('a refusal by PVE after the upload is shown with PVE’s own message', asyn
 })
 
 test('cancelling stops an upload in the middle and leaves no data', async () => {
-  const { id } = await world.root.call('announceUpload', wish('half.iso', 50))
+  const { id } = await world.root.call('announceUpload', uploadOf('half.iso', 50))
   const half = async (at: number) => {
     if (at === 25) await world.root.call('cancelUpload', { params: { cluster, upload: id } })
   }
@@ -107,7 +107,7 @@ test('cancelling stops an upload in the middle and leaves no data', async () => 
 })
 
 test('an upload whose browser disconnects is shown as failed', async () => {
-  const { id } = await world.root.call('announceUpload', wish('gone.iso', 50))
+  const { id } = await world.root.call('announceUpload', uploadOf('gone.iso', 50))
   const { call, answer } = send(
     id,
     50 * piece.length,
@@ -123,22 +123,22 @@ test.each([
   ['a file that is larger than the free space', { bytes: 10 ** 15 }, 'storage'],
   ['a node that does not exist', { node: 'nowhere' }, 'storage'],
 ])('refuses before the upload: %s', async (_, change, field) => {
-  const asked = wish('new.iso', 1)
-  const refusal = await world.root.refusal('announceUpload', { ...asked, body: { ...asked.body, ...change } })
+  const requested = uploadOf('new.iso', 1)
+  const refusal = await world.root.refusal('announceUpload', { ...requested, body: { ...requested.body, ...change } })
   expect(refusal.says).toHaveProperty(field)
 })
 
 test('users without the permission, and uploads that were not announced, are refused', async () => {
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
-  expect((await auditor.refusal('announceUpload', wish('new.iso', 1))).code).toBe('forbidden')
-  const { id } = await world.root.call('announceUpload', wish('new.iso', 1))
+  expect((await auditor.refusal('announceUpload', uploadOf('new.iso', 1))).code).toBe('forbidden')
+  const { id } = await world.root.call('announceUpload', uploadOf('new.iso', 1))
   expect((await send(id, piece.length, bytes(1), auditor).answer.catch(() => ({ status: 404 }))).status).toBe(404)
   expect((await state(id)).state).toBe('ready')
 })
 
 test('a file that is shorter than announced is the fault of the request, not of PVE', async () => {
-  const { id } = await world.root.call('announceUpload', wish('short.iso', 2))
+  const { id } = await world.root.call('announceUpload', uploadOf('short.iso', 2))
   const { status, body } = await send(id, piece.length, bytes(1)).answer
   expect([status, body]).toEqual([400, expect.stringContaining('1048576 bytes, but 2097152 were announced')])
 })
@@ -146,12 +146,12 @@ test('a file that is shorter than announced is the fault of the request, not of 
 // Last, because Steward may go on seeing the storage as full until PVE's next metrics.
 test('a node or storage that becomes full during an upload is named', async () => {
   await world.simulator.event('root-fill', { node: 'ash', free: 5 * piece.length })
-  const first = await world.root.call('announceUpload', wish('large.iso', 20))
+  const first = await world.root.call('announceUpload', uploadOf('large.iso', 20))
   await send(first.id, 20 * piece.length, bytes(20)).answer.catch(() => null)
   await expectEventually(() => state(first.id)).toMatchObject({ state: 'failed' })
   expect(await state(first.id)).toMatchObject({ problem: { key: 'upload.temp-full', params: { node: 'ash' } } })
   await world.simulator.event('root-fill', { node: 'ash', free: 1e11 })
-  const { id } = await world.root.call('announceUpload', wish('large.iso', 20))
+  const { id } = await world.root.call('announceUpload', uploadOf('large.iso', 20))
   await world.simulator.event('storage-fill', { storage: 'local', percent: 100 })
   await send(id, 20 * piece.length, bytes(20)).answer
   await expectEventually(() => state(id)).toMatchObject({ problem: { key: 'storage.ran-full' } })
@@ -161,6 +161,6 @@ test('a node or storage that becomes full during an upload is named', async () =
 
 test('no upload begins while changes are paused', async () => {
   await world.root.call('changeFreeze', { params, body: { frozen: true } })
-  expect((await world.root.refusal('announceUpload', wish('paused.iso', 1))).code).toBe('frozen')
+  expect((await world.root.refusal('announceUpload', uploadOf('paused.iso', 1))).code).toBe('frozen')
   await world.root.call('changeFreeze', { params, body: { frozen: false } })
 })

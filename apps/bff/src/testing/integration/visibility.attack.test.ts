@@ -72,13 +72,13 @@ describe('a user with few permissions', () => {
     const configs = await Promise.all(
       mine.map(({ node, kind, vmid }) => mia.get(`/api/clusters/${cluster}/pve/nodes/${node}/${kind}/${vmid}/config`)),
     )
-    const told = configs.map(({ text }) => text).join()
+    const published = configs.map(({ text }) => text).join()
     const storages = ((await world.root.call('listStorages', { params })).rows as StorageRow[]).map(
       (row) => row.storage,
     )
     secrets = [...hidden.flatMap(({ id, name }: GuestRow) => [id, name ?? id]), ...new Set(storages)].filter(
       // Some guests of this world have the name of a rule or a field.
-      (word) => !told.includes(word) && !['template', 'pool'].includes(word) && !vocabulary.includes(word),
+      (word) => !published.includes(word) && !['template', 'pool'].includes(word) && !vocabulary.includes(word),
     )
     expect(secrets).toContain('113')
   })
@@ -226,7 +226,7 @@ describe('what changes', () => {
   test('no user’s list is requested from PVE while no permission changes', async () => {
     const auditor = world.steward.browser()
     await auditor.signIn(cluster, 'auditor@pve')
-    const asked = async () =>
+    const lookUp = async () =>
       (await world.simulator.ask<{ log: { path: string; auth: string }[] }>('/requests')).log.filter(
         ({ path, auth }) => path.endsWith('/cluster/resources') && auth.includes('auditor'),
       ).length
@@ -235,10 +235,10 @@ describe('what changes', () => {
       await guestsOf(auditor, cluster)
     }
     await refresh()
-    const before = await asked()
+    const before = await lookUp()
     expect(before).toBeGreaterThan(0)
     for (let minute = 0; minute < 3; minute += 1) await refresh()
-    expect(await asked()).toBe(before)
+    expect(await lookUp()).toBe(before)
   })
 
   test('the reading token checks the permissions of a user without a ticket', async () => {
@@ -255,12 +255,12 @@ describe('what changes', () => {
   test('many requests cause few requests to PVE', async () => {
     const lena = world.steward.browser()
     await lena.signIn(cluster, 'lena@pve')
-    const asked = async () =>
+    const lookUp = async () =>
       (await world.simulator.ask<{ log: { path: string }[] }>('/requests')).log.filter(({ path }) =>
         path.includes('/access/permissions'),
       ).length
-    const before = await asked()
+    const before = await lookUp()
     for (let count = 0; count < 30; count += 1) await guestsOf(lena, cluster)
-    expect((await asked()) - before).toBeLessThanOrEqual(1)
+    expect((await lookUp()) - before).toBeLessThanOrEqual(1)
   })
 })

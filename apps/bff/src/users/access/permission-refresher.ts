@@ -48,9 +48,15 @@ export async function readUserAccess(cluster: Cluster, user: string, api: PveApi
   return withOwnList({ cluster, user, api, clock, permissions: await readPermissions(api) })
 }
 
-type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; permissions: UserAccess['permissions'] }
+type RequestOptions = {
+  cluster: Cluster
+  user: string
+  api: PveApi
+  clock: Clock
+  permissions: UserAccess['permissions']
+}
 
-async function withOwnList({ cluster, user, api, clock, permissions }: Asked): Promise<UserAccess> {
+async function withOwnList({ cluster, user, api, clock, permissions }: RequestOptions): Promise<UserAccess> {
   const poller = cluster.sharedPoller()
   const denied: string[] = []
   // Without a shared poller users see only their own readings, so nothing must be hidden.
@@ -143,8 +149,8 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
   function pathsOf(cluster: Cluster): Promise<string | null> {
     const held = shared.get(cluster)
     if (held && clock.monotonic() - held.atMs < sharedLifeMs) return held.paths
-    const asked = cluster.reader()?.call('accessPermissions', {}, { answerMs })
-    const paths = asked?.then(
+    const pending = cluster.reader()?.call('accessPermissions', {}, { answerMs })
+    const paths = pending?.then(
       ({ data }) => Object.keys(data).toSorted().join('\n'),
       () => null,
     )

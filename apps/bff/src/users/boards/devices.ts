@@ -12,7 +12,7 @@ import { deviceKeyGenerationOf, newDeviceKey } from './device-keys.ts'
 const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
 const waitsSec = 15 * 60
 /** The most devices that may wait for pairing, per address and in total. More would be abuse. */
-const waitingAtMost = { each: 5, all: 200 }
+const maxWaiting = { each: 5, all: 200 }
 /** The grace period for a device's old key: a response may still be in flight when the next key is already in use. */
 const graceSec = 60
 
@@ -163,10 +163,7 @@ export function createBoardDeviceService({ store, clock, seal, onRollback }: Dep
     const old = waiting.filter(({ createdAt }) => now - createdAt > waitsSec)
     for (const other of old) await store.removeDevice(other.id)
     const left = waiting.filter((other) => !old.includes(other))
-    if (
-      left.length >= waitingAtMost.all ||
-      left.filter((other) => other.address === address).length >= waitingAtMost.each
-    )
+    if (left.length >= maxWaiting.all || left.filter((other) => other.address === address).length >= maxWaiting.each)
       throw new TooManyAttempts('Too many devices are waiting to be paired. Try again in 15 minutes.')
     const device: StoredDevice = {
       id,

@@ -8,12 +8,12 @@ test.each(['during the call', 'later'])(
   'finishes at the node that began, though its name is learnt %s',
   async (when) => {
     let name = '10.0.0.11:8006'
-    const asked: (string | undefined)[] = []
+    const path: (string | undefined)[] = []
     const transport = {
       endpoints: () => [{ name, host: '10.0.0.11', port: 8006 }],
       now: () => 0,
       async send({ call, via }: TransportRequest) {
-        asked.push(via)
+        path.push(via)
         const ticket = {
           username: 'lena@keycloak',
           ticket: 'PVE:lena@keycloak:1::x',
@@ -43,7 +43,7 @@ test.each(['during the call', 'later'])(
     name = 'alder'
     const { holder } = await openId.finish(id, { code: 'c', state: 's1' })
     expect(holder.user).toBe('lena@keycloak')
-    expect(asked).toEqual([undefined, 'alder'])
+    expect(path).toEqual([undefined, 'alder'])
   },
 )
 

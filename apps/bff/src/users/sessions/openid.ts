@@ -9,7 +9,7 @@ import type { Clock } from '../../runtime/clock.ts'
 
 /** PVE also forgets a sign-in after ten minutes (proxmox-openid: auth_state.rs). */
 export const openIdSignInTtlMs = 10 * 60_000
-const pendingAtMost = 1000
+const maxPending = 1000
 
 type Pending = {
   cluster: string
@@ -51,7 +51,7 @@ export function createOpenIdService({ clock, registry }: { clock: Clock; registr
       if (!parsed || !['https:', 'http:'].includes(parsed.protocol))
         throw new AppError('pve-garbled', 'PVE has answered with something other than a web address.')
       for (const [id, { untilMs }] of pending)
-        if (untilMs < clock.monotonic() || pending.size >= pendingAtMost) pending.delete(id)
+        if (untilMs < clock.monotonic() || pending.size >= maxPending) pending.delete(id)
       const id = randomBytes(32).toString('base64url')
       pending.set(id, {
         cluster: cluster.record.id,

@@ -67,11 +67,11 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
-      const asked = (askedOf.get(cluster) ?? []).filter(({ atMs }) => atMs > clock.monotonic() - 60_000)
-      const own = asked.filter((entry) => entry.address === address)
-      if (own.length >= maxNewPerMinute.address || asked.length >= maxNewPerMinute.cluster)
+      const attempts = (askedOf.get(cluster) ?? []).filter(({ atMs }) => atMs > clock.monotonic() - 60_000)
+      const own = attempts.filter((entry) => entry.address === address)
+      if (own.length >= maxNewPerMinute.address || attempts.length >= maxNewPerMinute.cluster)
         throw new TooManyAttempts('Too many different tokens in the last minute.')
-      askedOf.set(cluster, [...asked, { atMs: clock.monotonic(), address }])
+      askedOf.set(cluster, [...attempts, { atMs: clock.monotonic(), address }])
     }
     if (remembered.size >= maxRemembered) {
       for (const [known, { access }] of remembered) if (access === null) remembered.delete(known)

@@ -45,7 +45,7 @@ export function createSignInService(deps: {
 }): SignInService {
   const { clock, registry, sessions } = deps
   const challenges = new Map<string, Challenge>()
-  const asked = new WeakMap<Cluster, { atMs: number; answer: Promise<Realm[]> }>()
+  const lookups = new WeakMap<Cluster, { atMs: number; answer: Promise<Realm[]> }>()
 
   const guessing = createAccountLockout(clock)
   /** Runs one sign-in attempt for an account. After too many failures it is refused without contacting PVE. */
@@ -87,10 +87,10 @@ export function createSignInService(deps: {
 
   return {
     realms(cluster) {
-      const held = asked.get(cluster)
+      const held = lookups.get(cluster)
       if (held && clock.monotonic() - held.atMs < realmsLifeMs) return held.answer
       const answer = readRealms(cluster)
-      asked.set(cluster, { atMs: clock.monotonic(), answer })
+      lookups.set(cluster, { atMs: clock.monotonic(), answer })
       return answer
     },
     async start(cluster, { username, realm, password }, address) {

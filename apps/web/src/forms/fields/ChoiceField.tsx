@@ -45,7 +45,7 @@ export function ChoiceField({
     if (instead !== null) onFill(instead)
   }, [instead, value, onFill])
   // A setting that always has one of its values cannot be emptied.
-  const hasValue = field.kind === 'choice' && (field.now ?? field.suggest) !== undefined
+  const hasValue = field.kind === 'choice' && (field.current ?? field.suggest) !== undefined
   const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
   const help = chosen?.help === undefined ? frame.hint : translateRunMessage(t, { key: chosen.help })
   return (

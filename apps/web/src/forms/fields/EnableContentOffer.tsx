@@ -8,7 +8,7 @@ import { Button, sanitizeInlineName, Notice } from '../../ui/index.ts'
 export function EnableContentOffer({ place: { node, storage, content } }: { place: UploadPlace }) {
   const t = useT()
   const here = useInlineRun()
-  const [asked, setAsked] = useState(false)
+  const [isRequested, setIsRequested] = useState(false)
   const title = translateRunMessage(t, {
     key: `storage.allow-${content}`,
     params: { storage: sanitizeInlineName(storage) },
@@ -16,17 +16,17 @@ export function EnableContentOffer({ place: { node, storage, content } }: { plac
   return (
     <div className="grid content-start justify-items-start gap-3">
       <Notice>{t('run:uploadNotAllowed', { storage: sanitizeInlineName(storage) })}</Notice>
-      <Button wrap busy={here.run !== null && here.run.state === 'running'} onClick={() => setAsked(true)}>
+      <Button wrap busy={here.run !== null && here.run.state === 'running'} onClick={() => setIsRequested(true)}>
         {title}
       </Button>
       {here.run && <RunResult run={here.run} />}
-      {asked && (
+      {isRequested && (
         <LazyPlanDialog
           runRequest={{ runbook: 'storage-content', input: { node, storage, content } }}
           title={title}
-          onClose={() => setAsked(false)}
+          onClose={() => setIsRequested(false)}
           onStarted={(id) => {
-            setAsked(false)
+            setIsRequested(false)
             here.follow(id)
           }}
         />

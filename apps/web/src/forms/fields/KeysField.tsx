@@ -6,8 +6,8 @@ import { type KeyFileProblem, readKeyFile } from './key-files.ts'
 import { SavedKeys } from './SavedKeys.tsx'
 
 /** The file size limit. No list of public keys is this long, so a larger file was chosen by mistake. */
-const mostBytes = 256 * 1024
-const mostProblems = 5
+const maxBytes = 256 * 1024
+const maxProblems = 5
 
 type Props = Omit<ComponentProps<typeof TextAreaField>, 'value' | 'onChange'> & {
   saved?: ComponentProps<typeof SavedKeys>['saved'] | undefined
@@ -61,7 +61,7 @@ export function KeysField({ saved, value, onChange, ...rest }: Props) {
           {t('run:keysFile')}
         </Button>
       </div>
-      {[...new Set(problems.map((problem) => describe(problem, t)))].slice(0, mostProblems).map((text) => (
+      {[...new Set(problems.map((problem) => describe(problem, t)))].slice(0, maxProblems).map((text) => (
         <StatusLabel key={text} mark="critical" tone="critical" wrap>
           {text}
         </StatusLabel>
@@ -71,7 +71,7 @@ export function KeysField({ saved, value, onChange, ...rest }: Props) {
 }
 
 const bytesOf = async (file: File) =>
-  file.size > mostBytes ? new Uint8Array() : new Uint8Array(await file.arrayBuffer())
+  file.size > maxBytes ? new Uint8Array() : new Uint8Array(await file.arrayBuffer())
 
 function describe(problem: KeyFileProblem, t: T): string {
   switch (problem.kind) {

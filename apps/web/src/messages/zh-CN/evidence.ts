@@ -2,7 +2,7 @@
  * Translations of evidence labels. The server sends them in English, as PVE field names or short phrases. Only the
  * phrases are translated; field names stay as in PVE's documentation.
  */
-const words: Readonly<Record<string, string>> = {
+const labels: Readonly<Record<string, string>> = {
   'QEMU answers': 'QEMU 是否响应',
   'QNetd host': 'QNetd 主机',
   'security fixes': '安全修复',
@@ -84,11 +84,11 @@ const patterns: readonly (readonly [RegExp, (...names: string[]) => string])[] =
   [/^(\S+) calls itself a member$/, (node = '') => `${node} 自称为集群成员`],
   [/^clock of (\S+) against Steward's, seconds$/, (node = '') => `${node} 与 Steward 的时钟差（秒）`],
   [/^clock of (\S+), seconds ahead$/, (node = '') => `${node} 的时钟超前（秒）`],
-  [/^(\S+) of (\S+)$/, (what = '', whose = '') => `${whose} 的${words[what] ?? ` ${what}`}`],
+  [/^(\S+) of (\S+)$/, (what = '', whose = '') => `${whose} 的${labels[what] ?? ` ${what}`}`],
 ]
 
 export function evidenceInChinese(label: string): string {
-  const known = words[label]
+  const known = labels[label]
   if (known !== undefined) return known
   for (const [pattern, say] of patterns) {
     const found = pattern.exec(label)

@@ -59,7 +59,7 @@ function TaskTable({ view }: { view: TaskView }) {
   )
 }
 
-const told = ['running', 'failed', 'warnings', 'unknown'] as const
+const listed = ['running', 'failed', 'warnings', 'unknown'] as const
 
 /** The task counts by state. Each count is a filter. */
 function TaskSums({ view }: { view: TaskView }) {
@@ -73,7 +73,7 @@ function TaskSums({ view }: { view: TaskView }) {
           shown: formatCount(view.rows.length),
           all: formatCount(view.source.rows.length),
         })}
-        sums={told.map((state) => ({
+        sums={listed.map((state) => ({
           key: state,
           count: counts[state],
           label: t(`activity:n_${state}`, { count: counts[state] }),

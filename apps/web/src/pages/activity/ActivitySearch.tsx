@@ -19,9 +19,9 @@ export function ActivitySearch() {
 
 /** Returns whether the texts of a row contain every word in the search field. */
 export function useActivityFilter(): (texts: readonly string[]) => boolean {
-  const words: string[] = (useUrlSearch().settled.q ?? '').toLowerCase().split(/\s+/)
+  const search: string[] = (useUrlSearch().settled.q ?? '').toLowerCase().split(/\s+/)
   return (texts) => {
     const text = texts.join('\n').toLowerCase()
-    return words.every((word) => text.includes(word))
+    return search.every((word) => text.includes(word))
   }
 }

@@ -17,18 +17,18 @@ import {
 import { toTaskRow } from './node-tasks.ts'
 import { taskColumns } from './task-columns.tsx'
 
-type Wish = { readonly state?: string; readonly type?: string; readonly guest?: string }
+type Filter = { readonly state?: string; readonly type?: string; readonly guest?: string }
 
 /**
  * Older tasks, loaded only on request because the node must read a file for them. The list's filters apply where PVE
  * supports them.
  */
-export function OlderTasks({ search, names }: { search: Wish & { readonly node?: string }; names: GuestNames }) {
+export function OlderTasks({ search, names }: { search: Filter & { readonly node?: string }; names: GuestNames }) {
   const t = useT()
   const nodes = useNodes().rows
   const [picked, setPicked] = useState<string>()
   const node = picked ?? search.node ?? nodes.find(({ state }) => state === 'online')?.name
-  const [asked, setAsked] = useState<string | null>(null)
+  const [requested, setRequested] = useState<string | null>(null)
   const options = sortRows(
     nodes.filter(({ ghost }) => !ghost).map(({ name }) => ({ value: name, label: sanitizeInlineName(name) })),
     ({ label }) => label,
@@ -46,21 +46,21 @@ export function OlderTasks({ search, names }: { search: Wish & { readonly node?:
             options={options}
             onPick={(name) => {
               setPicked(name)
-              setAsked(null)
+              setRequested(null)
             }}
           />
-          {node !== undefined && asked !== node && !isAway && (
-            <Button onClick={() => setAsked(node)}>{t('activity:olderPick')}</Button>
+          {node !== undefined && requested !== node && !isAway && (
+            <Button onClick={() => setRequested(node)}>{t('activity:olderPick')}</Button>
           )}
         </div>
         {node !== undefined && isAway && (
           <UnknownValue why={t('activity:olderAway', { node: sanitizeInlineName(node) })} />
         )}
-        {node !== undefined && asked === node && !isAway && (
+        {node !== undefined && requested === node && !isAway && (
           <NodeTaskPages
             key={`${node} ${search.state} ${search.type} ${search.guest}`}
             node={node}
-            wish={search}
+            filter={search}
             names={names}
           />
         )}
@@ -72,18 +72,18 @@ export function OlderTasks({ search, names }: { search: Wish & { readonly node?:
 const pageSize = 50
 
 /** A node's own archive of finished tasks, a page at a time. */
-export function NodeTaskPages({ node, wish, names }: { node: string; wish: Wish; names: GuestNames }) {
+export function NodeTaskPages({ node, filter, names }: { node: string; filter: Filter; names: GuestNames }) {
   const t = useT()
   const cluster = useClusterId()
   const [pages, setPages] = useState(1)
-  const filter = {
-    ...(wish.state === 'failed' ? { errors: 1 } : {}),
-    ...(wish.type === undefined ? {} : { typefilter: wish.type }),
-    ...(wish.guest === undefined ? {} : { vmid: wish.guest }),
+  const query = {
+    ...(filter.state === 'failed' ? { errors: 1 } : {}),
+    ...(filter.type === undefined ? {} : { typefilter: filter.type }),
+    ...(filter.guest === undefined ? {} : { vmid: filter.guest }),
   }
   const queries = useQueries({
     queries: Array.from({ length: pages }, (_, page) =>
-      pveQuery(cluster, 'guestTasks', { node }, { ...filter, start: page * pageSize, limit: pageSize }),
+      pveQuery(cluster, 'guestTasks', { node }, { ...query, start: page * pageSize, limit: pageSize }),
     ),
   })
   const columns = useMemo(() => taskColumns(t, { cluster, names, sortable: false }), [t, cluster, names])

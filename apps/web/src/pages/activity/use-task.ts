@@ -21,14 +21,14 @@ export function useTask(upid: string, parsedUpid: Upid) {
     enabled: !isAway,
     refetchInterval: ({ state }) => (state.error === null && state.data?.data.status === 'running' ? everyMs : false),
   })
-  const told = status.data?.data
-  const task = mergeTask(upid, parsedUpid, row, isAway ? undefined : told)
+  const reply = status.data?.data
+  const task = mergeTask(upid, parsedUpid, row, isAway ? undefined : reply)
   return {
     task,
     isAway,
     running: task.state === 'running' && !task.unconfirmed,
     /** When the node first said that it had ended (browser time); 0 before. */
-    endSeenAt: told?.status === 'stopped' ? status.dataUpdatedAt : 0,
+    endSeenAt: reply?.status === 'stopped' ? status.dataUpdatedAt : 0,
     error: status.error ? toApiError(status.error) : null,
     again: () => void status.refetch(),
   }
@@ -38,7 +38,7 @@ export function mergeTask(
   upid: string,
   parsedUpid: Upid,
   row: TaskRow | undefined,
-  told: TaskStatus | undefined,
+  reply: TaskStatus | undefined,
 ): TaskRow {
   const [user = '', token = null] = parsedUpid.user.split('!')
   const known: TaskRow = row ?? {
@@ -54,8 +54,8 @@ export function mergeTask(
     exit: null,
     unconfirmed: false,
   }
-  if (told === undefined) return known
-  if (told.status === 'running') return { ...known, state: 'running', exit: null, endedAt: null, unconfirmed: false }
-  const exit = told.exitstatus ?? known.exit
+  if (reply === undefined) return known
+  if (reply.status === 'running') return { ...known, state: 'running', exit: null, endedAt: null, unconfirmed: false }
+  const exit = reply.exitstatus ?? known.exit
   return { ...known, state: taskStateFromExit(exit), exit, unconfirmed: false }
 }

@@ -89,7 +89,7 @@ export function BackupFilesPage() {
 }
 
 /** Each request occupies one of the node's API workers for 25 s. */
-const mostRequests = 6
+const maxRequests = 6
 
 function Directory({ node, volume, path }: { node: string; volume: string; path: string | undefined }) {
   const t = useT()
@@ -97,7 +97,7 @@ function Directory({ node, volume, path }: { node: string; volume: string; path:
   const query = useQuery({
     queryKey: ['backup-files', cluster, node, volume, path],
     async queryFn({ signal }) {
-      for (let count = 0; count < mostRequests; count += 1) {
+      for (let count = 0; count < maxRequests; count += 1) {
         const { entries } = await api.listBackupFiles({ params: { cluster, node }, query: { volume, path } }, signal)
         if (entries) return entries
       }

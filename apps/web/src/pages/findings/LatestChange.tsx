@@ -66,7 +66,7 @@ function Change({ version }: { version: ObjectVersion }) {
         <Link {...pageOf(version)} className="link-quiet font-medium wrap-anywhere">
           {nameOf(version)}
         </Link>
-        <ChangedLines changes={version.changes} atMost={2} />
+        <ChangedLines changes={version.changes} limit={2} />
         <p className="text-xs text-ink-3">
           {version.by ? `${sanitizeInlineName(version.by.user, 60)}${t('comma')}${time}` : time}
         </p>

@@ -65,7 +65,7 @@ export function ScheduleLink({ list }: { list: GuestUpdateList }) {
 }
 
 /** Longer lists end with a count. */
-const namesAtMost = 30
+const maxNames = 30
 
 const reasonColumns = (t: T): Column<{ key: string; name: ReactNode; text: ReactNode }>[] => [
   { id: 'name', head: t('guestUpdates:guest'), width: '12rem', cell: ({ name }) => name },
@@ -87,9 +87,9 @@ function NotIncluded({ list }: { list: GuestUpdateList }) {
   const candidates = off.filter(({ mayConfigure }) => mayConfigure)
   const names = (lines: readonly GuestLine[]) =>
     lines
-      .slice(0, namesAtMost)
+      .slice(0, maxNames)
       .map(({ guest }) => sanitizeInlineName(guest.name ?? guest.id, 40))
-      .join(t('comma')) + (lines.length > namesAtMost ? ` +${lines.length - namesAtMost}` : '')
+      .join(t('comma')) + (lines.length > maxNames ? ` +${lines.length - maxNames}` : '')
   const single = (line: GuestLine, text: ReactNode) => ({
     key: line.guest.id,
     name: <GuestName line={line} cluster={cluster} />,

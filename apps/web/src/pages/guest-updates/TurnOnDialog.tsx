@@ -13,7 +13,7 @@ import { RollbackLabel } from './SettingFields.tsx'
 import { useDailyCheck } from './use-daily-check.ts'
 
 /** A schedule lists at most this many guests. */
-const mostGuests = 1000
+const maxGuests = 1000
 
 const nameOf = ({ guest }: GuestLine) => sanitizeInlineName(guest.name ?? guest.id, 40)
 
@@ -27,7 +27,7 @@ export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; 
   const [options, setOptions] = useState({ rollBack: true, reboot: true })
   const chosen = lines.filter(({ vmid }) => !skipped.includes(vmid))
   const vmids = chosen.map(({ vmid }) => vmid)
-  const isTooMany = vmids.length + daily.vmids.length > mostGuests
+  const isTooMany = vmids.length + daily.vmids.length > maxGuests
   const isReady = chosen.length > 0 && !isTooMany && !daily.isLoading
   const body = { ...dailyCheckRequest(daily.schedule, [...daily.vmids, ...vmids]), key }
   const planned = useQuery({

@@ -28,7 +28,7 @@ test('no guest is counted before the first response, of Steward or of PVE', asyn
         </QueryClientProvider>
       </LocaleProvider>,
     )
-  const told = (state: string, readAt: number | null) => {
+  const describe = (state: string, readAt: number | null) => {
     cleanup()
     queryClient.setQueryData(apiQuery('readCluster', params).queryKey, { connection: { state }, parts: [] } as never)
     queryClient.setQueryData(apiQuery('listGuests', params).queryKey, { version: 1, readAt, rows: [] })
@@ -38,6 +38,6 @@ test('no guest is counted before the first response, of Steward or of PVE', asyn
   show()
   expect(screen.queryByText('Loading')).not.toBeNull()
   expect(screen.queryByText('0 of 0 running')).toBeNull()
-  expect(told('connecting', null)).toBe(false)
-  expect(told('connected', 10)).toBe(true)
+  expect(describe('connecting', null)).toBe(false)
+  expect(describe('connected', 10)).toBe(true)
 })

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 
 /** The most guests to preselect. More would not fit into a URL; the form then offers all guests. */
-const savedAtMost = 200
+const maxSaved = 200
 
 type Shown = Pick<GuestRow, 'id' | 'template' | 'runsSteward'>
 
@@ -9,5 +9,5 @@ type Shown = Pick<GuestRow, 'id' | 'template' | 'runsSteward'>
 export function savePointGuests(shown: readonly Shown[], picked: readonly string[]): { vmid?: string } {
   const ids =
     picked.length > 0 ? picked : shown.flatMap(({ id, template, runsSteward }) => (template || runsSteward ? [] : [id]))
-  return ids.length > 0 && ids.length <= savedAtMost ? { vmid: ids.join(',') } : {}
+  return ids.length > 0 && ids.length <= maxSaved ? { vmid: ids.join(',') } : {}
 }

@@ -47,11 +47,11 @@ function Lines({ lines }: { lines: readonly string[] }) {
   return <UntrustedText text={lines.join(' · ')} max={300} mono />
 }
 
-const linesAtMost = 400
+const maxLines = 400
 
 /** A unified diff as PVE gives it, line by line. */
 function Diff({ text, label }: { text: string; label: string }) {
-  const lines = text.split('\n').slice(0, linesAtMost)
+  const lines = text.split('\n').slice(0, maxLines)
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role, jsx-a11y/no-noninteractive-tabindex -- it scrolls sideways, so it must be reachable
     <div

@@ -38,9 +38,9 @@ export function NetworkSection({ queries, node, name }: { queries: NodeQueries; 
               )}
               <Entries>
                 {layout.roots.map((root) => (
-                  <Entry key={root.name} aside={canChange && <Acts one={root} node={name} />}>
-                    <Shown one={root} layout={layout} guests={getOwnProperty(guests, root.name) ?? []} />
-                    <Advice one={root} layout={layout} node={name} canChange={canChange} />
+                  <Entry key={root.name} aside={canChange && <Acts iface={root} node={name} />}>
+                    <Shown iface={root} layout={layout} guests={getOwnProperty(guests, root.name) ?? []} />
+                    <Advice iface={root} layout={layout} node={name} canChange={canChange} />
                   </Entry>
                 ))}
               </Entries>
@@ -79,37 +79,37 @@ function kindLabels({ name, type, device, settings }: NodeInterface, t: T): stri
 }
 
 /** A port in the configuration that the kernel does not know has no `active` and says that it does not exist. */
-function LinkState({ one, layout, t }: { one: NodeInterface; layout: NetworkLayout; t: T }) {
-  if (one.active) return <StatusLabel mark="run">{t('node:linkUp')}</StatusLabel>
-  if (layout.pending.has(one.name)) return <StatusLabel mark="notice">{t('node:linkPending')}</StatusLabel>
-  const isMissed = one.settings['autostart'] === '1'
+function LinkState({ iface, layout, t }: { iface: NodeInterface; layout: NetworkLayout; t: T }) {
+  if (iface.active) return <StatusLabel mark="run">{t('node:linkUp')}</StatusLabel>
+  if (layout.pending.has(iface.name)) return <StatusLabel mark="notice">{t('node:linkPending')}</StatusLabel>
+  const isMissed = iface.settings['autostart'] === '1'
   return (
     <StatusLabel mark={isMissed ? 'warn' : 'stop'} tone={isMissed ? 'warn' : 'plain'}>
-      {t(one.missing ? 'node:linkMissing' : 'node:linkDown')}
+      {t(iface.missing ? 'node:linkMissing' : 'node:linkDown')}
     </StatusLabel>
   )
 }
 
-type ShownProps = { one: NodeInterface; layout: NetworkLayout; guests: BridgeGuests[string] }
+type ShownProps = { iface: NodeInterface; layout: NetworkLayout; guests: BridgeGuests[string] }
 
 /** One interface, with its ports below it and the guests attached to it. */
-function Shown({ one, layout, guests }: ShownProps) {
+function Shown({ iface, layout, guests }: ShownProps) {
   const t = useT()
-  const isBridge = one.type === 'bridge'
+  const isBridge = iface.type === 'bridge'
   return (
     <div className="grid gap-1 text-sm">
       <p className="flex flex-wrap items-center gap-x-4 gap-y-1">
         <span className="font-medium">
-          <UntrustedText text={one.name} max={40} mono />
+          <UntrustedText text={iface.name} max={40} mono />
         </span>
-        <LinkState one={one} layout={layout} t={t} />
-        <span className="text-ink-3">{kindLabels(one, t)}</span>
+        <LinkState iface={iface} layout={layout} t={t} />
+        <span className="text-ink-3">{kindLabels(iface, t)}</span>
       </p>
-      <Addresses one={one} t={t} />
-      {(isBridge || one.ports.length > 0) && (
+      <Addresses iface={iface} t={t} />
+      {(isBridge || iface.ports.length > 0) && (
         <div className="ms-1.5 grid gap-1 border-s-2 border-line ps-3.5">
-          {one.ports.length === 0 && <p className="text-ink-3">{t('node:noPorts')}</p>}
-          {one.ports.map((port) => (
+          {iface.ports.length === 0 && <p className="text-ink-3">{t('node:noPorts')}</p>}
+          {iface.ports.map((port) => (
             <Port key={port} name={port} layout={layout} />
           ))}
         </div>
@@ -126,7 +126,7 @@ function Port({ name, layout }: { name: string; layout: NetworkLayout }) {
     <div>
       <p className="flex flex-wrap items-center gap-x-4">
         <UntrustedText text={name} max={40} mono />
-        {iface && <LinkState one={iface} layout={layout} t={t} />}
+        {iface && <LinkState iface={iface} layout={layout} t={t} />}
         {iface && iface.type !== 'eth' && <span className="text-ink-3">{kindLabels(iface, t)}</span>}
       </p>
       {iface && iface.ports.length > 0 && (
@@ -137,7 +137,7 @@ function Port({ name, layout }: { name: string; layout: NetworkLayout }) {
             return (
               <p key={port} className="flex flex-wrap items-center gap-x-4">
                 <UntrustedText text={port} max={40} mono />
-                {card && <LinkState one={card} layout={layout} t={t} />}
+                {card && <LinkState iface={card} layout={layout} t={t} />}
               </p>
             )
           })}
@@ -147,9 +147,9 @@ function Port({ name, layout }: { name: string; layout: NetworkLayout }) {
   )
 }
 
-function Addresses({ one, t }: { one: NodeInterface; t: T }) {
-  const { settings } = one
-  const automatic = one.automatic || one.automatic6
+function Addresses({ iface, t }: { iface: NodeInterface; t: T }) {
+  const { settings } = iface
+  const automatic = iface.automatic || iface.automatic6
   const found = [settings['cidr'], settings['cidr6']].filter((address) => address !== undefined)
   const gateways = [settings['gateway'], settings['gateway6']].filter((address) => address !== undefined)
   const comment = settings['comments']
@@ -174,7 +174,7 @@ function Addresses({ one, t }: { one: NodeInterface; t: T }) {
   )
 }
 
-const guestsAtMost = 12
+const maxGuests = 12
 
 function Guests({ guests }: { guests: BridgeGuests[string] }) {
   const t = useT()
@@ -182,24 +182,24 @@ function Guests({ guests }: { guests: BridgeGuests[string] }) {
   return (
     <p className="flex flex-wrap gap-x-3 gap-y-1">
       <span className="text-ink-3">{t('node:netGuests', { count: guests.length })}</span>
-      {guests.slice(0, guestsAtMost).map(({ id, name }) => (
+      {guests.slice(0, maxGuests).map(({ id, name }) => (
         <Link key={id} {...paths.guest(cluster, id)} className="link">
           <UntrustedText text={name ?? id} max={63} />
         </Link>
       ))}
-      {guests.length > guestsAtMost && (
-        <span className="text-ink-3">{t('node:guestsMore', { count: guests.length - guestsAtMost })}</span>
+      {guests.length > maxGuests && (
+        <span className="text-ink-3">{t('node:guestsMore', { count: guests.length - maxGuests })}</span>
       )}
     </p>
   )
 }
 
-type OfProps = { one: NodeInterface; node: string }
+type OfProps = { iface: NodeInterface; node: string }
 
 const editable = new Set(['alias', 'bridge', 'bond', 'vlan', 'eth'])
 const removable = new Set(['alias', 'bridge', 'bond', 'vlan'])
 
-function Acts({ one: { name, type, settings }, node }: OfProps) {
+function Acts({ iface: { name, type, settings }, node }: OfProps) {
   const t = useT()
   const cluster = useClusterId()
   if (!editable.has(type)) return null
@@ -235,13 +235,13 @@ function Acts({ one: { name, type, settings }, node }: OfProps) {
 }
 
 /** A card that was just plugged in is offered to a bridge; a wireless one says why it cannot be in one. */
-function Advice({ one, layout, node, canChange }: OfProps & { layout: NetworkLayout; canChange: boolean }) {
+function Advice({ iface, layout, node, canChange }: OfProps & { layout: NetworkLayout; canChange: boolean }) {
   const t = useT()
   const cluster = useClusterId()
-  const advice = interfaceAdviceOf(one, layout)
+  const advice = interfaceAdviceOf(iface, layout)
   if (advice === null) return null
   const { bridge } = layout
-  const ports = [...(bridge?.ports ?? []), one.name].join(' ')
+  const ports = [...(bridge?.ports ?? []), iface.name].join(' ')
   return (
     <div className="grid justify-items-start gap-2 pt-1 text-sm text-ink-2">
       <p className="max-w-[74ch]">{t(advice === 'free' ? 'node:netFree' : 'node:netWireless')}</p>

@@ -6,7 +6,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { UntrustedText, Section, sortRows } from '../../ui/index.ts'
 
-const shownAtMost = 12
+const maxShown = 12
 const order = ['trouble', 'unknown', 'busy', 'paused', 'stopped', 'off']
 
 /** The guests that the charts do not explain. */
@@ -23,13 +23,13 @@ export function NodeGuests({ node }: { node: NodeRow }) {
   return (
     <Section label={t('node:guestsIdle')}>
       <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(20rem,100%),1fr))] gap-x-8 text-sm">
-        {own.slice(0, shownAtMost).map((guest) => (
+        {own.slice(0, maxShown).map((guest) => (
           <Line key={guest.id} guest={guest} />
         ))}
-        {own.length > shownAtMost && (
+        {own.length > maxShown && (
           <li className="flex min-h-row items-center border-b border-line">
             <Link {...paths.guests(cluster)} search={{ node: node.name }} className="link">
-              {t('node:guestsMore', { count: own.length - shownAtMost })}
+              {t('node:guestsMore', { count: own.length - maxShown })}
             </Link>
           </li>
         )}

@@ -12,15 +12,15 @@ type Props = { node: NodeRow; queries: NodeQueries }
 export function NodeKeyMetrics({ node, queries }: Props) {
   const t = useT()
   // Earlier replies no longer apply once the node is unreachable.
-  const told = queries.mayAsk && queries.status.error === null ? queries.status.data?.data : undefined
+  const readError = queries.mayAsk && queries.status.error === null ? queries.status.data?.data : undefined
   const isOld = node.unknown !== null || node.stalledSince !== null
   const used = (is: number | null | undefined, max: number | null | undefined) =>
     is === null || is === undefined || !max ? '?' : t('node:usedOf', { used: formatSize(is), max: formatSize(max) })
-  const swapMax = node.swapMax ?? told?.swap?.total ?? null
-  const swapUsed = node.swapUsed ?? told?.swap?.used ?? null
-  const ioWait = node.ioWait ?? told?.wait ?? null
-  const cores = node.cpuMax ?? told?.cpuinfo?.cpus ?? null
-  const load = told?.loadavg[0] ?? node.load
+  const swapMax = node.swapMax ?? readError?.swap?.total ?? null
+  const swapUsed = node.swapUsed ?? readError?.swap?.used ?? null
+  const ioWait = node.ioWait ?? readError?.wait ?? null
+  const cores = node.cpuMax ?? readError?.cpuinfo?.cpus ?? null
+  const load = readError?.loadavg[0] ?? node.load
   const loadReason = queries.status.error ? 'read-failed' : 'not-read-yet'
   return (
     <Readouts old={isOld}>
@@ -47,8 +47,8 @@ export function NodeKeyMetrics({ node, queries }: Props) {
         label={<span title={t('node:loadHelp')}>{t('node:chartLoad')}</span>}
         value={load === null ? null : load.toFixed(2)}
       >
-        {told ? (
-          <span title={t('node:loadHelp')}>{loadLabel(told.loadavg, t)}</span>
+        {readError ? (
+          <span title={t('node:loadHelp')}>{loadLabel(readError.loadavg, t)}</span>
         ) : (
           (node.unknown !== null || load === null) && (
             <UnknownValue why={unknownReasonLabel(node.unknown ?? loadReason, t)} />

@@ -7,7 +7,7 @@ import { paths } from '../../routes/index.ts'
 import { DataTable, Section } from '../../ui/index.ts'
 import { sortTasks, taskColumns, useGuestNames } from '../activity/index.ts'
 
-const shownAtMost = 8
+const maxShown = 8
 
 export function NodeTasks({ node }: { node: NodeRow }) {
   const t = useT()
@@ -19,7 +19,7 @@ export function NodeTasks({ node }: { node: NodeRow }) {
       sortTasks(
         source.rows.filter((task) => task.node === node.name),
         null,
-      ).slice(0, shownAtMost),
+      ).slice(0, maxShown),
     [source.rows, node.name],
   )
   const columns = useMemo(

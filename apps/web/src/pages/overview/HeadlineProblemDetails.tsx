@@ -24,7 +24,7 @@ import {
 import { CauseChart } from './CauseChart.tsx'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 
-const effectsAtMost = 3
+const maxEffects = 3
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
 export function HeadlineProblemDetails({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
@@ -82,7 +82,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
-  const shown = effects.slice(0, effectsAtMost - Math.min(1, lost.length)).map(named)
+  const shown = effects.slice(0, maxEffects - Math.min(1, lost.length)).map(named)
   const detail =
     row.explanation?.cause?.remedy[localeOf(t)] ?? translateRuleString(t, row.rule, 'detail', named(row).params)
   const item = 'grid grid-cols-[0.75rem_minmax(0,1fr)] gap-x-2 border-line pb-1.75 *:[svg]:mt-1 md:border-t md:pt-1.75'

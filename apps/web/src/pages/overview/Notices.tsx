@@ -7,13 +7,13 @@ import { StatusIcon, WithRuleStrings } from '../../ui/index.ts'
 import { LazyProblemFixButton, useNamedProblem } from '../findings/index.ts'
 import { OverviewColumn } from './OverviewColumn.tsx'
 
-const shownAtMost = 2
+const maxShown = 2
 
 /** Problems that can wait. */
 export function Notices({ notices }: { notices: readonly Problem[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const more = notices.length - shownAtMost
+  const more = notices.length - maxShown
   return (
     <OverviewColumn
       label={t('overview:notices')}
@@ -30,7 +30,7 @@ export function Notices({ notices }: { notices: readonly Problem[] }) {
       ) : (
         <WithRuleStrings rows={2}>
           <ul>
-            {notices.slice(0, shownAtMost).map((problem) => (
+            {notices.slice(0, maxShown).map((problem) => (
               <Notice key={problem.id} problem={problem} />
             ))}
           </ul>

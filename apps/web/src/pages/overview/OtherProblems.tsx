@@ -7,7 +7,7 @@ import { Badge, ButtonLink, DotSeparated, UntrustedText } from '../../ui/index.t
 import { FindingFrame, ProblemList } from '../findings/index.ts'
 import { OverviewColumn } from './OverviewColumn.tsx'
 
-const shownAtMost = 5
+const maxShown = 5
 
 /** The problems that are not the headline. Hidden while there are none. */
 export function OtherProblems({ problems, followsOne }: { problems: readonly Problem[]; followsOne: boolean }) {
@@ -25,7 +25,7 @@ export function OtherProblems({ problems, followsOne }: { problems: readonly Pro
       }
     >
       <div className="text-base">
-        <ProblemList problems={problems.slice(0, shownAtMost)} all={rows} />
+        <ProblemList problems={problems.slice(0, maxShown)} all={rows} />
       </div>
     </OverviewColumn>
   )

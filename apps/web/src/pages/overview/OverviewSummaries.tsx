@@ -130,7 +130,7 @@ function Answer({ label, link, text, children }: AnswerProps) {
 const shortNames = (packages: readonly string[]): string[] =>
   [...new Set(packages.map((name) => name.replace(/^(?:proxmox|pve)-(kernel)-(\d+\.\d+).*/, '$1 $2')))].slice(0, 3)
 
-const cellsAtMost = 16
+const maxCells = 16
 const cellClasses = {
   failed: 'bg-warn [clip-path:polygon(50%_0,100%_100%,0_100%)]',
   succeeded: 'bg-ink-2',
@@ -141,7 +141,7 @@ const cellOrder = ['failed', 'succeeded', 'unknown', 'older'] as const
 
 /** A cell for each guest, or for a share of many. */
 function BackupCells({ tally }: { tally: BackupTally }) {
-  const scale = Math.min(1, cellsAtMost / cellOrder.reduce((sum, kind) => sum + tally[kind], 0))
+  const scale = Math.min(1, maxCells / cellOrder.reduce((sum, kind) => sum + tally[kind], 0))
   return (
     <span className="flex gap-0.75 forced-color-adjust-none" aria-hidden="true">
       {cellOrder.flatMap((kind) =>

@@ -10,7 +10,7 @@ import { translateRunMessage, useRuns } from '../../runs/index.ts'
 import { cx, sanitizeInlineName, WithLazyStrings, WithRunStrings } from '../../ui/index.ts'
 import { type EventText, useRecentEvents } from './use-recent-events.ts'
 
-const shownAtMost = 4
+const maxShown = 4
 
 /** `at` is null for a job whose next time PVE has not given yet. */
 type Line = EventText & { at: number | null; aside: string }
@@ -28,7 +28,7 @@ function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; emp
   if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
   return (
     <ul>
-      {lines.slice(0, shownAtMost).map(({ key, at, text, aside, link, hasFailed }) => (
+      {lines.slice(0, maxShown).map(({ key, at, text, aside, link, hasFailed }) => (
         <li key={key}>
           <Link {...link} className="group/line flex min-h-7.5 items-center gap-2 max-sm:min-h-touch">
             <time className="w-19 flex-none whitespace-nowrap text-ink-3 tabular-nums">
@@ -67,7 +67,7 @@ function RecentLines({ now }: { now: number }) {
     2,
   )
   if (!events) return null
-  const lines = events.slice(0, shownAtMost).map((event) => ({
+  const lines = events.slice(0, maxShown).map((event) => ({
     ...describe(event),
     at: event.at,
     aside: sanitizeInlineName(event.user?.replace(/@[^@]*$/, '') ?? '', 30),
@@ -75,8 +75,8 @@ function RecentLines({ now }: { now: number }) {
   return (
     <>
       <Lines lines={lines} now={now} empty={t(hasFailed ? 'facts:why-read-failed' : 'history:none')} />
-      {events.length > shownAtMost && (
-        <p className="text-ink-3">{t('history:more', { count: events.length - shownAtMost })}</p>
+      {events.length > maxShown && (
+        <p className="text-ink-3">{t('history:more', { count: events.length - maxShown })}</p>
       )}
       <OwnTasksNote />
     </>

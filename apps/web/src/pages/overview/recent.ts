@@ -45,7 +45,7 @@ export function mergeRecentEvents({ versions, tasks, changes }: Sources, since: 
   const isNear = (task: TaskRow, id: string, at: number) =>
     task.subject === id && at >= task.startedAt && at <= (task.endedAt ?? at) + seenWithinSec
   const reboots = tasks.filter((task) => verbOf(task) === 'reboot')
-  const told = tasks
+  const listed = tasks
     .filter(
       (task) => !task.unconfirmed && (verbOf(task) !== undefined || (task.state === 'failed' && !isRoutine(task))),
     )
@@ -56,14 +56,14 @@ export function mergeRecentEvents({ versions, tasks, changes }: Sources, since: 
         !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
     )
   const isExplained = ({ kind, id, at, what }: HistoryEvent) =>
-    kind === 'guest' && what !== 'new' && what !== 'gone' && told.some((task) => isNear(task, id, at))
+    kind === 'guest' && what !== 'new' && what !== 'gone' && listed.some((task) => isNear(task, id, at))
   return [
     ...versions.map((version) => ({
       at: changeTimeOf(version),
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
-    ...told.map((task) => ({ at: task.startedAt, user: task.user, task })),
+    ...listed.map((task) => ({ at: task.startedAt, user: task.user, task })),
     ...changes.filter((change) => !isExplained(change)).map((change) => ({ at: change.at, user: null, change })),
   ]
     .filter(({ at }) => at >= since)

@@ -8,7 +8,7 @@ import { Button, ButtonLink, sanitizeInlineName, TextField } from '../../ui/inde
 import { corosyncLinksOf } from './links.ts'
 
 type Member = { name: string; votes: string; links: Readonly<Record<string, string>> }
-const mostLinks = 8
+const maxLinks = 8
 
 /** A form for new addresses and votes. Its plan shows the changes and whether they are possible. */
 export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
@@ -24,7 +24,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
   )
   const change = (name: string, to: Partial<Member>) =>
     setMembers(members.map((member) => (member.name === name ? { ...member, ...to } : member)))
-  const free = Array.from({ length: mostLinks }, (_, link) => String(link)).find((link) => !links.includes(link))
+  const free = Array.from({ length: maxLinks }, (_, link) => String(link)).find((link) => !links.includes(link))
   return (
     <div className="grid content-start gap-5">
       {members.map((member) => (

@@ -7,7 +7,7 @@ import { isRunFinished, needsUser, runGroupOf } from '../../runs/index.ts'
 import { Button, MeterWithPercent, UntrustedText, FoldedSection } from '../../ui/index.ts'
 import { RunList } from './RunList.tsx'
 
-const shownAtMost = 40
+const maxShown = 40
 
 /** The sort order of child runs: those that need a user, then failed ones, then running ones, then the rest. */
 const weightOf = (run: RunRow): number => {
@@ -27,7 +27,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
   const isFolded = isDone || (isRunFinished(run) && !run.runs.some(needsUser) && run.result.created.length > 0)
   const waiting = total - run.runs.length
   const sorted = run.runs.toSorted((a, b) => weightOf(a) - weightOf(b) || a.id - b.id)
-  const shown = all ? sorted : sorted.slice(0, shownAtMost)
+  const shown = all ? sorted : sorted.slice(0, maxShown)
   return (
     <FoldedSection
       label={t('run:children')}

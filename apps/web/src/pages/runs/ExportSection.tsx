@@ -12,7 +12,7 @@ const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', '
 export function ExportSection({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
   const cluster = useClusterId()
-  const [asked, setAsked] = useState<ExportForm | null>(null)
+  const [requested, setRequested] = useState<ExportForm | null>(null)
   const [reply, setReply] = useState<ExportReply | null>(null)
   const submit = useSubmit(async (form: ExportForm) => {
     setReply(null)
@@ -25,10 +25,10 @@ export function ExportSection({ runRequest }: { runRequest: RunRequest }) {
           <Button
             key={form}
             size="small"
-            busy={submit.busy && asked === form}
+            busy={submit.busy && requested === form}
             aria-pressed={reply?.form === form}
             onClick={() => {
-              setAsked(form)
+              setRequested(form)
               submit.run(form)
             }}
           >

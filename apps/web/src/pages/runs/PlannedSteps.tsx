@@ -4,7 +4,7 @@ import { useT } from '../../messages/index.ts'
 import { planKind, StepItem, StepList } from '../../runs/index.ts'
 import { Button } from '../../ui/index.ts'
 
-const shownAtMost = 20
+const maxShown = 20
 const openUpTo = 3
 
 /** Users open these plans to see the differences, which are in the steps. */
@@ -14,7 +14,7 @@ const isComparison = (runbook: string): boolean => /-(wanted|put-back)$/.test(ru
 export function PlannedSteps({ plan: { steps, runbook } }: { plan: RunPlan }) {
   const t = useT()
   const [all, setAll] = useState(false)
-  const shown = all ? steps : steps.slice(0, shownAtMost)
+  const shown = all ? steps : steps.slice(0, maxShown)
   const optional = steps.filter(({ conditional }) => conditional).length
   const summary = [
     t('run:stepsPlanned', { count: steps.length - optional }),

@@ -39,7 +39,7 @@ function Runs() {
   )
 }
 
-const shownAtMost = 50
+const maxShown = 50
 
 function WorkList({ rows }: { rows: readonly RunRow[] }) {
   const t = useT()
@@ -69,7 +69,7 @@ type PileProps = { label: string; small?: string; runs: readonly RunRow[]; byDay
 function Pile({ label, small, runs, byDay = false }: PileProps) {
   const t = useT()
   const [all, setAll] = useState(false)
-  const shown = all ? runs : runs.slice(0, shownAtMost)
+  const shown = all ? runs : runs.slice(0, maxShown)
   return (
     <Section label={label} small={small}>
       {runs.length === 0 ? (

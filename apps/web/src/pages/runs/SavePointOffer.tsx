@@ -8,20 +8,20 @@ type Props = { vmids: readonly number[]; title: string; onSaved: () => void }
 
 /** The limits of a save point. */
 const longestLabel = 60
-const mostGuests = 200
+const maxGuests = 200
 
 /** Before a larger change: a save point of its guests, without leaving its plan. */
 export function SavePointOffer({ vmids, title, onSaved }: Props) {
   const t = useT()
   const offered = useOfferedRunbooks()
   const here = useInlineRun()
-  const [isAsked, setAsked] = useState(false)
+  const [isAsked, setIsAsked] = useState(false)
   const hasEnded = here.run !== null && isRunFinished(here.run)
   useEffect(() => {
     if (hasEnded) onSaved()
     // oxlint-disable-next-line react/exhaustive-deps -- once for each save point
   }, [hasEnded])
-  if (!offered.has('save-point') || vmids.length > mostGuests) return null
+  if (!offered.has('save-point') || vmids.length > maxGuests) return null
   if (here.run)
     return (
       <p className="text-sm">
@@ -31,16 +31,16 @@ export function SavePointOffer({ vmids, title, onSaved }: Props) {
   const label = t('run:saveFirstLabel', { title }).slice(0, longestLabel).toWellFormed()
   return (
     <div>
-      <Button icon="clock" wrap onClick={() => setAsked(true)}>
+      <Button icon="clock" wrap onClick={() => setIsAsked(true)}>
         {t('run:saveFirst', { count: vmids.length })}
       </Button>
       {isAsked && (
         <PlanDialog
           runRequest={{ runbook: 'save-point', input: { label, vmids } }}
           title={t('actions:save-point')}
-          onClose={() => setAsked(false)}
+          onClose={() => setIsAsked(false)}
           onStarted={(id) => {
-            setAsked(false)
+            setIsAsked(false)
             here.follow(id)
           }}
         />

@@ -6,7 +6,7 @@ import type { YamlError } from './yaml-document.ts'
 
 type Props = { text: string; wrong: readonly YamlError[]; onChange: (text: string) => void }
 
-const shownAtMost = 20
+const maxShown = 20
 
 /** A native text area with line numbers, so that every keyboard and screen reader works with it. */
 export function YamlEditor({ text, wrong, onChange }: Props) {
@@ -48,7 +48,7 @@ export function YamlEditor({ text, wrong, onChange }: Props) {
       </div>
       {wrong.length > 0 && (
         <ul id={id} className="grid gap-1.5 text-sm" aria-live="polite">
-          {wrong.slice(0, shownAtMost).map((problem) => (
+          {wrong.slice(0, maxShown).map((problem) => (
             <li key={`${problem.offset} ${JSON.stringify(problem.says)}`}>
               <StatusLabel mark="critical" tone="critical" wrap>
                 <button type="button" className="link tap" onClick={() => show(problem)}>
@@ -58,7 +58,7 @@ export function YamlEditor({ text, wrong, onChange }: Props) {
               </StatusLabel>
             </li>
           ))}
-          {wrong.length > shownAtMost && <li>{t('yaml:more', { count: wrong.length - shownAtMost })}</li>}
+          {wrong.length > maxShown && <li>{t('yaml:more', { count: wrong.length - maxShown })}</li>}
         </ul>
       )}
     </>

@@ -69,23 +69,23 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const router = useRouter()
   const typed = useDeferredValue(text)
   const read = useMemo(() => parseGuestDocument(typed), [typed])
-  const [told, setTold] = useState<{ same: TranslatableMessage | null; wrong: readonly YamlError[] }>({
+  const [outcome, setOutcome] = useState<{ same: TranslatableMessage | null; wrong: readonly YamlError[] }>({
     same: null,
     wrong: [],
   })
   const [runRequest, setRunRequest] = useState<RunRequest | null>(null)
   const change = (next: string) => {
     setText(next)
-    setTold({ same: null, wrong: [] })
+    setOutcome({ same: null, wrong: [] })
   }
   const submit = useSubmit(async (anyDigest: boolean) => {
     const now = parseGuestDocument(text)
     if (!now.guests) return
-    const asked = toYamlRunRequest(now.guests, anyDigest)
-    const plan = await api.planRun({ params: { cluster }, body: asked })
+    const request = toYamlRunRequest(now.guests, anyDigest)
+    const plan = await api.planRun({ params: { cluster }, body: request })
     const same = plan.checks.find(({ id, level }) => id === 'same' && level === 'block')
     const wrong = same ? [] : wrongIn(plan, now)
-    setTold({ same: same?.says ?? null, wrong })
+    setOutcome({ same: same?.says ?? null, wrong })
     if (same || wrong.length > 0) return
     const next = uncheckedRequest(plan)
     queryClient.setQueryData(apiQuery('planRun', { params: { cluster }, body: next }).queryKey, plan)
@@ -96,7 +96,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   if (runRequest && step === 'plan') return <PlanLoader runRequest={runRequest} onBack={() => router.history.back()} />
   const [only] = guests
   const name = guests.length === 1 && only ? sanitizeInlineName(only.name ?? only.id, 63) : null
-  const isOld = told.wrong.some(({ says }) => says.key === 'wanted.old')
+  const isOld = outcome.wrong.some(({ says }) => says.key === 'wanted.old')
   return (
     <>
       <PageHead
@@ -107,10 +107,10 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
       <Section label={t('yaml:document')} heavy>
         <div className="grid content-start gap-4">
           <DocumentFile text={text} name={name ?? 'guests'} onOpen={change} />
-          <YamlEditor text={text} wrong={read.wrong.length > 0 ? read.wrong : told.wrong} onChange={change} />
-          {told.same && (
+          <YamlEditor text={text} wrong={read.wrong.length > 0 ? read.wrong : outcome.wrong} onChange={change} />
+          {outcome.same && (
             <div role="status">
-              <Notice>{translateRunMessage(t, told.same)}</Notice>
+              <Notice>{translateRunMessage(t, outcome.same)}</Notice>
             </div>
           )}
           <FormError error={submit.error} />
@@ -180,14 +180,17 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
 
 /** Builds the run request: a single run for one guest, or a bulk run with a child run per guest. */
 function toYamlRunRequest(guests: DesiredGuests, anyDigest: boolean): RunRequest {
-  const asked = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
+  const requested = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
     vmid: Number(vmid),
     guest: { ...guest, ...(digest !== undefined && !anyDigest && { digest }) },
   }))
-  const [only] = asked
-  return asked.length === 1 && only
+  const [only] = requested
+  return requested.length === 1 && only
     ? { runbook: 'guest-wanted', input: { vmid: only.vmid, ...only.guest } }
-    : { runbook: 'guests-wanted', input: { guests: Object.fromEntries(asked.map(({ vmid, guest }) => [vmid, guest])) } }
+    : {
+        runbook: 'guests-wanted',
+        input: { guests: Object.fromEntries(requested.map(({ vmid, guest }) => [vmid, guest])) },
+      }
 }
 
 /** Blocking checks that concern a line of the document, shown at that line. The plan itself shows all others. */

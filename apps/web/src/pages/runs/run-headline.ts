@@ -91,8 +91,8 @@ function waitingHead(childRuns: readonly RunRow[], t: T): string | null {
 /** The headline of a partly failed run. For a single failed child run, its reason says more than a count. */
 function partlyHead({ children, runs, problem }: Said, t: T): string {
   const { failed = 0, total = 0 } = children ?? {}
-  const told = total === 1 ? runs[0]?.told : null
-  if (told) return translateRunMessage(t, told)
+  const outcome = total === 1 ? runs[0]?.told : null
+  if (outcome) return translateRunMessage(t, outcome)
   return problem ? translateRunMessage(t, problem) : t('run:headPartly', { failed, total })
 }
 

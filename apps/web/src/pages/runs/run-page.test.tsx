@@ -20,9 +20,9 @@ test('the page of a run stops asking when it needs a sign-in', async () => {
   await loadRunStrings('en')
   const t = await loadStartupStrings('en')
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  const asked: string[] = []
+  const calls: string[] = []
   vi.stubGlobal('fetch', async (path: string) => {
-    asked.push(path)
+    calls.push(path)
     return Response.json({ code: 'signed-out', requestId: '1', message: '' }, { status: 401 })
   })
   queryClient.setQueryData(apiQuery('readSession').queryKey, { session: { mode: 'known', ownGuests: [] } } as never)
@@ -40,5 +40,5 @@ test('the page of a run stops asking when it needs a sign-in', async () => {
   )
   await screen.findByRole('link', { name: 'Sign in to see this' })
   await act(() => vi.advanceTimersByTimeAsync(60_000))
-  expect(asked.filter((path) => path.endsWith('/runs/7'))).toHaveLength(1)
+  expect(calls.filter((path) => path.endsWith('/runs/7'))).toHaveLength(1)
 })

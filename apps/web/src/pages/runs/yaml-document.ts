@@ -16,7 +16,7 @@ export type ParsedGuestDocument = {
 }
 
 /** The size limit: enough for fifty guests with long notes. */
-const mostCharacters = 600_000
+const maxCharacters = 600_000
 const inOneLine = new Set(['tags', 'boot'])
 
 /** `remarks` are put above it as comments. */
@@ -50,7 +50,7 @@ export function parseGuestDocument(text: string): ParsedGuestDocument {
     wrong: [{ offset: 0, line: 1, column: 1, says }],
     placeOf: () => null,
   })
-  if (text.length > mostCharacters) return nothing({ key: 'wanted.long', params: { max: maxDocumentGuests } })
+  if (text.length > maxCharacters) return nothing({ key: 'wanted.long', params: { max: maxDocumentGuests } })
   const document = parse(text, lines)
   if (!document) return nothing({ key: 'wanted.syntax' })
   const placeOf = (path: readonly string[]) => {

@@ -117,7 +117,7 @@ function GuestFields({ draft, onChange }: Props) {
 }
 
 /** Longer lists get a filter, and show this many besides the chosen guests. */
-const mostShown = 30
+const maxShown = 30
 
 function GuestChoice({ draft: { vmids }, onChange }: Props) {
   const t = useT()
@@ -128,10 +128,10 @@ function GuestChoice({ draft: { vmids }, onChange }: Props) {
     label.toLowerCase().includes(filter.trim().toLowerCase()) ? vmid : [],
   )
   // A chosen guest that no longer exists stays in the list, so that it can be taken out.
-  const shown = [...new Set([...vmids, ...found.slice(0, mostShown)])].toSorted((a, b) => a - b)
+  const shown = [...new Set([...vmids, ...found.slice(0, maxShown)])].toSorted((a, b) => a - b)
   return (
     <>
-      {guests.length > mostShown && (
+      {guests.length > maxShown && (
         <TextField label={t('schedules:filter')} value={filter} onChange={({ target }) => setFilter(target.value)} />
       )}
       <div className="grid grid-cols-2 gap-x-4 wrap-anywhere md:grid-cols-3">

@@ -21,7 +21,7 @@ export function ScheduleMenu({
   const t = useT()
   const cluster = useClusterId()
   const navigate = useNavigate()
-  const [asked, setAsked] = useState<'start-now' | 'remove' | null>(null)
+  const [requested, setRequested] = useState<'start-now' | 'remove' | null>(null)
   const { id, next, paused, mayEdit } = schedule
   const name = translateRunMessage(t, schedule.title)
   const params = { cluster, schedule: String(id) }
@@ -41,17 +41,17 @@ export function ScheduleMenu({
   }
   const submit = useSubmit(async (command: Command) => {
     onNotice(await send(command))
-    setAsked(null)
+    setRequested(null)
     await invalidate('listSchedules')
   })
   const close = () => {
-    setAsked(null)
+    setRequested(null)
     submit.forget()
   }
 
   const rootOnly = mayEdit ? null : t('schedules:rootOnly')
   const whileActive: MenuItem[] = [
-    { icon: 'play', label: t('schedules:runNow'), off: rootOnly, onChoose: () => setAsked('start-now') },
+    { icon: 'play', label: t('schedules:runNow'), off: rootOnly, onChoose: () => setRequested('start-now') },
     { icon: 'arrow', label: t('schedules:skip'), onChoose: () => submit.run('skip') },
     { icon: 'minus', label: t('schedules:pause'), onChoose: () => submit.run('pause') },
   ]
@@ -67,7 +67,7 @@ export function ScheduleMenu({
     off: rootOnly,
     onChoose: () => void navigate(paths.scheduleForm(cluster, { id: String(id) })),
   }
-  const remove: MenuItem = { icon: 'x', label: t('schedules:remove'), onChoose: () => setAsked('remove') }
+  const remove: MenuItem = { icon: 'x', label: t('schedules:remove'), onChoose: () => setRequested('remove') }
   return (
     <>
       <Menu
@@ -75,17 +75,17 @@ export function ScheduleMenu({
         label={t('schedules:menu', { name })}
         groups={() => [{ items: [edit, ...(paused ? [resume] : whileActive)] }, { items: [remove] }]}
       />
-      {(asked !== null || submit.error !== null) && (
+      {(requested !== null || submit.error !== null) && (
         <Dialog
           open
           onClose={close}
           title={name}
-          lead={asked ? t(asked === 'remove' ? 'schedules:removeWhy' : 'schedules:runNowWhy') : undefined}
+          lead={requested ? t(requested === 'remove' ? 'schedules:removeWhy' : 'schedules:runNowWhy') : undefined}
         >
           <FormError error={submit.error} />
-          {asked && (
-            <Button variant="primary" busy={submit.busy} onClick={() => submit.run(asked)}>
-              {t(asked === 'remove' ? 'schedules:remove' : 'schedules:runNow')}
+          {requested && (
+            <Button variant="primary" busy={submit.busy} onClick={() => submit.run(requested)}>
+              {t(requested === 'remove' ? 'schedules:remove' : 'schedules:runNow')}
             </Button>
           )}
           <Button onClick={close}>{t('cancel')}</Button>

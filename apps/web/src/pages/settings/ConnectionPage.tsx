@@ -83,7 +83,7 @@ function ConnectionSettings({ connection, admin, onChange }: Props) {
   const t = useT()
   const { state } = connection
   const isTerminal = useIsTerminalCodeSession()
-  const { do: asked } = route.useSearch()
+  const { do: requested } = route.useSearch()
   return (
     <>
       <PageHead title={connection.name} lead={<ConnectionStateText state={state} />}>
@@ -92,7 +92,7 @@ function ConnectionSettings({ connection, admin, onChange }: Props) {
       {!admin && <NotAdmin reason={t('settings:notAdmin')} />}
       {(admin || isTerminal) && <ConfirmChangedCertificate connection={connection} onChange={onChange} />}
       <Section label={t('settings:reading')} heavy>
-        <ReadingSettings connection={connection} admin={admin} openFirst={asked === 'reading'} />
+        <ReadingSettings connection={connection} admin={admin} openFirst={requested === 'reading'} />
       </Section>
       {admin && (
         <>
@@ -156,18 +156,18 @@ const DisconnectDialog = lazy(() =>
 
 function Disconnect({ connection }: { connection: Connection }) {
   const t = useT()
-  const [asking, setAsking] = useState(false)
+  const [isConfirming, setIsConfirming] = useState(false)
   return (
     <div className="grid content-start gap-4">
       <p className="text-sm text-ink-2">{t('settings:disconnectLead')}</p>
       <div className="flex flex-wrap items-center gap-2">
-        <Button variant="danger" onClick={() => setAsking(true)}>
+        <Button variant="danger" onClick={() => setIsConfirming(true)}>
           {t('settings:disconnect')}
         </Button>
       </div>
-      {asking && (
+      {isConfirming && (
         <Suspense fallback={null}>
-          <DisconnectDialog connection={connection} onClose={() => setAsking(false)} />
+          <DisconnectDialog connection={connection} onClose={() => setIsConfirming(false)} />
         </Suspense>
       )}
     </div>

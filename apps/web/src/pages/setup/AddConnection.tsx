@@ -45,10 +45,10 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
   const create = useSubmit(connect)
   const probeAction = useSubmit(async (typed: string) => {
     const isInstalled = typed === installed?.address
-    const told = isInstalled ? installed : parseJoinInformation(typed)
-    const probe = await api.probeAddress({ body: { address: told?.address ?? typed } })
-    if (isInstalled && told?.fingerprint === probe.certificate.fingerprint.toUpperCase()) await connect(probe)
-    else setStage({ at: 'certificate', probe, told: told?.fingerprint ?? null, isInstalled })
+    const information = isInstalled ? installed : parseJoinInformation(typed)
+    const probe = await api.probeAddress({ body: { address: information?.address ?? typed } })
+    if (isInstalled && information?.fingerprint === probe.certificate.fingerprint.toUpperCase()) await connect(probe)
+    else setStage({ at: 'certificate', probe, told: information?.fingerprint ?? null, isInstalled })
   })
   const hasBegun = useRef(false)
   const begin = useEffectEvent(() => {

@@ -36,10 +36,10 @@ export function PermissionReport({ check }: { check: PermissionCheck }) {
 
 /** Removes duplicate commands: two features may need the same role, which can be added only once. */
 function eachOnce(features: readonly FeatureCheck[]): FeatureCheck[] {
-  const told = new Set<string>()
+  const seen = new Set<string>()
   return features.map((feature) => {
-    const commands = feature.commands.filter((command) => !told.has(command))
-    for (const command of commands) told.add(command)
+    const commands = feature.commands.filter((command) => !seen.has(command))
+    for (const command of commands) seen.add(command)
     return { ...feature, commands }
   })
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseJoinInformation } from './join-information.ts'
 
 const fingerprint = Array<string>(32).fill('a1').join(':')
-const textOf = (told: unknown) => btoa(JSON.stringify(told))
+const textOf = (information: unknown) => btoa(JSON.stringify(information))
 const told = { fingerprint, peerLinks: { 0: '10.0.0.1' }, ring_addr: ['10.0.0.1'], totem: { version: '2' } }
 
 test('the join information of PVE names an address and its certificate, also where a mail has broken its lines', () => {

@@ -5,8 +5,8 @@ export function parseJoinInformation(text: string): JoinInformation | null {
   const packed = text.replaceAll(/\s/g, '')
   if (packed.length < 100 || !/^[A-Za-z0-9+/]+=*$/.test(packed)) return null
   try {
-    const told: unknown = JSON.parse(atob(packed))
-    const { ipAddress, fingerprint }: { ipAddress?: unknown; fingerprint?: unknown } = Object(told)
+    const information: unknown = JSON.parse(atob(packed))
+    const { ipAddress, fingerprint }: { ipAddress?: unknown; fingerprint?: unknown } = Object(information)
     return typeof ipAddress === 'string' && typeof fingerprint === 'string'
       ? { address: ipAddress.includes('::') ? `[${ipAddress}]` : ipAddress, fingerprint: fingerprint.toUpperCase() }
       : null

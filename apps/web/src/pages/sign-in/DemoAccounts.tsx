@@ -5,11 +5,11 @@ import { splitUser } from './split-user.ts'
 
 export type PrefilledAccount = { key: string; username: string; realm: string; password: string }
 
-const told = ['root@pam', 'lena@pve', 'mia@pve', 'otto@pve', 'nobody@pve', 'auditor@pve'] as const
+const listed = ['root@pam', 'lena@pve', 'mia@pve', 'otto@pve', 'nobody@pve', 'auditor@pve'] as const
 
 /** The purpose of a demo account, in the user's language. Unknown accounts keep the simulator's own text. */
 const noteOf = ({ username, note }: DemoInfo['accounts'][number], t: T): string => {
-  const known = told.find((name) => name === username)
+  const known = listed.find((name) => name === username)
   return known ? t(`session:demo-${known}`) : note
 }
 

@@ -20,15 +20,15 @@ import { storageAuditPermission } from './StorageChart.tsx'
 export function ContentSection({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const [asked, setAsked] = useState(row.unknown === null)
+  const [isRequested, setIsRequested] = useState(row.unknown === null)
   const query = useQuery({
     ...pveQuery(cluster, 'storageContent', { node: row.node, storage: row.storage }),
-    enabled: asked,
+    enabled: isRequested,
     staleTime: Infinity,
     retry: false,
   })
   const node = sanitizeInlineName(row.node)
-  if (!asked && !query.data)
+  if (!isRequested && !query.data)
     return (
       <Section label={t('storage:contents')} small={t('storage:contentsSmall', { node })}>
         <div className="grid content-start gap-4">
@@ -37,7 +37,7 @@ export function ContentSection({ row }: { row: StorageRow }) {
             <Notice tone="warn">{t('storage:askUnknown', { why: storageStateLabel(row, t) })}</Notice>
           )}
           <div className="flex flex-wrap items-center gap-2">
-            <Button onClick={() => setAsked(true)}>{t('storage:ask')}</Button>
+            <Button onClick={() => setIsRequested(true)}>{t('storage:ask')}</Button>
           </div>
         </div>
       </Section>

@@ -9,7 +9,7 @@ import { Button, type Column, DataTable, QuantityText, UntrustedText, Section } 
 import { useGuestNames } from '../activity/index.ts'
 import { type GuestTotal, usageByGuest } from './content.ts'
 
-const shownAtMost = 10
+const maxShown = 10
 
 /** The space that each guest uses on this storage. */
 export function GuestTotals({ volumes }: { volumes: readonly StorageVolume[] }) {
@@ -26,10 +26,10 @@ export function GuestTotals({ volumes }: { volumes: readonly StorageVolume[] }) 
         label={t('storage:totals')}
         dense
         columns={columns}
-        rows={opened ? totals : totals.slice(0, shownAtMost)}
+        rows={opened ? totals : totals.slice(0, maxShown)}
         keyOf={({ id }) => id}
       />
-      {!opened && totals.length > shownAtMost && (
+      {!opened && totals.length > maxShown && (
         <p className="pt-2.5">
           <Button size="small" onClick={() => setOpened(true)}>
             {t('storage:totalsMore', { count: totals.length })}

@@ -105,7 +105,7 @@ function GroupHead({ group, count, grouping }: GroupHeadProps) {
   )
 }
 
-const told = ['unavailable', 'full', 'unknown'] as const
+const listed = ['unavailable', 'full', 'unknown'] as const
 
 /** The storage counts, including those that need attention. Each count is a filter. */
 function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
@@ -117,7 +117,7 @@ function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
         shown: formatCount(rows.length),
         all: formatCount(all.length),
       })}
-      sums={told.map((state) => {
+      sums={listed.map((state) => {
         const count = all.filter((line) => storageFilterStateOf(line) === state).length
         return {
           key: state,

@@ -97,7 +97,7 @@ function Asked({
   if (trouble) return <UnknownValue why={translateRunMessage(t, trouble)} />
   const builtAt = buildDayOf(newest)
   const day = builtAt === null ? null : formatDay(builtAt, locale, now)
-  const asked = (
+  const selected = (
     <span className="block text-xs text-ink-3">
       {t('templates:askedAgo', { age: formatAge(Math.max(1, now - askedAt), locale) })}
     </span>
@@ -106,7 +106,7 @@ function Asked({
     return (
       <>
         <StatusLabel mark="ok">{t('templates:news-newest')}</StatusLabel>
-        {asked}
+        {selected}
       </>
     )
   if (state === 'unknown')
@@ -142,7 +142,7 @@ export function TemplateAge({ row: { createdAt } }: Props) {
   )
 }
 
-const shownAtMost = 3
+const maxShown = 3
 
 /** A template's clones. Linked clones prevent its removal. */
 export function TemplateClones({ row: { clones }, unreadGuests }: Props & { unreadGuests: number }) {
@@ -157,13 +157,13 @@ export function TemplateClones({ row: { clones }, unreadGuests }: Props & { unre
     <>
       {ways.join(', ')}
       <span className="block text-xs">
-        {clones.slice(0, shownAtMost).map((clone, at) => (
+        {clones.slice(0, maxShown).map((clone, at) => (
           <span key={clone.vmid}>
             {at > 0 && ', '}
             <CloneLink clone={clone} />
           </span>
         ))}
-        {clones.length > shownAtMost && ` … ${t('templates:moreClones', { count: clones.length - shownAtMost })}`}
+        {clones.length > maxShown && ` … ${t('templates:moreClones', { count: clones.length - maxShown })}`}
       </span>
     </>
   )

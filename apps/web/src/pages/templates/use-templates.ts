@@ -5,7 +5,7 @@ import { useClusterId, useGuests } from '../../cluster/index.ts'
 const soonMs = 5_000
 const laterMs = 60_000
 /** Limits the quick repetitions, as some configurations can never be read. */
-const soonAtMost = 20
+const maxQuickPolls = 20
 
 /**
  * Read again when a template has come or gone, and soon while the configurations of some guests are still missing, among
@@ -19,6 +19,6 @@ export function useTemplates() {
     queryFn: ({ signal }) => api.listTemplates({ params: { cluster } }, signal),
     placeholderData: keepPreviousData,
     refetchInterval: ({ state: { data, dataUpdateCount } }) =>
-      (data?.unreadGuests ?? 0) > 0 && dataUpdateCount < soonAtMost ? soonMs : laterMs,
+      (data?.unreadGuests ?? 0) > 0 && dataUpdateCount < maxQuickPolls ? soonMs : laterMs,
   })
 }

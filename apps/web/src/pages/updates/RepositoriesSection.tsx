@@ -40,7 +40,7 @@ export function RepositoriesSection({ node: { name, version }, named = false }: 
       small={subscription && `${t('node:subscription')}: ${subscriptionLabel(subscription, t)}`}
     >
       <NodeQueryBoundary query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
-        {(told) => <Repositories told={told} subscription={subscription?.status} node={node} />}
+        {(reply) => <Repositories told={reply} subscription={subscription?.status} node={node} />}
       </NodeQueryBoundary>
       {version !== null && (
         <div className="pt-3 text-sm">
@@ -54,15 +54,15 @@ export function RepositoriesSection({ node: { name, version }, named = false }: 
 }
 
 /** Mentioned only once and without a warning: a missing subscription is not an error. */
-function subscriptionLabel(told: Subscription, t: T): string {
-  const status = told.status.toLowerCase()
+function subscriptionLabel(subscription: Subscription, t: T): string {
+  const status = subscription.status.toLowerCase()
   if (status === 'notfound' || status === 'new') return t('node:subscriptionNone')
   if (status === 'active')
     return t('node:subscriptionActive', {
-      product: sanitizeInlineName(told.productname ?? told.level ?? '?', 60),
-      due: sanitizeInlineName(told.nextduedate ?? '?', 12),
+      product: sanitizeInlineName(subscription.productname ?? subscription.level ?? '?', 60),
+      due: sanitizeInlineName(subscription.nextduedate ?? '?', 12),
     })
-  return t('node:subscriptionState', { status: sanitizeInlineName(told.status, 24) })
+  return t('node:subscriptionState', { status: sanitizeInlineName(subscription.status, 24) })
 }
 
 type RepositoriesProps = { told: Repositories; subscription: string | undefined; node: string }

@@ -21,7 +21,7 @@ export function UpdateHistory() {
         <WithLazyStrings load={loadVersionStrings} fallback={<Loading rows={4} />}>
           <Entries>
             {versions.map((version) => (
-              <VersionEntry key={version.id} version={version} named atMost={4} />
+              <VersionEntry key={version.id} version={version} named limit={4} />
             ))}
           </Entries>
         </WithLazyStrings>

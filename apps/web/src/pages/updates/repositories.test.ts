@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { checkRepositories } from './repositories.ts'
 
 test('repositories are judged with the subscription, and not without it', () => {
-  const told = (enterprise: number | undefined, free: number | undefined) => ({
+  const repositoriesWith = (enterprise: number | undefined, free: number | undefined) => ({
     errors: [],
     infos: [],
     'standard-repos': [
@@ -10,9 +10,12 @@ test('repositories are judged with the subscription, and not without it', () => 
       { handle: 'no-subscription', name: 'No-Subscription', ...(free === undefined ? {} : { status: free }) },
     ],
   })
-  expect(checkRepositories(told(1, undefined), 'notfound')).toEqual({ issues: ['enterprise-unpaid'], enabled: [] })
-  expect(checkRepositories(told(1, undefined), undefined).issues).toEqual([])
-  expect(checkRepositories(told(0, 0), 'notfound').issues).toEqual(['none'])
-  expect(checkRepositories(told(0, 1), 'notfound')).toEqual({ issues: [], enabled: ['No-Subscription'] })
+  expect(checkRepositories(repositoriesWith(1, undefined), 'notfound')).toEqual({
+    issues: ['enterprise-unpaid'],
+    enabled: [],
+  })
+  expect(checkRepositories(repositoriesWith(1, undefined), undefined).issues).toEqual([])
+  expect(checkRepositories(repositoriesWith(0, 0), 'notfound').issues).toEqual(['none'])
+  expect(checkRepositories(repositoriesWith(0, 1), 'notfound')).toEqual({ issues: [], enabled: ['No-Subscription'] })
   expect(checkRepositories({ errors: [], infos: [], 'standard-repos': [] }, 'active').issues).toEqual(['unread'])
 })

@@ -9,10 +9,10 @@ export type RepositoryVerdict = { issues: RepositoryIssue[]; enabled: string[] }
  * unknown: then the enterprise repository is not judged.
  */
 export function checkRepositories(
-  told: Omit<Repositories, 'files'>,
+  reply: Omit<Repositories, 'files'>,
   subscription: string | undefined,
 ): RepositoryVerdict {
-  const own = told['standard-repos'].filter(({ handle }) => !handle.startsWith('ceph'))
+  const own = reply['standard-repos'].filter(({ handle }) => !handle.startsWith('ceph'))
   // PVE returns an empty list if it could not read the repositories, which must not be shown as "none is enabled".
   if (own.length === 0) return { issues: ['unread'], enabled: [] }
   const enabled = own.filter(({ status }) => status === 1)

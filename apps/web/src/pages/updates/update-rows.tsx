@@ -18,25 +18,25 @@ export type UpdateRow = Record<'name' | 'system' | 'count' | 'security' | 'downt
 }
 type Context = { t: T; cluster: string }
 
-const tagsAtMost = 2
-const namesAtMost = 3
+const maxTags = 2
+const maxNames = 3
 const dash = <span className="text-ink-3 max-sm:hidden">–</span>
 
 function SecurityFixes({ names }: { names: readonly string[] }) {
   if (names.length === 0) return dash
   return (
     <span className="flex flex-wrap items-center gap-1">
-      {names.slice(0, tagsAtMost).map((name) => (
+      {names.slice(0, maxTags).map((name) => (
         <Tag key={name} text={name} />
       ))}
-      {names.length > tagsAtMost && <span className="text-xs text-ink-3">+{names.length - tagsAtMost}</span>}
+      {names.length > maxTags && <span className="text-xs text-ink-3">+{names.length - maxTags}</span>}
     </span>
   )
 }
 
 function describeOutage({ guests, minutes }: GuestOutage, t: T): string {
   const names =
-    guests.length > namesAtMost
+    guests.length > maxNames
       ? t('updates:guests', { count: guests.length })
       : guests.map(({ name, id }) => sanitizeInlineName(name ?? id, 30)).join(t('comma'))
   return t('updates:outage', { names, minutes })

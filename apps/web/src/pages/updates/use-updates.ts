@@ -18,21 +18,21 @@ export function useUpdates(nodes: readonly NodeRow[]) {
       staleTime: 60_000,
     })),
   })
-  const told = new Map(
+  const reported = new Map(
     online.flatMap(({ name }, at) => (lists[at]?.data ? [[name, lists[at].data.data] as const] : [])),
   )
-  const updates = mergeUpdates(told)
+  const updates = mergeUpdates(reported)
   const news = useNews(updates)
   const fetched = useMissed(online)
   const findings = useFindingsBySubject()
   return {
     repositoryProblems: nodes.flatMap((node) => findings.node(node)).filter(isRepositoryProblem),
-    told,
+    told: reported,
     missed: fetched.missed,
     unrefreshed: fetched.unrefreshed,
     updates,
     news,
-    isComplete: nodes.length > 0 && nodes.every(({ name }) => told.has(name)),
+    isComplete: nodes.length > 0 && nodes.every(({ name }) => reported.has(name)),
     failed: online.filter((_, at) => lists[at]?.error).map(({ name }) => name),
     // Without the logs, an empty list would look like a node that is up to date.
     isLoading: lists.some(({ isPending }) => isPending) || fetched.isLoading,

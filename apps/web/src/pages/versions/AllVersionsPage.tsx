@@ -98,7 +98,7 @@ function Loaded() {
           <div className="grid justify-items-stretch gap-3">
             <Entries>
               {versions.map((version) => (
-                <VersionEntry key={version.id} version={version} named atMost={4} />
+                <VersionEntry key={version.id} version={version} named limit={4} />
               ))}
             </Entries>
             {found.hasNextPage && (

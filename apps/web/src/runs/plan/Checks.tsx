@@ -102,7 +102,7 @@ function Instead({ runRequest, of }: { runRequest: RunRequest; of: readonly stri
   )
 }
 
-const shownAtMost = 8
+const maxShown = 8
 
 /** The guests that a check line applies to. */
 function SaidOf({ ids }: { ids: readonly string[] }) {
@@ -111,7 +111,7 @@ function SaidOf({ ids }: { ids: readonly string[] }) {
   const guests = useGuests().rows
   const [all, setAll] = useState(false)
   const names = new Map(guests.map(({ id, name }) => [id, name]))
-  const shown = all ? ids : ids.slice(0, shownAtMost)
+  const shown = all ? ids : ids.slice(0, maxShown)
   return (
     <span className="flex flex-wrap gap-x-3 gap-y-0.5 text-sm">
       {shown.map((id) => (

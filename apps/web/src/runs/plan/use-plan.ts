@@ -35,9 +35,9 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
   const { runRequest, isTyping } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
-  const asked = override ? { ...runRequest, override } : runRequest
+  const request = override ? { ...runRequest, override } : runRequest
   const query = useQuery({
-    ...apiQuery('planRun', { params: { cluster }, body: asked }),
+    ...apiQuery('planRun', { params: { cluster }, body: request }),
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
     staleTime: justReadMs,
     gcTime: 0,
@@ -65,7 +65,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
       const { id } = await api.startRun({
         params: { cluster },
         body: {
-          ...asked,
+          ...request,
           input: plan.input,
           hash: plan.hash,
           key: key.current,

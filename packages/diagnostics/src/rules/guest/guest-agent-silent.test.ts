@@ -44,12 +44,12 @@ test('ignores a VM that is being installed', () => {
 
 test('ignores an agent that fell silent after a shutdown was requested', () => {
   const shutdown = { type: 'qmshutdown', subject: '100', state: 'running', endedAt: null, exit: null } as const
-  const asked = (ago: number) => ({
+  const checkedAgo = (ago: number) => ({
     ...facts(silent),
     tasks: testReading([task({ ...shutdown, startedAt: now - ago })]),
   })
-  expect(subjectsOf(rule, asked(90))).toEqual([])
-  expect(subjectsOf(rule, asked(30))).toHaveLength(1)
+  expect(subjectsOf(rule, checkedAgo(90))).toEqual([])
+  expect(subjectsOf(rule, checkedAgo(30))).toHaveLength(1)
 })
 
 test('handles a missing start or ping, and a ping while the guest was shutting down', () => {

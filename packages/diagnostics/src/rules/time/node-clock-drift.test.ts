@@ -9,8 +9,11 @@ const facts = (offsets: Record<string, number>, askedAt: Record<string, number> 
   nodeTime: keyedTestReadings(
     Object.fromEntries(
       Object.entries(offsets).map(([name, offset]) => {
-        const asked = askedAt[name] ?? now
-        return [name, { time: asked + offset, localtime: asked + offset, timezone: 'UTC', askedAt: asked }]
+        const requestedAt = askedAt[name] ?? now
+        return [
+          name,
+          { time: requestedAt + offset, localtime: requestedAt + offset, timezone: 'UTC', askedAt: requestedAt },
+        ]
       }),
     ),
   ),

@@ -33,11 +33,11 @@ async function each(
 }
 
 const stopper =
-  (world: World, guest: Guest, wish: { seconds: number; force: boolean }): TaskBody =>
+  (world: World, guest: Guest, options: { seconds: number; force: boolean }): TaskBody =>
   async (worker) => {
-    if (guest.type === 'qemu') return runShutdownTask(world, guest, worker, wish)
+    if (guest.type === 'qemu') return runShutdownTask(world, guest, worker, options)
     await takeFlock(worker, guest)
-    await shutDownContainer(world, guest, worker, wish)
+    await shutDownContainer(world, guest, worker, options)
   }
 
 function chosen(call: ApiCall): Guest[] {
@@ -76,8 +76,8 @@ function stopAll(call: ApiCall): string {
       .filter(isRunning)
       .toSorted((a, b) => b.vmid - a.vmid)
     for (const guest of running) worker.log(`Stopping ${kindOf(guest)} ${guest.vmid} (timeout = ${seconds} seconds)`)
-    const wish = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
-    for (const guest of running) launch(call, guest, 'shutdown', stopper(call.world, guest, wish))
+    const options = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
+    for (const guest of running) launch(call, guest, 'shutdown', stopper(call.world, guest, options))
     await worker.until(() => running.every((guest) => !isRunning(guest)), seconds + 30)
   })
 }
@@ -193,14 +193,14 @@ const bulkStart = (call: ApiCall): string =>
 
 function bulkShutdown(call: ApiCall): string {
   const seconds = call.number('timeout') ?? 180
-  const wish = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
+  const options = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
   return bulk(call, {
     type: 'bulk-shutdown',
     verb: 'shutdown',
     title: (ids: string) => `Shutting down guests: ${ids}`,
     skip: (guest) => (guest.state === 'paused' ? 'resume paused VM before shutdown.' : undefined),
     line: (guest) => `Shutting down ${kindOf(guest)} ${guest.vmid} (Timeout = ${seconds} seconds)`,
-    body: (guest) => stopper(call.world, guest, wish),
+    body: (guest) => stopper(call.world, guest, options),
   })
 }
 

@@ -53,19 +53,19 @@ function plan(call: ApiCall, guest: Guest): Plan {
   const storageId = call.text('storage')
   const full = call.params.full === undefined ? !isTemplate(guest) : call.flag('full')
   const storage = storageId === undefined ? undefined : world.storage(storageId)
-  const wish = { full, target, storage, newid: call.number('newid') ?? 0 }
-  checkCloneTarget(call, guest, wish)
+  const planned = { full, target, storage, newid: call.number('newid') ?? 0 }
+  checkCloneTarget(call, guest, planned)
   if (!world.isWritable(call.node)) throw noQuorumError()
   needUnlockedNow(guest)
   if (storageId !== undefined && !full) throw serverError("parameter 'storage' not allowed for linked clones")
   if (call.text('format') !== undefined && !full) throw serverError("parameter 'format' not allowed for linked clones")
-  if (guest.type === 'lxc') checkContainerClone(call, guest, wish)
-  else checkVmClone(call, guest, wish)
-  if (world.guests.has(wish.newid))
+  if (guest.type === 'lxc') checkContainerClone(call, guest, planned)
+  else checkVmClone(call, guest, planned)
+  if (world.guests.has(planned.newid))
     throw serverError(
-      `unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${wish.newid}: config file already exists`,
+      `unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${planned.newid}: config file already exists`,
     )
-  return wish
+  return planned
 }
 
 const needUnlockedNow = (guest: Guest): void => {
@@ -73,22 +73,22 @@ const needUnlockedNow = (guest: Guest): void => {
 }
 
 function clone(call: ApiCall, guest: Guest): string {
-  const wish = plan(call, guest)
+  const planned = plan(call, guest)
   const type = guest.type === 'lxc' ? 'vzclone' : 'qmclone'
-  return startGuestTask(call, type, (worker, source) => cloneBody(call, source, worker, wish))
+  return startGuestTask(call, type, (worker, source) => cloneBody(call, source, worker, planned))
 }
 
 /**
  * The clone task. The new guest exists immediately and is locked. The source's lock is only tried for one second, and
  * is shared with other clones if the source is a stopped VM (qemu-server: src/PVE/API2/Qemu.pm, clone_vm).
  */
-async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, wish: Plan): Promise<void> {
+async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, planned: Plan): Promise<void> {
   const { world } = call
   await takeFlock(worker, source, 1, source.type === 'qemu' && !isRunning(source) ? 'shared' : 'alone')
   requireUnlocked(source)
   requireWritableConfig(world, source)
-  worker.log(`creating a clone of ${source.type === 'lxc' ? 'CT' : 'VM'} ${source.vmid} with ID ${wish.newid}`)
-  const made = stub(call, source, wish)
+  worker.log(`creating a clone of ${source.type === 'lxc' ? 'CT' : 'VM'} ${source.vmid} with ID ${planned.newid}`)
+  const made = stub(call, source, planned)
   world.guests.set(made.vmid, made)
   const pool = call.text('pool')
   if (pool !== undefined) world.access.pools.get(pool)?.guests.add(made.vmid)
@@ -97,25 +97,25 @@ async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, wish:
   try {
     const running = isRunning(source) && source.type === 'qemu'
     for (const drive of drivesToClone(source).toSorted((a, b) => (a.key < b.key ? -1 : 1)))
-      made.config[drive.key] = await cloneDisk(call, made, drive, { worker, wish: { ...wish, running } })
+      made.config[drive.key] = await cloneDisk(call, made, drive, { worker, planned: { ...planned, running } })
   } catch (error) {
     world.guests.delete(made.vmid)
     world.touch()
     const text = error instanceof Error ? error.message : String(error)
     throw text === worker.task.interruptText ? error : new Error(`clone failed: ${text}`)
   }
-  made.node = wish.target
-  made.disksOn = wish.target
+  made.node = planned.target
+  made.disksOn = planned.target
   clearLock(world, made)
 }
 
-function stub(call: ApiCall, source: Guest, wish: Plan): Guest {
+function stub(call: ApiCall, source: Guest, planned: Plan): Guest {
   const { world } = call
   const config: Config = {}
   for (const [key, value] of Object.entries(source.config)) {
     if (!['lock', 'template', 'parent', 'vmstate'].includes(key) && !key.startsWith('unused')) config[key] = value
   }
-  const seed = hash(`${wish.newid} ${world.seconds()}`)
+  const seed = hash(`${planned.newid} ${world.seconds()}`)
   if (source.type === 'qemu')
     Object.assign(config, { smbios1: `uuid=${seededUuid(seed)}`, vmgenid: seededUuid(seed + 1) })
   const key = source.type === 'lxc' ? 'hostname' : 'name'
@@ -131,7 +131,7 @@ function stub(call: ApiCall, source: Guest, wish: Plan): Guest {
   config.lock = source.type === 'lxc' ? 'create' : 'clone'
   const made = makeGuest(
     {
-      vmid: wish.newid,
+      vmid: planned.newid,
       type: source.type,
       node: source.node,
       run: 'stopped',
@@ -158,17 +158,17 @@ async function cloneDisk(
   call: ApiCall,
   made: Guest,
   drive: Drive,
-  how: { worker: TaskWorker; wish: Plan },
+  how: { worker: TaskWorker; planned: Plan },
 ): Promise<string> {
-  const { worker, wish } = how
+  const { worker, planned } = how
   const from = call.world.storages.get(drive.storage ?? '')
-  const storage = wish.storage ?? from
+  const storage = planned.storage ?? from
   if (!storage || !from) return String(drive.volid)
   // `storage-ID/VMID` stands for a lock that is only held while that one clone needs it.
   if ([`storage-${storage.id}`, `storage-${storage.id}/${made.vmid}`].some((lock) => call.world.heldLocks.has(lock)))
     throw new Error(`cfs-lock 'storage-${storage.id}' error: got lock request timeout`)
   const cloudInit = isCloudInitVolume(drive.volid)
-  if (!wish.full && !cloudInit) {
+  if (!planned.full && !cloudInit) {
     worker.log(`create linked clone of drive ${drive.key} (${drive.volid})`)
     const text = linked(storage, made, drive)
     describeLinked(storage, made, drive, { text, worker })
@@ -185,7 +185,7 @@ async function cloneDisk(
     throw new Error(`unable to create image: qemu-img: ${path}: Could not write qcow2 header: No space left on device`)
   worker.log(`allocated target volume '${volid}'`)
   if (cloudInit) return [volid, ...drive.options.split(',').filter((part) => part !== '')].join(',')
-  if (wish.running === true) {
+  if (planned.running === true) {
     await mirror(worker, drive)
     addUsedBytes(storage, made.node, drive.size * 0.3)
     return [volid, `size=${formatPveSize(drive.size)}`].join(',')

@@ -103,10 +103,10 @@ function checkValues(call: ApiCall, set: Config): void {
  * PVE logs a configuration change in the cluster log even without a task, with the password hidden (qemu-server:
  * src/PVE/API2/Qemu.pm).
  */
-function logged(call: ApiCall, vmid: number, wish: ReturnType<typeof prepare>): string {
+function logged(call: ApiCall, vmid: number, change: ReturnType<typeof prepare>): string {
   const options = [
-    ...Object.entries(wish.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
-    ...(wish.remove.length > 0 ? [`-delete ${wish.remove.join(',')}`] : []),
+    ...Object.entries(change.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
+    ...(change.remove.length > 0 ? [`-delete ${change.remove.join(',')}`] : []),
   ]
   const msg = `update VM ${vmid}: ${options.join(' ')}`
   call.world.record(call.node.name, { user: call.authid, msg })
@@ -114,24 +114,24 @@ function logged(call: ApiCall, vmid: number, wish: ReturnType<typeof prepare>): 
 }
 
 async function put(call: ApiCall): Promise<null> {
-  const wish = prepare(call)
+  const change = prepare(call)
   const guest = call.qemu()
   await withFlock(call.world, guest, () => {
-    logged(call, guest.vmid, wish)
-    changeConfig(call, guest, wish, () => {})
+    logged(call, guest.vmid, change)
+    changeConfig(call, guest, change, () => {})
   })
   return null
 }
 
 function post(call: ApiCall): string {
-  const wish = prepare(call)
+  const change = prepare(call)
   const guest = call.qemu()
   if (!call.flag('skiplock')) requireUnlocked(guest)
   return startGuestTask(call, 'qmconfig', async (worker, other) => {
     await takeFlock(worker, other)
-    worker.log(logged(call, other.vmid, wish))
+    worker.log(logged(call, other.vmid, change))
     try {
-      changeConfig(call, other, wish, (line) => worker.log(line))
+      changeConfig(call, other, change, (line) => worker.log(line))
     } catch (error) {
       throw asWords(error)
     }
@@ -141,7 +141,7 @@ function post(call: ApiCall): string {
 /** Converts a parameter error to a task's error, which is one string with a line per parameter. */
 function asWords(error: unknown): unknown {
   if (!(error instanceof ApiError) || !error.errors) return error
-  const lines = Object.entries(error.errors).map(([key, words]) => `${key}: ${words}`)
+  const lines = Object.entries(error.errors).map(([key, message]) => `${key}: ${message}`)
   return new Error([`${error.status} ${error.message}`, ...lines].join('\n'))
 }
 

@@ -201,14 +201,14 @@ function base(vmid: number, type: Guest['type'], seconds: number): Config {
 }
 
 function needMedia(call: ApiCall, config: Config): void {
-  const asked = [
+  const requested = [
     call.text('ostemplate'),
     call.text('archive'),
     ...drivesOf(config)
       .filter((drive) => drive.cdrom)
       .map((drive) => drive.volid),
   ]
-  for (const volid of asked) {
+  for (const volid of requested) {
     if (volid === undefined || volid === 'none' || isCloudInitVolume(volid) || !volid.includes(':')) continue
     const storage = call.world.storages.get(volid.split(':')[0] ?? '')
     if (!storage || volumesOn(storage, call.node.name).every((volume) => `${storage.id}:${volume.name}` !== volid))

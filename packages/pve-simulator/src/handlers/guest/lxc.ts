@@ -55,11 +55,11 @@ function shutdown(call: ApiCall): string {
   needProcess(guest)
   const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
-  const wish = { seconds: shutdownTimeoutSec(call, guest), force: call.flag('forceStop') }
+  const options = { seconds: shutdownTimeoutSec(call, guest), force: call.flag('forceStop') }
   return startGuestTask(call, 'vzshutdown', async (worker, other) => {
     await takeFlock(worker, other)
     requireUnlocked(other)
-    await shutDownContainer(call.world, other, worker, wish)
+    await shutDownContainer(call.world, other, worker, options)
   })
 }
 
@@ -87,10 +87,10 @@ function stop(call: ApiCall): string {
 function reboot(call: ApiCall): string {
   const guest = call.lxc()
   needProcess(guest, 'VM')
-  const wish = { seconds: shutdownTimeoutSec(call, guest), force: true }
+  const options = { seconds: shutdownTimeoutSec(call, guest), force: true }
   return startGuestTask(call, 'vzreboot', async (worker, other) => {
     await takeFlock(worker, other)
-    await shutDownContainer(call.world, other, worker, wish)
+    await shutDownContainer(call.world, other, worker, options)
     if (lockOf(other) !== undefined || !call.world.isWritable(call.node)) {
       worker.log('run_buffer: 571 Script exited with status 255')
       worker.log(`lxc_init: 845 Failed to run lxc.hook.pre-start for container "${other.vmid}"`)

@@ -116,7 +116,7 @@ function migrate(call: ApiCall, guest: Guest): string {
   checkStorages(call, guest, { target, given: storage })
   const ha = requestHaMigration(call, guest, target)
   if (ha !== undefined) return ha
-  const wish = {
+  const options = {
     target,
     online,
     withLocalDisks: call.flag('with-local-disks'),
@@ -124,7 +124,7 @@ function migrate(call: ApiCall, guest: Guest): string {
     bwlimit: call.number('bwlimit'),
   }
   return startGuestTask(call, lxc ? 'vzmigrate' : 'qmigrate', (worker, other) =>
-    runMigrationTask(world, other, worker, wish),
+    runMigrationTask(world, other, worker, options),
   )
 }
 

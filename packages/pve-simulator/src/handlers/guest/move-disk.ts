@@ -29,8 +29,8 @@ function move(call: ApiCall, kind: Guest['type']): string {
     }
     const options = before.options.split(',').filter((part) => part !== '' && !part.startsWith('size='))
     const format = guest.type === 'lxc' ? 'raw' : (call.text('format') ?? formatOfFile(before.volid) ?? 'raw')
-    const wish = { [key]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
-    const made = allocateDrives(call, other, wish, (line) => worker.log(line))[key]
+    const change = { [key]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
+    const made = allocateDrives(call, other, change, (line) => worker.log(line))[key]
     other.config[key] = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
     if (!call.flag('delete')) keepAsUnusedDisk(other, before.volid)
     call.world.touch()

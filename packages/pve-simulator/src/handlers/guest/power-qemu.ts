@@ -93,20 +93,20 @@ async function shutdown(call: ApiCall): Promise<string> {
   if (isRunning(guest)) await refusePaused(call, guest)
   const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
-  const wish: ShutdownOptions = { seconds: shutdownTimeoutSec(call, guest), force }
-  return startGuestTask(call, 'qmshutdown', (worker, other) => runShutdownTask(call.world, other, worker, wish))
+  const options: ShutdownOptions = { seconds: shutdownTimeoutSec(call, guest), force }
+  return startGuestTask(call, 'qmshutdown', (worker, other) => runShutdownTask(call.world, other, worker, options))
 }
 
 export async function runShutdownTask(
   world: World,
   guest: Guest,
   worker: TaskWorker,
-  wish: ShutdownOptions,
+  options: ShutdownOptions,
 ): Promise<void> {
   await takeFlock(worker, guest)
   if (!isRunning(guest)) return
   requireUnlocked(guest)
-  await shutDownVm(world, guest, worker, wish)
+  await shutDownVm(world, guest, worker, options)
 }
 
 /** Ends waiting shutdowns of the caller. Shutdowns that the caller may not end are ignored silently. */

@@ -42,17 +42,17 @@ export class ReplayClient {
     this.#agent.destroy()
   }
 
-  ask(asking: ReplayRequest): Promise<Reply> {
-    const { method } = asking
-    const text = encoded(asking.params)
+  ask(requested: ReplayRequest): Promise<Reply> {
+    const { method } = requested
+    const text = encoded(requested.params)
     const inBody = method !== 'GET' && method !== 'DELETE'
-    const path = `/api2/json${asking.path}${!inBody && text !== '' ? `?${text}` : ''}`
-    const headers: Record<string, string> = this.#credentials(asking)
+    const path = `/api2/json${requested.path}${!inBody && text !== '' ? `?${text}` : ''}`
+    const headers: Record<string, string> = this.#credentials(requested)
     if (inBody && text !== '') {
       headers['Content-Type'] = 'application/x-www-form-urlencoded'
       headers['Content-Length'] = String(Buffer.byteLength(text))
     }
-    const port = this.#simulator.ready().nodes.find((node) => node.name === asking.node)?.port
+    const port = this.#simulator.ready().nodes.find((node) => node.name === requested.node)?.port
     return new Promise((resolve, reject) => {
       const outgoing = request({ host: '127.0.0.1', port, method, path, headers, agent: this.#agent }, (response) => {
         const chunks: Buffer[] = []
@@ -64,30 +64,30 @@ export class ReplayClient {
       })
       // A daemon restart may have closed a keep-alive connection, so the request is retried once.
       outgoing.on('error', (error) => {
-        if (outgoing.reusedSocket && !asking.again) this.ask({ ...asking, again: true }).then(resolve, reject)
+        if (outgoing.reusedSocket && !requested.again) this.ask({ ...requested, again: true }).then(resolve, reject)
         else reject(error)
       })
       outgoing.end(inBody ? text : undefined)
     })
   }
 
-  #credentials(asking: ReplayRequest): Record<string, string> {
+  #credentials(requested: ReplayRequest): Record<string, string> {
     const { world } = this.#simulator
-    const who = asking.as.replace(/ \(.*$/, '')
-    const node = world.nodes.get(asking.node)
-    if (asking.as.startsWith('anonymous') || !node) return {}
+    const who = requested.as.replace(/ \(.*$/, '')
+    const node = world.nodes.get(requested.node)
+    if (requested.as.startsWith('anonymous') || !node) return {}
     if (who === 'bad ticket') return { Cookie: 'PVEAuthCookie=PVE%3Aroot%40pam%3A65000000%3A%3Anothing' }
     if (who === 'garbage') return { Authorization: 'PVEAPIToken=garbage' }
     if (who.includes('!')) {
       const token = world.access.users.get(tokenOwnerOf(who))?.tokens.get(tokenIdOf(who) ?? '')
-      const value = asking.without === 'value' ? undefined : token?.value
+      const value = requested.without === 'value' ? undefined : token?.value
       return { Authorization: `PVEAPIToken=${who}=${value ?? '00000000-0000-0000-0000-000000000000'}` }
     }
     const now = nodeClockSeconds(world, node)
-    const csrf = asking.without === 'good csrf' ? 'wrong' : makeCsrfToken(who, now, node.keys)
+    const csrf = requested.without === 'good csrf' ? 'wrong' : makeCsrfToken(who, now, node.keys)
     return {
       Cookie: `PVEAuthCookie=${encodeURIComponent(makeTicket(who, now, node.keys))}`,
-      ...(asking.without === 'csrf' ? {} : { CSRFPreventionToken: csrf }),
+      ...(requested.without === 'csrf' ? {} : { CSRFPreventionToken: csrf }),
     }
   }
 }

@@ -139,8 +139,8 @@ export function recordedStateOf(recording: Recording): RecordedState {
 
 function resources(recording: Recording, rows: readonly JsonFields[]): RecordedState {
   const guests = rows.filter((row) => row.type === 'qemu' || row.type === 'lxc')
-  const asked = stringField(recording.params, 'type')
-  const all = seesAll(recording) && (asked === undefined || asked === 'vm')
+  const requested = stringField(recording.params, 'type')
+  const all = seesAll(recording) && (requested === undefined || requested === 'vm')
   return {
     guests: guests.map((row) => ({
       ...(row.status === 'unknown'

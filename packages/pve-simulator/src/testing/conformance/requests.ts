@@ -69,7 +69,7 @@ export class RequestReplayer {
   async send(recording: Recording, waits: boolean): Promise<void> {
     const open: Open = { recording, since: this.#world.now(), reply: undefined, failed: undefined }
     this.#open.push(open)
-    const asking = {
+    const request = {
       method: recording.method,
       node: this.nodeOf(recording),
       as: recording.auth,
@@ -77,7 +77,7 @@ export class RequestReplayer {
       params: this.#paramsOf(recording),
       without: stringField(this.#setting.without, recording.name),
     }
-    this.#client.ask(asking).then(
+    this.#client.ask(request).then(
       (reply) => {
         open.reply = reply
       },
@@ -89,8 +89,8 @@ export class RequestReplayer {
   }
 
   /** Sends a request that was not recorded. */
-  async call(asking: ReplayRequest): Promise<Reply | undefined> {
-    const answer = this.#client.ask({ ...asking, params: this.#translated(asking.params) }).catch(() => undefined)
+  async call(request: ReplayRequest): Promise<Reply | undefined> {
+    const answer = this.#client.ask({ ...request, params: this.#translated(request.params) }).catch(() => undefined)
     let reply: Reply | undefined
     let over = false
     void answer.then((other) => {

@@ -26,12 +26,12 @@ export function tasksSeenInRecordings(recordings: readonly Recording[]): SeenTas
     for (const upid of [...upidsIn(JSON.stringify(recording.body ?? '')), knownTask(recording)])
       if (upid !== undefined) upids.add(upid)
     const data = dataOf(recording)
-    const asked = knownTask(recording)
+    const task = knownTask(recording)
     const text = JSON.stringify(data ?? '')
     const end =
       /"exitstatus":"([^"]*)"/.exec(text)?.[1] ?? (/TASK OK/.test(text) ? 'OK' : /TASK ERROR: ([^"]*)/.exec(text)?.[1])
-    if (asked !== undefined && end !== undefined && !ends.has(asked))
-      ends.set(asked, { ended: Math.floor(recording.at / 1000), status: end })
+    if (task !== undefined && end !== undefined && !ends.has(task))
+      ends.set(task, { ended: Math.floor(recording.at / 1000), status: end })
     for (const row of Array.isArray(data) ? data.map(jsonFieldsOf) : []) {
       const [upid, ended] = [stringField(row, 'upid'), numberField(row, 'endtime')]
       if (upid !== undefined && ended !== undefined) ends.set(upid, { ended, status: stringField(row, 'status') })

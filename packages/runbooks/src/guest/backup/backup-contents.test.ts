@@ -47,8 +47,8 @@ const look = (held: Held, own: Held, here: StorageWithUsage[], to?: string) => {
   const pve: ReaderOverrides = {
     storage: { backupConfig: () => Promise.resolve(held), on: () => Promise.resolve(here) },
   }
-  const asked = { kind: 'lxc' as const, node: 'pve1', volid: 'nas:backup/vzdump-lxc-107-x.tar', own, to }
-  return readBackupContents(readerWith(pve), asked)
+  const place = { kind: 'lxc' as const, node: 'pve1', volid: 'nas:backup/vzdump-lxc-107-x.tar', own, to }
+  return readBackupContents(readerWith(pve), place)
 }
 const blocks = (contents: Awaited<ReturnType<typeof look>>) =>
   restoreStorageChecks({ contents, kind: 'lxc', node: 'pve1' }).map(({ id, level }) => `${level} ${id}`)

@@ -77,7 +77,7 @@ export const upgradeBackupContents = (
   old: WithOptional<BackupContents, keyof typeof unread> | null | undefined,
 ): BackupContents | null => (old ? { ...unread, ...old } : null)
 
-type Asked = {
+type RequestOptions = {
   kind: GuestKind
   /** The node on which the backup is restored. */
   node: string
@@ -90,7 +90,7 @@ type Asked = {
 
 export async function readBackupContents(
   pve: PveReader,
-  { kind, node, volid, own, to }: Asked,
+  { kind, node, volid, own, to }: RequestOptions,
 ): Promise<BackupContents> {
   const held = await pve.storage.backupConfig({ node, volid })
   const here = await pve.storage.on(node)

@@ -37,7 +37,7 @@ const Input = z.object({
   vmid: guest(),
   storage: storage({
     fits: (row, about) => row.node === about.guest?.node && row.content.includes('backup'),
-    byConfig: true,
+    needsConfig: true,
     suggest: (about) => bestStorage(about, about.guest?.node ?? '', 'backup', diskStoragesOf(about.config ?? {})),
     remark: (name, { config }) =>
       diskStoragesOf(config ?? {}).includes(name) ? say('backup.same-storage', { storage: name }) : null,

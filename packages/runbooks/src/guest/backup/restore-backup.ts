@@ -71,7 +71,7 @@ const Input = z.object({
   }).optional(),
   start: toggle({ label: 'new.start' }).default(false),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Readings = {
   target: NodeNow | null
@@ -93,7 +93,7 @@ type Readings = {
 }
 
 /** Restores a backup as a guest, even if the original no longer exists: with its old VMID if that is free. */
-export const backupRestore = defineRunbook<Wanted, Readings>({
+export const backupRestore = defineRunbook<Input, Readings>({
   id: 'backup-restore',
   input: Input,
   form: { title: 'restore.backup-form' },
@@ -230,7 +230,7 @@ function identityChecks({ unique, owner }: Readings): RunCheck[] {
   return owner ? [warn('identity', say('restore.old-identity', { name: owner }))] : []
 }
 
-function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, readings: Readings): RunCheck[] {
+function contentChecks({ archive, target }: Pick<Input, 'archive' | 'target'>, readings: Readings): RunCheck[] {
   const { owner, contents } = readings
   const kind = ownerOf(archive)?.kind ?? 'qemu'
   return listChecks(

@@ -47,7 +47,7 @@ const Input = z.object({
   /** Replace the current guest; otherwise create a new one next to it. */
   over: z.boolean(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   backup: FileNow | null
   ageSec: number
@@ -70,7 +70,7 @@ type Readings = GuestReadings & {
 }
 
 /** Restores a backup of an existing guest: next to it, which changes nothing, or in its place. */
-export const guestRestore = defineRunbook<Wanted, Readings>({
+export const guestRestore = defineRunbook<Input, Readings>({
   id: 'guest-restore',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -88,7 +88,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     const backup = files.find((file) => file.volid === archive && file.vmid === vmid) ?? null
     const now = readings.guest && (await pve.guest.config(readings.guest))
     const config = now?.values ?? {}
-    const asked = readings.guest && backup ? { kind: readings.guest.kind, node, volid: archive, own: config } : null
+    const place = readings.guest && backup ? { kind: readings.guest.kind, node, volid: archive, own: config } : null
     const newid = over ? vmid : await pve.cluster.freeVmid()
     return {
       ...readings,
@@ -99,7 +99,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       isProtected: isSettingEnabled(config, 'protection'),
       isInReach,
       unique: !over,
-      contents: asked && (await readBackupContents(pve, asked)),
+      contents: place && (await readBackupContents(pve, place)),
       ...(over && readings.guest
         ? await readLostSnapshots(readings.guest, pve)
         : { snapshots: 0, snapshotNames: [], savePoints: [] }),
@@ -208,7 +208,7 @@ export function restoredCopyChecks(readings: Twin): RunCheck[] {
 const contentChecks = (
   { contents, snapshots, snapshotNames }: Readings,
   { name, kind, node }: GuestNow,
-  { over, from }: Pick<Wanted, 'over' | 'from'>,
+  { over, from }: Pick<Input, 'over' | 'from'>,
 ): RunCheck[] =>
   listChecks(
     backupOwnerChecks(contents, name, { isOver: over }),

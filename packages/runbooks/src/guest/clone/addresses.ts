@@ -41,11 +41,11 @@ export async function readAddressConflicts(
   const used = all.filter((address) => !('vmid' in address && address.vmid === own))
   const known = new Set(all.map(({ address }) => address))
   const others = [...spelled].flatMap(([plain, address]) => (plain === null || known.has(plain) ? [] : [address]))
-  const words = await Promise.all(others.map((address) => pve.outside.greeting(address, greetsWithinMs)))
+  const messages = await Promise.all(others.map((address) => pve.outside.greeting(address, greetsWithinMs)))
   return {
     // The addresses are reported as the user spelled them.
     used: used.map((address) => ({ ...address, address: spelled.get(address.address) ?? address.address })),
-    strangers: others.filter((_, at) => words[at] !== null),
+    strangers: others.filter((_, at) => messages[at] !== null),
     unread,
   }
 }

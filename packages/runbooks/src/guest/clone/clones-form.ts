@@ -81,7 +81,7 @@ export const ClonesInput = z
     name: field.text({
       label: 'field.name',
       help: 'clone.name-why',
-      form: namePattern,
+      pattern: namePattern,
       rule: say('rule.name'),
       remark(name, about) {
         if (about.guests.some((row) => row.name === name)) return say('clone.name-taken', { name })
@@ -119,14 +119,14 @@ export const ClonesInput = z
         shown: (about) => isShared(about) && about.typed['spread'] !== true,
       })
       .optional(),
-    fix: field.toggle({ label: 'clone.fix', help: 'clone.fix-why', rare: true, first: () => true }).optional(),
+    fix: field.toggle({ label: 'clone.fix', help: 'clone.fix-why', advanced: true, initial: () => true }).optional(),
     pool: field.pool({ none: 'clone.pool-none' }).optional(),
     cores: field
       .number({
         min: 1,
         max: 512,
         label: 'option.cores',
-        now: (config) => config['cores'] ?? ('rootfs' in config ? '' : '1'),
+        current: (config) => config['cores'] ?? ('rootfs' in config ? '' : '1'),
       })
       .optional(),
     memory: field
@@ -135,7 +135,7 @@ export const ClonesInput = z
         max: 4_194_304,
         unit: 'MiB',
         label: 'option.memory',
-        now: ({ memory }) =>
+        current: ({ memory }) =>
           parseProperty(memory ?? '').first ?? parseProperty(memory ?? '').options['current'] ?? '512',
       })
       .optional(),
@@ -143,7 +143,7 @@ export const ClonesInput = z
       .size({
         label: 'clone.disk',
         help: 'disk.size-why',
-        now: (config) => String(Math.ceil(diskGibOf(config[systemDisk(config) ?? '']) ?? 0)),
+        current: (config) => String(Math.ceil(diskGibOf(config[systemDisk(config) ?? '']) ?? 0)),
         suggest: ({ config }) => (config && tinyDiskWarning(config, undefined) ? '8' : null),
         refused(gib, { config }) {
           const now = diskGibOf(config?.[systemDisk(config) ?? '']) ?? 0
@@ -157,11 +157,11 @@ export const ClonesInput = z
       })
       .optional(),
     tags: field
-      .tags({ now: ({ tags }) => (tags ?? '').replaceAll(/[;,\s]+/g, ' ') })
+      .tags({ current: ({ tags }) => (tags ?? '').replaceAll(/[;,\s]+/g, ' ') })
       .nullable()
       .optional(),
     user: field
-      .userName({ shown: takesAccess, now: ({ ciuser }) => ciuser ?? '' })
+      .userName({ shown: takesAccess, current: ({ ciuser }) => ciuser ?? '' })
       .nullable()
       .optional(),
     keys: field
@@ -185,7 +185,7 @@ export const ClonesInput = z
       .address({
         prefix: true,
         label: 'clone.ip6',
-        rare: true,
+        advanced: true,
         help: 'clone.ip6-why',
         shown: takesAddress,
         refused: (address) => (address === '' || address.includes(':') ? null : say('clone.ip6-rule')),
@@ -194,14 +194,14 @@ export const ClonesInput = z
     gateway6: field
       .address({
         label: 'clone.gateway6',
-        rare: true,
+        advanced: true,
         shown: (about) => takesAddress(about) && fieldValueOf(about, 'ip6') !== '',
       })
       .optional(),
     auto6: field
       .toggle({
         label: 'clone.auto6',
-        rare: true,
+        advanced: true,
         help: 'clone.auto6-why',
         shown: (about) => takesAddress(about) && fieldValueOf(about, 'ip6') === '',
       })
@@ -210,18 +210,18 @@ export const ClonesInput = z
       .address({
         prefix: true,
         label: 'clone.ip1',
-        rare: true,
+        advanced: true,
         help: 'clone.ip1-why',
         shown: (about) => takesAddress(about) && 'net1' in (about.config ?? {}),
       })
       .optional(),
     nameserver: field
-      .nameservers({ label: 'clone.nameserver', rare: true, help: 'clone.keys-why', shown: takesAddress })
+      .nameservers({ label: 'clone.nameserver', advanced: true, help: 'clone.keys-why', shown: takesAddress })
       .optional(),
     domain: field
       .guestName({
         label: 'template.domain',
-        rare: true,
+        advanced: true,
         help: 'clone.keys-why',
         remark: () => null,
         shown: takesAddress,

@@ -37,7 +37,7 @@ import {
 } from '../../cloud-init/snippet.ts'
 
 const Input = z.object({
-  vmid: guestField({ fits: ({ kind }) => kind === 'qemu', byConfig: true }),
+  vmid: guestField({ fits: ({ kind }) => kind === 'qemu', needsConfig: true }),
   agent: toggle({
     label: 'template.agent',
     suggest: ({ config }) => config && (installsAgentAtBoot(config) || !isAgentEnabled(config['agent'])),

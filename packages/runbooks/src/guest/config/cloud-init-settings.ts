@@ -55,31 +55,31 @@ const Input = z
   .object({
     vmid: field.guest({ fits: ({ kind }) => kind === 'qemu' }),
     user: field
-      .userName({ now: ({ ciuser }) => ciuser ?? '' })
+      .userName({ current: ({ ciuser }) => ciuser ?? '' })
       .nullable()
       .optional(),
     password: field.secret({ min: 5, help: 'cloudinit.password-why' }).optional(),
     keys: field
-      .sshKeys({ now: ({ sshkeys }) => decodeSshKeys(sshkeys) })
+      .sshKeys({ current: ({ sshkeys }) => decodeSshKeys(sshkeys) })
       .nullable()
       .optional(),
     /** The network card that `ip` and `gateway` are for; by default the first. */
     nic: field.nic({ given: true, shown: ({ typed }) => Boolean(typed['nic']) }).optional(),
     ip: field
-      .address({ prefix: true, label: 'clone.ip', help: 'cloudinit.ip-why', now: fixedIn })
+      .address({ prefix: true, label: 'clone.ip', help: 'cloudinit.ip-why', current: fixedIn })
       .nullable()
       .optional(),
-    gateway: field.address({ label: 'clone.gateway', now: gatewayIn }).nullable().optional(),
+    gateway: field.address({ label: 'clone.gateway', current: gatewayIn }).nullable().optional(),
     nameserver: field
       .nameservers({
         label: 'clone.nameserver',
         help: 'clone.nameserver-why',
-        now: ({ nameserver }) => nameserver ?? '',
+        current: ({ nameserver }) => nameserver ?? '',
       })
       .nullable()
       .optional(),
     searchdomain: field
-      .guestName({ label: 'cloudinit.domain', remark: () => null, now: ({ searchdomain }) => searchdomain ?? '' })
+      .guestName({ label: 'cloudinit.domain', remark: () => null, current: ({ searchdomain }) => searchdomain ?? '' })
       .nullable()
       .optional(),
     upgrade: field
@@ -87,7 +87,7 @@ const Input = z
         label: 'cloudinit.upgrade',
         help: 'cloudinit.upgrade-why',
         // By default, PVE upgrades packages.
-        now: ({ ciupgrade }) => ciupgrade === undefined || isPveTrue(ciupgrade),
+        current: ({ ciupgrade }) => ciupgrade === undefined || isPveTrue(ciupgrade),
       })
       .optional(),
   })
@@ -96,7 +96,7 @@ const Input = z
       Object.entries(input).some(([name, value]) => !['vmid', 'nic', 'reboot'].includes(name) && value !== undefined),
     refinementError(say('config.none')),
   )
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings &
   ChangeReadings & {
     drive: boolean
@@ -127,7 +127,7 @@ const nothing = {
  * Changes the cloud-init settings of a guest: accounts and network. PVE writes them to a drive that the guest reads at
  * boot.
  */
-export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
+export const guestCloudInitSettings = defineRunbook<Input, Readings>({
   id: 'guest-cloudinit-settings',
   input: Input,
   form: { title: 'cloudinit.form' },
@@ -189,11 +189,11 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
 /** The sections named in `cicustom`. Each replaces the one that PVE would generate. */
 const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
 
-const networkKey = ({ nic = 'net0' }: Wanted) => nic.replace('net', 'ipconfig')
+const networkKey = ({ nic = 'net0' }: Input) => nic.replace('net', 'ipconfig')
 /** The chosen card's line under the key of the first, which the fields read. */
-const ofCard = (wanted: Wanted, config: ConfigValues): ConfigValues => ({ ipconfig0: config[networkKey(wanted)] ?? '' })
+const ofCard = (wanted: Input, config: ConfigValues): ConfigValues => ({ ipconfig0: config[networkKey(wanted)] ?? '' })
 
-function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | null | undefined> {
+function linesOf(wanted: Input, config: ConfigValues): Record<string, string | null | undefined> {
   const { user, keys, ip, gateway, nameserver, searchdomain, upgrade } = wanted
   return {
     ciuser: user,
@@ -210,7 +210,7 @@ function wrongGateway(config: ConfigValues): Readings['gateway'] {
   return isOwnGateway(way) ? 'own' : isGatewayOutsideSubnet(way) ? 'outside' : null
 }
 
-function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: ConfigValues): string | undefined {
+function networkLine({ ip, gateway }: Pick<Input, 'ip' | 'gateway'>, config: ConfigValues): string | undefined {
   if (ip === undefined && gateway === undefined) return undefined
   const address = ip === undefined ? fixedIn(config) : (ip ?? '')
   const before = config['ipconfig0'] ?? ''
@@ -223,7 +223,7 @@ function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: Co
   return withOption(withOption(without, `ip${family}`, address), `gw${family}`, way)
 }
 
-function settingsStep(guest: GuestNow, readings: ChangeReadings, password: Wanted['password']): Step {
+function settingsStep(guest: GuestNow, readings: ChangeReadings, password: Input['password']): Step {
   const step = configChangeStep(guest, readings)
   if (!password) return step
   return {

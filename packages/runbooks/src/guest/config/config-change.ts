@@ -195,7 +195,7 @@ export function configChangeStep(guest: GuestNow, readings: ChangeReadings, { is
     retry: retryAfterCleanUp(guest),
     verify: (pve) => check(pve, wanted),
     // PVE saves the setting for the next start, which will fail for the same reason.
-    isFinalFailure: (words) => notPlugged.test(words),
+    isFinalFailure: (message) => notPlugged.test(message),
     explainFailure: ({ words }) => {
       const [, key = '', reason = ''] = notPlugged.exec(words) ?? []
       return key === '' ? null : say('config.not-plugged', { key, words: reason })

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { noChange } from './config-change.ts'
 import { applyGuestOptions } from './config-options.ts'
 
-const changed = (asked: object, config: Record<string, string> = {}) => {
-  const { set, remove } = applyGuestOptions({ ...noChange, ...asked }, config, 'qemu')
+const changed = (requested: object, config: Record<string, string> = {}) => {
+  const { set, remove } = applyGuestOptions({ ...noChange, ...requested }, config, 'qemu')
   return { set, remove }
 }
 

@@ -26,9 +26,9 @@ type StartPart = 'order' | 'up' | 'down'
 /** A field for one option of `startup`; null means PVE's default. */
 const startPart = (
   part: StartPart,
-  asking: { label: RunMessageKey; help: RunMessageKey; max: number; unit?: string },
+  options: { label: RunMessageKey; help: RunMessageKey; max: number; unit?: string },
 ) =>
-  number({ min: 0, ...asking, now: ({ startup }) => parseStartup(startup)[part] ?? '' })
+  number({ min: 0, ...options, current: ({ startup }) => parseStartup(startup)[part] ?? '' })
     .nullable()
     .optional()
 
@@ -37,13 +37,13 @@ const startPart = (
  * change.
  */
 export const guestOptionShape = {
-  name: guestName({ now: ({ name, hostname }) => name ?? hostname ?? '' }).optional(),
+  name: guestName({ current: ({ name, hostname }) => name ?? hostname ?? '' }).optional(),
   /** null: for a container, all cores of the node. */
   cores: number({
     min: 1,
     max: 512,
     label: 'option.cores',
-    now: (config) => config['cores'] ?? (isContainer(config) ? '' : '1'),
+    current: (config) => config['cores'] ?? (isContainer(config) ? '' : '1'),
   })
     .nullable()
     .optional(),
@@ -52,14 +52,14 @@ export const guestOptionShape = {
     max: 512,
     label: 'option.sockets',
     shown: only('qemu'),
-    now: (config) => settingOrDefault(config, 'sockets'),
+    current: (config) => settingOrDefault(config, 'sockets'),
   }).optional(),
   memory: number({
     min: 16,
     max: 4_194_304,
     unit: 'MiB',
     label: 'option.memory',
-    now: configuredMemoryMib,
+    current: configuredMemoryMib,
   }).optional(),
   swap: number({
     min: 0,
@@ -67,19 +67,19 @@ export const guestOptionShape = {
     unit: 'MiB',
     label: 'option.swap',
     shown: only('lxc'),
-    now: (config) => settingOrDefault(config, 'swap'),
+    current: (config) => settingOrDefault(config, 'swap'),
   }).optional(),
-  tags: tags({ now: ({ tags: now }) => (now ?? '').replaceAll(/[;,\s]+/g, ' ') })
+  tags: tags({ current: ({ tags: now }) => (now ?? '').replaceAll(/[;,\s]+/g, ' ') })
     .nullable()
     .optional(),
-  onboot: toggle({ label: 'option.onboot', now: ({ onboot }) => isPveTrue(onboot) }).optional(),
-  protection: toggle({ label: 'option.protection', now: ({ protection }) => isPveTrue(protection) }).optional(),
+  onboot: toggle({ label: 'option.onboot', current: ({ onboot }) => isPveTrue(onboot) }).optional(),
+  protection: toggle({ label: 'option.protection', current: ({ protection }) => isPveTrue(protection) }).optional(),
   agent: toggle({
     label: 'option.agent',
     shown: only('qemu'),
-    now: ({ agent }) => isAgentEnabled(agent),
+    current: ({ agent }) => isAgentEnabled(agent),
   }).optional(),
-  kvm: toggle({ label: 'option.kvm', help: 'kvm.why', shown: only('qemu'), now: usesKvm }).optional(),
+  kvm: toggle({ label: 'option.kvm', help: 'kvm.why', shown: only('qemu'), current: usesKvm }).optional(),
   order: startPart('order', { label: 'option.order', help: 'option.order-why', max: 100_000 }),
   up: startPart('up', { label: 'option.up', help: 'option.up-why', max: 86_400, unit: 's' }),
   down: startPart('down', { label: 'option.down', help: 'option.down-why', max: 86_400, unit: 's' }),
@@ -88,9 +88,9 @@ type Options = { [Name in keyof typeof guestOptionShape]?: z.output<(typeof gues
 
 /** The `startup` line with its changed options; undefined if no change is requested, null if no option remains. */
 function startAfter(line: string | undefined, parts: Partial<Record<StartPart, number | null | undefined>>) {
-  const asked = Object.entries(parts).filter(([, value]) => value !== undefined)
-  if (asked.length === 0) return undefined
-  const all = { ...parseStartup(line), ...Object.fromEntries(asked) }
+  const requested = Object.entries(parts).filter(([, value]) => value !== undefined)
+  if (requested.length === 0) return undefined
+  const all = { ...parseStartup(line), ...Object.fromEntries(requested) }
   const options = Object.fromEntries(
     (['order', 'up', 'down'] as const).flatMap((part) => {
       const value = all[part] ?? null
@@ -103,8 +103,12 @@ function startAfter(line: string | undefined, parts: Partial<Record<StartPart, n
 const flag = (on: boolean): string => (on ? '1' : '0')
 
 /** Converts the settings to PVE's format. */
-export function applyGuestOptions(asked: Options & ConfigChange, config: ConfigValues, kind: GuestKind): ConfigChange {
-  const { name, cores, sockets, memory, swap, tags: marks, onboot, protection, agent, kvm, ...others } = asked
+export function applyGuestOptions(
+  requested: Options & ConfigChange,
+  config: ConfigValues,
+  kind: GuestKind,
+): ConfigChange {
+  const { name, cores, sockets, memory, swap, tags: marks, onboot, protection, agent, kvm, ...others } = requested
   const { order, up, down, ...change } = others
   const lines: Readonly<Record<string, string | null | undefined>> = {
     [kind === 'lxc' ? 'hostname' : 'name']: name,

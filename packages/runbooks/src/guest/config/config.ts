@@ -56,7 +56,7 @@ const Input = z
       ),
     refinementError(say('config.none')),
   )
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 export type ConfigReadings = GuestReadings &
   ChangeReadings & {
@@ -87,19 +87,19 @@ export const configReadingDefaults = {
 } satisfies Partial<ConfigReadings>
 
 /** Changes options of a guest after showing the difference. */
-export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
-  ...configRunbookBase<Wanted>(),
+export const guestConfig = defineRunbook<Input, ConfigReadings>({
+  ...configRunbookBase<Input>(),
   id: 'guest-config',
   permissions: [{ privilege: 'VM.Config' }, configPermissions],
   input: Input,
   form: { title: 'config.title' },
-  async read(asked, pve) {
+  async read(given, pve) {
     let config: ConfigValues = {}
     const readings = await readConfigChange(
-      asked.vmid,
+      given.vmid,
       (_, { kind }, __, next) => {
         config = next
-        return changeFor(asked, next, kind)
+        return changeFor(given, next, kind)
       },
       pve,
     )
@@ -114,9 +114,9 @@ export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
 })
 
 /** Both kinds of fields may change options of the same line, so the second starts from the result of the first. */
-function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): ConfigChange {
-  const parts = configChangeOf(machineLines(asked, config))
-  const { set, remove, drives, eject } = applyGuestOptions(asked, { ...config, ...parts.set }, kind)
+function changeFor(given: Input, config: ConfigValues, kind: GuestNow['kind']): ConfigChange {
+  const parts = configChangeOf(machineLines(given, config))
+  const { set, remove, drives, eject } = applyGuestOptions(given, { ...config, ...parts.set }, kind)
   return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
 }
 
@@ -143,7 +143,7 @@ export function configRunbookBase<Input extends { vmid: number }>(): Omit<
           ? say('config.may-wait')
           : null,
     }),
-    next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? suggestReboot(vmid, guest) : []),
+    next: ({ vmid }, { guest }, remarks) => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : []),
   }
 }
 

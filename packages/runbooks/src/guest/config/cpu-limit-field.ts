@@ -2,15 +2,15 @@ import { text, type FieldOptions } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 
 /** A field for the CPU limit: a number of CPUs, with decimals. null removes the limit; left out, it does not change. */
-export const cpuLimitField = (asking: FieldOptions = {}) =>
+export const cpuLimitField = (options: FieldOptions = {}) =>
   text({
     label: 'cpu-limit.limit',
     help: 'cpu-limit.none',
     // PVE's maximum for a VM is 128. Its "0" means no limit, which is an empty field here.
-    form: /^(?=.*[1-9])(\d{1,2}|1[01]\d|12[0-7])(\.\d{1,2})?$|^128$/,
+    pattern: /^(?=.*[1-9])(\d{1,2}|1[01]\d|12[0-7])(\.\d{1,2})?$|^128$/,
     rule: say('cpu-limit.rule'),
-    now: ({ cpulimit }) => (Number(cpulimit ?? 0) === 0 ? '' : (cpulimit ?? '')),
-    ...asking,
+    current: ({ cpulimit }) => (Number(cpulimit ?? 0) === 0 ? '' : (cpulimit ?? '')),
+    ...options,
   })
     .nullable()
     .optional()

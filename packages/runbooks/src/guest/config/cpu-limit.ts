@@ -21,11 +21,11 @@ const Input = z
     limit: cpuLimitField(),
   })
   .refine(({ limit }) => limit !== undefined, refinementError(say('config.none')))
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 /** Limits a guest's share of its node's CPUs without removing cores. */
-export const guestCpuLimit = defineRunbook<Wanted, ConfigReadings>({
-  ...configRunbookBase<Wanted>(),
+export const guestCpuLimit = defineRunbook<Input, ConfigReadings>({
+  ...configRunbookBase<Input>(),
   id: 'guest-cpu-limit',
   permissions: [{ privilege: 'VM.Config.CPU' }, configPermissions],
   input: Input,

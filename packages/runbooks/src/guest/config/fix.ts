@@ -41,5 +41,5 @@ export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
       configChecks(readings),
       readings.guest && Object.keys(readings.wanted).length === 0 && block('fix', say('fix.nothing')),
     ),
-  next: ({ vmid }, { guest }, told): NextRun[] => (told.has('config.waits') ? suggestReboot(vmid, guest) : []),
+  next: ({ vmid }, { guest }, remarks): NextRun[] => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : []),
 })

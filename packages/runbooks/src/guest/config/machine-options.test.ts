@@ -21,8 +21,8 @@ const cases: [MachineOptions, ConfigValues, Record<string, string | null>][] = [
   [{ boot: ['net0', 'scsi0'] }, { boot: 'cdn' }, { boot: 'order=net0;scsi0' }],
 ]
 
-test.each(cases)('%j changes only its own part of %j', (asked, config, expected) => {
-  const { set, remove } = configChangeOf(machineLines(asked, config))
+test.each(cases)('%j changes only its own part of %j', (requested, config, expected) => {
+  const { set, remove } = configChangeOf(machineLines(requested, config))
   expect({ ...set, ...Object.fromEntries(remove.map((key) => [key, null])) }).toEqual(expected)
 })
 

@@ -34,8 +34,8 @@ import {
   type NewLines,
 } from './lines.ts'
 
-const ofVm = { shown: isVm, rare: true } satisfies FieldOptions
-const ofContainer = { shown: isContainer, rare: true } satisfies FieldOptions
+const ofVm = { shown: isVm, advanced: true } satisfies FieldOptions
+const ofContainer = { shown: isContainer, advanced: true } satisfies FieldOptions
 const named = <const Value extends string>(...values: readonly Value[]) =>
   values.map((value) => ({ value, label: 'setting.as-is' as const }))
 
@@ -56,7 +56,7 @@ function hotplugIn(config: ConfigValues): string[] {
   return line === '0' ? [] : (line === '1' ? settingOrDefault({}, 'hotplug') : line).split(/[,; ]+/)
 }
 const plug = (what: (typeof plugged)[number], label: RunMessageKey) =>
-  toggle({ ...ofVm, label, now: (config) => hotplugIn(config).includes(what) }).optional()
+  toggle({ ...ofVm, label, current: (config) => hotplugIn(config).includes(what) }).optional()
 
 const displayIn = ({ vga = '' }: ConfigValues) => parseWithDefaultKey(vga, 'type')
 const machineIn = ({ machine = '' }: ConfigValues) => parseWithDefaultKey(machine, 'type')
@@ -70,17 +70,17 @@ export const machineShape = {
   cpuType: choice(cpuTypes, {
     ...ofVm,
     label: 'setting.cpu-type',
-    now: ({ cpu }) => parseCpuType(cpu) ?? 'kvm64',
+    current: ({ cpu }) => parseCpuType(cpu) ?? 'kvm64',
   }).optional(),
-  numa: toggle({ ...ofVm, label: 'setting.numa', now: (config) => isSettingEnabled(config, 'numa') }).optional(),
-  cpuLimit: cpuLimitField({ rare: true }),
+  numa: toggle({ ...ofVm, label: 'setting.numa', current: (config) => isSettingEnabled(config, 'numa') }).optional(),
+  cpuLimit: cpuLimitField({ advanced: true }),
   cpuUnits: number({
     min: 1,
     max: 10_000,
-    rare: true,
+    advanced: true,
     label: 'setting.cpu-units',
     help: 'setting.cpu-units-why',
-    now: ({ cpuunits }) => cpuunits ?? '',
+    current: ({ cpuunits }) => cpuunits ?? '',
   })
     .nullable()
     .optional(),
@@ -88,17 +88,17 @@ export const machineShape = {
     ...ofVm,
     label: 'setting.ballooning',
     help: 'setting.ballooning-why',
-    now: ({ balloon }) => balloon !== '0',
+    current: ({ balloon }) => balloon !== '0',
   }).optional(),
   minMemory: number({
     min: 16,
     max: 4_194_304,
     unit: 'MiB',
-    rare: true,
+    advanced: true,
     shown: (about) => isVm(about) && about.typed['ballooning'] !== false,
     label: 'setting.min-memory',
     help: 'setting.min-memory-why',
-    now: ({ balloon = '0' }) => (balloon === '0' ? '' : balloon),
+    current: ({ balloon = '0' }) => (balloon === '0' ? '' : balloon),
   })
     .nullable()
     .optional(),
@@ -112,7 +112,7 @@ export const machineShape = {
       { value: 'serial0', label: 'setting.display-serial' },
       { value: 'none', label: 'setting.display-none' },
     ],
-    { ...ofVm, label: 'setting.display', now: (config) => displayIn(config).value ?? 'std' },
+    { ...ofVm, label: 'setting.display', current: (config) => displayIn(config).value ?? 'std' },
   ).optional(),
   displayMemory: number({
     ...ofVm,
@@ -121,7 +121,7 @@ export const machineShape = {
     unit: 'MiB',
     label: 'setting.display-memory',
     help: 'setting.empty-default',
-    now: (config) => displayIn(config).options['memory'] ?? '',
+    current: (config) => displayIn(config).options['memory'] ?? '',
   })
     .nullable()
     .optional(),
@@ -129,20 +129,20 @@ export const machineShape = {
     ...ofVm,
     label: 'setting.serial',
     help: 'setting.serial-why',
-    now: ({ serial0 }) => serial0 !== undefined,
+    current: ({ serial0 }) => serial0 !== undefined,
   }).optional(),
   machine: choice(named('i440fx', 'q35'), {
     ...ofVm,
     label: 'setting.machine',
     help: 'setting.machine-why',
-    now: chipsetIn,
+    current: chipsetIn,
   }).optional(),
   bios: choice(
     [
       { value: 'seabios', label: 'setting.seabios' },
       { value: 'ovmf', label: 'setting.ovmf' },
     ],
-    { ...ofVm, label: 'setting.bios', now: ({ bios }) => bios ?? 'seabios' },
+    { ...ofVm, label: 'setting.bios', current: ({ bios }) => bios ?? 'seabios' },
   ).optional(),
   controller: choice(
     [
@@ -152,7 +152,7 @@ export const machineShape = {
       { value: 'megasas', label: 'setting.scsi-megasas' },
       { value: 'pvscsi', label: 'setting.scsi-vmware' },
     ],
-    { ...ofVm, label: 'setting.controller', now: ({ scsihw }) => scsihw ?? 'lsi' },
+    { ...ofVm, label: 'setting.controller', current: ({ scsihw }) => scsihw ?? 'lsi' },
   ).optional(),
   system: choice(
     [
@@ -163,12 +163,12 @@ export const machineShape = {
       { value: 'win7', label: 'setting.os-win7' },
       { value: 'other', label: 'setting.os-other' },
     ],
-    { ...ofVm, label: 'setting.system', now: ({ ostype }) => ostype ?? 'other' },
+    { ...ofVm, label: 'setting.system', current: ({ ostype }) => ostype ?? 'other' },
   ).optional(),
   boot: bootOrder({
     ...ofVm,
     label: 'setting.boot',
-    now: (config) =>
+    current: (config) =>
       bootDevices(config)
         .filter((device) => device in config)
         .join(' '),
@@ -176,7 +176,7 @@ export const machineShape = {
   agentTrim: toggle({
     ...ofVm,
     label: 'setting.agent-trim',
-    now: ({ agent }) => isPveTrue(parseAgent(agent).options['fstrim_cloned_disks']),
+    current: ({ agent }) => isPveTrue(parseAgent(agent).options['fstrim_cloned_disks']),
   }).optional(),
   plugDisk: plug('disk', 'setting.plug-disk'),
   plugNetwork: plug('network', 'setting.plug-network'),
@@ -187,7 +187,7 @@ export const machineShape = {
     ...ofContainer,
     label: 'setting.nameserver',
     help: 'setting.empty-node',
-    now: ({ nameserver }) => nameserver ?? '',
+    current: ({ nameserver }) => nameserver ?? '',
   })
     .nullable()
     .optional(),
@@ -196,18 +196,18 @@ export const machineShape = {
     label: 'cloudinit.domain',
     help: 'setting.empty-node',
     remark: () => null,
-    now: ({ searchdomain }) => searchdomain ?? '',
+    current: ({ searchdomain }) => searchdomain ?? '',
   })
     .nullable()
     .optional(),
   timezone: text({
     ...ofContainer,
     max: 60,
-    form: /^(host|UTC|[A-Za-z_]+(\/[\w+-]+){1,2})$/,
+    pattern: /^(host|UTC|[A-Za-z_]+(\/[\w+-]+){1,2})$/,
     rule: say('setting.timezone-rule'),
     label: 'setting.timezone',
     help: 'setting.timezone-rule',
-    now: ({ timezone }) => timezone ?? '',
+    current: ({ timezone }) => timezone ?? '',
   })
     .nullable()
     .optional(),
@@ -217,27 +217,27 @@ export type MachineOptions = { [Name in keyof typeof machineShape]?: z.output<(t
 /**
  * The configuration lines for the requested machine options. `config` includes the values that wait for the next start.
  */
-export function machineLines(asked: MachineOptions, config: ConfigValues): NewLines {
-  const { cpuType, serial, display, boot, agentTrim } = asked
+export function machineLines(requested: MachineOptions, config: ConfigValues): NewLines {
+  const { cpuType, serial, display, boot, agentTrim } = requested
   return {
     ...(cpuType && { cpu: formatPropertyLine(cpuType, parseWithDefaultKey(config['cpu'] ?? '', 'cputype').options) }),
     ...(agentTrim !== undefined && { agent: agentLine(config, agentTrim) }),
-    numa: asked.numa === undefined ? undefined : asked.numa ? '1' : '0',
-    cpulimit: asked.cpuLimit,
-    cpuunits: numberAsOption(asked.cpuUnits),
-    balloon: balloonLine(asked, config),
-    vga: displayLine(asked, config),
+    numa: requested.numa === undefined ? undefined : requested.numa ? '1' : '0',
+    cpulimit: requested.cpuLimit,
+    cpuunits: numberAsOption(requested.cpuUnits),
+    balloon: balloonLine(requested, config),
+    vga: displayLine(requested, config),
     // PVE does not start a VM whose display is a port that it lacks.
     serial0: onOrAbsent(display === 'serial0' || serial, config['serial0'] ?? 'socket'),
-    machine: asked.machine && machineLine(asked.machine, config),
-    bios: asked.bios,
-    scsihw: asked.controller,
-    ostype: asked.system,
+    machine: requested.machine && machineLine(requested.machine, config),
+    bios: requested.bios,
+    scsihw: requested.controller,
+    ostype: requested.system,
     boot: boot && printBootOrder(boot),
-    hotplug: hotplugLine(asked, config),
-    nameserver: asked.nameserver,
-    searchdomain: asked.searchdomain,
-    timezone: asked.timezone,
+    hotplug: hotplugLine(requested, config),
+    nameserver: requested.nameserver,
+    searchdomain: requested.searchdomain,
+    timezone: requested.timezone,
   }
 }
 
@@ -269,8 +269,8 @@ function machineLine(chipset: 'i440fx' | 'q35', config: ConfigValues): string {
   return formatPropertyLine(version === undefined ? latest : `pc-${chipset}-${version}`, options)
 }
 
-function hotplugLine(asked: MachineOptions, config: ConfigValues) {
-  const { plugDisk: disk, plugNetwork: network, plugUsb: usb, plugMemory: memory, plugCpu: cpu } = asked
+function hotplugLine(requested: MachineOptions, config: ConfigValues) {
+  const { plugDisk: disk, plugNetwork: network, plugUsb: usb, plugMemory: memory, plugCpu: cpu } = requested
   const wanted: Readonly<Record<string, boolean | undefined>> = { disk, network, usb, memory, cpu }
   if (!isAnyGiven(...Object.values(wanted))) return undefined
   const all = new Set([...hotplugIn(config), ...plugged.filter((what) => wanted[what])])

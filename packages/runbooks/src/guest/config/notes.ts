@@ -22,12 +22,12 @@ const Input = z.object({
   /** The notes when editing began, so that later changes by others are not overwritten. */
   before: Notes,
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Changes the notes of a guest. */
-export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
+export const guestNotes = defineRunbook<Input, ConfigReadings>({
   ...book,
   id: 'guest-notes',
   permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],
@@ -54,5 +54,5 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
  * Blocks if the notes were edited by someone else meanwhile. If they already match the new text, this run wrote them,
  * or nothing is lost.
  */
-export const notesUnchangedChecks = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
+export const notesUnchangedChecks = ({ before, notes }: Pick<Input, 'before' | 'notes'>, now: string): RunCheck[] =>
   [before, notes].some((text) => text.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]

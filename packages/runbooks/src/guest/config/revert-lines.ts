@@ -23,8 +23,8 @@ export type RevertedLines = {
  * volume is no longer on its storage.
  */
 export function revertedLines(former: SettingLines, now: ConfigValues, missing: readonly string[] = []): RevertedLines {
-  const asked = Object.entries(former).filter(([key]) => !missing.includes(key))
-  const { possible, left } = checkGuestRevert(Object.fromEntries(asked), now)
+  const requested = Object.entries(former).filter(([key]) => !missing.includes(key))
+  const { possible, left } = checkGuestRevert(Object.fromEntries(requested), now)
   for (const key of missing) left.set(key, 'volume')
   const sent = Object.fromEntries(
     Object.entries(possible).map(([key, line]) => [

@@ -14,9 +14,9 @@ const readings = {
   impossible: [],
   left: [],
 }
-const nextFor = (more: Partial<GuestNow>, ...told: string[]) =>
+const nextFor = (more: Partial<GuestNow>, ...remarks: string[]) =>
   guestRevert
-    .next?.(input, { ...readings, guest: { ...guest, ...more }, memoryFree: null, hostname: null }, new Set(told))
+    .next?.(input, { ...readings, guest: { ...guest, ...more }, memoryFree: null, hostname: null }, new Set(remarks))
     .map((run) => run.input)
 
 test('after putting settings back, a stopped guest can be started and a running one rebooted', () => {

@@ -38,7 +38,7 @@ import { becomesUnused } from '../../shared/guest/drive-line.ts'
 import { deviceProblemChecks, uncheckedDevice } from '../../shared/guest/network-devices.ts'
 
 const Input = z.object({ vmid: Vmid, ...revertInputShape(/^[a-z][a-z0-9_.-]{0,60}$/) })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Readings = ConfigReadings & {
   /** Keys that cannot be reverted. */
@@ -52,10 +52,10 @@ type Readings = ConfigReadings & {
   unchecked?: string[]
 }
 
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Reverts a guest to former settings, as far as PVE allows. */
-export const guestRevert = defineRunbook<Wanted, Readings>({
+export const guestRevert = defineRunbook<Input, Readings>({
   ...book,
   id: 'guest-put-back',
   input: Input,
@@ -124,7 +124,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
       ]),
   ],
   // Reverting settings is the repair for a failed start, and only the next start shows whether it worked.
-  next: (input, readings, told) =>
+  next: (input, readings, remarks) =>
     readings.guest?.status === 'stopped' && !readings.guest.template
       ? [
           {
@@ -133,7 +133,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
             title: say('power.title-start', guestTitleParams(input.vmid, readings.guest)),
           },
         ]
-      : (book.next?.(input, readings, told) ?? []),
+      : (book.next?.(input, readings, remarks) ?? []),
   // The lines come from the plan's URL, which anybody can craft.
   confirm: ({ vmid }, readings) => (grantsNodeAccess(readings) ? displayName(vmid, readings.guest) : null),
 })

@@ -22,12 +22,12 @@ const Input = z.object({
     .refine((text) => normalizeWebPageUrl(text) !== null, { params: { says: say('web-page.rule') } })
     .nullable(),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
-const book = configRunbookBase<Wanted>()
+const book = configRunbookBase<Input>()
 
 /** Writes the link to a guest's web page to its notes. The server stores the confirmation when the run has succeeded. */
-export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
+export const guestWebPage = defineRunbook<Input, ConfigReadings>({
   ...book,
   id: 'guest-web-page',
   permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],

@@ -47,7 +47,7 @@ const Input = z.object({
     .nullable()
     .default(null),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   target: NodeNow | null
   own: NodeNow | null
@@ -63,7 +63,7 @@ type Readings = GuestReadings & {
 }
 
 /** Moves a guest to another node; HA moves the guests that it manages (docs/dev/pve-behaviour.md §4.6). */
-export const guestMigrate = defineRunbook<Wanted, Readings>({
+export const guestMigrate = defineRunbook<Input, Readings>({
   id: 'guest-migrate',
   input: Input,
   form: { title: 'migrate.form' },
@@ -120,7 +120,7 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
   ],
 })
 
-function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
+function checksFor(input: Input, readings: Readings, guest: GuestNow): RunCheck[] {
   return listChecks(
     quorateCheck(readings),
     unlockedChecks(readings),
@@ -140,7 +140,7 @@ function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck
   )
 }
 
-function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, guest: GuestNow): RunCheck[] {
+function targetChecks(input: Input, { target, own, allowed, disks }: Readings, guest: GuestNow): RunCheck[] {
   const name = input.target
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
@@ -167,7 +167,7 @@ const older = (target: string | null, own: string | null | undefined): boolean =
 
 /** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
 function whyNotThere(
-  { target, storage }: Wanted,
+  { target, storage }: Input,
   allowed: MigrationNow | null,
   { volumes }: VolumeReadings,
 ): RunCheck[] {
@@ -186,7 +186,7 @@ function whyNotThere(
 /**
  * HA only accepts the target node (qemu-server: src/PVE/API2/Qemu.pm, pve-container: src/PVE/API2/LXC.pm, migrate_vm).
  */
-function haChecks({ storage, target }: Wanted, { allowed }: Readings, guest: GuestNow): RunCheck[] {
+function haChecks({ storage, target }: Input, { allowed }: Readings, guest: GuestNow): RunCheck[] {
   const along = allowed?.together ?? []
   return listChecks(
     guest.ha.managed && storage !== null && block('ha-storage', say('migrate.ha-storage')),
@@ -203,7 +203,7 @@ function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {
   ]
 }
 
-function copyCheck({ disks }: Readings, { storage }: Wanted): RunCheck[] {
+function copyCheck({ disks }: Readings, { storage }: Input): RunCheck[] {
   const count = disks.volumes.filter((volume) => !volume.cdrom).length
   if (count === 0) return []
   const key = storage === null ? 'migrate.local-disks' : 'migrate.local-disks-to'
@@ -212,7 +212,7 @@ function copyCheck({ disks }: Readings, { storage }: Wanted): RunCheck[] {
 
 /** The step of one migration, also used by other runs. */
 export function migrateStep(
-  { target, storage }: Pick<Wanted, 'target' | 'storage'>,
+  { target, storage }: Pick<Input, 'target' | 'storage'>,
   { allowed, disks }: Pick<Readings, 'allowed'> & Partial<Pick<Readings, 'disks'>>,
   guest: GuestNow,
 ): Step {

@@ -20,7 +20,7 @@ export const Upid = z
   .string()
   .regex(/^UPID:[A-Za-z0-9.-]{1,63}:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:[^:\s/]+:[^:\s]*:[^:\s]+:$/)
 const Input = z.object({ vmid: Vmid, upid: Upid })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 
 type Readings = GuestReadings & {
   node: string
@@ -58,7 +58,7 @@ const mayConcern = (task: LiveTask, vmid: number): boolean =>
  * seconds, and it then cleans up nothing, so a backup is stopped through vzdump's own call if that is allowed
  * (docs/dev/pve-behaviour.md §4.9; pve-manager: PVE/API2/VZDump.pm).
  */
-export const guestEndTask = defineRunbook<Wanted, Readings>({
+export const guestEndTask = defineRunbook<Input, Readings>({
   id: 'guest-end-task',
   input: Input,
   replaces: ['guest-power', 'guest-backup', 'guest-migrate'],
@@ -72,10 +72,10 @@ export const guestEndTask = defineRunbook<Wanted, Readings>({
   confirm: ({ vmid }, { guest, task, lastPhase }) =>
     task && (lastPhase || workOf(task) === 'making') ? displayName(vmid, guest) : null,
   permissions: [(_, { node, own }) => (own ? [] : [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }])],
-  next: ({ vmid }, { guest, task }, told) => (told.has('end.left-lock') ? nextAfter(vmid, guest, task) : []),
+  next: ({ vmid }, { guest, task }, remarks) => (remarks.has('end.left-lock') ? nextAfter(vmid, guest, task) : []),
 })
 
-async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Readings> {
+async function readTask({ vmid, upid }: Input, pve: PveReader): Promise<Readings> {
   const readings = await readGuest(vmid, pve)
   const node = upid.split(':')[1] ?? ''
   const living = await pve.node.activeTasks(node)
@@ -101,7 +101,7 @@ const isLastPhase = (log: readonly string[]): boolean =>
     /no content|unable to open file|average migration speed|migration status: completed|migration finished/.test(line),
   )
 
-function checksFor({ vmid }: Wanted, readings: Readings): RunCheck[] {
+function checksFor({ vmid }: Input, readings: Readings): RunCheck[] {
   const { task, politely, own, lastPhase } = readings
   if (!task) return [block('task', say('end.gone'))]
   const { type, user } = task

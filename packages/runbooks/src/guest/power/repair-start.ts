@@ -33,11 +33,11 @@ const Input = z.object({
   /** Puts LXC's debug output into the log of the start task. */
   debug: z.boolean().default(false),
 })
-type Wanted = z.infer<typeof Input>
+type Input = z.infer<typeof Input>
 type Readings = ConfigReadings & { after: ConfigValues; prepared: Prepared | null; webPage: string | null }
 
 /** Removes what has kept a guest from starting, and starts it. The start is checked with the repaired settings. */
-export const guestRepairStart = defineRunbook<Wanted, Readings>({
+export const guestRepairStart = defineRunbook<Input, Readings>({
   id: 'guest-repair-start',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -93,7 +93,7 @@ export const guestRepairStart = defineRunbook<Wanted, Readings>({
 /** Settings that a guest has for a purpose that Steward does not know. */
 const needed = /^(?:hookscript|args|cicustom|(?:dev|hostpci|usb|serial|parallel|virtiofs)\d+)$/
 
-function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Readings, guest: GuestNow): RunCheck[] {
+function ownChecks({ changes, prepare, debug }: Input, { before, prepared }: Readings, guest: GuestNow): RunCheck[] {
   const isEdited = changes.some(
     ({ key, from, to }) => ![from, to].some((line) => isSameConfigValue(key, before[key] ?? null, line)),
   )
@@ -115,7 +115,7 @@ function ownChecks({ changes, prepare, debug }: Wanted, { before, prepared }: Re
 }
 
 /** PVE reserves settings that reach into the node for root@pam, even their removal. */
-const needsRoot = ({ key, from, to }: Wanted['changes'][number], { kind }: GuestNow): boolean =>
+const needsRoot = ({ key, from, to }: Input['changes'][number], { kind }: GuestNow): boolean =>
   privilegeForKey(kind, key) === null ||
   [from, to].some(
     (line) =>

@@ -25,17 +25,17 @@ export const Preparation = z.object({
     .regex(/^[ -~]{0,1000}$/)
     .optional(),
 })
-type Wanted = z.infer<typeof Preparation>
+type Input = z.infer<typeof Preparation>
 
 /** `value`: the storage, path, volume or `lxc.*` values. `keys`: the settings that only work after the preparation. */
-export type Prepared = { action: Wanted['action']; value: string; keys: readonly string[] }
+export type Prepared = { action: Input['action']; value: string; keys: readonly string[] }
 
 const readStorage = async (pve: PveReader, storage: string) =>
   (await pve.storage.configs()).find(({ id }) => id === storage)?.settings
 
 /** Null if the guest has nothing that the preparation applies to. */
 export async function readPreparation(
-  { action, target, line }: Wanted,
+  { action, target, line }: Input,
   { guest, config }: { guest: GuestNow; config: ConfigValues },
   pve: PveReader,
 ): Promise<Prepared | null> {

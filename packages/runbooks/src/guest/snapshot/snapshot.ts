@@ -30,8 +30,8 @@ export const SnapshotName = text({
   max: 40,
   rule: say('snapshot.name-rule'),
   label: 'snapshot.name',
-  first: (now) => suggestSnapshotName(new Date(now)),
-  byConfig: true,
+  initial: (now) => suggestSnapshotName(new Date(now)),
+  needsConfig: true,
   remark: (_, about) => whyNoSnapshot(about),
 })
   .refine((name) => !reserved.has(name), refinementError(say('snapshot.name-reserved')))

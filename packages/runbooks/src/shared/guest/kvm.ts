@@ -14,7 +14,7 @@ export const kvmField = (nodeOf: (about: FormContext) => string, shown: (about: 
     label: 'option.kvm',
     help: 'kvm.why',
     shown,
-    rare: (about) => !lacksHvm(about, nodeOf(about)),
+    advanced: (about) => !lacksHvm(about, nodeOf(about)),
     suggest: (about) => !lacksHvm(about, nodeOf(about)),
     why: (_, about) => (lacksHvm(about, nodeOf(about)) ? say('kvm.proposed-off', { node: nodeOf(about) }) : null),
   }).default(true)
@@ -29,7 +29,7 @@ export const readHvm = async (node: string, pve: Pick<PveReader, 'cluster'>): Pr
 export const lacksKvm = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
   guest.kind === 'qemu' && (await readHvm(guest.node, pve)) === false && usesKvm((await pve.guest.config(guest)).values)
 
-type Asked = {
+type RequestOptions = {
   /** Whether the VM uses KVM. */
   kvm: boolean
   node: string
@@ -38,7 +38,7 @@ type Asked = {
 }
 
 /** PVE refuses to start a VM with KVM on a node without it (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
-export function kvmChecks({ kvm, node, hvm, starts }: Asked): RunCheck[] {
+export function kvmChecks({ kvm, node, hvm, starts }: RequestOptions): RunCheck[] {
   if (!kvm) return [warn('kvm', say('kvm.slow'))]
   if (hvm !== false) return []
   return [starts ? block('kvm', say('kvm.missing', { node })) : warn('kvm', say('kvm.missing', { node }))]

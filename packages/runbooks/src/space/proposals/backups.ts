@@ -6,12 +6,12 @@ import type { ListedGuest, PveReader, SpaceUsage } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import { backupsIn, countThatFits } from '../backup-room.ts'
 import type { Inventory } from '../inventory.ts'
-import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
+import { maxFilesInProposal, maxProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
 import { listNames, propose, type Proposal } from '../proposal.ts'
 
 const keptRecent = 3
 /** PVE lists the whole storage for the preview of each job. */
-const mostJobs = 4
+const maxJobs = 4
 
 type Retention = Pick<Proposal, 'title' | 'onlyCopyWarning'> & { rules: string }
 
@@ -84,7 +84,7 @@ async function readJobs(pve: PveReader, { storage }: Inventory, guests: readonly
   const mayEdit =
     pve.may('/', 'Sys.Audit') && pve.may('/', 'Sys.Modify') && pve.may(`/storage/${storage}`, 'Datastore.Allocate')
   const listed = mayEdit ? (await pve.cluster.backupJobs()).filter((job) => job.enabled && job.storage === storage) : []
-  if (listed.length > mostJobs) return []
+  if (listed.length > maxJobs) return []
   const jobs = await Promise.all(
     listed.map(async ({ id }) => ({ id, options: (await pve.backup.job(id))?.options ?? {} })),
   )
@@ -148,11 +148,11 @@ export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory)
     )
   })
   const groups = [...Map.groupBy(left, ({ vmid }) => vmid)]
-    .map(([vmid, all]) => ({ vmid, files: all.slice(-mostFilesInProposal) }))
+    .map(([vmid, all]) => ({ vmid, files: all.slice(-maxFilesInProposal) }))
     .map((group) => ({ ...group, gain: sumIfKnown(group.files.map(({ bytes }) => bytes)) }))
     .toSorted((a, b) => (b.gain ?? 0) - (a.gain ?? 0))
   const proposals: Proposal[] = []
-  for (const { vmid, files, gain } of groups.slice(0, mostProposalsOfKind)) {
+  for (const { vmid, files, gain } of groups.slice(0, maxProposalsOfKind)) {
     const [newest] = files
     const successor = byVmid.get(vmid)
     if (!newest || (!successor && (await pve.guest.ownerOf(vmid)) !== null)) continue

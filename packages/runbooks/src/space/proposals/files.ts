@@ -3,7 +3,7 @@ import { say, timeParameter } from '../../say.ts'
 import { fileLocationOf } from '../../storage/files.ts'
 import { parseGuestVolume } from '../../storage/guest-volumes.ts'
 import { isGuestDisk, type Inventory } from '../inventory.ts'
-import { mostFilesInProposal, mostProposalsOfKind, sumIfKnown } from '../limits.ts'
+import { maxFilesInProposal, maxProposalsOfKind, sumIfKnown } from '../limits.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const deleting = ({ storage }: Inventory, files: readonly ListedVolume[]): Pick<Proposal, 'gain' | 'actions'> => ({
@@ -28,7 +28,7 @@ export async function proposeFiles(_: PveReader, inventory: Inventory): Promise<
   const isImage = ({ content, volid }: ListedVolume) => content === 'import' || /\.img$/i.test(volid)
   const images = unused
     .filter(isImage)
-    .slice(0, mostProposalsOfKind)
+    .slice(0, maxProposalsOfKind)
     .map((file) =>
       propose('image', {
         ...deleting(inventory, [file]),
@@ -40,7 +40,7 @@ export async function proposeFiles(_: PveReader, inventory: Inventory): Promise<
       }),
     )
   const installers = (['iso', 'vztmpl'] as const).flatMap((content) => {
-    const files = unused.filter((file) => file.content === content && !isImage(file)).slice(0, mostFilesInProposal)
+    const files = unused.filter((file) => file.content === content && !isImage(file)).slice(0, maxFilesInProposal)
     if (files.length === 0) return []
     return propose(content, {
       ...deleting(inventory, files),
@@ -71,7 +71,7 @@ export async function proposeOrphans(pve: PveReader, inventory: Inventory): Prom
       return disk && ordinaryDisk.test(disk.file) && !vmids.has(disk.vmid) ? [{ volume, ...disk }] : []
     })
   const proposals: Proposal[] = []
-  for (const { volume, file, vmid } of candidates.slice(0, mostProposalsOfKind))
+  for (const { volume, file, vmid } of candidates.slice(0, maxProposalsOfKind))
     if ((await pve.guest.ownerOf(vmid)) === null)
       proposals.push(
         propose('orphan', {

@@ -4,7 +4,7 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
-import { mostFilesInProposal, mostProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
+import { maxFilesInProposal, maxProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const oldAfterSec = 7 * 86_400
@@ -19,7 +19,7 @@ async function readChangeable(pve: PveReader, residents: readonly GuestOnStorage
   const found: (GuestOnStorage & { guest: GuestNow })[] = []
   for (const resident of largestFirst(residents.filter(({ state }) => state !== 'unknown')).slice(
     0,
-    mostProposalsOfKind,
+    maxProposalsOfKind,
   )) {
     const guest = await pve.guest.find(resident.vmid)
     if (guest && guest.lock === null && guest.qemuAnswers) found.push({ ...resident, guest })
@@ -62,7 +62,7 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
     const complete = (await pve.guest.snapshots(guest))
       .filter(({ name, state }) => name !== 'current' && state === null)
       .toSorted((a, b) => (a.takenAt ?? 0) - (b.takenAt ?? 0) || a.name.localeCompare(b.name))
-      .slice(0, mostFilesInProposal)
+      .slice(0, maxFilesInProposal)
     for (const [isOld, snapshots] of Map.groupBy(complete, ({ takenAt }) => (takenAt ?? 0) < pve.now() - oldAfterSec)) {
       const names = snapshots.map(({ name }) => name)
       const day = timeParameter(snapshots.at(-1)?.takenAt ?? null)
@@ -105,7 +105,7 @@ const canTrim = ({ kind, state, values, disks }: GuestOnStorage): boolean =>
 export async function proposeTrim(_: PveReader, inventory: Inventory): Promise<Proposal[]> {
   const able = takesTrim(inventory) ? largestFirst(inventory.residents.filter(canTrim)) : []
   return [...Map.groupBy(able, ({ kind }) => kind)].map(([kind, all]) => {
-    const guests = all.slice(0, mostProposalsOfKind)
+    const guests = all.slice(0, maxProposalsOfKind)
     return propose('trim', {
       gain: null,
       title: say(`space.trim-${kind}`, { count: guests.length }),

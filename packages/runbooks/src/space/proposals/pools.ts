@@ -2,23 +2,14 @@ import { isDataset, ThinPoolName } from '../../channel/commands.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Inventory } from '../inventory.ts'
-import {
-  formatSpace,
-  gibibyte,
-  mebibyte,
-  mostProposalsOfKind,
-  percent,
-  safeShare,
-  sum,
-  targetShare,
-} from '../limits.ts'
+import { formatSpace, gibibyte, mebibyte, maxProposalsOfKind, percent, safeShare, sum, targetShare } from '../limits.ts'
 import { listNames, propose, type Proposal } from '../proposal.ts'
 import { usedShareOf } from '../thin-pool.ts'
 
 /** LVM's default unit of allocation. */
 const extent = 4 * mebibyte
 /** The kernel uses no more metadata than this (lvmthin(7)). */
-const mostMetadata = 15.8 * gibibyte
+const maxMetadata = 15.8 * gibibyte
 const wholeExtents = (bytes: number): number => Math.max(0, Math.floor(bytes / extent) * extent)
 
 /** Enlarges whichever part of a thin pool is filling up. The sizes ignore the usage, which moves until the plan is made. */
@@ -29,7 +20,7 @@ export async function proposePoolGrowth(_: PveReader, { pool }: Inventory): Prom
   const forMetadata =
     usedShareOf(metadata) < targetShare
       ? 0
-      : wholeExtents(Math.min(metadata.size, mostMetadata - metadata.size, groupFree / 2))
+      : wholeExtents(Math.min(metadata.size, maxMetadata - metadata.size, groupFree / 2))
   // A later repair of the pool needs room for another copy.
   const left = groupFree - 2 * forMetadata
   const forData =
@@ -67,7 +58,7 @@ export async function proposeUnreserving(
   const disks = [...datasets]
     .map(([name, { reserved }]) => ({ name, reserved, dataset: `${settings['pool']}/${name}` }))
     .filter(({ name, reserved, dataset }) => attached.has(name) && reserved >= 16 * mebibyte && isDataset(dataset))
-    .slice(0, mostProposalsOfKind)
+    .slice(0, maxProposalsOfKind)
   if (disks.length === 0) return []
   return [
     propose('unreserve', {

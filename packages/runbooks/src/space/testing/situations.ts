@@ -29,7 +29,7 @@ export function onlyBackups(count: number, gibs: number, rules = 'keep-all=1'): 
     ...holding(...files.map(listed)),
     'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: 'nas', schedule: '02:30', all: true, vmids: [] }],
     'backup.job': { options: { all: '1', storage: 'nas', 'prune-backups': rules }, lists: [] },
-    'backup.toPrune': (_, asked) => files.slice(Number(/\d+/.exec(asked)?.[0])).map(({ volid }) => volid),
+    'backup.toPrune': (_, rule) => files.slice(Number(/\d+/.exec(rule)?.[0])).map(({ volid }) => volid),
   }
 }
 

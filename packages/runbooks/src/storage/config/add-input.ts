@@ -43,7 +43,7 @@ export const AddStorageInput = z
     server: text({
       label: 'storage-add.server',
       max: 253,
-      form: /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$/,
+      pattern: /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$/,
       rule: say('storage-add.server-rule'),
       expand: (value, about) => splitServer(value, typeOf(about)),
       shown: forTypes('nfs', 'cifs', 'pbs'),
@@ -64,7 +64,7 @@ export const AddStorageInput = z
     export: text({
       label: 'storage-add.export',
       max: 255,
-      form: /^\/[^\p{Cc}\s]*$/u,
+      pattern: /^\/[^\p{Cc}\s]*$/u,
       rule: say('storage-add.export-rule'),
       expand: (value) => (/^[^/]+:\//.test(value) ? splitServer(value, 'nfs') : null),
       scan: 'nfs',
@@ -74,7 +74,7 @@ export const AddStorageInput = z
     share: text({
       label: 'storage-add.share',
       max: 80,
-      form: /^[^\p{Cc}/\\]+$/u,
+      pattern: /^[^\p{Cc}/\\]+$/u,
       rule: say('storage-add.share-rule'),
       expand: splitShare,
       scan: 'cifs',
@@ -85,7 +85,7 @@ export const AddStorageInput = z
       label: 'storage-add.subdir',
       help: 'storage-add.subdir-help',
       max: 255,
-      form: /^(?!.*\/\.\.(?:\/|$))\/[^\p{Cc};()\\]+$/u,
+      pattern: /^(?!.*\/\.\.(?:\/|$))\/[^\p{Cc};()\\]+$/u,
       rule: say('storage-add.subdir-rule'),
       expand: (value) => (/^[^/]|\\/.test(value) ? { subdir: `/${value}`.replaceAll(/[/\\]+/g, '/') } : null),
       shown: forTypes('cifs'),
@@ -93,7 +93,7 @@ export const AddStorageInput = z
     datastore: text({
       label: 'storage-add.datastore',
       max: 32,
-      form: /^\w[\w.-]*$/,
+      pattern: /^\w[\w.-]*$/,
       rule: say('storage-add.name-rule'),
       scan: 'pbs',
       shown: forTypes('pbs'),
@@ -125,25 +125,25 @@ export const AddStorageInput = z
       refused: (id, { storages }) =>
         storages.some(({ storage }) => storage === id) ? say('storage-add.taken', { storage: id }) : null,
     }),
-    content: contentField(typeOf, { rare: true, shown: forTypes('nfs', 'cifs', 'dir') }).default(['backup']),
-    nodes: nodesField({ rare: true, shown: ({ nodes }) => nodes.length > 1 }).default([]),
+    content: contentField(typeOf, { advanced: true, shown: forTypes('nfs', 'cifs', 'dir') }).default(['backup']),
+    nodes: nodesField({ advanced: true, shown: ({ nodes }) => nodes.length > 1 }).default([]),
     domain: text({
       label: 'storage-add.domain',
       max: 253,
-      form: /^\w[\w.-]*$/,
+      pattern: /^\w[\w.-]*$/,
       rule: say('storage-add.name-rule'),
-      rare: true,
+      advanced: true,
       shown: forTypes('cifs'),
     }).optional(),
     namespace: text({
       label: 'storage-add.namespace',
       max: 256,
-      form: /^\w[\w.-]*(\/\w[\w.-]*){0,6}$/,
+      pattern: /^\w[\w.-]*(\/\w[\w.-]*){0,6}$/,
       rule: say('storage-add.name-rule'),
-      rare: true,
+      advanced: true,
       shown: forTypes('pbs'),
     }).optional(),
-    port: number({ label: 'storage-add.port', min: 1, max: 65_535, rare: true, shown: forTypes('pbs') }).optional(),
+    port: number({ label: 'storage-add.port', min: 1, max: 65_535, advanced: true, shown: forTypes('pbs') }).optional(),
   })
   .superRefine((input, context) => {
     const fail = (field: string, says = say('storage-config.required')) =>

@@ -36,41 +36,41 @@ const keepField = (period: (typeof periods)[keyof typeof periods]) =>
     label: `storage-edit.keep-${period}`,
     min: 0,
     max: 10_000,
-    now: (config) => String(parseRetentionRules(config['prune-backups'])[`keep-${period}`] ?? ''),
+    current: (config) => String(parseRetentionRules(config['prune-backups'])[`keep-${period}`] ?? ''),
   }).nullish()
 
 const Input = z.object({
   storage: storageIdField({ given: true }),
-  enabled: toggle({ label: 'storage-edit.enabled', now: (config) => !isPveTrue(config['disable']) }).optional(),
+  enabled: toggle({ label: 'storage-edit.enabled', current: (config) => !isPveTrue(config['disable']) }).optional(),
   content: contentField(({ config }) => config?.['type'] ?? '', {
-    now: (config) => config['content']?.split(',').filter((kind) => kind !== 'none') ?? [],
+    current: (config) => config['content']?.split(',').filter((kind) => kind !== 'none') ?? [],
   }).optional(),
-  nodes: nodesField({ now: (config) => config['nodes']?.split(',') ?? [] }).optional(),
+  nodes: nodesField({ current: (config) => config['nodes']?.split(',') ?? [] }).optional(),
   keepLast: keepField('last'),
   keepHourly: keepField('hourly'),
   keepDaily: keepField('daily'),
   keepWeekly: keepField('weekly'),
   keepMonthly: keepField('monthly'),
   keepYearly: keepField('yearly'),
-  username: userField({ now: (config) => config['username'] ?? '' }).optional(),
+  username: userField({ current: (config) => config['username'] ?? '' }).optional(),
   password: secret({ label: 'storage-edit.password', max: 256 }).optional(),
-  fingerprint: fingerprintField({ now: (config) => config['fingerprint'] ?? '' }).nullish(),
+  fingerprint: fingerprintField({ current: (config) => config['fingerprint'] ?? '' }).nullish(),
   options: text({
     label: 'storage-edit.options',
     help: 'storage-edit.options-help',
     max: 255,
     // A password among the options would be stored in plans and logs.
-    form: /^(?!.*pass)[\w.:=/-]+(,[\w.:=/-]+)*$/i,
+    pattern: /^(?!.*pass)[\w.:=/-]+(,[\w.:=/-]+)*$/i,
     rule: say('storage-edit.options-rule'),
-    now: (config) => config['options'] ?? '',
+    current: (config) => config['options'] ?? '',
   }).nullish(),
   mountPoint: text({
     label: 'storage-config.mount-point',
     help: 'storage-edit.mount-point-help',
     max: 255,
-    form: /^(yes|(\/[\w.@-]+)+)$/,
+    pattern: /^(yes|(\/[\w.@-]+)+)$/,
     rule: say('storage-edit.mount-point-help'),
-    now: (config) => config['is_mountpoint'] ?? '',
+    current: (config) => config['is_mountpoint'] ?? '',
   }).nullish(),
 })
 type Input = z.infer<typeof Input>

@@ -12,60 +12,60 @@ export function contentTypesOf(type: string): readonly (typeof contentTypes)[num
   return type === 'esxi' ? ['import'] : contentTypes
 }
 
-export const contentField = (typeOf: (about: FormContext) => string, asking: FieldOptions) =>
+export const contentField = (typeOf: (about: FormContext) => string, options: FieldOptions) =>
   checklist({
     label: 'storage-config.content',
     min: 1,
     item: new RegExp(`^(${contentTypes.join('|')})$`),
     options: (about) =>
       contentTypesOf(typeOf(about)).map((value) => ({ value, label: `storage-config.content-${value}` })),
-    ...asking,
+    ...options,
   })
 
 /** An empty list stands for all nodes, including those that join later. */
-export const nodesField = (asking: FieldOptions) =>
+export const nodesField = (options: FieldOptions) =>
   checklist({
     label: 'storage-config.nodes',
     help: 'storage-config.nodes-help',
     item: /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/,
     options: ({ nodes }) => nodes.map(({ name }) => ({ value: name })),
-    ...asking,
+    ...options,
   })
 
 /** pve-common: src/PVE/JSONSchema.pm, parse_id */
-export const storageIdField = (asking: FieldOptions) =>
+export const storageIdField = (options: FieldOptions) =>
   text({
     label: 'storage-config.id',
     max: 64,
-    form: /^[A-Za-z][\w.-]*[A-Za-z0-9]$/,
+    pattern: /^[A-Za-z][\w.-]*[A-Za-z0-9]$/,
     rule: say('storage-config.id-rule'),
-    ...asking,
+    ...options,
   })
 
-export const userField = (asking: FieldOptions) =>
+export const userField = (options: FieldOptions) =>
   text({
     label: 'storage-config.username',
     min: 1,
     max: 128,
-    form: /^[^\p{Cc},]+$/u,
+    pattern: /^[^\p{Cc},]+$/u,
     rule: say('storage-config.username-rule'),
-    ...asking,
+    ...options,
   })
 
-export const fingerprintField = (asking: FieldOptions) =>
+export const fingerprintField = (options: FieldOptions) =>
   text({
     label: 'storage-config.fingerprint',
     help: 'storage-config.fingerprint-help',
-    form: /^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/,
+    pattern: /^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/,
     rule: say('storage-config.fingerprint-rule'),
-    ...asking,
+    ...options,
   })
 
 /** pve-storage: src/PVE/Storage/DirPlugin.pm, check_config */
-export const directoryField = (asking: FieldOptions) =>
+export const directoryField = (options: FieldOptions) =>
   text({
     max: 255,
-    form: /^(\/(?!\.\.?(\/|$))[\w.@-]+)+\/?$/,
+    pattern: /^(\/(?!\.\.?(\/|$))[\w.@-]+)+\/?$/,
     rule: say('storage-config.path-rule'),
-    ...asking,
+    ...options,
   })

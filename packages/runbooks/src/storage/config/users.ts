@@ -56,7 +56,7 @@ export const uncheckedJobChecks = (jobs: readonly string[] = []): RunCheck[] =>
     ? []
     : [{ ...warn('jobs-unchecked', say('storage-config.jobs-unchecked', { names: listNames(jobs) })), unchecked: true }]
 
-const mostNamed = 20
+const maxNamed = 20
 
 export const listNames = (names: readonly string[]): string =>
-  `${names.slice(0, mostNamed).join(', ')}${names.length > mostNamed ? ' …' : ''}`
+  `${names.slice(0, maxNamed).join(', ')}${names.length > maxNamed ? ' …' : ''}`

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { check, detailsOf, openLab, setSystem, turnOn } from '../../guest-updates/testing/lab.ts'
+import { check, container, detailsOf, openLab, setSystem, turnOn } from '../../guest-updates/testing/lab.ts'
 import type { RunWorld } from '../../runs/testing/world.ts'
 
 let world: RunWorld

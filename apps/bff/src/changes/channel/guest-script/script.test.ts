@@ -47,8 +47,7 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
       .replace(/^PATH=.*$/m, `PATH=${top}/usr/bin:/usr/bin:/bin`)
       .replace('\ntop=\n', `\ntop=${top}\n`)
       .replace('sleep 3', 'sleep 0.1')
-  const run = (words: string[], input = script()) =>
-    spawnSync(shell, ['-s', '--', ...words], { input, encoding: 'utf8' })
+  const run = (args: string[], input = script()) => spawnSync(shell, ['-s', '--', ...args], { input, encoding: 'utf8' })
   const count = () => parseUpdateCount(run(['count']).stdout)
   const state = () => parseInstallState(run(['state', id]).stdout)
   function digest(): string {
@@ -170,8 +169,8 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
   })
 
   test('wrong arguments, and a script that was cut off, do nothing', () => {
-    for (const words of [[], ['count', 'x'], ['state', '../../../../etc/'], ['start', id], ['start', id, 'none']])
-      expect(run(words).status).toBe(2)
+    for (const args of [[], ['count', 'x'], ['state', '../../../../etc/'], ['start', id], ['start', id, 'none']])
+      expect(run(args).status).toBe(2)
     expect(run(['count'], script().slice(0, -60)).stdout).toBe('')
     expect(read('calls')).toBe('')
   })

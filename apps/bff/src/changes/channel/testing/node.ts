@@ -15,9 +15,9 @@ export type FakeNode = {
   dispatcher: string
   root: string
   /** Starts the forced command as sshd does. */
-  ask(line: string | undefined, options?: AskOptions): Asked
+  ask(line: string | undefined, options?: AskOptions): RequestOptions
   /** Sends a listed command with its input. */
-  send(command: ShellCommand, options?: AskOptions): Asked
+  send(command: ShellCommand, options?: AskOptions): RequestOptions
   /** Each call of a stand-in program: its name and arguments. */
   calls(): string[]
   syslog(): string
@@ -34,7 +34,7 @@ export type FakeNode = {
 
 /** `words` are command-line arguments, as a systemd unit would pass them. */
 type AskOptions = { input?: string; env?: Record<string, string>; shell?: string; words?: readonly string[] }
-type Asked = { status: number | null; out: string; err: string }
+type RequestOptions = { status: number | null; out: string; err: string }
 
 /** The PVE and system programs that get stubs, including those that must never run on a test machine. */
 const programs = [

@@ -31,9 +31,9 @@ export function createReadOnlyFollowers(clock: Clock) {
     if (!api || token === null || !(await seesAll({ id, token }, api).catch(() => false))) return null
     return {
       ...api,
-      async call(...asked) {
+      async call(...ids) {
         try {
-          return await api.call(...asked)
+          return await api.call(...ids)
         } catch (error) {
           // Data that only the user may read waits for their sign-in.
           if (error instanceof PveError && error.kind === 'forbidden') throw new TicketExpired(error.reason)

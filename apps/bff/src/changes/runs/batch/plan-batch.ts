@@ -30,8 +30,8 @@ export function planBatch(
   // The user may have to declare something, such as that a node is off. All child runs must share one declaration, or
   // they cannot be started together.
   const declared = isLoose ? able.filter(({ plan }) => plan.declares !== null) : []
-  const words = [...new Set(declared.flatMap(({ plan }) => plan.confirm ?? []))]
-  const blocked = first === undefined || (!isLoose && able.length < children.length) || words.length > 1
+  const confirmations = [...new Set(declared.flatMap(({ plan }) => plan.confirm ?? []))]
+  const blocked = first === undefined || (!isLoose && able.length < children.length) || confirmations.length > 1
   const changed = able.filter(({ plan }) => !plan.checks.some(({ says }) => sameAlready.has(says.key)))
   const same = able.length - changed.length
   const canBeChanged =
@@ -45,7 +45,7 @@ export function planBatch(
   const checks: RunCheck[] = [
     ...own.checks,
     blocked
-      ? { id: 'many', level: 'block', says: first && words.length < 2 ? canBeChanged : noneCan }
+      ? { id: 'many', level: 'block', says: first && confirmations.length < 2 ? canBeChanged : noneCan }
       : {
           id: 'many',
           level: 'ok',
@@ -87,7 +87,9 @@ export function planBatch(
       ? worstImpact(own.impact, ...impacts)
       : { ...worstImpact(own.impact, ...impacts), ...(own.impact.says && { says: own.impact.says }) },
     confirm:
-      own.confirm ?? words[0] ?? (able.some((child) => child.plan.confirm !== null) ? String(able.length) : null),
+      own.confirm ??
+      confirmations[0] ??
+      (able.some((child) => child.plan.confirm !== null) ? String(able.length) : null),
     declares: own.declares ?? declared[0]?.plan.declares ?? null,
     needsRoot: able.some((child) => child.plan.needsRoot),
     missing: distinct([...own.missing, ...children.flatMap((child) => child.plan.missing)]),

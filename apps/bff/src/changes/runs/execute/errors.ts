@@ -17,7 +17,7 @@ export const isOutcomeUnknown = (error: PveError) => noAnswer.has(error.kind)
 
 /** PVE's error message: the reason, followed by its messages about single parameters. */
 export const pveErrorMessage = ({ reason, fields }: PveError): string =>
-  [reason, ...Object.entries(fields ?? {}).map(([name, words]) => `${name}: ${words}`)].join('\n')
+  [reason, ...Object.entries(fields ?? {}).map(([name, message]) => `${name}: ${message}`)].join('\n')
 
 /**
  * Converts a connection error to `PveUnreachable`. For a cluster-wide call, it names a node only if PVE could not find that

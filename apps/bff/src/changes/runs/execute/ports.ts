@@ -261,8 +261,8 @@ async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: Shell
   if (!run.viaSsh.includes(act.node) || !mayUseSshOn(run, act.node)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))
   const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)
-  const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : responseText(sent)
-  await wire.answer(run, status, words)
+  const message = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : responseText(sent)
+  await wire.answer(run, status, message)
   return sent
 }
 

@@ -17,7 +17,7 @@ type Deps = {
  * At most this many readings are refreshed at once. More are left to the regular polls, which keep to the request
  * budget.
  */
-const mostReadings = 24
+const maxReadings = 24
 const Named = z.object({ node: z.string().optional(), name: z.string().optional() })
 
 /** Refreshes the cluster state after a run has ended, stopped or added a node's address. */
@@ -48,6 +48,6 @@ export async function refreshAfterRun(
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)
   const runs = [run, ...children.map(({ record }) => record)]
-  const outdated = [...runs.flatMap(readingsRepairedBy), ...readingsOutdatedBy(runs)].slice(0, mostReadings)
+  const outdated = [...runs.flatMap(readingsRepairedBy), ...readingsOutdatedBy(runs)].slice(0, maxReadings)
   if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
 }

@@ -4,17 +4,19 @@ import type { ReaderContext } from './reader-context.ts'
 
 export const accessReads = ({
   api,
-  asked,
+  translateErrors,
   cluster,
-}: Pick<ReaderContext, 'api' | 'asked' | 'cluster'>): Pick<
+}: Pick<ReaderContext, 'api' | 'translateErrors' | 'cluster'>): Pick<
   ClusterReader,
   'readingToken' | 'privilegesOf' | 'rolePrivileges'
 > => ({
   readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
   privilegesOf: (userid, path) =>
-    asked(async () => Object.keys((await api().call('accessPermissions', { userid, path })).data[path] ?? {})),
+    translateErrors(async () =>
+      Object.keys((await api().call('accessPermissions', { userid, path })).data[path] ?? {}),
+    ),
   rolePrivileges: (role) =>
-    asked(async () => {
+    translateErrors(async () => {
       const privileges = (await readRoles(api())).get(role)
       return privileges ? [...privileges] : null
     }),

@@ -3,14 +3,14 @@ import type { BackupReader, JobOptions } from '@steward/runbooks'
 import { backupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, asked, clusterView }: ReaderContext): BackupReader => ({
+export const backupReader = ({ api, translateErrors, clusterView }: ReaderContext): BackupReader => ({
   job: (id) =>
-    asked(async () => {
+    translateErrors(async () => {
       const job = (await api().call('clusterBackup', {})).data.find((backup) => backup.id === id)
       return job ? toJobOptions(job) : null
     }),
   guests: () =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('clusterResources', { type: 'vm' })).data
         .flatMap(({ vmid, name, node, pool = null, status }) =>
           vmid === undefined || node === undefined
@@ -20,7 +20,7 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
         .toSorted((a, b) => a.vmid - b.vmid),
     ),
   defaults: (place) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('backupDefaults', place)
       // With a storage, `dumpdir` is only its directory.
       const keys = [data.storage === undefined ? 'dumpdir' : 'storage', 'mode', 'remove', 'script', 'prune-backups']
@@ -28,7 +28,7 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
     }).catch(nullIfUnreadable),
   timeZone: (node) => clusterView().poller.gathered().inputs.nodeTime.read.get(node)?.value.timezone ?? null,
   nextRuns: (schedule, iterations) =>
-    asked(async () => {
+    translateErrors(async () => {
       try {
         return (await api().call('scheduleAnalyze', { schedule, iterations })).data.map(({ timestamp }) => timestamp)
       } catch (error) {
@@ -37,7 +37,7 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
       }
     }),
   files: (place) =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('storageContent', { ...place, content: 'backup' })).data
         .flatMap((file) => {
           const { volid, vmid, ctime: takenAt, size: bytes = null } = file
@@ -47,9 +47,9 @@ export const backupReader = ({ api, asked, clusterView }: ReaderContext): Backup
         .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
     ),
   notes: ({ volid: volume, ...place }) =>
-    asked(async () => (await api().call('storageVolume', { ...place, volume })).data.notes ?? ''),
+    translateErrors(async () => (await api().call('storageVolume', { ...place, volume })).data.notes ?? ''),
   toPrune: (place, rules) =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('prunePreview', { ...place, 'prune-backups': rules })).data.flatMap(({ volid, mark }) =>
         mark === 'remove' ? [volid] : [],
       ),

@@ -15,12 +15,12 @@ type Deps = {
 
 /** A cache of the configurations in backups. An archive never changes, and opening it takes the node a moment. */
 const known = new WeakMap<object, Map<string, ConfigValues>>()
-const mostKnown = 500
+const maxCached = 500
 /**
  * How many backups are compared. If this many newer ones are from another guest, this guest's own backup is too old to
  * rely on.
  */
-const mostCompared = 10
+const maxCompared = 10
 
 /** What plans need to know about a file in PVE's list, if it is a backup. */
 export function backupFlags(file: StorageVolume, { poller }: ReaderView): Pick<FileNow, 'damaged' | 'former'> {
@@ -45,7 +45,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     try {
       const values = parseGuestConfigFile((await api().call('backupConfig', { node, volume: volid })).data)
       const [oldest] = kept.keys()
-      if (kept.size >= mostKnown && oldest !== undefined) kept.delete(oldest)
+      if (kept.size >= maxCached && oldest !== undefined) kept.delete(oldest)
       kept.set(key, values)
       return values
     } catch (error) {
@@ -91,7 +91,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     async newestOf(vmid: number, from?: string): Promise<BackupNow | null> {
       const node = from ?? clusterState().guests.get(String(vmid))?.node
       const own = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))?.value.values
-      for (const backup of (await listed(vmid, node)).slice(0, mostCompared)) {
+      for (const backup of (await listed(vmid, node)).slice(0, maxCompared)) {
         const held = own && node !== undefined ? await config({ node, volid: backup.volid }) : null
         if (!held || !own || isSameGuest(held, own) !== false) return backup
       }

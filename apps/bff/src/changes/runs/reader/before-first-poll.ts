@@ -1,7 +1,7 @@
 import { readMinimalClusterView } from '../plan/minimal-cluster-view.ts'
 import type { ReaderContext } from './reader-context.ts'
 
-type Picture = ReturnType<ReaderContext['picture']>
+type Picture = ReturnType<ReaderContext['clusterState']>
 
 const keptMs = 5_000
 
@@ -11,18 +11,18 @@ const keptMs = 5_000
  */
 export function readStateBeforeFirstPoll({
   api,
-  asked,
+  translateErrors,
   clock,
-  picture: clusterState,
-}: Pick<ReaderContext, 'api' | 'asked' | 'clock' | 'picture'>) {
-  let last: { atMs: number; picture: Promise<Picture> } | null = null
+  clusterState,
+}: Pick<ReaderContext, 'api' | 'translateErrors' | 'clock' | 'clusterState'>) {
+  let last: { atMs: number; clusterState: Promise<Picture> } | null = null
   return async (): Promise<Picture | null> => {
     if (clusterState().nodes.size > 0) return null
     if (!last || clock.monotonic() - last.atMs > keptMs)
       last = {
         atMs: clock.monotonic(),
-        picture: asked(async () => (await readMinimalClusterView(api(), clock)).clusterState()),
+        clusterState: translateErrors(async () => (await readMinimalClusterView(api(), clock)).clusterState()),
       }
-    return last.picture
+    return last.clusterState
   }
 }

@@ -9,19 +9,21 @@ const isAbsent = (error: unknown): boolean =>
 
 export function cephReads({
   api,
-  asked,
+  translateErrors,
   clusterView,
-  picture: clusterState,
+  clusterState,
 }: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
   return {
     async ceph(node) {
-      const now = await asked(() => readCeph(api(), node, [...clusterState().nodes.keys()])).catch(nullIfUnreadable)
+      const now = await translateErrors(() => readCeph(api(), node, [...clusterState().nodes.keys()])).catch(
+        nullIfUnreadable,
+      )
       // The user may lack the permission to ask.
       const polled = clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)
       return now ?? (polled?.value === null ? 'none' : null)
     },
     cephMayStop: (node, { osds, monitors, metadataServers = [] }) =>
-      asked(async () => {
+      translateErrors(async () => {
         const daemons = [
           ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
           ...monitors.map((id) => ({ service: 'mon' as const, id })),
@@ -77,6 +79,6 @@ const nodeOfBucket = (bucket: string, nodes: readonly string[]): string | undefi
  * Whether a placement group's state is degraded. Scrubbing, and moving data that has all its replicas, do not count.
  */
 function isDegraded(state: string): boolean {
-  const words = state.split('+')
-  return !words.includes('active') || words.includes('degraded') || words.includes('undersized')
+  const flags = state.split('+')
+  return !flags.includes('active') || flags.includes('degraded') || flags.includes('undersized')
 }

@@ -25,15 +25,17 @@ type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterRea
 const nullIfForbiddenOrStopped = (error: unknown): null => (brokenServiceOf(error) ? null : nullIfForbidden(error))
 
 export const clusterReader = (
-  { api, asked, cluster, clusterView, may, picture: clusterState, unread }: ReaderContext,
+  { api, translateErrors, cluster, clusterView, may, clusterState, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
-  ...accessReads({ api, asked, cluster }),
+  ...accessReads({ api, translateErrors, cluster }),
   async nodes(options) {
     const polled = [...((await unread()) ?? clusterState()).nodes.values()]
     const lost =
       options?.fresh && polled.length > 1
-        ? await asked(() => readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped))
+        ? await translateErrors(() =>
+            readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped),
+          )
         : null
     return polled.map((node) => ({
       name: node.name,
@@ -49,40 +51,45 @@ export const clusterReader = (
     const { quorum } = (await unread()) ?? clusterView().status()
     const polled = quorateOf(quorum, node)
     if (!polled || !options?.fresh || quorum.state === 'single-node') return polled
-    return (await asked(() => readNodeQuorum(auditorApi({ api, cluster, may }), node).catch(nullIfForbidden))) ?? polled
+    return (
+      (await translateErrors(() => readNodeQuorum(auditorApi({ api, cluster, may }), node).catch(nullIfForbidden))) ??
+      polled
+    )
   },
   votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
-  membership: () => asked(() => readMembership(api())),
+  membership: () => translateErrors(() => readMembership(api())),
   ownName: () =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('clusterStatus', {})
       return data.find((row) => row.type === 'node' && row.local)?.name ?? null
     }),
-  sharedVersion: () => asked(() => readCorosyncFileVersion(api())),
-  qdevice: () => asked(() => readQdevice(api())),
+  sharedVersion: () => translateErrors(() => readCorosyncFileVersion(api())),
+  qdevice: () => translateErrors(() => readQdevice(api())),
 
-  freeVmid: () => asked(async () => (await vmids.freeVmids(1))[0] ?? 0),
-  freeVmids: (...request) => asked(() => vmids.freeVmids(...request)),
-  vmidReferences: (...request) => asked(() => vmids.vmidReferences(...request)),
-  vmidRange: () => asked(vmids.vmidRange),
+  freeVmid: () => translateErrors(async () => (await vmids.freeVmids(1))[0] ?? 0),
+  freeVmids: (...request) => translateErrors(() => vmids.freeVmids(...request)),
+  vmidReferences: (...request) => translateErrors(() => vmids.vmidReferences(...request)),
+  vmidRange: () => translateErrors(vmids.vmidRange),
   async storedTags(tags) {
     if (tags === tags.toLowerCase()) return tags
     // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:
     // src/PVE/GuestHelpers.pm).
-    const options = await asked(async () => (await api().call('clusterOptions', {})).data).catch(nullIfUnreadable)
+    const options = await translateErrors(async () => (await api().call('clusterOptions', {})).data).catch(
+      nullIfUnreadable,
+    )
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
-  pools: () => asked(async () => (await api().call('pools', {})).data.map(({ poolid }) => poolid)),
-  usedAddresses: () => asked(() => readUsedAddresses({ api, view: clusterView(), entry })),
+  pools: () => translateErrors(async () => (await api().call('pools', {})).data.map(({ poolid }) => poolid)),
+  usedAddresses: () => translateErrors(() => readUsedAddresses({ api, view: clusterView(), entry })),
 
-  backupJobs: () => asked(() => readBackupJobs(api())),
-  notifications: () => asked(() => readNotifications(api())),
-  shutdownPolicy: () => asked(() => readShutdownPolicy(api())),
-  ownSettings: () => asked(() => readOwnSettings(api())),
-  kept: (kind, id) => asked(() => readVersionedSettings(api(), kind, id)),
-  haRulesOf: (sid) => asked(() => readHaRulesOf(api(), sid)),
-  haGroups: () => asked(() => readHaGroups(api())),
-  accessNames: () => asked(() => readAccessNames(api())),
+  backupJobs: () => translateErrors(() => readBackupJobs(api())),
+  notifications: () => translateErrors(() => readNotifications(api())),
+  shutdownPolicy: () => translateErrors(() => readShutdownPolicy(api())),
+  ownSettings: () => translateErrors(() => readOwnSettings(api())),
+  kept: (kind, id) => translateErrors(() => readVersionedSettings(api(), kind, id)),
+  haRulesOf: (sid) => translateErrors(() => readHaRulesOf(api(), sid)),
+  haGroups: () => translateErrors(() => readHaGroups(api())),
+  accessNames: () => translateErrors(() => readAccessNames(api())),
   savedWith,
   changesOf,
 })

@@ -7,13 +7,13 @@ const entries = 500
 
 const processOf = (service: PveService): string => (service === 'pve-cluster' ? 'pmxcfs' : service)
 
-type Asked = { api: PveApi; shell: ShellReads; node: string; service: PveService }
+type RequestOptions = { api: PveApi; shell: ShellReads; node: string; service: PveService }
 
 /**
  * Reads the service's last log entries over SSH, which also works without the node's API, or else from the journal in
  * the API.
  */
-export async function readLastLogLine({ api, shell, node, service }: Asked): Promise<string | null> {
+export async function readLastLogLine({ api, shell, node, service }: RequestOptions): Promise<string | null> {
   const printed = await shell({ name: 'service-log', service }, node)
   const lines = printed?.status === 0 ? printed.output.split('\n') : await readJournal(api, { node, service })
   const prefix = `${processOf(service)}[`
@@ -22,7 +22,10 @@ export async function readLastLogLine({ api, shell, node, service }: Asked): Pro
   return line && line.slice(line.indexOf(prefix)).replace(/^\S+\]: /, '')
 }
 
-async function readJournal(api: PveApi, { node, service }: Pick<Asked, 'node' | 'service'>): Promise<string[]> {
+async function readJournal(
+  api: PveApi,
+  { node, service }: Pick<RequestOptions, 'node' | 'service'>,
+): Promise<string[]> {
   try {
     const { data } = await api.call('nodeJournal', { node, lastentries: entries })
     return data.filter((line) => line.includes(processOf(service)))

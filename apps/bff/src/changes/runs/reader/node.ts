@@ -21,102 +21,106 @@ import { readActiveTasks } from './tasks.ts'
 
 type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
-export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
-  const { api, asked, clock, picture: clusterState } = look
+export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
+  const { api, translateErrors, clock, clusterState } = context
   return {
-    ...guestsOfNode(look, onGuest),
-    ...networkReads(look),
-    ...addressReads(look),
-    ...settingReads(look),
+    ...guestsOfNode(context, onGuest),
+    ...networkReads(context),
+    ...addressReads(context),
+    ...settingReads(context),
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
-    version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
+    version: (node) => translateErrors(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
     life: (node) =>
-      asked(() => readNodeLiveness(api(), node, clusterState().quorum.views, look.cluster.record?.endpoints)),
+      translateErrors(() =>
+        readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
+      ),
     uptime: (node) => readUptime(api(), node),
-    clock: (node) => asked(() => readClockOffset(api(), node, clock)),
+    clock: (node) => translateErrors(() => readClockOffset(api(), node, clock)),
     cpuFlags: (node) =>
-      asked(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(nullIfUnreadable),
-    devices: (node) => asked(() => readDevices(api(), node)),
+      translateErrors(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(
+        nullIfUnreadable,
+      ),
+    devices: (node) => translateErrors(() => readDevices(api(), node)),
     notes: (node) =>
-      asked(async () => {
+      translateErrors(async () => {
         const { description = '', digest = '' } = (await api().call('nodeConfig', { node })).data
         return { notes: description, digest }
       }),
-    side: (node) => asked(() => readClusterPartition(api(), node)),
+    side: (node) => translateErrors(() => readClusterPartition(api(), node)),
     inMaintenance: (node) =>
-      asked(async () =>
+      translateErrors(async () =>
         (await api().call('clusterHaStatus', {})).data.some(
           (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
         ),
       ),
-    awayForMaintenance: (node) => asked(() => readAwayForMaintenance(api(), node)),
-    mentions: (node) => asked(() => readNodeReferences(api(), node)),
-    activeTasks: (node) => asked(() => readActiveTasks(api(), node)),
+    awayForMaintenance: (node) => translateErrors(() => readAwayForMaintenance(api(), node)),
+    mentions: (node) => translateErrors(() => readNodeReferences(api(), node)),
+    activeTasks: (node) => translateErrors(() => readActiveTasks(api(), node)),
     service: (node, service) => readService(api(), { node, service }),
     lastLogLine: (node, service) => readLastLogLine({ api: api(), shell, node, service }),
     printed: shell,
-    repositories: (node) => asked(() => readRepositories(api(), node)),
-    updates: (node) => asked(() => readUpdates(api(), node)),
+    repositories: (node) => translateErrors(() => readRepositories(api(), node)),
+    updates: (node) => translateErrors(() => readUpdates(api(), node)),
     rebootNeeded: (node) =>
-      asked(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
+      translateErrors(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
   }
 }
 
 const settingReads = ({
   api,
-  asked,
+  translateErrors,
 }: ReaderContext): Pick<NodeReader, 'options' | 'certificateExpiry' | 'backupTmpdir'> => ({
   options: (node) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('nodeConfig', { node })
       return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, String(value)]))
     }),
   certificateExpiry: (node, file) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('nodeCertificates', { node })
       return data.find(({ filename }) => filename === file)?.notafter ?? null
     }),
   backupTmpdir: (node) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { tmpdir } = (await api().call('backupDefaults', { node })).data
       return typeof tmpdir === 'string' ? tmpdir : null
     }),
 })
 
 const guestsOfNode = (
-  look: ReaderContext,
+  context: ReaderContext,
   onGuest: Sources['onGuest'],
 ): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
-  const { api, asked, clusterView, picture: clusterState } = look
+  const { api, translateErrors, clusterView, clusterState } = context
   const seenOn = (node: string) =>
     [...clusterState().guests.values()].filter(
       (row) => row.node === node && clusterView().view.access.row.guests(row) !== null,
     )
   return {
     guests: (node) =>
-      asked(async () => {
-        const readAt = guestStatusReader(look, onGuest)
+      translateErrors(async () => {
+        const readAt = guestStatusReader(context, onGuest)
         const guests = await Promise.all(
           seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(nullIfNotOnNode)),
         )
         return guests.filter((guest) => guest !== null)
       }),
-    filedGuests: (node) => asked(() => readGuestsConfiguredOn(api(), clusterView(), node)),
-    filedElsewhere: (node) => asked(() => readGuestsConfiguredElsewhere(api(), clusterView(), node)),
+    filedGuests: (node) => translateErrors(() => readGuestsConfiguredOn(api(), clusterView(), node)),
+    filedElsewhere: (node) => translateErrors(() => readGuestsConfiguredElsewhere(api(), clusterView(), node)),
     leftGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
   }
 }
 
 const networkReads = ({
   api,
-  asked,
+  translateErrors,
   clusterView,
-  picture: clusterState,
+  clusterState,
 }: ReaderContext): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
   network: (node) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data, changes } = await api().call('nodeNetwork', { node })
       return {
         interfaces: data.map(parseNodeInterface),
@@ -130,21 +134,25 @@ const networkReads = ({
         ),
       }
     }),
-  addresses: (node) => asked(() => readAddresses(api(), node)),
+  addresses: (node) => translateErrors(() => readAddresses(api(), node)),
   dns: (node) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { dns1, dns2, dns3 } = (await api().call('nodeDns', { node })).data
       return [dns1, dns2, dns3].flatMap((server) => server ?? [])
     }).catch(nullIfUnreadable),
-  reaches: (node, address, service) => asked(() => canNodeConnect(api(), node, { address, service })),
+  reaches: (node, address, service) => translateErrors(() => canNodeConnect(api(), node, { address, service })),
 })
 
-function addressReads({ api, asked, cluster }: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
+function addressReads({
+  api,
+  translateErrors,
+  cluster,
+}: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
   const endpointsOf = (node: string) =>
     cluster.record?.endpoints.filter((endpoint) => (endpoint.node ?? node) === node) ?? []
   return {
     hosts: (node) =>
-      asked(async () => {
+      translateErrors(async () => {
         const { data: text, digest = '' } = (await api().call('nodeHosts', { node })).data
         return { text, digest }
       }),

@@ -11,14 +11,17 @@ import type { ReaderView } from './reader-context.ts'
 
 type RuleEffects = NonNullable<AnyRule['effects']>
 type Concerned = { rule: AnyRule; effects: RuleEffects }
-type Asked = { target: EffectTarget; checked: ReadonlySet<string>; mayRead: boolean }
+type RequestOptions = { target: EffectTarget; checked: ReadonlySet<string>; mayRead: boolean }
 
 const withEffects = rules.flatMap((rule): Concerned[] => (rule.effects ? [{ rule, effects: rule.effects }] : []))
 /** The plan and its start follow each other within this time, and share one reading. */
 const freshMs = 20_000
 
 /** The open problems that concern an effect. The inputs of rules that could block it are read again first. */
-export async function readProblems(view: ReaderView, { target, checked, mayRead }: Asked): Promise<ProblemsNow> {
+export async function readProblems(
+  view: ReaderView,
+  { target, checked, mayRead }: RequestOptions,
+): Promise<ProblemsNow> {
   const { diagnosis, poller } = view
   if (!diagnosis.outcomeForPlans) return { open: [], unchecked: [] }
   const concerned = withEffects.filter(

@@ -42,7 +42,7 @@ export function createPveReader({
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
   guestUpdates = noGuestUpdates,
 }: ReaderDeps): PveReader {
-  const asked: ReaderContext['asked'] = async (read) => {
+  const translateErrors: ReaderContext['translateErrors'] = async (read) => {
     try {
       return await read()
     } catch (error) {
@@ -52,37 +52,37 @@ export function createPveReader({
     }
   }
   const clusterState = () => clusterView().poller.clusterState()
-  const look: ReaderContext = {
+  const context: ReaderContext = {
     api,
-    asked,
+    translateErrors,
     clock,
     cluster,
     clusterView,
     shared,
     user,
-    picture: clusterState,
-    unread: readStateBeforeFirstPoll({ api, asked, clock, picture: clusterState }),
+    clusterState,
+    unread: readStateBeforeFirstPoll({ api, translateErrors, clock, clusterState }),
     may: (path, privilege) => hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, path, privilege),
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })
-  const starts = startReads(look)
-  const vmids = vmidReads({ api, clusterView, promised, may: look.may, isInBatch: shared !== undefined })
+  const starts = startReads(context)
+  const vmids = vmidReads({ api, clusterView, promised, may: context.may, isInBatch: shared !== undefined })
 
-  const clusterReads = clusterReader(look, { entry, vmids, savedWith, changesOf })
+  const clusterReads = clusterReader(context, { entry, vmids, savedWith, changesOf })
 
   return {
-    backup: backupReader(look),
+    backup: backupReader(context),
     cluster: clusterReads,
-    safety: safetyReader(look, clusterReads, ownerAccess),
-    guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),
-    node: nodeReader(look, { onGuest, shell, starts }),
-    storage: storageReader(look, { backups, starts }),
-    space: spaceReader(look),
-    restoreTest: restoreTestReader(look, saveScreenshot),
-    guestUpdate: guestUpdateReader(look, { shell, sources: guestUpdates }),
-    task: taskReader(look, hide),
+    safety: safetyReader(context, clusterReads, ownerAccess),
+    guest: guestReader(context, { onGuest, backups, shell, starts, vmids }),
+    node: nodeReader(context, { onGuest, shell, starts }),
+    storage: storageReader(context, { backups, starts }),
+    space: spaceReader(context),
+    restoreTest: restoreTestReader(context, saveScreenshot),
+    guestUpdate: guestUpdateReader(context, { shell, sources: guestUpdates }),
+    task: taskReader(context, hide),
     at: async (target) => createPveReader({ ownerAccess, ...(await reach(target)), clock, hide, reach, outside }),
-    may: look.may,
+    may: context.may,
     user,
     entry,
     outside,

@@ -52,8 +52,8 @@ export type ReaderDeps = {
 /** The context that all sections of a run's PVE reader share. */
 export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
   /** Runs a read, and turns PVE's errors into those that the engine knows. */
-  asked: <T>(read: () => Promise<T>) => Promise<T>
-  picture: () => ReturnType<ClusterPoller['clusterState']>
+  translateErrors: <T>(read: () => Promise<T>) => Promise<T>
+  clusterState: () => ReturnType<ClusterPoller['clusterState']>
   /** The cluster state as read with the user's own ticket, while Steward has not polled any node yet. */
   unread: () => Promise<ReturnType<ClusterPoller['clusterState']> | null>
   may: PveReader['may']

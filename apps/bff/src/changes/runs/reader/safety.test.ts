@@ -25,16 +25,19 @@ test.each([
   [[], []],
   [['beech'], ['beech']],
   [['cedar'], []],
-])('if runs have told %j to stop and no task shows it yet, the votes of %j are about to go', async (told, stopping) => {
-  const status = ['alder', 'beech', 'cedar'].map((name) => ({ type: 'node', name, online: +(name !== 'cedar') }))
-  const context = {
-    api: () => ({ call: async (name: string) => ({ data: name === 'clusterStatus' ? status : [] }) }),
-    asked: (read: () => unknown) => read(),
-    may: () => true,
-    clock: { now: () => 0 },
-    picture: () => ({ nodes: new Map(), quorum: { votes: status.map(({ name }) => ({ node: name, votes: 1 })) } }),
-    clusterView: () => ({ poller: { gathered: () => ({}) }, diagnosis: { stoppingNodes: () => told } }),
-  }
-  const cluster = { votes: async () => ({ needed: 2 }) }
-  expect(await safetyReader(context as never, cluster as never).votes()).toEqual({ needed: 2, present: 2, stopping })
-})
+])(
+  'if runs have told %j to stop and no task shows it yet, the votes of %j are about to go',
+  async (known, stopping) => {
+    const status = ['alder', 'beech', 'cedar'].map((name) => ({ type: 'node', name, online: +(name !== 'cedar') }))
+    const context = {
+      api: () => ({ call: async (name: string) => ({ data: name === 'clusterStatus' ? status : [] }) }),
+      asked: (read: () => unknown) => read(),
+      may: () => true,
+      clock: { now: () => 0 },
+      picture: () => ({ nodes: new Map(), quorum: { votes: status.map(({ name }) => ({ node: name, votes: 1 })) } }),
+      clusterView: () => ({ poller: { gathered: () => ({}) }, diagnosis: { stoppingNodes: () => known } }),
+    }
+    const cluster = { votes: async () => ({ needed: 2 }) }
+    expect(await safetyReader(context as never, cluster as never).votes()).toEqual({ needed: 2, present: 2, stopping })
+  },
+)

@@ -13,22 +13,23 @@ import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type
 import { readUsage } from './storages-now.ts'
 
 export function safetyReader(
-  look: ReaderContext,
+  context: ReaderContext,
   cluster: ClusterReader,
   ownerAccess?: ReaderView['view']['access'],
 ): SafetyReader {
-  const { api, asked, clusterView, shared } = look
+  const { api, translateErrors, clusterView, shared } = context
   // The child runs of a batch must not send requests of their own.
   const isInLargeBatch = shared !== undefined && !shared.isHandful
   const polled = () => clusterView().poller.gathered().inputs
-  const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(nullIfUnreadable)
+  const storageConfig = () =>
+    translateErrors(async () => (await api().call('storageConfig', {})).data).catch(nullIfUnreadable)
   const problemView = () => (ownerAccess ? { ...clusterView(), view: { access: ownerAccess } } : clusterView())
   return {
-    ...cephReads(look),
+    ...cephReads(context),
     problems: (target, checked) => readProblems(problemView(), { target, checked, mayRead: !isInLargeBatch }),
     async storageError(place) {
       // A storage whose state is in doubt may hang.
-      const row = look.picture().storages.get(`${place.node}/${place.storage}`)
+      const row = context.clusterState().storages.get(`${place.node}/${place.storage}`)
       return isInLargeBatch || row?.unknown !== null ? null : probeStorage(api(), place).catch(() => null)
     },
     forecast: (guest) => forecastOf(problemView(), guest),
@@ -36,11 +37,11 @@ export function safetyReader(
     config: async (guest) =>
       isInLargeBatch
         ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
-        : (await asked(() => readConfig(api(), guest))).values,
+        : (await translateErrors(() => readConfig(api(), guest))).values,
     knownConfigs: () =>
-      [...look.picture().guests.values()].flatMap((row) => {
+      [...context.clusterState().guests.values()].flatMap((row) => {
         const values = polled().guestConfigs.read.get(row.id)?.value.values
-        return values && look.clusterView().view.access.row.guests(row)
+        return values && context.clusterView().view.access.row.guests(row)
           ? [{ vmid: row.vmid, kind: row.kind, values }]
           : []
       }),
@@ -51,22 +52,22 @@ export function safetyReader(
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
     thinMetadata: async (node) =>
-      isInLargeBatch ? null : asked(() => readThinMetadata(api(), node)).catch(nullIfUnreadable),
+      isInLargeBatch ? null : translateErrors(() => readThinMetadata(api(), node)).catch(nullIfUnreadable),
     async votes(options) {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last
-      const counting = asked(() => countVotes(look).catch(nullIfForbidden))
+      const counting = translateErrors(() => countVotes(context).catch(nullIfForbidden))
       const counted = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
       return { ...last, ...counted }
     },
     async entryNodes() {
       const named =
-        look.cluster.record?.endpoints.flatMap(({ node, removedAt }) =>
+        context.cluster.record?.endpoints.flatMap(({ node, removedAt }) =>
           removedAt === undefined ? (node ?? []) : [],
         ) ?? []
       return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
     },
-    ha: () => asked(() => readHa(api())).catch(nullIfUnreadable),
+    ha: () => translateErrors(() => readHa(api())).catch(nullIfUnreadable),
   }
 }
 
@@ -98,18 +99,18 @@ async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, 
 }
 
 /** Counts the cluster's votes; null if those of the members are not known. */
-async function countVotes(look: ReaderContext): Promise<Pick<VotesNow, 'present' | 'stopping'> | null> {
-  const { nodes, quorum } = look.picture()
+async function countVotes(context: ReaderContext): Promise<Pick<VotesNow, 'present' | 'stopping'> | null> {
+  const { nodes, quorum } = context.clusterState()
   const { votes, qdevice } = quorum
   if (votes.length === 0) return null
-  const api = auditorApi(look)
+  const api = auditorApi(context)
   const [{ data }, tasks] = await Promise.all([api.call('clusterStatus', {}), api.call('clusterTasks', {})])
   const online = new Set(data.flatMap((row) => (row.type === 'node' && row.online ? [row.name] : [])))
   const device = qdevice && (await readQdevice(api))?.state === 'Connected' ? qdevice.votes : 0
-  const { poller, diagnosis } = look.clusterView()
+  const { poller, diagnosis } = context.clusterView()
   const { bulkStops } = poller.gathered()
   const stopping = new Set([
-    ...findStoppingNodes(nodes, tasks.data, { now: unixSeconds(look.clock), bulkStops }),
+    ...findStoppingNodes(nodes, tasks.data, { now: unixSeconds(context.clock), bulkStops }),
     ...(diagnosis.stoppingNodes?.() ?? []),
   ])
   return {

@@ -5,14 +5,14 @@ import { mayUseSsh, mayUseSshOn, ownerOf } from '../../../users/access/actor.ts'
 /** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */
 export type ShellReads = (command: ShellCommand, node?: string) => Promise<CommandOutput | null>
 
-type Asked = { channel: Pick<SshAccessService, 'ask' | 'provenNodes'>; cluster: string } & Pick<
+type RequestOptions = { channel: Pick<SshAccessService, 'ask' | 'provenNodes'>; cluster: string } & Pick<
   RunRecord,
   'user' | 'actor'
 >
 
 /** Read-only commands for users who may use SSH access. Without a given node, the first one that responds is used. */
 export const shellReads =
-  ({ channel, cluster, ...run }: Asked): ShellReads =>
+  ({ channel, cluster, ...run }: RequestOptions): ShellReads =>
   async (command, node) => {
     if (!mayUseSsh(ownerOf(run))) return null
     const proven = new Set([...(await channel.provenNodes(cluster))].filter((candidate) => mayUseSshOn(run, candidate)))

@@ -8,15 +8,21 @@ import { readConfigLines } from './volume-users.ts'
 
 const hour = 3600
 
-export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderContext): SpaceReader => ({
+export const spaceReader = ({
+  api,
+  translateErrors,
+  clock,
+  clusterView,
+  clusterState,
+}: ReaderContext): SpaceReader => ({
   usage: ({ node, storage }) =>
-    asked(async () => {
+    translateErrors(async () => {
       if (storage === undefined) {
         // The node's services run as root, and can use the reserved blocks too.
         const { used, total } = (await api().call('nodeStatus', { node })).data.rootfs ?? {}
         return used === undefined || !total ? null : { used, total, free: total - used }
       }
-      const { storages } = picture()
+      const { storages } = clusterState()
       // PVE's status call waits for every storage of the node.
       if ([...storages.values()].some((row) => row.node === node && row.fault?.reason === 'hangs')) {
         const { used = null, max = null, free = null } = storages.get(`${node}/${storage}`) ?? {}
@@ -27,7 +33,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
     }),
   async polledShare({ node, storage }) {
     await clusterView().poller.listsNow?.()
-    const { nodes, storages } = picture()
+    const { nodes, storages } = clusterState()
     const { rootUsed: used = null, rootMax: max = null } = nodes.get(node) ?? {}
     if (storage === undefined) return usageRatio({ used, max })
     const shares = [...storages.values()].flatMap((row) =>
@@ -36,7 +42,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
     return shares.length === 0 ? null : Math.max(...shares)
   },
   usedYesterday: ({ node, storage }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const span = { node, timeframe: 'day', cf: 'AVERAGE' } as const
       const { data } = await (storage === undefined
         ? api().call('nodeRrd', span)
@@ -48,7 +54,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
       return used === undefined ? null : Math.round(used)
     }),
   async polledSizes(node) {
-    const { nodes, storages } = picture()
+    const { nodes, storages } = clusterState()
     const { rootUsed = null, rootMax = null } = nodes.get(node) ?? {}
     const ofStorages = [...storages.values()].flatMap(({ node: at, storage, used, max }) =>
       at === node && used !== null && max ? [{ storage, used, total: max }] : [],
@@ -56,10 +62,10 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
     return rootUsed !== null && rootMax ? [{ used: rootUsed, total: rootMax }, ...ofStorages] : ofStorages
   },
   volumes: (place) =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('storageContent', place)).data
         .filter(({ vmid }) => {
-          const owner = picture().guests.get(String(vmid))
+          const owner = clusterState().guests.get(String(vmid))
           return !owner || clusterView().view.access.row.guests(owner)
         })
         .map((file) => ({
@@ -73,7 +79,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
   async guests() {
     const view = clusterView()
     const configs = await readCurrentConfigs(view)
-    return [...picture().guests.values()]
+    return [...clusterState().guests.values()]
       .filter((row) => view.view.access.row.guests(row))
       .map(({ id, vmid, kind, node, name, state, template, unknown }) => ({
         vmid,
@@ -86,7 +92,7 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
   },
   configLines: () => readConfigLines(clusterView()),
   thinPools: (node) =>
-    asked(async () => {
+    translateErrors(async () => {
       const pools = (await api().call('nodeLvmThin', { node })).data
       const groups = (await api().call('nodeLvm', { node })).data.children
       return pools.map((pool) => ({
@@ -97,14 +103,15 @@ export const spaceReader = ({ api, asked, clock, clusterView, picture }: ReaderC
         groupFree: groups.find(({ name }) => name === pool.vg)?.free ?? null,
       }))
     }),
-  oldKernels: (node) => asked(async () => findOldKernels((await api().call('nodeAptVersions', { node })).data)),
+  oldKernels: (node) =>
+    translateErrors(async () => findOldKernels((await api().call('nodeAptVersions', { node })).data)),
   containerRoot: ({ node, vmid }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { status, disk, maxdisk } = (await api().call('lxcStatus', { node, vmid })).data
       return status === 'running' && disk && maxdisk ? { used: disk, bytes: maxdisk } : null
     }),
   lastUnitLine: (node, unit) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('nodeSyslog', { node, service: unit, limit: 5000 })
       return data.findLast(({ t }) => t.includes(`Started ${unit}.service`))?.t ?? null
     }),

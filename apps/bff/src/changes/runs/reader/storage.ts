@@ -19,12 +19,12 @@ import { readVolumeUsers } from './volume-users.ts'
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
-  { api, asked, clusterView, picture: clusterState }: ReaderContext,
+  { api, translateErrors, clusterView, clusterState }: ReaderContext,
   { backups, starts }: Sources,
 ): StorageReader => ({
-  settings: () => asked(() => readStorageSettings(api())),
+  settings: () => translateErrors(() => readStorageSettings(api())),
   configs: () =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('storageConfig', {})).data.map((row) => ({
         id: row.storage,
         settings: storableSettingsOf(row, /^(storage|digest)$/),
@@ -32,7 +32,7 @@ export const storageReader = (
       })),
     ),
   whyInactive: (place) =>
-    asked(async () => {
+    translateErrors(async () => {
       if ((await api().call('storageStatus', place)).data.active) return null
       // The status has no reason, but listing the content fails with it.
       await api().call('storageContent', place)
@@ -52,7 +52,7 @@ export const storageReader = (
       })
   },
   replicationJobs: () =>
-    asked(async () =>
+    translateErrors(async () =>
       (await api().call('clusterReplication', {})).data.map((job) => ({
         id: job.id,
         vmid: job.guest,
@@ -62,7 +62,7 @@ export const storageReader = (
       })),
     ),
   replicationStatus: ({ node, id }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const job = (await api().call('nodeReplication', { node })).data.find((replication) => replication.id === id)
       if (!job) return null
       const { last_sync: syncedAt = 0, last_try: triedAt = 0, pid, fail_count: failures, error = '?' } = job
@@ -72,26 +72,28 @@ export const storageReader = (
   kind: (node, storage) =>
     [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
   content: (storage) =>
-    asked(async () => {
+    translateErrors(async () => {
       const found = (await api().call('storageConfig', {})).data.find((config) => config.storage === storage)
       return found ? (found.content ?? '').split(',').filter(Boolean) : null
     }),
   files: (place) =>
-    asked(async () => (await api().call('storageContent', place)).data.map((file) => toFile(file, clusterView()))),
+    translateErrors(async () =>
+      (await api().call('storageContent', place)).data.map((file) => toFile(file, clusterView())),
+    ),
   keepRules: ({ node, storage }) =>
-    asked(async () =>
+    translateErrors(async () =>
       parseRetentionRules((await api().call('backupDefaults', { node, storage })).data['prune-backups']),
     ),
   backupConfig: backups.config,
   findVolume: starts.findVolume,
   volume: ({ node, storage, volid }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call('storageVolume', { node, storage, volume: volid })
       return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
     }).catch(nullIfUnreadable),
   usersOf: (volid) => readVolumeUsers(clusterView(), volid),
   appliance: ({ node, storage, volid }) =>
-    asked(async () =>
+    translateErrors(async () =>
       parseAppliance(
         volid,
         (await api().call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(volid) })).data,

@@ -5,8 +5,11 @@ import { readTaskLogEnds } from '../../../pve/failures/task-log.ts'
 import { readTaskResult } from '../execute/wait-task.ts'
 import type { ReaderContext } from './reader-context.ts'
 
-export const taskReader = ({ api, asked, clusterView }: ReaderContext, hide: (text: string) => string): TaskReader => ({
-  log: (upid) => asked(async () => (await readTaskLogEnds(api(), upid)).map(hide)),
+export const taskReader = (
+  { api, translateErrors, clusterView }: ReaderContext,
+  hide: (text: string) => string,
+): TaskReader => ({
+  log: (upid) => translateErrors(async () => (await readTaskLogEnds(api(), upid)).map(hide)),
   knowledge: (upid, log) => knowledgeOfTask(clusterView(), upid, log),
   end: (upid) => readTaskResult(api(), upid),
 })

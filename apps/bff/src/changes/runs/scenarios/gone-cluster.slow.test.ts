@@ -49,8 +49,8 @@ test('disconnecting a cluster during a change ends the change, and a later conne
   await world.root.signIn('cluster')
   await eventually(async () => (await guestsOf(world.root, 'cluster')).length > 0, 'the first reading')
   expect(await world.root.call('listRuns', { params })).toEqual([])
-  const told = (await world.root.call('listAudit')).filter(({ action }) => action.startsWith('run-'))
-  expect(told.map(({ detail }) => detail)).toContainEqual(expect.stringMatching(new RegExp(`^R-${id} .*given-up$`)))
+  const entries = (await world.root.call('listAudit')).filter(({ action }) => action.startsWith('run-'))
+  expect(entries.map(({ detail }) => detail)).toContainEqual(expect.stringMatching(new RegExp(`^R-${id} .*given-up$`)))
   const now = await world.simulator.ask<{ tasks: { type: string }[] }>('/world')
   expect(now.tasks.filter(({ type }) => type.endsWith('stop'))).toHaveLength(
     tasks.filter(({ type }) => type.endsWith('stop')).length,

@@ -47,8 +47,8 @@ test.each([20, 150, 400, 800, 1500])(
         return reply.endedAt !== null ? reply : null
       }, 'the runs to end after the restart')
       const broken = run.runs.find((candidate) => candidate.state !== 'succeeded')
-      const told = broken ? JSON.stringify(await second.ask<RunReply>(`/runs/${broken.id}`)) : ''
-      expect(run.state, told).toBe('succeeded')
+      const report = broken ? JSON.stringify(await second.ask<RunReply>(`/runs/${broken.id}`)) : ''
+      expect(run.state, report).toBe('succeeded')
       expect(run.runs.map((candidate: RunRow) => candidate.state)).toEqual(chosen.map(() => 'succeeded'))
       const { tasks } = await simulator.ask<{ tasks: { type: string; id: string; authid: string }[] }>('/world')
       for (const { vmid } of chosen) {
@@ -74,9 +74,9 @@ test.each([10, 60, 120, 200, 400])(
       const first = await startProcess(simulator, dataDir)
       const vmids = [101, 102, 103, 104, 105, 106]
       await pollInRealTime(async () => (await first.ask<{ rows: GuestRow[] }>('/guests')).rows.length > 0, 'the guests')
-      const asked = { runbook: 'save-point', input: { label: 'before', vmids } }
-      const { hash, input } = await first.ask<RunPlan>('/runs/plan', asked)
-      const { id } = await first.ask<{ id: number }>('/runs', { ...asked, input, hash, key: randomUUID() })
+      const request = { runbook: 'save-point', input: { label: 'before', vmids } }
+      const { hash, input } = await first.ask<RunPlan>('/runs/plan', request)
+      const { id } = await first.ask<{ id: number }>('/runs', { ...request, input, hash, key: randomUUID() })
       await new Promise((done) => setTimeout(done, ms))
       await first.kill()
       const second = await startProcess(simulator, dataDir)

@@ -19,14 +19,14 @@ test("a change without undo also shows the guest's number if another guest has t
     return (await guestsOf(world.root, cluster)).filter(({ name }) => name === 'twin').length === 2
   }, 'both to be called the same')
   const twin = `twin (${first.vmid})`
-  const asked: [string, Record<string, unknown>][] = [
+  const goal: [string, Record<string, unknown>][] = [
     ['guest-delete', {}],
     ['guest-restore', { archive: 'nas:backup/none', from: first.node, over: true }],
     ['guest-rollback', { name: 'before' }],
     ['guest-power', { action: 'stop' }],
     ['guest-rescue', { after: 'off' }],
   ]
-  for (const [runbook, more] of asked) {
+  for (const [runbook, more] of goal) {
     const plan = await world.plan(runbook, { vmid: first.vmid, ...more })
     expect(nameIn(plan.title), runbook).toBe(twin)
     if (plan.confirm !== null) expect(plan.confirm, runbook).toBe(twin)

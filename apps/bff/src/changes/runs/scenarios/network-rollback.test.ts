@@ -29,7 +29,7 @@ const start = async () => {
   expect(plan.checks).toContainEqual(expect.objectContaining({ id: 'timer', level: 'ok' }))
   return world.start('network-apply', { node }, { confirm: plan.confirm ?? undefined })
 }
-const asked = (id: number) =>
+const awaitQuestion = (id: number) =>
   eventually(async () => {
     world.steward.clock.jump(1)
     const run = await world.read(id)
@@ -42,7 +42,7 @@ const stepsOf = ({ steps }: { steps: { id: string; state: string }[] }) => steps
 test('a change of the network stays once a user has confirmed it', async () => {
   await stage({ comments: 'house' })
   const { id } = await start()
-  const run = await asked(id)
+  const run = await awaitQuestion(id)
   expect(run).toMatchObject({ state: 'paused', may: { confirm: true }, asks: { says: { key: 'network.keep-ask' } } })
   expect(await world.plan('network-apply', { node })).toMatchObject({ busyWith: id, blocked: true })
   await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'confirm' } })
@@ -54,7 +54,7 @@ test('a change of the network stays once a user has confirmed it', async () => {
 test('without a confirmation the node returns to its former settings, and the run says so', async () => {
   await stage({ comments: 'nobody looks' })
   const { id } = await start()
-  expect(await asked(id)).toMatchObject({ state: 'paused' })
+  expect(await awaitQuestion(id)).toMatchObject({ state: 'paused' })
   await timerEnds()
   const ended = await world.settled(id)
   expect(ended).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
@@ -80,7 +80,7 @@ test('a wrong bridge cuts the node off until it takes itself back', async () => 
 test('who cancels the change gets the former settings at once', async () => {
   await stage({ comments: 'not like this' })
   const { id } = await start()
-  await asked(id)
+  await awaitQuestion(id)
   await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
   expect(await world.settled(id)).toMatchObject({ state: 'undone' })
   expect(await network()).toEqual(before)

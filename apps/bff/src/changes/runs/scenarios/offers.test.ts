@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { offersFor as repairsFor } from '../../../pve/diagnosis/offers.ts'
 
 const subject = { kind: 'guest', id: '105/lock' } as const
-const offersFor = (asked: Parameters<typeof repairsFor>[0]) =>
-  repairsFor(asked).map(({ runbook, input }) => ({ runbook, input }))
+const offersFor = (request: Parameters<typeof repairsFor>[0]) =>
+  repairsFor(request).map(({ runbook, input }) => ({ runbook, input }))
 
 describe('each offered fix exists:', () => {
   test.each([

@@ -35,8 +35,8 @@ test('an undo asks before it overwrites a later change, and changes nothing unti
   await byHand(vmid, { memory: '64' })
   const { id } = await edit(vmid, { memory: '96' })
   await byHand(vmid, { memory: '512' })
-  const asked = await decide(id, 'undo', asks)
-  expect(asked).toMatchObject({
+  const waiting = await decide(id, 'undo', asks)
+  expect(waiting).toMatchObject({
     state: 'needs-attention',
     problem: { key: 'engine.changed-since' },
     changedSince: [{ what: 'memory', left: '96', now: '512', back: '64' }],
@@ -72,7 +72,7 @@ test('a backup job that was edited later is not removed without a question', asy
   const { id, steps } = await world.run('backup-job-create', job)
   expect(steps[0]?.act).toMatchObject({ parameters: { id: 'backup-nas' } })
   await callAsRoot(world.simulator, { method: 'PUT', path: '/cluster/backup/backup-nas', args: { schedule: '05:00' } })
-  const asked = await decide(id, 'undo', asks)
-  expect(asked.changedSince).toMatchObject([{ what: null, says: { key: 'job.changed-since' } }])
+  const waiting = await decide(id, 'undo', asks)
+  expect(waiting.changedSince).toMatchObject([{ what: null, says: { key: 'job.changed-since' } }])
   await decide(id, 'undo-anyway', (run) => run.state === 'undone')
 })

@@ -42,12 +42,12 @@ async function everythingOf(id: number): Promise<string> {
   const files = readdirSync(world.steward.dataDir).map((name) =>
     readFileSync(join(world.steward.dataDir, name), 'latin1'),
   )
-  const told = [
+  const published = [
     await world.read(id),
     await world.root.call('listRuns', { params }),
     await world.root.call('listAudit', { query: {} }),
   ]
-  return [...files, world.steward.log(), JSON.stringify(told)].join('\n')
+  return [...files, world.steward.log(), JSON.stringify(published)].join('\n')
 }
 const formsOf = (text: string) => [
   text,

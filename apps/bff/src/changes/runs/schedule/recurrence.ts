@@ -42,19 +42,19 @@ export function timesBetween(
 export const nextTime = (recurrence: Recurrence, after: number): number | null =>
   timesBetween(recurrence, { after, most: 1 })[0] ?? null
 
-const mostCounted = 100
+const maxCounted = 100
 /** Steward may have been off for months, so the newest time is searched from the end. */
 const lookBackSec = [3600, daySec, 8 * daySec, 32 * daySec, Infinity]
 
 /** The newest time that is due, given that `first` is, and how many have passed before it. */
 export function dueTimes(recurrence: Recurrence, first: number, now: number): { dueAt: number; missedBefore: number } {
-  const later = timesBetween(recurrence, { after: first, until: now, most: mostCounted })
-  if (later.length < mostCounted) return { dueAt: later.at(-1) ?? first, missedBefore: later.length }
+  const later = timesBetween(recurrence, { after: first, until: now, most: maxCounted })
+  if (later.length < maxCounted) return { dueAt: later.at(-1) ?? first, missedBefore: later.length }
   for (const sec of lookBackSec) {
     const dueAt = timesBetween(recurrence, { after: Math.max(first, now - sec), until: now }).at(-1)
-    if (dueAt !== undefined) return { dueAt, missedBefore: mostCounted }
+    if (dueAt !== undefined) return { dueAt, missedBefore: maxCounted }
   }
-  return { dueAt: first, missedBefore: mostCounted }
+  return { dueAt: first, missedBefore: maxCounted }
 }
 
 /** A time in the schedule's zone as `20261227-2300`. */

@@ -53,11 +53,11 @@ describe.each(namedCases)('%s', (_, harnessCase) => {
     const whole = await withoutFault()
     for (let save = 1; save <= whole.saves; save += 1) {
       const killed = await tryRun(simulator(), harnessCase, { killAfterSave: save })
-      const told = `killed after save ${save}: ${JSON.stringify(killed.record)}`
+      const message = `killed after save ${save}: ${JSON.stringify(killed.record)}`
       // A step that must not be sent twice may end by asking a user, but never with a second attempt.
-      if (killed.record.state === 'needs-attention') expect(killed.record.problem, told).not.toBeNull()
-      else expect(killed.record.state, told).toBe('succeeded')
-      expect(killed.tasks, told).toBeLessThanOrEqual(whole.tasks)
+      if (killed.record.state === 'needs-attention') expect(killed.record.problem, message).not.toBeNull()
+      else expect(killed.record.state, message).toBe('succeeded')
+      expect(killed.tasks, message).toBeLessThanOrEqual(whole.tasks)
     }
   })
 })
@@ -65,13 +65,13 @@ describe.each(namedCases)('%s', (_, harnessCase) => {
 async function survivesFault(harnessCase: HarnessCase, fault: Fault) {
   const outcome = await tryRun(simulator(), harnessCase, { fault })
   const { state, problem } = outcome.record
-  const told = `write ${fault.at} ${fault.how}: ${JSON.stringify(outcome.record)}`
+  const message = `write ${fault.at} ${fault.how}: ${JSON.stringify(outcome.record)}`
   if (state === 'failed' || state === 'undone') {
     const before = [outcome.worldBefore]
     if (harnessCase.losesPrepared)
       before.push((await openRig(simulator(), { ...harnessCase, prepare: [] })).worldBefore)
-    expect(before.map(withoutVolatileValues), told).toContainEqual(withoutVolatileValues(outcome.world))
-    expect(problem, told).not.toBeNull()
-  } else if (state === 'needs-attention') expect(problem, told).not.toBeNull()
-  else expect(state, told).toBe('succeeded')
+    expect(before.map(withoutVolatileValues), message).toContainEqual(withoutVolatileValues(outcome.world))
+    expect(problem, message).not.toBeNull()
+  } else if (state === 'needs-attention') expect(problem, message).not.toBeNull()
+  else expect(state, message).toBe('succeeded')
 }

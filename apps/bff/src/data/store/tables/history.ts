@@ -110,7 +110,7 @@ const Kind = z.enum(['guest', 'node', 'storage'])
 const Unit = z.enum(['used', 'celsius'])
 const Severity = z.enum(['critical', 'warning', 'notice'])
 const Params = z.record(z.string(), z.union([z.string(), z.number()]))
-const mostProblems = 500
+const maxProblems = 500
 
 export function historyStore(database: Database): HistoryStore {
   const toSubject = (row: {
@@ -292,7 +292,7 @@ export function historyStore(database: Database): HistoryStore {
           where.or([where('at', '>=', since), where('ended_at', 'is', null), where('ended_at', '>=', since)]),
         )
         .orderBy('at', 'desc')
-        .limit(mostProblems)
+        .limit(maxProblems)
         .execute()
       return rows.map(({ finding, rule, severity, params, at, ended_at: endedAt }) => ({
         id: finding,

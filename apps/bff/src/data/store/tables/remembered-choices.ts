@@ -17,7 +17,7 @@ type ChoiceChange = {
   mirrorUrl?: string | undefined
 }
 
-const mostKeys = 50
+const maxKeys = 50
 const prefixOf = (cluster: string): string => `choices:${cluster}:`
 
 export function choiceStore(database: Database): ChoiceStore {
@@ -35,7 +35,7 @@ export function choiceStore(database: Database): ChoiceStore {
           ? before.keys
           : [...lines].map((line) => ({ line, isPreselected: usedKeys.includes(line) }))
       const after = {
-        keys: keys.filter(({ line }) => line !== forgetKey).slice(0, mostKeys),
+        keys: keys.filter(({ line }) => line !== forgetKey).slice(0, maxKeys),
         mirror: mirror ?? before.mirror,
         mirrorUrl: mirrorUrl ?? before.mirrorUrl,
       }

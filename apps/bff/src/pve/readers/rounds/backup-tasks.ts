@@ -10,11 +10,11 @@ import type { PollingRound } from '../scheduler/round.ts'
 import { isNodeReadable } from '../sources/node-views.ts'
 
 /** The most backup tasks to read per node: two weeks of a job for each of twenty guests. */
-export const backupTasksAtMost = 300
+export const maxBackupTasks = 300
 /** The present state needs only the newest logs. The backup history reads the others when requests are to spare. */
-const logsAtMost = 4
+const maxLogs = 4
 const linesAtOnce = 5000
-const pagesAtMost = 6
+const maxPages = 6
 
 /** Reads a node's backup tasks again when one has ended, and when a job should have begun. */
 export const backupTasksRound: PollingRound = {
@@ -99,11 +99,11 @@ export async function readBackupTasks(
 ): Promise<{ finished: FinishedBackupTask[]; runningSince: number }> {
   const { data } = await api.call(
     'nodeTasks',
-    { node, typefilter: 'vzdump', source: 'all', limit: backupTasksAtMost },
+    { node, typefilter: 'vzdump', source: 'all', limit: maxBackupTasks },
     call,
   )
   const finished: FinishedBackupTask[] = []
-  const logsLeft = { single: logsAtMost, several: logsAtMost }
+  const logsLeft = { single: maxLogs, several: maxLogs }
   for (const { upid, id, status = '', starttime: startedAt, endtime: at } of data) {
     if (at === undefined) continue
     const kind = id ? 'single' : 'several'
@@ -133,7 +133,7 @@ export async function readBackupLog(
   { renumbered, ...call }: Omit<Options, 'known'>,
 ): Promise<BackupLog> {
   const lines: string[] = []
-  for (let page = 0; page < pagesAtMost; page += 1) {
+  for (let page = 0; page < maxPages; page += 1) {
     const { data } = await api.call('taskLog', { ...task, start: page * linesAtOnce, limit: linesAtOnce }, call)
     lines.push(...data.map(({ t }) => t))
     if (data.length < linesAtOnce) break

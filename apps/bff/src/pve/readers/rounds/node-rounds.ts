@@ -92,10 +92,10 @@ async function readDetails({ id: node }: PollTarget, context: RoundContext) {
 }
 
 const daySec = 24 * 3600
-const tasksAtMost = 500
+const maxTasks = 500
 
 async function readFailures({ id: node }: PollTarget, { api, signal, nowSec, gathered }: RoundContext) {
-  const limit = tasksAtMost
+  const limit = maxTasks
   // PVE filters by the start, but a task that took all night counts when it failed.
   const since = nowSec() - 2 * daySec
   const reply = await api.call('nodeTasks', { node, errors: true, since, limit }, { signal })

@@ -36,12 +36,12 @@ const executor = { ide2: 'local-lvm:vm-1-cloudinit,media=cdrom' }
 
 /** Three guests with these configurations. Calls get the response of their name, or fail with it. */
 function setUp(configs: Record<string, Record<string, string>>, answers: Record<string, unknown>) {
-  const asked: string[] = []
+  const calls: string[] = []
   const gathered = emptyRoundResults()
   for (const [id, values] of Object.entries(configs))
     gathered.inputs.guestConfigs.read.set(id, { value: { values, pending: [] }, readAt: 1, call: 'x' })
   const call = async (name: string) => {
-    asked.push(name)
+    calls.push(name)
     const answer = typeof answers[name] === 'function' ? answers[name]() : answers[name]
     if (answer instanceof Error) throw answer
     return { data: answer, ms: 3000 }
@@ -49,7 +49,7 @@ function setUp(configs: Record<string, Record<string, string>>, answers: Record<
   const context = roundContext(call, { clusterState, gathered })
   const round = (id: string) => readingRounds.find((candidate) => candidate.id === id)
   const valueOf = (id: 'agents' | 'cloudInit') => gathered.inputs[id].read.get('100')?.value
-  return { asked, context, round, valueOf }
+  return { asked: calls, context, round, valueOf }
 }
 
 test('cloud-init is read only for running guests with a cloud-init drive', async () => {

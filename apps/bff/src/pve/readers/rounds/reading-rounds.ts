@@ -295,13 +295,13 @@ const configOf = ({ gathered }: RoundContext, id: string): GuestConfig | null =>
 /** Removed nodes that are on and still count members of this cluster as theirs. */
 async function readRemovedNodes(_: string, context: RoundContext): Promise<string[]> {
   const { api, signal, clusterState, removed, reaches } = context
-  const told = removed.map(async (node) => {
+  const pending = removed.map(async (node) => {
     if (!(await reaches(node, 'connects'))) return []
     const reply = await api.call('clusterStatus', {}, { signal, via: node, evenIfPaused: true }).catch(() => null)
     const claims = reply?.data.some((row) => row.type === 'node' && clusterState.nodes.get(row.name)?.ghost === false)
     return claims ? [node] : []
   })
-  return (await Promise.all(told)).flat()
+  return (await Promise.all(pending)).flat()
 }
 
 /** PVE 8.0 and older have this call only with an additional package. */

@@ -28,7 +28,7 @@ export const unlistedStorageTargets = (context: RoundContext): PollTarget[] => [
  */
 export async function readRemovedStorages(_: string, context: RoundContext): Promise<string[]> {
   const node = [...context.clusterState.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
-  const asked = unlisted(context).map(async (storage) => {
+  const pending = unlisted(context).map(async (storage) => {
     const refusal = await context.api
       .call('storageContent', { node, storage, content: 'none' }, { signal: context.signal })
       .then(
@@ -37,5 +37,5 @@ export async function readRemovedStorages(_: string, context: RoundContext): Pro
       )
     return refusal instanceof PveError && /does not exist/.test(refusal.reason) ? [storage] : []
   })
-  return (await Promise.all(asked)).flat()
+  return (await Promise.all(pending)).flat()
 }

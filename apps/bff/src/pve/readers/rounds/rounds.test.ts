@@ -50,11 +50,11 @@ test('details are dropped at once when the permission to see them is gone', asyn
 })
 
 test('a node without failures gets one call, a node with failures also one for later tasks', async () => {
-  const asked: unknown[] = []
+  const calls: unknown[] = []
   const row = { upid: 'UPID:1', type: 'qmstart', id: '101', starttime: 900, endtime: 901, status: 'no disk' }
   const rows = [row, { ...row, upid: 'UPID:2', starttime: 950, endtime: 951, status: 'OK' }]
   const answer = async (_name: string, args: { errors?: boolean }) => {
-    asked.push(args)
+    calls.push(args)
     return { data: args.errors ? rows.filter(({ status }) => status !== 'OK') : rows }
   }
   const context = roundContext(answer)
@@ -62,11 +62,11 @@ test('a node without failures gets one call, a node with failures also one for l
   const failures = pollingRounds.find(({ id }) => id === 'failures')
   await failures?.read({ id: 'alder', due: '0' }, context)
   expect(gathered.failures.get('alder')?.map(({ upid }) => upid)).toEqual(['UPID:1', 'UPID:2'])
-  expect(asked).toHaveLength(2)
+  expect(calls).toHaveLength(2)
   rows.shift()
   await failures?.read({ id: 'alder', due: '901' }, context)
   expect(gathered.failures.get('alder')).toEqual([])
-  expect(asked).toHaveLength(3)
+  expect(calls).toHaveLength(3)
 })
 
 test('a configuration is read at once after a change', () => {
@@ -132,11 +132,11 @@ test('a node that accepts connections without answering is on, even if the clust
   const knocks = pollingRounds.find(({ id }) => id === 'knocks')
   gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
   const reaches = async (_: string, reach: string) => reach === 'connects'
-  const asked = { ...context, answeredBefore: new Set(['alder']), reaches }
-  await knocks?.read({ id: 'alder' }, asked)
+  const roundContext = { ...context, answeredBefore: new Set(['alder']), reaches }
+  await knocks?.read({ id: 'alder' }, roundContext)
   expect(gathered.answers.get('alder')?.notAsked).toBe('failed')
   await lostViews
-    ?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState: clusterStateOf('offline') })
+    ?.read({ id: 'alder', due: '1005' }, { ...roundContext, clusterState: clusterStateOf('offline') })
     .catch(() => {})
   expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
 })
@@ -147,24 +147,24 @@ test('a node that refused connections just before the cluster lost it is off, wi
   const knocks = pollingRounds.find(({ id }) => id === 'knocks')
   const there = { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null }
   gathered.answers.set('alder', there)
-  const asked = { ...context, answeredBefore: new Set(['alder']), reaches: async () => false }
-  await knocks?.read({ id: 'alder' }, asked)
+  const roundContext = { ...context, answeredBefore: new Set(['alder']), reaches: async () => false }
+  await knocks?.read({ id: 'alder' }, roundContext)
   world.now += 5
   const clusterState = clusterStateOf('offline')
   const neverEnds = () => new Promise<boolean>(() => {})
-  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState, reaches: neverEnds })
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...roundContext, clusterState, reaches: neverEnds })
   expect(gathered.answers.get('alder')).toMatchObject({ notAsked: 'offline', askedAt: 1005 })
   // The shortcut applies only once: later the node is tried again.
-  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState, reaches: async () => true })
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...roundContext, clusterState, reaches: async () => true })
   expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
 })
 
 test('a node whose view is unknown is asked at once, beside the others', () => {
   const { context, gathered } = setUp()
-  const asked = { ...context, clusterState: clusterStateOf('online'), endpoints: new Set(['alder']) }
+  const roundContext = { ...context, clusterState: clusterStateOf('online'), endpoints: new Set(['alder']) }
   const askedBy = () =>
     pollingRounds
-      .filter((round) => round.section === 'views' && round.id !== 'knocks' && round.targets(asked).length > 0)
+      .filter((round) => round.section === 'views' && round.id !== 'knocks' && round.targets(roundContext).length > 0)
       .map(({ id }) => id)
   expect(askedBy()).toEqual(['lostViews'])
   gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
@@ -192,18 +192,18 @@ test('a stopped service stays the reason while the node takes seconds to say so 
     notAsked: 'no-file-system',
   } as const
   gathered.answers.set('alder', answer)
-  const asked = {
+  const roundContext = {
     ...context,
     answeredBefore: new Set(['alder']),
     reaches: async (_: string, reach: string) => reach === 'connects',
   }
-  await pollingRounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, asked)
+  await pollingRounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, roundContext)
   expect(gathered.answers.get('alder')).toBe(answer)
   vi.useFakeTimers()
   const api = { ...context.api, call: () => new Promise<never>(() => {}) }
   void pollingRounds
     .find(({ id }) => id === 'lostViews')
-    ?.read({ id: 'alder' }, { ...asked, api, clusterState: clusterStateOf('offline') })
+    ?.read({ id: 'alder' }, { ...roundContext, api, clusterState: clusterStateOf('offline') })
   await vi.advanceTimersByTimeAsync(10_000)
   vi.useRealTimers()
   expect(gathered.answers.get('alder')).toBe(answer)

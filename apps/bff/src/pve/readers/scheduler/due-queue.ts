@@ -3,7 +3,7 @@ import type { Clock } from '../../../runtime/clock.ts'
 /** How often the list of due readings is recomputed even if the cluster state is unchanged. */
 const recheckMs = { watched: 1000, idle: 60_000 }
 /** The most due readings to cache: more than can be read before the list is recomputed. */
-const mostKept = 200
+const maxKept = 200
 
 type Deps<Turn> = {
   clock: Clock
@@ -37,8 +37,8 @@ export function createDueQueue<Turn>({
     listedFor = clusterState()
     listedAtMs = clock.monotonic()
     const due = look()
-    isComplete = due.length <= mostKept
-    waiting = inOrder(due.slice(0, mostKept)).toReversed()
+    isComplete = due.length <= maxKept
+    waiting = inOrder(due.slice(0, maxKept)).toReversed()
   }
 
   /**

@@ -47,7 +47,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
 })
 
 test('the first check reads everything that users wait for at once, without using the budget', async () => {
-  const asked: string[] = []
+  const calls: string[] = []
   const resources = [
     { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000, maxcpu: 4, maxmem: 8 },
     ...[101, 102].map((vmid) => ({
@@ -63,7 +63,7 @@ test('the first check reads everything that users wait for at once, without usin
   const budget = createRequestBudget(10)
   const context = roundContext(
     async (name: string) => {
-      asked.push(name)
+      calls.push(name)
       budget.note(1_000_000_000, true)
       return { data: [] }
     },
@@ -91,19 +91,19 @@ test('the first check reads everything that users wait for at once, without usin
   })
   // Slow calls wait for the quick ones.
   await schedule.slow()
-  expect(asked).toEqual([])
+  expect(calls).toEqual([])
   await schedule.quick()
-  expect(asked).toEqual(expect.arrayContaining(['nodeStatus', 'nodeSubscription', 'lxcPending', 'storageConfig']))
-  expect(asked).not.toContain('lxcSnapshots')
-  expect(asked).not.toContain('nodeDisks')
+  expect(calls).toEqual(expect.arrayContaining(['nodeStatus', 'nodeSubscription', 'lxcPending', 'storageConfig']))
+  expect(calls).not.toContain('lxcSnapshots')
+  expect(calls).not.toContain('nodeDisks')
   await schedule.slow()
-  expect(asked).toContain('nodeDisks')
+  expect(calls).toContain('nodeDisks')
   expect(schedule.isHurried()).toBe(false)
-  expect(asked.length).toBeGreaterThan(budget.perMinute)
+  expect(calls.length).toBeGreaterThan(budget.perMinute)
   // From now on one at a time, as far as the budget allows.
-  const before = asked.length
+  const before = calls.length
   for (let step = 0; step < 20; step += 1) await schedule.quick()
-  expect(asked.slice(before)).toEqual(['lxcSnapshots', 'lxcSnapshots'])
+  expect(calls.slice(before)).toEqual(['lxcSnapshots', 'lxcSnapshots'])
 })
 
 test('when thousands of guests cannot be read, that is reported without listing all of them after each failure', async () => {

@@ -302,20 +302,20 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       .filter(({ urgent }) => urgent)
       .map((round) => {
         /** By target and reason: a node that falls silent is asked again while the last request still hangs. */
-        const asked = new Map<string, Promise<void>>()
+        const pending = new Map<string, Promise<void>>()
         return async () => {
           if (!deps.isConnected()) return
           const { signal } = context()
           for (const turn of turnsOf(round, context())) {
             const question = `${turn.target.id} ${turn.target.due}`
-            if (asked.has(question) || dueAt(turn) > clock.monotonic()) continue
-            asked.set(
+            if (pending.has(question) || dueAt(turn) > clock.monotonic()) continue
+            pending.set(
               question,
-              read(turn).finally(() => asked.delete(question)),
+              read(turn).finally(() => pending.delete(question)),
             )
           }
           // A target that hangs for 20 s delays only itself.
-          if (asked.size > 0) await Promise.race([Promise.all(asked.values()), clock.sleep(urgentTurnMs, signal)])
+          if (pending.size > 0) await Promise.race([Promise.all(pending.values()), clock.sleep(urgentTurnMs, signal)])
         }
       }),
     hurry,

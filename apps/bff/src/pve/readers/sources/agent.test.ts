@@ -10,20 +10,20 @@ const system = (name: string, mountpoint: string, type = 'ext4', used = 50) => (
 })
 
 test('lists each device once and leaves out images that are always full', () => {
-  const told = [
+  const reported = [
     system('sda1', '/var/lib/docker'),
     system('sda1', '/'),
     system('loop3', '/snap/core22/1380', 'squashfs', 100),
     system('sr0', '/media/cdrom', 'iso9660', 100),
     { name: 'sdb1', mountpoint: '/srv', type: 'xfs' },
   ]
-  expect(fillableFileSystems(told)).toEqual([{ mount: '/', used: 50, max: 100 }])
+  expect(fillableFileSystems(reported)).toEqual([{ mount: '/', used: 50, max: 100 }])
 })
 
 test('lists drives of Windows without its recovery partition', () => {
-  const told = [
+  const reported = [
     system('\\\\?\\Volume{1}\\', 'System Reserved', 'NTFS', 95),
     system('\\\\?\\Volume{2}\\', 'C:\\', 'NTFS'),
   ]
-  expect(fillableFileSystems(told).map(({ mount }) => mount)).toEqual(['C:\\'])
+  expect(fillableFileSystems(reported).map(({ mount }) => mount)).toEqual(['C:\\'])
 })

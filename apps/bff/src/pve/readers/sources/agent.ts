@@ -80,9 +80,9 @@ async function readFileSystems(place: Place, { api, signal }: RoundContext): Pro
 }
 
 /** The agent has answered the ping, so a refused call only means that it does not support or allow the call. */
-async function unlessRefused<Result>(asked: Promise<{ data: { result: Result } }>): Promise<Result | null> {
+async function unlessRefused<Result>(pending: Promise<{ data: { result: Result } }>): Promise<Result | null> {
   try {
-    return (await asked).data.result
+    return (await pending).data.result
   } catch (error) {
     if (error instanceof PveError) return null
     throw error

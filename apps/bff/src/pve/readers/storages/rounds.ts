@@ -34,7 +34,7 @@ export const doubtedStorageRound: PollingRound = {
 
 const quietSec = 120
 /** Limits the round to six requests a minute. */
-const mostProbed = 12
+const maxProbed = 12
 /** A pvestatd that is later than this may be waiting for a storage, as a probe would. */
 const pvestatdRoundSec = 12
 
@@ -52,7 +52,7 @@ export const quietStorageRound: PollingRound = {
       .filter(({ state, storage }) => state === 'available' && storage !== 'local')
       .toSorted((a, b) => Number(b.shared) - Number(a.shared) || (a.id < b.id ? -1 : 1))
     return [...Map.groupBy(rows, storageId).values()]
-      .slice(0, mostProbed)
+      .slice(0, maxProbed)
       .flatMap((views) => views.slice(0, 1))
       .filter(({ id }) => context.gathered.storageChecks.quietSec(id) >= quietSec)
       .filter(({ node }) => pvestatdSilenceSec(node, context) <= pvestatdRoundSec)

@@ -65,7 +65,7 @@ const valuesIn = (part: unknown): string[] =>
 
 /** The details of the cluster that these answers reveal to a user at a tablet. */
 export async function findLeakedDetails(world: BoardWorld, answers: readonly unknown[]): Promise<string[]> {
-  const told = valuesIn(answers).join(' ')
+  const published = valuesIn(answers).join(' ')
   const params = { cluster: 'cluster' }
   const nodes = (await world.root.call('listNodes', { params })).rows
   const storages = (await world.root.call('listStorages', { params })).rows
@@ -75,7 +75,7 @@ export async function findLeakedDetails(world: BoardWorld, answers: readonly unk
     ...nodes.flatMap((row) => ('version' in row ? [row.name, row.address, row.version] : [])),
     ...storages.flatMap((row) => ('storage' in row ? [row.storage] : [])),
   ]
-  const address = /\b\d{1,3}(\.\d{1,3}){3}\b/.exec(told)
-  const isTold = (text: string) => told.split(/[^\w.-]+/).includes(text)
+  const address = /\b\d{1,3}(\.\d{1,3}){3}\b/.exec(published)
+  const isTold = (text: string) => published.split(/[^\w.-]+/).includes(text)
   return [...secrets.filter((text): text is string => typeof text === 'string' && isTold(text)), ...(address ?? [])]
 }

@@ -13,7 +13,7 @@ import { RunTitle } from './RunTitle.tsx'
 import { TasksSection } from './TasksSection.tsx'
 import { useGuestRuns } from './use-guest.ts'
 
-const shownAtMost = 5
+const maxShown = 5
 
 export function ActivityTab({ guest }: { guest: GuestRow }) {
   const hasOwnGuests = useSeesOnlyOwnGuests(useClusterId())
@@ -35,9 +35,9 @@ function Changes({ guest }: { guest: GuestRow }) {
   if (runs.length === 0) return null
   return (
     <Section label={t('guestSettings:changes')}>
-      <WithRunStrings fallback={<Loading rows={Math.min(runs.length, shownAtMost)} />}>
+      <WithRunStrings fallback={<Loading rows={Math.min(runs.length, maxShown)} />}>
         <ul className="text-sm">
-          {runs.slice(0, shownAtMost).map((run) => (
+          {runs.slice(0, maxShown).map((run) => (
             <li key={run.id} className="flex min-h-9.5 flex-wrap items-center gap-x-3 border-t border-line py-1">
               <time className="min-w-23 text-ink-3 tabular-nums">{formatDateTime(run.startedAt, locale, now)}</time>
               <span className="me-auto min-w-0 wrap-anywhere">
@@ -82,7 +82,7 @@ function Versions({ guest: { id } }: { guest: GuestRow }) {
           <NoVersions isRead={found.data !== null} />
         ) : (
           <Entries>
-            {versions.slice(0, shownAtMost).map((version) => (
+            {versions.slice(0, maxShown).map((version) => (
               <VersionEntry
                 key={version.id}
                 version={{ ...version, kind: 'guest', subject: id, settings }}

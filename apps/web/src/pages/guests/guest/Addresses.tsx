@@ -13,17 +13,17 @@ import { guestPathParams } from './use-guest.ts'
 /** All known addresses with their age. On request the guest is asked now, which also shows why it reports none. */
 export function Addresses({ guest }: { guest: GuestRow }) {
   const t = useT()
-  const [asked, setAsked] = useState(false)
+  const [isRequested, setIsRequested] = useState(false)
   return (
     <div className="grid grid-cols-1 content-start gap-x-4 gap-y-1 border-t border-line py-2 sm:grid-cols-[8.125rem_minmax(0,1fr)] sm:*:not-first:col-start-2">
       <h3 className="text-sm text-ink-3 sm:pt-1">{t('guest:addresses')}</h3>
-      {asked ? (
+      {isRequested ? (
         <Answer guest={guest} />
       ) : (
         <>
           {guest.addresses.length > 0 && <Known guest={guest} />}
           <div>
-            <Button size="small" icon="restart" onClick={() => setAsked(true)} off={whyNot(guest, t)}>
+            <Button size="small" icon="restart" onClick={() => setIsRequested(true)} off={whyNot(guest, t)}>
               {t('guest:askNow')}
             </Button>
           </div>
@@ -95,9 +95,9 @@ function Answer({ guest }: { guest: GuestRow }) {
       ? { privilege: 'VM.GuestAgent.Audit', path, role: 'PVEVMUser' }
       : { privilege: 'VM.Audit', path, role: 'PVEAuditor' }
   const show = (data: AgentInterfaces | readonly GuestInterface[]) => {
-    const told = parseReportedInterfaces(data)
-    if (told === 'blocked') return <UnknownValue why={t('guest:agentNo-blocked')} />
-    return <ToldList told={told} />
+    const reported = parseReportedInterfaces(data)
+    if (reported === 'blocked') return <UnknownValue why={t('guest:agentNo-blocked')} />
+    return <ToldList told={reported} />
   }
   return (
     <>

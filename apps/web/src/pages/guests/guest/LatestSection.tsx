@@ -11,7 +11,7 @@ import { RunTitle } from './RunTitle.tsx'
 import { type GuestEvent, pveTaskStateOf, useGuestEvents } from './use-events.ts'
 import { useMayRun } from './use-guest.ts'
 
-const shownAtMost = 5
+const maxShown = 5
 
 export function LatestSection({ guest }: { guest: GuestRow }) {
   const t = useT()
@@ -19,7 +19,7 @@ export function LatestSection({ guest }: { guest: GuestRow }) {
   const { events, isLoading, isComplete } = useGuestEvents(guest)
   // Nightly backups would push everything else out of the list.
   const backup = events.find(({ key }) => key.startsWith('backup'))
-  const latest = events.filter((event) => event === backup || !event.key.startsWith('backup')).slice(0, shownAtMost)
+  const latest = events.filter((event) => event === backup || !event.key.startsWith('backup')).slice(0, maxShown)
   const all = (
     <Link {...paths.guest(cluster, guest.id, 'activity')} className="link-action tap">
       {t('guestSettings:allActivity')}

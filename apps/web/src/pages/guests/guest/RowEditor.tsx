@@ -69,7 +69,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
     event.preventDefault()
     document.forms.namedItem(formId)?.requestSubmit()
   }
-  const asked = isTouched || edit.adds ? input : null
+  const requested = isTouched || edit.adds ? input : null
   const label =
     moment === 'pending' ? (edit.button ?? t('guestSettings:apply')) : t(`guestSettings:apply-${moment}`, { time })
   const cancel = (
@@ -88,7 +88,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         )}
       >
         {fields}
-        <CapacityImpact guest={guest} config={config} edit={edit} input={asked} />
+        <CapacityImpact guest={guest} config={config} edit={edit} input={requested} />
         {mayReboot && (
           <div role="radiogroup" aria-label={t('guestSettings:when')}>
             {moments.map((candidate) => (
@@ -107,11 +107,11 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         )}
       </div>
       <div className="grid grid-cols-1 content-start gap-3 border-line max-lg:border-t max-lg:pt-3 lg:ms-3 lg:border-s lg:ps-7">
-        {asked ? (
+        {requested ? (
           <RowPlan
             runRequest={uncheckedRequest({
               runbook: edit.runbook,
-              input: { ...asked, ...(moment !== 'pending' && { reboot: true }) },
+              input: { ...requested, ...(moment !== 'pending' && { reboot: true }) },
             })}
             {...{ label, formId, cancel, onClose }}
             startAt={moment === 'tonight' ? night : undefined}

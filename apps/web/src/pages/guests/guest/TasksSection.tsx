@@ -24,7 +24,7 @@ import { formerNodesOf } from './former-nodes.ts'
 import { pveTaskStateOf } from './use-events.ts'
 import { tasksQuery } from './use-guest.ts'
 
-const shownAtMost = 20
+const maxShown = 20
 
 export function TasksSection({ guest }: { guest: GuestRow }) {
   const t = useT()
@@ -41,7 +41,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
     <Section label={t('guest:tasks')}>
       <PveQueryBoundary query={tasks} right={guestAuditPermission(guest.id)}>
         {(own) => {
-          const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, shownAtMost)
+          const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, maxShown)
           return data.length === 0 ? (
             <p className="text-sm text-ink-2">{t(none)}</p>
           ) : (
@@ -56,9 +56,9 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
 /** Each node keeps the tasks that ran on it: after a migration the others have what came before. */
 function useTasksElsewhere(guest: GuestRow): PveTask[] {
   const cluster = useClusterId()
-  const asked = formerNodesOf(guest, { nodes: useNodes().rows, tasks: useTasks().rows })
+  const selected = formerNodesOf(guest, { nodes: useNodes().rows, tasks: useTasks().rows })
   const replies = useQueries({
-    queries: asked.map((node) => ({
+    queries: selected.map((node) => ({
       ...tasksQuery(cluster, guest, node),
       staleTime: 60_000,
     })),

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 
-const askedAtMost = 8
+const maxQueried = 8
 
 type Seen = {
   nodes: readonly Pick<NodeRow, 'name' | 'state'>[]
@@ -10,7 +10,7 @@ type Seen = {
 /** Other nodes that may keep tasks of this guest from before a migration. In a large cluster only those known to have some. */
 export function formerNodesOf(guest: Pick<GuestRow, 'id' | 'node'>, { nodes, tasks }: Seen): string[] {
   const others = nodes.flatMap(({ name, state }) => (name !== guest.node && state === 'online' ? [name] : []))
-  if (others.length < askedAtMost) return others
+  if (others.length < maxQueried) return others
   const known = new Set(tasks.flatMap(({ node, subject }) => (subject === guest.id ? [node] : [])))
-  return others.filter((name) => known.has(name)).slice(0, askedAtMost)
+  return others.filter((name) => known.has(name)).slice(0, maxQueried)
 }

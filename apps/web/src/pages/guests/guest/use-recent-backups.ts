@@ -14,7 +14,7 @@ export type RecentBackups = {
 }
 
 /** The most storages to query. Each takes a call to PVE, and in a cluster every node may have its own. */
-const askedAtMost = 2
+const maxQueried = 2
 
 /** Every installation has "local", so any other storage is more likely to be in use for backups. */
 const rank = ({ storage, shared }: StorageRow) => (shared ? 0 : storage === 'local' ? 2 : 1)
@@ -27,14 +27,14 @@ export function useRecentBackups(guest: GuestRow): RecentBackups {
     .filter(({ state, node, shared }) => state === 'available' && (node === guest.node || shared))
     .toSorted((a, b) => rank(a) - rank(b) || Number(a.node === guest.node) - Number(b.node === guest.node))
   // Of the rows of a shared storage the last one counts, which is that of the guest's node.
-  const asked = [...new Map(near.map((row) => [row.storage, row])).values()].slice(0, askedAtMost)
+  const selected = [...new Map(near.map((row) => [row.storage, row])).values()].slice(0, maxQueried)
   const replies = useQueries({
-    queries: asked.map(({ node, storage }) => ({
+    queries: selected.map(({ node, storage }) => ({
       ...pveQuery(cluster, 'storageContent', { node, storage }, { content: 'backup', vmid: guest.vmid }),
       staleTime: 60_000,
     })),
   })
-  const storages = asked.map(({ storage }) => storage)
+  const storages = selected.map(({ storage }) => storage)
   if (replies.some(({ data }) => data === undefined)) return { storages, backups: null, count: null }
   const files = storages
     .flatMap((storage, at) => (replies[at]?.data?.data ?? []).map((file) => ({ ...file, storage })))

@@ -8,7 +8,7 @@ import { cx, QuantityText } from '../../../ui/index.ts'
 import { type Share, sumOf } from './shares.ts'
 import { rowLinkClass, UsageRow } from './UsageRows.tsx'
 
-export const namedAtMost = 5
+export const maxNamed = 5
 
 type Props = {
   label: string
@@ -27,7 +27,7 @@ type Props = {
 export function GuestShares({ label, shares, nameOf, quantityOf, whole, rows, children }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const others = shares?.slice(namedAtMost) ?? []
+  const others = shares?.slice(maxNamed) ?? []
   // Guests that share memory pages can add up to more than the node uses; its own part is then not known.
   const remainder = shares && whole?.value !== undefined ? whole.value - sumOf(shares) : -1
   const largest = Math.max(shares?.[0]?.value ?? 0, sumOf(others), remainder) || 1
@@ -43,7 +43,7 @@ export function GuestShares({ label, shares, nameOf, quantityOf, whole, rows, ch
       className="mt-3 min-h-[calc(var(--rows)*1.875rem)] text-sm touch:min-h-[calc(var(--rows)*var(--spacing-touch))]"
       style={{ '--rows': rows }}
     >
-      {shares?.slice(0, namedAtMost).map(({ id, value }, index) => (
+      {shares?.slice(0, maxNamed).map(({ id, value }, index) => (
         <UsageRow
           key={id}
           bar={bar(value, index === 0)}

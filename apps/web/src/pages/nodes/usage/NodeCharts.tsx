@@ -15,7 +15,7 @@ import { useT } from '../../../messages/index.ts'
 import { QuantityText, sanitizeInlineName, Section } from '../../../ui/index.ts'
 import { nodeAuditPermission } from '../use-node-queries.ts'
 import { useChartTime } from './chart-span.tsx'
-import { GuestShares, namedAtMost } from './GuestShares.tsx'
+import { GuestShares, maxNamed } from './GuestShares.tsx'
 import { NodeStorages } from './NodeStorages.tsx'
 import { type Metric, sharesAt } from './shares.ts'
 import { TasksAround } from './TasksAround.tsx'
@@ -88,7 +88,7 @@ function Charts({ node, usage }: { node: NodeRow; usage: NodeUsage }) {
     label: t(`node:chart-${metric}`),
     shares: point && guests.data ? sharesAt(guests.data, metric, point.time) : null,
     nameOf,
-    rows: Math.min(running, namedAtMost + 1) + (metric === 'disk' ? 1 : 2),
+    rows: Math.min(running, maxNamed + 1) + (metric === 'disk' ? 1 : 2),
   })
   const reading = (name: string, key: string, quantityOf: typeof sizeQuantity) =>
     !guests.isPending && (

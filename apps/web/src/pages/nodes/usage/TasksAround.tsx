@@ -10,7 +10,7 @@ import { cx, sanitizeInlineName } from '../../../ui/index.ts'
 import { taskTypeLabel, toTaskRow, useGuestNames } from '../../activity/index.ts'
 import { rowLinkClass, UsageList, usageRowClass } from './UsageRows.tsx'
 
-const shownAtMost = 4
+const maxShown = 4
 const nearSec = 3600
 /** PVE selects tasks by their start, and a backup can take a day. */
 const longestTaskSec = 86_400
@@ -46,7 +46,7 @@ export function TasksAround({ node, time, stepSec }: { node: string; time: numbe
     .toSorted((a, b) => distanceOf(a) - distanceOf(b))
   const wasIdle = query.data && query.data.data.length < limit && near.every((task) => distanceOf(task) > 0)
   const rows = (time === null ? latest : near)
-    .slice(0, shownAtMost)
+    .slice(0, maxShown)
     .map((task): { at: number; task?: TaskRow } => ({ at: task.startedAt, task }))
   if (wasIdle) rows.push({ at: from })
   const hasDates = rows.some(({ at }) => formatDateTime(at, locale, time ?? undefined) !== formatClock(at))

@@ -7,10 +7,10 @@ import { namesOf, type CheckedGuest } from './result-guests.ts'
 
 export function agentLines(guests: readonly CheckedGuest[], t: T): ResultLine[] {
   // A system that has yet to be installed has no agent.
-  const asked = guests.filter(({ access }) => access.agent !== null && access.installer === null)
-  const silent = asked.filter(({ access }) => access.agent === 'silent')
-  if (asked.length === 0) return []
-  if (silent.length === 0) return [{ mark: 'ok', text: t('run:agentAnswers', namesOf(asked, t)) }]
+  const selected = guests.filter(({ access }) => access.agent !== null && access.installer === null)
+  const silent = selected.filter(({ access }) => access.agent === 'silent')
+  if (selected.length === 0) return []
+  if (silent.length === 0) return [{ mark: 'ok', text: t('run:agentAnswers', namesOf(selected, t)) }]
   return silent.every(({ access }) => access.isBooting)
     ? [{ mark: 'busy', text: t('run:agentWaiting', namesOf(silent, t)), small: t('run:agentWaitingWhy') }]
     : [{ mark: 'warn', text: t('run:agentSilent', namesOf(silent, t)) }]

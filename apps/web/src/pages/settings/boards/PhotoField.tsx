@@ -4,7 +4,7 @@ import { useT } from '../../../messages/index.ts'
 import { Button, cleanText } from '../../../ui/index.ts'
 
 /** The file size limit. A phone photo is about 5 MB, and decoding a much larger image may crash the tab. */
-const mostBytes = 15 * 1024 * 1024
+const maxBytes = 15 * 1024 * 1024
 /** The stored size in pixels. Photos are shown at 96 px at most, on screens with double pixel density. */
 const side = 160
 
@@ -20,8 +20,8 @@ export function PhotoField({ photo, onChange }: Props) {
     target.value = ''
     if (!file) return
     const name = cleanText(file.name, 60).plain
-    if (file.size > mostBytes)
-      return setProblem(t('boards:photoLarge', { name, size: formatSize(file.size), most: formatSize(mostBytes) }))
+    if (file.size > maxBytes)
+      return setProblem(t('boards:photoLarge', { name, size: formatSize(file.size), most: formatSize(maxBytes) }))
     const small = await shrink(file).catch(() => null)
     setProblem(small === null ? t('boards:photoOdd', { name }) : '')
     if (small !== null) onChange(small)

@@ -28,18 +28,18 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
   const [reply, setReply] = useState<TestNotificationReply | null>(null)
   const change = (patch: Partial<TargetSettings>) => setChoices((before) => ({ ...before, ...patch }))
 
-  const asked = () => ({
+  const request = () => ({
     params: { target: id },
     body: targetRequestBody(choices, secrets, t(`notifications:kind-${choices.kind}`)),
   })
   const save = useSubmit(async () => {
-    await api.saveTarget(asked())
+    await api.saveTarget(request())
     await invalidate('listTargets')
     await navigate(paths.notifications())
   })
   const test = useSubmit(async () => {
     setReply(null)
-    setReply(await api.testTarget(asked()))
+    setReply(await api.testTarget(request()))
   })
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()

@@ -10,17 +10,18 @@ type AgentReads = Pick<
 >
 type At = { node: string; vmid: number }
 
-export const agentReads = (look: ReaderContext): AgentReads => {
-  const { api, asked, shared } = look
+export const agentReads = (context: ReaderContext): AgentReads => {
+  const { api, translateErrors, shared } = context
   return {
     // Hundreds of agents are not asked at once: each may keep a worker of the node busy for seconds.
-    agent: (guest) => (shared ? Promise.resolve(agentByConfig(look, guest)) : asked(() => askAgent(api(), guest))),
-    agentRuns: (guest) => asked(() => readAgentRuns(api(), at(guest))),
-    fileInside: (guest, file) => asked(() => readFileInside(api(), at(guest), file)),
-    addresses: (guest) => asked(() => readAddresses(api(), at(guest))),
+    agent: (guest) =>
+      shared ? Promise.resolve(agentByConfig(context, guest)) : translateErrors(() => askAgent(api(), guest)),
+    agentRuns: (guest) => translateErrors(() => readAgentRuns(api(), at(guest))),
+    fileInside: (guest, file) => translateErrors(() => readFileInside(api(), at(guest), file)),
+    addresses: (guest) => translateErrors(() => readAddresses(api(), at(guest))),
     containerAddresses: (guest) =>
-      asked(async () => reachableAgentAddresses((await api().call('lxcInterfaces', at(guest))).data ?? [])),
-    fileSystems: (guest) => asked(() => readFileSystems(api(), at(guest))),
+      translateErrors(async () => reachableAgentAddresses((await api().call('lxcInterfaces', at(guest))).data ?? [])),
+    fileSystems: (guest) => translateErrors(() => readFileSystems(api(), at(guest))),
   }
 }
 

@@ -16,7 +16,7 @@ export const guestStatusReader =
 
 /** Finds a guest on the node where it was last seen, or else wherever PVE lists it now. */
 export async function findGuest(
-  { api, picture: clusterState }: ReaderContext,
+  { api, clusterState }: ReaderContext,
   readAt: GuestAt,
   vmid: number,
 ): Promise<GuestNow | null> {

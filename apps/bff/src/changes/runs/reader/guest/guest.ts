@@ -23,52 +23,52 @@ type Sources = {
   vmids: VmidReads
 }
 
-export function guestReader(look: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
-  const { api, asked, clock, cluster, clusterView, shared, user } = look
+export function guestReader(context: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
+  const { api, translateErrors, clock, cluster, clusterView, shared, user } = context
   return {
-    ...snapshotReads(look),
-    ...agentReads(look),
+    ...snapshotReads(context),
+    ...agentReads(context),
     atNextStart: starts.atNextStart,
     lxcValues: starts.lxcValues,
     runningBeside: starts.runningBeside,
     find: (vmid) =>
-      asked(async () => {
-        const found = shared?.guest ? shared.guest(vmid) : findGuest(look, guestStatusReader(look, onGuest), vmid)
+      translateErrors(async () => {
+        const found = shared?.guest ? shared.guest(vmid) : findGuest(context, guestStatusReader(context, onGuest), vmid)
         return markDuplicateName(clusterView(), await found)
       }),
-    ownerOf: (vmid) => asked(() => vmids.ownerOf(vmid)),
-    config: (guest) => asked(() => readConfig(api(), guest)),
-    disks: (guest) => asked(async () => disksOfConfig((await readConfig(api(), guest)).values)),
-    filed: (vmid) => asked(() => readConfiguredGuest(api(), clusterView(), vmid)),
+    ownerOf: (vmid) => translateErrors(() => vmids.ownerOf(vmid)),
+    config: (guest) => translateErrors(() => readConfig(api(), guest)),
+    disks: (guest) => translateErrors(async () => disksOfConfig((await readConfig(api(), guest)).values)),
+    filed: (vmid) => translateErrors(() => readConfiguredGuest(api(), clusterView(), vmid)),
     vcpus: async (vmid) => {
       const read = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
       return read ? vcpusOf(read.value) : null
     },
     pool: (vmid) =>
-      asked(async () => {
+      translateErrors(async () => {
         const { data } = await api().call('clusterResources', { type: 'vm' })
         return data.find((row) => row.vmid === vmid)?.pool ?? null
       }),
     cloudInitWaiting: ({ node, vmid }) =>
-      asked(async () =>
+      translateErrors(async () =>
         (await api().call('qemuCloudinit', { node, vmid })).data.flatMap((row) =>
           row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
         ),
       ),
-    lastBackup: (vmid, node) => asked(() => backups.newestOf(vmid, node)),
+    lastBackup: (vmid, node) => translateErrors(() => backups.newestOf(vmid, node)),
     tasks: ({ node, vmid }) =>
-      asked(async () => {
+      translateErrors(async () => {
         const tasks = shared ? await shared.runningTasks() : await readActiveTasks(api(), node)
         return tasks.filter((task) => task.id === String(vmid))
       }),
-    lastTask: ({ node, vmid }) => asked(() => readLastTask(api(), { node, vmid })),
-    lockFile: (guest) => readLockFile(look, shell, guest),
+    lastTask: ({ node, vmid }) => translateErrors(() => readLastTask(api(), { node, vmid })),
+    lockFile: (guest) => readLockFile(context, shell, guest),
     stuck: (vmid) =>
-      asked(async () => {
-        if (!isTestVmid(vmid)) await waitUntilPolled(look, String(vmid))
+      translateErrors(async () => {
+        if (!isTestVmid(vmid)) await waitUntilPolled(context, String(vmid))
         const permissions = cluster.userAccess.get(user)?.permissions ?? {}
         const stuck = await readStuckDiagnosis({
-          clusterView: isTestVmid(vmid) ? await viewWithCopy(look, vmid) : clusterView(),
+          clusterView: isTestVmid(vmid) ? await viewWithCopy(context, vmid) : clusterView(),
           api: api(),
           permissions: permissions,
           vmid: String(vmid),
@@ -76,15 +76,15 @@ export function guestReader(look: ReaderContext, { onGuest, backups, shell, star
         })
         return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
       }),
-    migration: (guest, target) => asked(() => readMigration(api(), guest, target)),
+    migration: (guest, target) => translateErrors(() => readMigration(api(), guest, target)),
     replicatedTo: ({ node, vmid }) =>
-      asked(async () =>
+      translateErrors(async () =>
         (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap((job) =>
           job.guest === vmid && job.target !== undefined ? [job.target] : [],
         ),
       ),
     replication: ({ node, vmid }) =>
-      asked(async () =>
+      translateErrors(async () =>
         (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap(
           ({ id, guest, target, disable, last_sync: at }) =>
             guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt: at ?? null }] : [],
@@ -92,16 +92,16 @@ export function guestReader(look: ReaderContext, { onGuest, backups, shell, star
       )
         .catch(nullIfUnreadable)
         .then((jobs) => jobs ?? []),
-    replicas: (vmid) => asked(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
+    replicas: (vmid) => translateErrors(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
   }
 }
 
 const snapshotReads = ({
   api,
-  asked,
+  translateErrors,
 }: ReaderContext): Pick<GuestReader, 'snapshots' | 'snapshotConfig' | 'canSnapshot'> => ({
   snapshots: ({ kind, node, vmid }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const { data } = await api().call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid })
       return data
         .filter((row) => row.name !== 'current')
@@ -115,13 +115,13 @@ const snapshotReads = ({
         }))
     }),
   snapshotConfig: ({ kind, node, vmid }, snapshot) =>
-    asked(async () =>
+    translateErrors(async () =>
       stringifyConfigValues(
         (await api().call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })).data,
       ),
     ),
   canSnapshot: ({ kind, node, vmid }) =>
-    asked(async () => {
+    translateErrors(async () => {
       const call = kind === 'qemu' ? 'qemuFeature' : 'lxcFeature'
       return (await api().call(call, { node, vmid, feature: 'snapshot' })).data.hasFeature === 1
     }),

@@ -10,13 +10,13 @@ const pveProcess = /^(?:task\b|qm$|pct$|pve|vzdump)/
 const recentSec = 1800
 
 export async function readLockFile(
-  look: ReaderContext,
+  context: ReaderContext,
   shell: ShellReads,
   { kind, node, vmid }: Pick<GuestNow, 'kind' | 'node' | 'vmid'>,
 ): Promise<LockFileNow | null> {
-  const { nodes, tasks } = look.picture()
+  const { nodes, tasks } = context.clusterState()
   // SSH to a node that is off would delay the plan until it times out.
-  if (isLargeBatchChild(look) || nodes.get(node)?.state !== 'online') return null
+  if (isLargeBatchChild(context) || nodes.get(node)?.state !== 'online') return null
   const printed = await shell({ name: 'lock-holders', kind, vmid }, node)
   if (printed?.status === 0) {
     const holders = parseLockHolders(printed.output)
@@ -24,14 +24,16 @@ export async function readLockFile(
     const [holder] = holders.some(({ command }) => pveProcess.test(command)) ? [] : holders
     return holder ? { state: 'held', ...holder } : null
   }
-  const since = unixSeconds(look.clock) - recentSec
+  const since = unixSeconds(context.clock) - recentSec
   const mayHaveTimedOut = [...tasks.values()].some(
     ({ subject, startedAt, exit }) =>
       subject === String(vmid) && startedAt > since && (exit === null || timedOut(exit)),
   )
   if (!mayHaveTimedOut) return null
   // The last poll may be half a minute old.
-  const { data } = await look.asked(() => look.api().call('nodeTasks', { node, vmid, source: 'all', limit: 20 }))
+  const { data } = await context.translateErrors(() =>
+    context.api().call('nodeTasks', { node, vmid, source: 'all', limit: 20 }),
+  )
   return hasTimedOutAlone(data.filter(({ type }) => !/proxy|shell/.test(type))) ? { state: 'timed-out' } : null
 }
 

@@ -8,8 +8,8 @@ export async function readMigration(
   target: string | undefined,
 ): Promise<MigrationNow | null> {
   if (kind === 'lxc') return readContainerMigration(api, { node, vmid, target })
-  const asked = { node, vmid, ...(target !== undefined && { target }) }
-  return toMigration((await api.call('qemuMigratePreconditions', asked)).data)
+  const params = { node, vmid, ...(target !== undefined && { target }) }
+  return toMigration((await api.call('qemuMigratePreconditions', params)).data)
 }
 
 type Preconditions = CallReply<'qemuMigratePreconditions'>

@@ -59,9 +59,9 @@ export const readHaGroups = async (api: PveApi): Promise<string[]> =>
 const byId = (a: { id: string }, b: { id: string }) => (a.id < b.id ? -1 : 1)
 
 /** HA has groups up to PVE 8 and rules since 9; the other call fails (docs/dev/pve-behaviour.md §14.2). */
-async function unlessOtherRelease<Row>(asked: Promise<{ data: readonly Row[] }>): Promise<readonly Row[]> {
+async function unlessOtherRelease<Row>(pending: Promise<{ data: readonly Row[] }>): Promise<readonly Row[]> {
   try {
-    return (await asked).data
+    return (await pending).data
   } catch (error) {
     if (error instanceof PveError && error.kind === 'not-in-this-version') return []
     throw error

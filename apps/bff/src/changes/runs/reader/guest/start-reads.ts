@@ -20,12 +20,12 @@ const isMissing = (reason: string, volid: string): boolean =>
   // PVE 8 gives no other reason, also for directories without a size.
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
-export function startReads(look: ReaderContext): StartReads {
-  const { api, asked, clusterView, clock, may } = look
-  const isInLargeBatch = isLargeBatchChild(look)
+export function startReads(context: ReaderContext): StartReads {
+  const { api, translateErrors, clusterView, clock, may } = context
+  const isInLargeBatch = isLargeBatchChild(context)
   return {
-    lxcValues: (guest, key) => asked(() => readLxcValues(api(), guest, key)),
-    atNextStart: async (guest) => (isInLargeBatch ? null : asked(() => readNextStartConfig(api(), guest))),
+    lxcValues: (guest, key) => translateErrors(() => readLxcValues(api(), guest, key)),
+    atNextStart: async (guest) => (isInLargeBatch ? null : translateErrors(() => readNextStartConfig(api(), guest))),
     async bridges(node) {
       if (isInLargeBatch) return null
       // PVE leaves out bridges that the user may neither see nor use.

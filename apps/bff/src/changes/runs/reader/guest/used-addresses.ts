@@ -20,12 +20,12 @@ export const readCurrentConfigs = async ({ poller }: ReaderView): Promise<GuestC
 /** Addresses that no guest may get: a second machine with a node's address would cut that node off. */
 export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
   const ofNodes = await addressesOfNodes(deps)
-  const told = new Set(ofNodes.used.map(({ address }) => address))
+  const reported = new Set(ofNodes.used.map(({ address }) => address))
   const entry = normalizeAddress(deps.entry?.address)
   return {
     used: [
       ...ofNodes.used,
-      ...(entry === null || told.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
+      ...(entry === null || reported.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
       ...addressesOfGuests(await readCurrentConfigs(deps.view)),
       ...reportedAddresses(deps.view),
     ],
@@ -110,9 +110,9 @@ const isLocalOnly = (address: string): boolean => /^(127\.|0:0:0:0:0:0:0:1$|fe[8
  * The rows of a list; null without members, as on a single node, or without permission to see a node's network. The
  * other sources still count.
  */
-async function unlessRefused<Row>(asked: Promise<{ data: readonly Row[] }>): Promise<readonly Row[] | null> {
+async function unlessRefused<Row>(pending: Promise<{ data: readonly Row[] }>): Promise<readonly Row[] | null> {
   try {
-    return (await asked).data
+    return (await pending).data
   } catch (error) {
     if (error instanceof PveError && error.kind !== 'unauthorized') return null
     throw error

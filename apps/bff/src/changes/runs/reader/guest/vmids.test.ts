@@ -30,14 +30,14 @@ function reads({
   isAdmin = true,
   state = 'available',
 }: World) {
-  const answers: Readonly<Record<string, (asked: { vmid?: number }) => unknown>> = {
+  const answers: Readonly<Record<string, (params: { vmid?: number }) => unknown>> = {
     clusterOptions: () => (range ? { 'next-id': range } : {}),
     clusterResources: () => [...guests, ...made].map((vmid) => ({ vmid })),
-    clusterNextId(asked) {
-      if (made.includes(asked.vmid ?? 0))
+    clusterNextId(params) {
+      if (made.includes(params.vmid ?? 0))
         throw new PveError({
           kind: 'failed',
-          reason: `VM ${asked.vmid} already exists`,
+          reason: `VM ${params.vmid} already exists`,
           call: 'clusterNextId',
           path: '/',
         })
@@ -47,7 +47,7 @@ function reads({
     },
   }
   const api = {
-    call: async (name: string, asked = {}) => ({ data: answers[name]?.(asked) ?? lists[name] ?? [] }),
+    call: async (name: string, params = {}) => ({ data: answers[name]?.(params) ?? lists[name] ?? [] }),
   } as unknown as PveApi
   const gathered = emptyRoundResults()
   if (remembered)

@@ -75,8 +75,8 @@ async function firstPossible(
   next: () => LabRequest | null | Promise<LabRequest | null>,
 ): Promise<RunPlan> {
   for (let tries = 0; tries < 200; tries += 1) {
-    const wish = await next()
-    const plan = wish && (await lab.plan(wish.runbook, wish.input).catch(() => null))
+    const request = await next()
+    const plan = request && (await lab.plan(request.runbook, request.input).catch(() => null))
     if (plan && !plan.blocked && plan.steps.every(({ act }) => act.kind !== 'person')) return plan
   }
   throw new Error('no change is possible in this world')

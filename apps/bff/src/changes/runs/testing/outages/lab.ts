@@ -29,7 +29,7 @@ export type OutageLab = RunWorld & {
   /** Starts the plan, with whatever it asks to be typed. */
   begin(plan: RunPlan): Promise<number>
   /** Waits until the plan is possible, and carries it out. */
-  carryOut(wish: LabRequest): Promise<RunReply>
+  carryOut(request: LabRequest): Promise<RunReply>
   stateOf(node: string): Promise<string | undefined>
   /** The join of a node at its current certificate. */
   joinOf(node: string): Promise<LabRequest>

@@ -3,11 +3,11 @@ import { plansOf } from '../../../../testing/repairs.ts'
 import { cluster, params } from '../world.ts'
 import { hasStopped, obstaclesOf, type OutageLab, type LabRequest } from './lab.ts'
 
-async function succeed(lab: OutageLab, wish: LabRequest): Promise<RunReply> {
-  const run = await lab.carryOut(wish)
-  const words = run.steps.flatMap((step) => step.words ?? []).join(' ')
+async function succeed(lab: OutageLab, request: LabRequest): Promise<RunReply> {
+  const run = await lab.carryOut(request)
+  const errors = run.steps.flatMap((step) => step.words ?? []).join(' ')
   if (run.state !== 'succeeded')
-    throw new Error(`${wish.runbook} is ${run.state}: ${run.problem?.key ?? run.pausedFor} ${words}`)
+    throw new Error(`${request.runbook} is ${run.state}: ${run.problem?.key ?? run.pausedFor} ${errors}`)
   return run
 }
 
@@ -34,9 +34,9 @@ export async function removeNode(lab: OutageLab, node: string): Promise<void> {
   const { guests } = await lab.until('HA to recover its guests', async () => {
     const loss = await readLoss(lab, node)
     for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? []) {
-      const wish = { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }
+      const request = { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }
       // The page shows the error for some seconds after it was cleared.
-      if (!(await lab.plan(wish.runbook, wish.input)).blocked) await succeed(lab, wish)
+      if (!(await lab.plan(request.runbook, request.input)).blocked) await succeed(lab, request)
     }
     return loss?.guests.every(({ ha }) => ha === null) && loss
   })
@@ -70,11 +70,11 @@ export async function rejoin(lab: OutageLab, node: string): Promise<void> {
 /** A reinstalled node has its new certificate once it has booted. */
 export function planJoin(lab: OutageLab, node: string): Promise<LabRequest> {
   return lab.until(`${node} to answer`, async () => {
-    const wish = await lab.joinOf(node)
-    const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
+    const request = await lab.joinOf(node)
+    const plan = await lab.plan(request.runbook, request.input).catch(() => null)
     const first = plan?.checks.find(({ id }) => id === 'qdevice')?.instead
     if (first) await succeed(lab, { runbook: first.runbook, input: Object(first.input) })
-    return plan?.checks.every(({ says }) => says.key !== 'join.away') && wish
+    return plan?.checks.every(({ says }) => says.key !== 'join.away') && request
   })
 }
 

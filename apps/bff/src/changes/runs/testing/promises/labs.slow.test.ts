@@ -20,12 +20,12 @@ function wishesIn(world: World): RandomRequest[] {
   const draw = seededRandom(1)
   const unlike = new Map(world.guests.map((guest) => [Object.keys(world.configs.get(guest.id) ?? {}).join(), guest]))
   const ofGuests = offeredRunbookIds.flatMap((runbook) => {
-    const wishes = [...unlike.values()].flatMap((guest) =>
+    const requests = [...unlike.values()].flatMap((guest) =>
       // A form can refuse what was drawn for it, so it is filled in up to three times.
       [1, 2, 3].flatMap(() => randomRequestFor(runbook, draw, { ...world, guests: [guest] }) ?? []).slice(0, 1),
     )
     // Changes that do not concern an existing guest, such as a download, are planned once.
-    return [...new Map(wishes.map((wish) => [guestOf(wish, world), wish])).values()]
+    return [...new Map(requests.map((request) => [guestOf(request, world), request])).values()]
   })
   return [...ofGuests, ...world.nodes.flatMap(({ name }) => nodeRequests(name, draw, world))]
 }
@@ -37,15 +37,15 @@ test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgr
     await simulator.ask('/scenario', { name, speed: 200, quiet: true })
     const visitor = await signInToWorld(simulator, 'root@pam')
     const place = await visitor.look()
-    const wishes = wishesIn(worldOf(place.rows, await simulator.ask<SimulatorState>('/world')))
+    const requests = wishesIn(worldOf(place.rows, await simulator.ask<SimulatorState>('/world')))
     const failed: string[] = []
-    for (const wish of wishes) {
-      const plan = await planOnly(place, wish).catch(String)
-      if (plan === null || typeof plan === 'string') failed.push(`${JSON.stringify(wish)}: ${plan ?? 'refused'}`)
+    for (const request of requests) {
+      const plan = await planOnly(place, request).catch(String)
+      if (plan === null || typeof plan === 'string') failed.push(`${JSON.stringify(request)}: ${plan ?? 'refused'}`)
     }
     await visitor.leave()
     expect(failed).toEqual([])
-    expect(new Set(wishes.map(({ runbook }) => runbook)).size).toBeGreaterThan(25)
+    expect(new Set(requests.map(({ runbook }) => runbook)).size).toBeGreaterThan(25)
   },
 )
 

@@ -237,7 +237,7 @@ function filled(form: RunForm, draw: SeededRandom, world: World): RandomRequest 
     if (suggested !== undefined) typed[field.name] = suggested
     const isEmpty = typed[field.name] === undefined || typed[field.name] === ''
     // Most users leave most fields unchanged.
-    if ((isEmpty && !field.optional) || draw.chance(field.rare ? 0.15 : 0.35)) {
+    if ((isEmpty && !field.optional) || draw.chance(field.advanced ? 0.15 : 0.35)) {
       const value = choose(field, draw, { world, about: about() })
       if (value !== undefined) typed[field.name] = value
     }

@@ -5,13 +5,13 @@ import type { TestContext } from './context.ts'
 import { worldOf, type RandomRequest, type World } from './offers.ts'
 
 /** Plans a change without carrying it out; null if the user may not read what the plan needs. */
-export async function planOnly({ rig }: TestContext, wish: RandomRequest): Promise<BuiltPlan | null> {
-  const book = findRunbook(wish.runbook)
-  if (!book) throw new Error(`no runbook ${wish.runbook}`)
+export async function planOnly({ rig }: TestContext, request: RandomRequest): Promise<BuiltPlan | null> {
+  const book = findRunbook(request.runbook)
+  if (!book) throw new Error(`no runbook ${request.runbook}`)
   // The harness opens only runbooks with steps of their own, but any of them gives the same reader.
-  const { pve, input } = await openCase(rig, book.batch ? anyCase : { ...wish, scenario: '' })
+  const { pve, input } = await openCase(rig, book.batch ? anyCase : { ...request, scenario: '' })
   try {
-    return await makePlan(book, book.batch ? book.input.parse(wish.input) : input, pve)
+    return await makePlan(book, book.batch ? book.input.parse(request.input) : input, pve)
   } catch (error) {
     if (error instanceof ReadRefused) return null
     throw error

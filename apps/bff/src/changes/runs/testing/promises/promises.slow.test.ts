@@ -69,10 +69,10 @@ test('renaming anything changes nothing else', { timeout }, async () => {
 
 /** A problem that occurs in several worlds is reported once, with the first of them. */
 function grouped(found: readonly BrokenPromise[]): string[] {
-  const same = ({ kind, wish, what }: BrokenPromise) =>
-    `${kind} ${wish.runbook}: ${what.join(' + ').replaceAll(/\d+/g, '#')}`
+  const same = ({ kind, request, what }: BrokenPromise) =>
+    `${kind} ${request.runbook}: ${what.join(' + ').replaceAll(/\d+/g, '#')}`
   return [...Map.groupBy(found, same).values()].map((broken) => {
-    const { seed, kind, wish, what, user, pve } = broken.toSorted((a, b) => a.seed - b.seed)[0]!
-    return `${broken.length}× ${kind} ${wish.runbook}: ${what.join(' + ')} (world ${seed}, ${user} on ${pve}, ${JSON.stringify(wish.input)})`
+    const { seed, kind, request, what, user, pve } = broken.toSorted((a, b) => a.seed - b.seed)[0]!
+    return `${broken.length}× ${kind} ${request.runbook}: ${what.join(' + ')} (world ${seed}, ${user} on ${pve}, ${JSON.stringify(request.input)})`
   })
 }

@@ -11,7 +11,7 @@ import { nodeRequests, offeredRunbookIds, randomRequestFor, worldOf, type Random
 import { planOnly } from './planning.ts'
 import { plainWorld } from './worlds.ts'
 
-type Questions = { wishes: RandomRequest[]; paths: string[] }
+type Questions = { requests: RandomRequest[]; paths: string[] }
 
 /** Shows a world with plain names and then with odd ones. Returns what differs in problems, details and plans. */
 export async function tryRenaming(simulator: Simulator, draw: SeededRandom): Promise<string[]> {
@@ -45,7 +45,7 @@ function questionsFor(place: TestContext, truth: SimulatorState, draw: SeededRan
     () => randomRequestFor(draw.one(offeredRunbookIds), draw, world) ?? [],
   ).flat()
   return {
-    wishes: [...ofGuests, ...nodeRequests(draw.one(nodes).name, draw, world)],
+    requests: [...ofGuests, ...nodeRequests(draw.one(nodes).name, draw, world)],
     paths: [
       ...nodes.map(({ name }) => `nodes/${name}/network`),
       ...storages.map(({ node, storage }) => `nodes/${node}/storage/${storage}/status`),
@@ -57,7 +57,7 @@ function questionsFor(place: TestContext, truth: SimulatorState, draw: SeededRan
 /** The simulated load of a node depends on its name. */
 const byLoad = new Set(['node-cpu-high', 'node-iowait-high'])
 
-async function answersTo({ wishes, paths }: Questions, place: TestContext): Promise<string[]> {
+async function answersTo({ requests, paths }: Questions, place: TestContext): Promise<string[]> {
   const { rig, rows, source } = place
   const problems = diagnoseOnce(source, 'production', unixSeconds(rig.clock)).outcomes.flatMap((outcome) => {
     if (byLoad.has(outcome.rule)) return []
@@ -74,9 +74,9 @@ async function answersTo({ wishes, paths }: Questions, place: TestContext): Prom
     ...problems,
     ...(await Promise.all(details)),
   ]
-  for (const [at, wish] of wishes.entries()) {
-    const parts = await planOnly(place, wish).then(partsOf, (error: unknown) => [failure(error)])
-    lines.push(...parts.map((part) => `plan ${at} ${wish.runbook}: ${part}`))
+  for (const [at, request] of requests.entries()) {
+    const parts = await planOnly(place, request).then(partsOf, (error: unknown) => [failure(error)])
+    lines.push(...parts.map((part) => `plan ${at} ${request.runbook}: ${part}`))
   }
   return lines
 }

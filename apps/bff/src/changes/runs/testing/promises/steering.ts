@@ -7,7 +7,7 @@ import { planOnly, readWorldFor } from './planning.ts'
 import { tryAndRecord, type Tally } from './trial.ts'
 import { randomWorld, type RandomWorld } from './worlds.ts'
 
-const mostWorlds = 20
+const maxWorlds = 20
 const drawsPerWorld = 12
 
 /** Runbooks that need the result of another runbook. */
@@ -39,7 +39,7 @@ const isRich = ({ world: { nodes, guests, storages } }: RandomWorld): boolean =>
 
 /** Tries a runbook as root@pam, in a fixed series of worlds and with plans that are not blocked, until it succeeds. */
 export async function steerToSuccess(simulator: Simulator, runbook: string, tally: Tally): Promise<void> {
-  for (let seed = 1, opened = 0; opened < mostWorlds && !tally.succeeded.includes(runbook); seed += 1) {
+  for (let seed = 1, opened = 0; opened < maxWorlds && !tally.succeeded.includes(runbook); seed += 1) {
     const draw = seededRandom(seed)
     const world = randomWorld(draw)
     if (!isRich(world)) continue
@@ -50,9 +50,10 @@ export async function steerToSuccess(simulator: Simulator, runbook: string, tall
       for (const id of [preparedBy[runbook] ?? [], runbook].flat()) {
         const place = await visitor.look()
         const before = await simulator.ask<SimulatorState>('/world')
-        const wish = await drawUnblocked(id, place, await readWorldFor(id, place, before), draw)
+        const request = await drawUnblocked(id, place, await readWorldFor(id, place, before), draw)
         const withoutFaults = { ...draw, chance: () => false }
-        if (wish) await tryAndRecord({ ...place, before, draw: withoutFaults, tally }, wish, { seed, pve: world.pve })
+        if (request)
+          await tryAndRecord({ ...place, before, draw: withoutFaults, tally }, request, { seed, pve: world.pve })
       }
     } finally {
       await visitor.leave()
@@ -67,8 +68,8 @@ async function drawUnblocked(
   draw: SeededRandom,
 ): Promise<RandomRequest | null> {
   for (let drawn = 0; drawn < drawsPerWorld; drawn += 1) {
-    const wish = randomRequestFor(runbook, draw, world)
-    if (wish && (await planOnly(place, wish))?.blocked === false) return wish
+    const request = randomRequestFor(runbook, draw, world)
+    if (request && (await planOnly(place, request))?.blocked === false) return request
   }
   return null
 }

@@ -29,7 +29,7 @@ import { randomWorld } from './worlds.ts'
 export type BrokenPromise = {
   kind: 'green' | 'red' | 'moved' | 'half' | 'crash'
   what: string[]
-  wish: RandomRequest
+  request: RandomRequest
   user: string
   pve: string
   seed: number
@@ -49,8 +49,8 @@ export async function tryWorld(simulator: Simulator, seed: number, changes: numb
     for (let at = 0; at < changes; at += 1) {
       const runbook = draw.one(offeredRunbookIds)
       const trial = { ...(await visitor.look()), before: await simulator.ask<SimulatorState>('/world'), draw, tally }
-      const wish = randomRequestFor(runbook, draw, await readWorldFor(runbook, trial, trial.before))
-      if (wish) await tryAndRecord(trial, wish, { seed, pve: world.pve })
+      const request = randomRequestFor(runbook, draw, await readWorldFor(runbook, trial, trial.before))
+      if (request) await tryAndRecord(trial, request, { seed, pve: world.pve })
       else exempt(trial, 'the world offers no valid request')
     }
   } finally {
@@ -60,15 +60,15 @@ export async function tryWorld(simulator: Simulator, seed: number, changes: numb
 
 export async function tryAndRecord(
   trial: Trial,
-  wish: RandomRequest,
+  request: RandomRequest,
   world: Pick<BrokenPromise, 'seed' | 'pve'>,
 ): Promise<void> {
-  const outcome = await tryWish(trial, wish).catch((error: unknown): Outcome => {
+  const outcome = await tryWish(trial, request).catch((error: unknown): Outcome => {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
     return { kind: 'crash', broken: [text.split('\n').slice(0, 4).join(' | ')] }
   })
   if (outcome && outcome.broken.length > 0)
-    trial.tally.broken.push({ ...world, kind: outcome.kind, what: outcome.broken, wish, user: trial.user })
+    trial.tally.broken.push({ ...world, kind: outcome.kind, what: outcome.broken, request, user: trial.user })
 }
 
 function exempt({ tally }: Trial, reason: Exemption): null {
@@ -100,12 +100,12 @@ function differenceOf(before: string, after: string): string {
   return `${before.slice(Math.max(0, at - 40), at + 60)} → ${after.slice(Math.max(0, at - 40), at + 60)}`
 }
 
-async function tryWish(place: Trial, wish: RandomRequest): Promise<Outcome> {
+async function tryWish(place: Trial, request: RandomRequest): Promise<Outcome> {
   const { rig, before, draw, tally } = place
-  const single = await singleOf(place, wish)
+  const single = await singleOf(place, request)
   if (!single) return exempt(place, 'a batch is blocked or empty')
   const { one, parentChecks } = single
-  if (one !== wish) exempt(place, 'only the first run of a batch is tried')
+  if (one !== request) exempt(place, 'only the first run of a batch is tried')
   const { book, input, pve, secrets } = await openCase(rig, { ...one, scenario: '' })
   let plan: BuiltPlan
   try {
@@ -129,7 +129,7 @@ async function tryWish(place: Trial, wish: RandomRequest): Promise<Outcome> {
     const { record } = await playTrial(rig, { ...one, scenario: '' }, {})
     const after = await rig.simulator.ask<SimulatorState>('/world')
     if (record.state === 'succeeded') {
-      tally.succeeded.push(wish.runbook)
+      tally.succeeded.push(request.runbook)
       const steps = book.steps(input, plan.readings, outputLookupFor({ steps: [] }))
       const { broken, shared } = brokenPromises(
         { ...plan, deletes: steps.flatMap(({ deletes = [] }) => deletes) },
@@ -146,14 +146,14 @@ async function tryWish(place: Trial, wish: RandomRequest): Promise<Outcome> {
     const warned = [...parentChecks, ...plan.checks].flatMap(({ level, says }) =>
       level === 'warning' ? [says.key] : [],
     )
-    const words = failed?.words ?? failed?.end?.words ?? ''
+    const message = failed?.words ?? failed?.end?.words ?? ''
     const expected = foretold.find(
       ({ warning, end }) =>
-        end.test(`${record.problem?.key ?? ''} ${words}`) && warned.some((key) => warning.test(key)),
+        end.test(`${record.problem?.key ?? ''} ${message}`) && warned.some((key) => warning.test(key)),
     )
     if (expected) return exempt(place, `the plan has warned about ${expected.about}`)
-    const told = [failed?.id, record.problem?.key, words, `warned: ${warned.join(', ')}`]
-    return { kind: 'green', broken: [`${record.state}: ${told.filter(Boolean).join(' · ')}`] }
+    const details = [failed?.id, record.problem?.key, message, `warned: ${warned.join(', ')}`]
+    return { kind: 'green', broken: [`${record.state}: ${details.filter(Boolean).join(' · ')}`] }
   }
   const stricter = stricterThanPve.find((candidate) => against.some(({ key }) => key === candidate))
   if (stricter) return exempt(place, `stricter than PVE: ${stricter}`)
@@ -161,7 +161,7 @@ async function tryWish(place: Trial, wish: RandomRequest): Promise<Outcome> {
   if (acts.length === 0) return exempt(place, 'the calls of a blocked plan are unknown')
   const result = await sendAnyway(place, acts, secrets)
   if (result === 'refused') {
-    tally.refusedByPve.push(wish.runbook)
+    tally.refusedByPve.push(request.runbook)
     return null
   }
   if (result !== 'done') return exempt(place, result)
@@ -174,16 +174,16 @@ const worded = ({ key, params = {} }: TranslatableMessage): string => `${key} ${
 /** A batch is tested by its first child run. The user has seen the checks of the whole batch. */
 async function singleOf(
   place: TestContext,
-  wish: RandomRequest,
+  request: RandomRequest,
 ): Promise<{ one: RandomRequest; parentChecks: BuiltPlan['checks'] } | null> {
-  const book = findRunbook(wish.runbook)
-  if (!book?.batch) return { one: wish, parentChecks: [] }
+  const book = findRunbook(request.runbook)
+  if (!book?.batch) return { one: request, parentChecks: [] }
   const { pve } = await openCase(place.rig, {
     runbook: 'guest-power',
     input: { vmid: 101, action: 'start' },
     scenario: '',
   })
-  const input = book.input.parse(wish.input)
+  const input = book.input.parse(request.input)
   const { readings, checks } = await makePlan(book, input, pve)
   if (checks.some(({ level }) => level === 'block')) return null
   const [child] = book.batch(input, readings).runs
