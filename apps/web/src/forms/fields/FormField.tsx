@@ -110,8 +110,8 @@ export function FormField({ field, control, about, onFill }: Props) {
 }
 
 /** Only typed fields are labelled as optional: lists have an empty choice instead. */
-const isWritten = ({ kind, now, standard, suggest }: FormFieldOf) =>
-  now === undefined &&
+const isWritten = ({ kind, current, standard, suggest }: FormFieldOf) =>
+  current === undefined &&
   suggest === undefined &&
   !standard &&
   ['text', 'name', 'address', 'keys', 'secret', 'tags', 'vmid', 'number'].includes(kind)
@@ -181,12 +181,10 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       return <MultiSelectField {...frame} options={guestOptions(field, about)} chosen={chosen} onChange={onChange} />
     }
     case 'checklist': {
-      const options = field
-        .options(about)
-        .map(({ value: option, label }) => ({
-          value: option,
-          label: label ? translateRunMessage(t, { key: label }) : option,
-        }))
+      const options = field.options(about).map(({ value: option, label }) => ({
+        value: option,
+        label: label ? translateRunMessage(t, { key: label }) : option,
+      }))
       return (
         <MultiSelectField
           {...frame}

@@ -30,8 +30,8 @@ export const storageOptions = ({ fits }: Picky<StorageRow>, about: FormContext, 
 }
 
 /** A guest may have a value that the field does not offer. It stays selected until the user chooses another. */
-export function withCurrentValueOption(options: Option[], { now }: FormField, { config }: FormContext): Option[] {
-  const value = String((config && now?.(config)) ?? '')
+export function withCurrentValueOption(options: Option[], { current }: FormField, { config }: FormContext): Option[] {
+  const value = String((config && current?.(config)) ?? '')
   const isListed = value === '' || options.some((option) => option.value === value)
   return isListed ? options : [{ value, label: sanitizeInlineName(value, 60) }, ...options]
 }
