@@ -226,3 +226,6 @@ export const callTargetOf = (act: Act | null): CallTarget | null => (act?.kind =
 
 /** Whether an act is a shell command that can destroy data or break the cluster. */
 export const isRiskyAct = (act: Act | null) => act?.kind === 'shell' && commandRisk(act.command) === 'risky'
+
+export const withDigest = (act: Act, digest?: string | null): Act =>
+  digest && act.kind === 'pve' ? { ...act, parameters: { ...act.parameters, digest } } : act

@@ -57,6 +57,8 @@ type BeforeWrite = {
   isAlreadyDone?(pve: PveReader): Promise<boolean>
   /** For a step that destroys data: it is only repeated while its target is as this run left it. */
   targetState?: TargetState
+  /** Read before the guard and sent with the call, so that PVE refuses it after an edit that the guard did not see. */
+  digest?(pve: PveReader): Promise<string | null>
   /** The last check before the write. A message stops the run. */
   guard?(pve: PveReader): Promise<TranslatableMessage | null>
   /** Reads the state that `undo` needs. It is saved before the write, so that a crash loses nothing. */
@@ -181,7 +183,7 @@ export type OverwrittenSettings = {
   /** One sentence instead of the list of settings, for an undo that removes the whole object. */
   says?: TranslatableMessage
   /** Sent with the undo, so that PVE refuses it after a concurrent edit. */
-  digest?(pve: PveReader): Promise<string>
+  digest?(pve: PveReader): Promise<string | null>
 }
 
 /** Identifies the object that a step destroys, so that a resumed run does not destroy a newer one of the same name. */

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { type Act, isRiskyAct, callTargetOf } from '../acts.ts'
+import { callTargetOf, isRiskyAct, withDigest, type Act } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
@@ -39,9 +39,10 @@ export async function advanceStep(doing: StepContext): Promise<StepResult> {
   if (record.state !== 'doing') {
     const confirmation = await awaitConfirmation(doing)
     if (confirmation) return confirmation
+    const digest = await step.digest?.(ports.proof)
     const ready = await prepareWrite(doing, step.act)
     if (ready) return ready
-    const ended = await sendOnce(doing, step.act)
+    const ended = await sendOnce(doing, withDigest(step.act, digest))
     if (ended) return ended
   } else {
     const ended = await unlessCutOff(doing, pickUp(doing, step.act))
@@ -247,6 +248,7 @@ async function settleDoubt(
     const reason = act.kind === 'shell' ? step.explainFailure?.(end) : null
     return failStep(doing, { says: once ?? reason ?? say('engine.doubt'), words: record.words, doubtful: true })
   }
+  const digest = await step.digest?.(ports.proof)
   const against = (await targetChangedReason(doing)) ?? (await step.guard?.(ports.pve))
   if (against) return failStep(doing, { says: against, words: record.words, doubtful: true })
   const held = checkBeforeSending(doing, act)
@@ -254,7 +256,7 @@ async function settleDoubt(
     return failStep(doing, { says: say('engine.doubt'), words: record.words, doubtful: true })
   if (held) return held
   await ports.note(run, { step: record.id, kind: 'state', text: 'sent-again' })
-  return sendOnce(doing, act)
+  return sendOnce(doing, withDigest(act, digest))
 }
 
 async function followTask(doing: StepContext): Promise<StepResult> {
