@@ -23,6 +23,7 @@ import {
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
+import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
 import { waitingManualStep } from './manual-step.ts'
@@ -50,7 +51,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     ...(ownerOf(record) !== record.user && { token: record.user }),
     startedAt: record.startedAt,
     endedAt: record.endedAt,
-    stepsDone: record.steps.filter((step) => step.state === 'done' || step.state === 'skipped').length,
+    stepsDone: children ? countBatchStepsDone(record, children) : record.steps.filter(isStepDone).length,
     stepsTotal: record.steps.length,
     told: record.state === 'succeeded' ? (lastNeededStep(record)?.problem ?? null) : (record.left ?? problemOf(record)),
     parent: record.parent,

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import type { PlannedAction, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
 import { batchRunbookId, say, worstImpact, type ChildRun, type Json, type Runbook } from '@steward/runbooks'
 import { isHeldUp } from './busy-guests.ts'
+import { batchStepId } from './steps-done.ts'
 
 /** In a batch of up to this many child runs, each reads PVE by itself, as a single run does. */
 export const smallBatchSize = 20
@@ -157,7 +158,8 @@ function stepsOf(children: readonly ChildPlan[], { withLooks }: { withLooks: boo
       const numberOf = (own: number) => (own < 0 ? (starts[-own - 1] ?? 0) : (places.get(own) ?? start))
       steps.push({
         ...step,
-        ...(at === 0 ? { id: plan.subject.id, title: plan.title } : { id: `${plan.subject.id}/${step.id}` }),
+        id: batchStepId(plan.subject.id, step.id, at),
+        ...(at === 0 && { title: plan.title }),
         act: renumbered(step.act, numberOf),
       })
     }
