@@ -1,6 +1,8 @@
 import type { FastifyInstance } from 'fastify'
+import type { Runs } from '../../changes/runs/area.ts'
 import { renderClusterMetrics } from '../../outbound/metrics/metrics.ts'
 import { createMonotonicCounters } from '../../outbound/metrics/monotonic-counters.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { streamText } from '../plugins/compression.ts'
@@ -9,7 +11,12 @@ import type { RequestAuth } from './auth.ts'
 /** Serves metrics to Prometheus, which authenticates with a PVE API token and gets what that token may see. */
 export function installMetricsRoute(
   app: FastifyInstance,
-  { requestAuth, clock }: { requestAuth: RequestAuth; clock: Clock },
+  {
+    requestAuth,
+    clock,
+    registry,
+    runs,
+  }: { requestAuth: RequestAuth; clock: Clock; registry: ClusterRegistry; runs: Pick<Runs, 'restoreTests'> },
 ) {
   const totals = new WeakMap<ClusterPoller, ReturnType<typeof createMonotonicCounters>>()
 
@@ -19,12 +26,14 @@ export function installMetricsRoute(
     await poller.membersNow()
     const totalsOf = totals.get(poller) ?? createMonotonicCounters()
     totals.set(poller, totalsOf)
+    const tests = await runs.restoreTests.ofCluster(registry.get(request.params.cluster))
     const measured = {
       clusterStatus: clusterView.status(),
       guests: view.rows('guests'),
       nodes: view.rows('nodes'),
       storages: view.rows('storages'),
       findings: view.rows('findings'),
+      restoreTests: tests.filter(({ vmid, at }) => at >= clusterView.originOf(String(vmid)).since),
       readAt: poller.readAt(),
       known: {
         inputs: poller.gathered().inputs,

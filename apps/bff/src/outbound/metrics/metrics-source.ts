@@ -1,4 +1,4 @@
-import type { ClusterStatus, FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow, GuestRow, NodeRow, RestoreTestRow, StorageRow } from '@steward/contracts'
 import type { ClusterState, ClusterReadings } from '@steward/cluster-state'
 import type { ReadingStore } from '../../pve/readers/reading-store.ts'
 
@@ -11,6 +11,8 @@ export type MetricsSource = {
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
   findings: readonly FindingRow[]
+  /** Newest first. Includes those of guests that the user may not see. */
+  restoreTests: readonly RestoreTestRow[]
   /** When the cluster was last read (Unix seconds); null: never. */
   readAt: number | null
   known: {

@@ -32,6 +32,7 @@ test('exports each guest, node and storage, without samples for unknown values',
     if (up === null) expect(body).not.toContain(`pve_up{id="${row.kind}/${row.id}"}`)
     else expect(body).toContain(`pve_up{id="${row.kind}/${row.id}"} ${up}\n`)
   }
+  expect(body).toContain('steward_guest_last_good_restore_test_timestamp_seconds{id="qemu/101"} 0\n')
   expect(body).toMatch(/^steward_quorate 1$/m)
   expect(body).toMatch(/^steward_problems\{severity="critical"\} \d+$/m)
 })

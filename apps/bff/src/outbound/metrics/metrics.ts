@@ -1,4 +1,5 @@
 import { guestVerdict } from '@steward/verdicts'
+import { backupMetrics } from './backup-metrics.ts'
 import { exporterServiceMetrics } from './exporter-metrics.ts'
 import { guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
 import { metricsOfResources } from './resources.ts'
@@ -13,6 +14,7 @@ export const renderClusterMetrics = (measured: MetricsSource, now: number): Iter
     ...metricsOfResources(measured, now),
     ...exporterServiceMetrics(measured),
     ...ownMetrics(measured, now),
+    ...backupMetrics(measured),
   ])
 
 const worksValues = { works: 1, down: 0, off: null, changing: null, unknown: null } as const
