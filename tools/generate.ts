@@ -10,6 +10,7 @@ import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts
 import { pveWrites } from './generate/pve-writes.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
+import { textPlaces } from './generate/text-places.ts'
 
 /**
  * Writes docs/generated, the list of rules, the guests' update script, the dispatcher, a copy of the lockfile, and the version in the deployment
@@ -111,6 +112,7 @@ function ruleIndex(): string {
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
 put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
+put(join(root, 'packages/contracts/src/generated/text-places.ts'), textPlaces())
 put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 
 const guestUpdate = join(root, 'packages/runbooks/src/guest-update/script')

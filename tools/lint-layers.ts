@@ -7,7 +7,7 @@ const layers: Readonly<Record<string, string>> = {
   'packages/runbooks/src': `* generated messages channel reader form < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init < guest < hardware < settings < template < new-guest
     < disk-import < desired-state < notifications < cluster < network < repair < node < revert < save-point
-    < guest-update < restore-test < updates < space < remedies < export
+    < guest-update < restore-test < updates < space < remedies < export api-docs
     < ad-hoc-batch.ts offer-titles.ts registry.ts upgrade-run.ts forms.ts index.ts`,
 }
 

@@ -203,3 +203,6 @@ export const openIdReturnPath = '/api/session/openid'
  * These do not keep the session alive.
  */
 export const backgroundRequestMarker = 'by-itself'
+
+/** The value of `x-steward` on the web app's other requests. */
+export const userRequestMarker = 'used'

@@ -19,12 +19,22 @@ export const ScheduleAction = z.discriminatedUnion('kind', [
     .object({
       kind: z.literal('snapshot'),
       guests: GuestSelector,
-      keepCount: z.int().min(1).max(1000).nullable(),
-      keepDays: z.int().min(1).max(3650).nullable(),
+      keepCount: z
+        .int()
+        .min(1)
+        .max(1000)
+        .nullable()
+        .describe('How many of the newest snapshots to keep; null for no limit.'),
+      keepDays: z
+        .int()
+        .min(1)
+        .max(3650)
+        .nullable()
+        .describe('The age in days at which a snapshot is deleted; null for no limit.'),
     })
     .refine(({ keepCount, keepDays }) => keepCount !== null || keepDays !== null, {
       path: ['keepCount'],
-      message: 'Set keepCount, keepDays or both.',
+      message: 'Set keep-last, keepDays or both.',
     })
     .describe('A snapshot expires when it exceeds either limit. At least one must be set.'),
   z.object({
@@ -33,7 +43,9 @@ export const ScheduleAction = z.discriminatedUnion('kind', [
       .array(z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/))
       .min(1)
       .max(64),
-    runningGuests: z.enum(['migrate', 'shutdown']),
+    runningGuests: z
+      .enum(['migrate', 'shutdown'])
+      .describe('What happens to the running guests of a node that has to reboot.'),
   }),
 ])
 export type ScheduleAction = z.infer<typeof ScheduleAction>

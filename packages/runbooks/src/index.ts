@@ -13,6 +13,7 @@ export {
   type ShellModeOf,
 } from './acts.ts'
 export { nodesJoinedByRun } from './cluster/join.ts'
+export { aliasesOf, apiNamesOf, resolveAliases, snapshotRetentionAliases, type Aliases } from './form/aliases.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
 export type { FormContext } from './form/fields.ts'
 export { serializePlanIdentity } from './engine/plan.ts'

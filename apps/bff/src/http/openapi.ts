@@ -1,11 +1,17 @@
 import { buildOpenApi, type OpenApiDocument } from '@steward/contracts/openapi'
-import { findRunbook, batchRunbookId, runbooks } from '@steward/runbooks'
+import { findRunbook, batchRunbookId, runbooks, snapshotRetentionAliases } from '@steward/runbooks'
+import { describeInput, withAliases } from '@steward/runbooks/api-docs'
 import { version } from '../version.ts'
 import type { Cookies } from './plugins/cookies.ts'
 
 /** Builds this server's OpenAPI document. Import this module on demand: it loads the schemas of all responses. */
 export function describeApi(basePath: string, cookies: Cookies): OpenApiDocument {
   const books = [...runbooks, findRunbook(batchRunbookId) ?? []].flat()
-  const runbookInputs = Object.fromEntries(books.map(({ id, input }) => [id, input]))
-  return buildOpenApi({ version, basePath, cookies: cookies.names, runbookInputs })
+  return buildOpenApi({
+    version,
+    basePath,
+    cookies: cookies.names,
+    runbookInputs: Object.fromEntries(books.map((book) => [book.id, describeInput(book)])),
+    toActionInput: (action) => withAliases(action, snapshotRetentionAliases),
+  })
 }

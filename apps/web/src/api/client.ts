@@ -6,6 +6,7 @@ import {
   isRouteName,
   type RouteName,
   routes,
+  userRequestMarker,
 } from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
 import { basePath } from './base-path.ts'
@@ -96,7 +97,7 @@ export async function sendApiRequest<T>({ method, path, body, file, signal }: Re
   if (refused) throw refused
   const call = `${method} ${path}`
   const before = signIns
-  const headers: Record<string, string> = { 'x-steward': used ? 'used' : backgroundRequestMarker }
+  const headers: Record<string, string> = { 'x-steward': used ? userRequestMarker : backgroundRequestMarker }
   used = false
   if (body !== undefined) headers['content-type'] = 'application/json'
   if (file) headers['content-type'] = 'application/octet-stream'

@@ -1,4 +1,3 @@
-import type { z } from 'zod'
 import { errorCodes } from '../errors.ts'
 import * as replies from '../replies/index.ts'
 import { areaNames, listEndpoints, type Endpoint, type RouteArea } from '../schemas/index.ts'
@@ -12,7 +11,9 @@ export type OpenApiOptions = {
   basePath: string
   cookies: CookieNames
   /** The input schema of each runbook, by ID. */
-  runbookInputs: Readonly<Record<string, z.ZodType>>
+  runbookInputs: Readonly<Record<string, JsonSchema>>
+  /** Converts a schedule's action as it is stored to the one that requests send. */
+  toActionInput: (action: JsonSchema) => JsonSchema
 }
 
 const areaDescriptions: Readonly<Record<RouteArea, string>> = {
@@ -32,15 +33,32 @@ const areaDescriptions: Readonly<Record<RouteArea, string>> = {
   server: 'Steward itself: certificate, releases, backups, audit log and demo.',
 }
 
+const introduction = [
+  'The API of Steward, a dashboard for Proxmox VE. Send a PVE API token with each request, and begin with ' +
+    '`listClusterLines` (`GET /api/clusters`), which returns the ID of your cluster.',
+  'To read: `listFindings` has the problems, `listGuests` each guest with its `lastBackup`, and `readBackupHistory` ' +
+    'all backups and failures. `diagnosis` in `readCluster` says what could not be checked.',
+  'To change something, choose a runbook from `RunRequest` and send it with its input to `planRun`. Unless the plan ' +
+    'is `blocked`, send its `runbook`, `input`, `hash` and any `confirm` to `startRun`, with a random `key`. Then ' +
+    'poll `readRun` until `endedAt` is set or `state` is `needs-attention`.',
+  'Messages, problems and errors have a sentence in `text`: in English, or in Simplified Chinese with ' +
+    '`Accept-Language: zh-CN`. Times are Unix seconds and sizes are bytes, unless a description names another unit. ' +
+    'Later releases may add fields and enum values, so ignore unknown ones.',
+].join('\n\n')
+
 const json = 'application/json'
 const endpointParts = ['params', 'query', 'body', 'response'] as const
 type EndpointSchemas = { [Part in (typeof endpointParts)[number]]?: JsonSchema | undefined }
 
 /** Generates the OpenAPI document from the same schemas that validate requests and define the types of responses. */
-export function buildOpenApi({ version, basePath, cookies, runbookInputs }: OpenApiOptions): OpenApiDocument {
+export function buildOpenApi({
+  version,
+  basePath,
+  cookies,
+  runbookInputs,
+  toActionInput,
+}: OpenApiOptions): OpenApiDocument {
   const endpoints = listEndpoints()
-  const named: Record<string, z.ZodType> = { ...replies }
-  for (const [id, input] of Object.entries(runbookInputs)) named[inputName(id)] = input
   // An endpoint's own schemas are converted in the same pass, so that they refer to the named ones.
   const own = endpoints.flatMap((endpoint) =>
     endpointParts.flatMap((part) => {
@@ -48,7 +66,7 @@ export function buildOpenApi({ version, basePath, cookies, runbookInputs }: Open
       return schema ? [{ key: `${endpoint.name}.${part}`, schema }] : []
     }),
   )
-  const converted = toJsonSchemas(named, own)
+  const converted = toJsonSchemas(replies, own)
 
   const paths: OpenApiDocument['paths'] = {}
   for (const endpoint of endpoints) {
@@ -61,16 +79,19 @@ export function buildOpenApi({ version, basePath, cookies, runbookInputs }: Open
     info: {
       title: 'Steward',
       version,
-      description:
-        'The API of Steward, a dashboard for Proxmox VE. Later releases may add fields and enum values, so ignore ' +
-        'unknown ones. Times are Unix seconds and sizes are bytes, unless a description says otherwise.',
+      description: introduction,
       license: { name: 'MIT', identifier: 'MIT' },
     },
     servers: [{ url: basePath || '/' }],
     tags: areaNames.map((name) => ({ name, description: areaDescriptions[name] })),
     paths,
     components: {
-      schemas: { ...converted.named, RunRequest: runRequest(Object.keys(runbookInputs)) },
+      schemas: {
+        ...converted.named,
+        ...Object.fromEntries(Object.entries(runbookInputs).map(([id, input]) => [inputName(id), input])),
+        RunRequest: runRequest(runbookInputs),
+        ScheduleActionInput: { oneOf: converted.named['ScheduleAction']?.oneOf?.map(toActionInput) ?? [] },
+      },
       responses: {
         BadRequest: errorResponse(400),
         Unauthorized: errorResponse(401),
@@ -85,13 +106,16 @@ export function buildOpenApi({ version, basePath, cookies, runbookInputs }: Open
 /** `guest-clone` becomes `GuestCloneInput`. */
 const inputName = (id: string) => `${id.replaceAll(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase())}Input`
 
-const runRequest = (ids: readonly string[]): JsonSchema => ({
+const runRequest = (inputs: OpenApiOptions['runbookInputs']): JsonSchema => ({
   description: 'A runbook and its input.',
-  oneOf: ids.toSorted().map((id) => ({
-    type: 'object',
-    properties: { runbook: { type: 'string', const: id }, input: schemaRef(inputName(id)) },
-    required: ['runbook', 'input'],
-  })),
+  oneOf: Object.keys(inputs)
+    .toSorted()
+    .map((id) => ({
+      description: inputs[id]?.description ?? '',
+      type: 'object',
+      properties: { runbook: { type: 'string', const: id }, input: schemaRef(inputName(id)) },
+      required: ['runbook', 'input'],
+    })),
 })
 
 function errorResponse(status?: number): ApiResponse {
@@ -105,7 +129,9 @@ function errorResponse(status?: number): ApiResponse {
 function operationOf(endpoint: Endpoint, { params, query, body, response = {} }: EndpointSchemas): ApiOperation {
   const { name, summary, area, access, method, rawBody, mediaType = json, statuses = [200] } = endpoint
   const error = (component: string) => ({ $ref: `#/components/responses/${component}` })
-  const content = body ? { [json]: { schema: withRunRequest(body) } } : rawBody && { [rawBody]: { schema: {} } }
+  const content = body
+    ? { [json]: { schema: withRunRequest(withActionInput(body)) } }
+    : rawBody && { [rawBody]: { schema: {} } }
   const responseFor = (status: number): ApiResponse =>
     bodiless[status] ?? {
       description: status === 200 ? 'Success.' : 'The check failed.',
@@ -139,6 +165,11 @@ function withRunRequest(body: JsonSchema): JsonSchema {
   if (!runbook || !input) return body
   const required = body.required?.filter((name) => name in properties) ?? []
   return { allOf: [schemaRef('RunRequest'), { ...body, properties, required }] }
+}
+
+function withActionInput(body: JsonSchema): JsonSchema {
+  if (!body.properties?.['recurrence']) return body
+  return { ...body, properties: { ...body.properties, action: schemaRef('ScheduleActionInput') } }
 }
 
 const parametersOf = (place: ApiParameter['in'], { properties = {}, required = [] }: JsonSchema = {}): ApiParameter[] =>

@@ -16,7 +16,7 @@ export const securitySchemes = (cookies: CookieNames): OpenApiDocument['componen
     type: 'apiKey',
     in: 'header',
     name: 'x-steward',
-    description: 'Prevents cross-site request forgery. Send any value, except with GET or with an API token.',
+    description: 'Prevents cross-site request forgery. Send `1`, except with GET or with an API token.',
   },
   boardDevice: { type: 'apiKey', in: 'cookie', name: cookies.board, description: 'The cookie that `openBoard` sets.' },
   embedKey: { type: 'apiKey', in: 'header', name: boardKeyHeader, description: 'The key that `createEmbed` returns.' },

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { replyText } from '../reply-text.ts'
 import { errorCodes, isErrorCode } from '../errors.ts'
 import { TranslatableMessage } from './run-plans.ts'
 
@@ -52,6 +53,7 @@ export const RefusalKey = z
     'proxy-only',
     'request-malformed',
     'role-edited',
+    'run-not-owner',
     'run-permissions',
     'schedule-cron',
     'schedule-gone',
@@ -94,9 +96,14 @@ export const ErrorBody = z
   .object({
     code: ErrorCode,
     message: z.string().describe('In English, for logs and scripts.'),
+    text: replyText('error', 'The most specific cause'),
     requestId: z.string().describe("Identifies the request in Steward's log."),
     reason: z
-      .object({ key: RefusalKey, params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional() })
+      .object({
+        key: RefusalKey,
+        params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional(),
+        text: replyText('reason', 'The cause'),
+      })
       .exactOptional()
       .describe('The specific cause, as a key with parameters that a client can translate.'),
     fields: z
@@ -106,7 +113,7 @@ export const ErrorBody = z
     says: z
       .record(z.string(), TranslatableMessage)
       .exactOptional()
-      .describe('A translatable message for each invalid form field.'),
+      .describe('For the input of a runbook or schedule: a message for each invalid field that has one, by path.'),
     pve: z
       .object({ status: z.int().nullable(), path: z.string(), message: z.string() })
       .exactOptional()

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { replyText } from '../reply-text.ts'
 import { Explanation, Repair } from './causes.ts'
 
 export const FindingSeverity = z.enum(['critical', 'warning', 'notice'])
@@ -21,7 +22,8 @@ export type FindingEvidence = z.infer<typeof FindingEvidence>
 export const FindingRow = z
   .object({
     id: z.string().describe('`<rule>:<subject kind>/<subject id>`: the same problem always has the same id.'),
-    rule: z.string(),
+    rule: z.string().describe('The ID of the rule that has found it, as in `listRules`.'),
+    text: replyText('problem', 'The headline of the problem'),
     area: z.string(),
     severity: FindingSeverity,
     impact: z
@@ -29,9 +31,11 @@ export const FindingRow = z
       .exactOptional()
       .describe('`outage`: something does not work now. Absent for problems last seen by a release before 0.8.'),
     subject: FindingSubject,
-    params: z.record(z.string(), z.union([z.string(), z.number()])),
+    params: z
+      .record(z.string(), z.union([z.string(), z.number()]))
+      .describe('The values in `text`. Their names depend on the rule.'),
     evidence: z.array(FindingEvidence),
-    fix: z.string().describe('The guide that explains the fix: the strings `guides:<fix>.*`.'),
+    fix: z.string().describe('The ID of the guide that the web app shows for it.'),
     repairs: z.array(Repair).exactOptional().describe('The gentlest first. Absent if only the guide helps.'),
     explanation: Explanation.omit({ repairs: true }).exactOptional().describe('For a problem that is about a failure.'),
     state: z.enum(['pending', 'open', 'resolved']),
@@ -40,7 +44,7 @@ export const FindingRow = z
     since: z
       .number()
       .describe('When the current occurrence began; equals `firstSeenAt` unless the problem was resolved in between.'),
-    confirmedAt: z.number().nullable(),
+    confirmedAt: z.number().nullable().describe('When it changed from `pending` to `open`.'),
     severityChangedAt: z.number().nullable(),
     resolvedAt: z.number().nullable(),
     unseenSince: z
@@ -50,8 +54,14 @@ export const FindingRow = z
         "Set while the rule's input cannot be read, so that this is only the last known state. " +
           'For a resolved problem: it was closed without being seen to end.',
       ),
-    snooze: z.object({ until: z.number(), reason: z.string(), by: z.string() }).nullable(),
-    onPurpose: z.object({ at: z.number(), reason: z.string(), by: z.string() }).nullable(),
+    snooze: z
+      .object({ until: z.number(), reason: z.string(), by: z.string() })
+      .nullable()
+      .describe('A user has hidden the problem until `until`.'),
+    onPurpose: z
+      .object({ at: z.number(), reason: z.string(), by: z.string() })
+      .nullable()
+      .describe('A user has marked the problem as intended.'),
     eventAt: z
       .number()
       .exactOptional()
@@ -62,12 +72,12 @@ export const FindingRow = z
       .number()
       .exactOptional()
       .describe(
-        'The problem already existed when the cluster was added, so unless it is critical, notifications begin ' +
-          'only at this time (Unix seconds).',
+        'When notifications about it begin, unless it is critical. Only set for a problem that already existed ' +
+          'when the cluster was added.',
       ),
   })
   .describe(
-    'A problem and its history. Its description is the strings `rules:<rule>.*` filled in with `params`. ' +
+    'A problem and its history. It needs attention if `state` is `open`, `onPurpose` is null and no `snooze` lasts. ' +
       '`pending`: seen, but not yet confirmed. `resolved` problems are kept for a day.',
   )
 export type FindingRow = z.infer<typeof FindingRow>
@@ -106,7 +116,7 @@ export const RuleSetting = z.object({
   name: z.string(),
   unit: z.string(),
   value: z.number(),
-  standard: z.number(),
+  standard: z.number().describe('The default value.'),
   min: z.number(),
   max: z.number(),
 })
@@ -115,12 +125,16 @@ export type RuleSetting = z.infer<typeof RuleSetting>
 export const RuleRow = z
   .object({
     id: z.string(),
+    text: replyText('rule', 'The title of the rule'),
     area: z.string(),
     severity: FindingSeverity,
     state: z.enum(['ok', 'found', 'not-checked', 'crashed', 'off']),
     findings: z.int().describe('The number of problems that the rule has found.'),
-    needs: z.array(z.string()),
-    why: z.object({ part: z.string(), reason: z.string(), message: z.string() }).nullable(),
+    needs: z.array(z.string()).describe('The inputs that the rule reads.'),
+    why: z
+      .object({ part: z.string(), reason: z.string(), message: z.string() })
+      .nullable()
+      .describe('The missing input, if the rule could not be checked.'),
     unseen: z
       .array(
         z.object({
@@ -134,7 +148,7 @@ export const RuleRow = z
       .describe('The number of nodes or guests for which an input is unknown, by reason. `keys` lists the first few.'),
     fix: z.string(),
     learnMore: z.string().nullable(),
-    switchedByHand: z.boolean(),
+    switchedByHand: z.boolean().describe('A user has turned the rule on or off, whatever the profile says.'),
     settings: z.array(RuleSetting),
   })
   .describe('A rule, its inputs, and whether it can run in this cluster.')
@@ -164,12 +178,14 @@ export const StuckReply = z
   .object({
     checkedAt: z.number(),
     verdict: z.string(),
+    text: replyText('stuck-verdict', 'The conclusion'),
     params: z.record(z.string(), z.union([z.string(), z.number()])),
     stations: z.array(
       z.object({
         name: z.string(),
         state: z.enum(['fine', 'held', 'cause', 'not-checked', 'not-needed', 'not-in-use']),
         say: z.string(),
+        text: replyText('stuck-station', 'What was found here'),
         params: z.record(z.string(), z.union([z.string(), z.number()])),
         evidence: z.string().nullable(),
         readAt: z.number().nullable(),
@@ -183,11 +199,10 @@ export const StuckReply = z
     forecast: z.object({
       will: z.enum(['works', 'likely', 'may-hang', 'refused', 'forced', 'unknown']),
       why: z.string(),
+      text: replyText('stuck-forecast', 'Whether a shutdown would work, and why'),
       waitsSec: z.number().nullable(),
       params: z.record(z.string(), z.union([z.string(), z.number()])),
     }),
   })
-  .describe(
-    'Why a guest is stuck and whether a shutdown would work, as keys of `stuck:*` strings with their parameters.',
-  )
+  .describe('Why a guest is stuck and whether a shutdown would work.')
 export type StuckReply = z.infer<typeof StuckReply>

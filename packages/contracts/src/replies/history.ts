@@ -48,7 +48,13 @@ export const HistorySeries = z
   .describe('Samples at equal intervals; null where there is none.')
 export type HistorySeries = z.infer<typeof HistorySeries>
 
-export const HistoryProblem = FindingRow.pick({ id: true, rule: true, severity: true, params: true }).extend({
+export const HistoryProblem = FindingRow.pick({
+  id: true,
+  rule: true,
+  text: true,
+  severity: true,
+  params: true,
+}).extend({
   at: z.number(),
   endedAt: z.number().nullable().describe('null while the problem exists.'),
 })

@@ -102,7 +102,7 @@ export const ProblemGroup = z
       .describe('When the problems will be sent (Unix seconds); null if something else must change first.'),
     count: z.int(),
     problems: z
-      .array(FindingRow.pick({ id: true, rule: true, severity: true, params: true }))
+      .array(FindingRow.pick({ id: true, rule: true, text: true, severity: true, params: true }))
       .describe('The most severe problems of the group.'),
   })
   .describe('The problems of one cluster that have the same delivery state at one target.')

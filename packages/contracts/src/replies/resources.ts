@@ -130,10 +130,10 @@ export const GuestRow = z
       .nullable()
       .describe('The HA state, which differs from the run state. null: not managed by HA, or not known.'),
     startedAt: z.number().nullable(),
-    cpu: z.number().nullable(),
-    cpuMax: z.number().nullable(),
-    memory: z.number().nullable(),
-    memoryMax: z.number().nullable(),
+    cpu: z.number().nullable().describe('The load of its CPUs, from 0 to 1.'),
+    cpuMax: z.number().nullable().describe('The number of its CPUs.'),
+    memory: z.number().nullable().describe('Used bytes.'),
+    memoryMax: z.number().nullable().describe('Assigned bytes.'),
     diskUsed: z.number().nullable(),
     diskMax: z.number().nullable(),
     netIn: z.number().nullable(),
@@ -166,7 +166,7 @@ export const NodeRow = z.object({
   votes: z.int().nullable(),
   startedAt: z.number().nullable(),
   cpu: z.number().nullable(),
-  cpuMax: z.number().nullable(),
+  cpuMax: z.number().nullable().describe('The number of its CPU threads.'),
   memory: z.number().nullable().describe('Used bytes, without `arc`.'),
   arc: z
     .number()

@@ -1,12 +1,17 @@
 import { z } from 'zod'
+import { replyText } from '../reply-text.ts'
 import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
 
 export const TranslatableMessage = z
-  .object({ key: z.string(), params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional() })
+  .object({
+    key: z.string(),
+    params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional(),
+    text: replyText('message', 'The message'),
+  })
   .describe(
-    'A translatable message: the key of a string in the `runs` namespace, and its parameters. Parameters may ' +
-      'contain untrusted text, such as guest names.',
+    'A message. Show `text` to people; compare `key` and `params` in programs, because the wording may change. ' +
+      'It may contain untrusted text, such as guest names.',
   )
 export type TranslatableMessage = z.infer<typeof TranslatableMessage>
 
@@ -93,9 +98,11 @@ export const PlannedAction = z
 export type PlannedAction = z.infer<typeof PlannedAction>
 
 export const RunCheck = z.object({
-  id: z.string(),
-  level: z.enum(['ok', 'warning', 'block']),
-  says: TranslatableMessage,
+  id: z.string().describe('In a batch, the checks of a child run begin with its subject, such as `101/`.'),
+  level: z
+    .enum(['ok', 'warning', 'block'])
+    .describe('`block` prevents the start. In a batch, the reason why a child run is blocked is a `warning`.'),
+  says: TranslatableMessage.describe('The result of the check.'),
   command: z.string().exactOptional().describe('A shell command that fixes the problem.'),
   instead: z
     .object({ runbook: RunbookName, input: z.unknown() })
@@ -122,10 +129,7 @@ export const RunCheck = z.object({
       params: z.record(z.string(), z.union([z.string(), z.number()])),
     })
     .exactOptional()
-    .describe(
-      'The underlying problem, described by the strings `rules:<rule>.*`. `id` is null if the problem list does ' +
-        'not show it.',
-    ),
+    .describe('The underlying problem, as in `listFindings`. `id` is null if the problem list does ' + 'not show it.'),
   overrideKey: z
     .string()
     .exactOptional()
@@ -187,7 +191,9 @@ export type PlannedStep = z.infer<typeof PlannedStep>
 
 export const RunImpact = z
   .object({
-    downtime: z.enum(['none', 'restart', 'off', 'paused', 'for-good', 'maybe']),
+    downtime: z
+      .enum(['none', 'restart', 'off', 'paused', 'for-good', 'maybe'])
+      .describe('How guests are interrupted. `for-good`: they no longer exist afterwards.'),
     irreversible: z
       .literal(true)
       .exactOptional()
@@ -228,13 +234,21 @@ export const RunPlan = z
     rollback: TranslatableMessage.exactOptional().describe(
       'When the run rolls itself back without asking, and what is lost then.',
     ),
-    needsRoot: z.boolean(),
+    needsRoot: z.boolean().describe('A step needs the password of root@pam, which an API token cannot supply.'),
     missing: z
-      .array(z.object({ path: z.string(), privilege: z.string(), command: z.string(), on: z.string().exactOptional() }))
+      .array(
+        z.object({
+          path: z.string(),
+          privilege: z.string(),
+          command: z.string(),
+          on: z.string().exactOptional(),
+          text: replyText('permission', 'What is missing'),
+        }),
+      )
       .describe(
         'Missing permissions, each with the command that grants it. `on` names the cluster if it is a different one.',
       ),
-    blocked: z.boolean(),
+    blocked: z.boolean().describe('The run cannot start. The `text` in `checks[].says` and `missing[]` says why.'),
     busyWith: z.int().nullable().describe('The ID of an active run on the same object.'),
     saves: z
       .array(z.int())
@@ -251,7 +265,7 @@ export const RunPlan = z
         'The keys to send in `override`. Present if only open problems block the plan and this user may override ' +
           'them.',
       ),
-    hash: z.string(),
+    hash: z.string().describe('Send it to `startRun`.'),
   })
   .describe(
     'What a run would do, before anything is sent. `hash` identifies this exact plan; the run does not start ' +

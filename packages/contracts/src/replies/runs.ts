@@ -39,7 +39,7 @@ export const RunStepView = PlannedStep.extend({
   upid: z.string().nullable().describe('The PVE task that carries out the step.'),
   found: z
     .record(z.string(), z.union([z.string(), z.number()]))
-    .describe("The step's outputs, keyed by the names in `runs:output.*`."),
+    .describe("The step's outputs by name, such as `vmid`."),
   problem: TranslatableMessage.nullable().describe('Why the step failed, or a warning if it succeeded.'),
   words: z.string().nullable().describe("PVE's own message; untrusted input."),
   unanswered: z
@@ -73,13 +73,15 @@ export const RunRow = z.object({
     .string()
     .nullable()
     .describe('The node on which the user must run a shell command before the run continues.'),
-  user: z.string(),
+  user: z.string().describe('The user or API token that the run belongs to.'),
   token: z.string().exactOptional().describe('The ID of the API token that acts on behalf of `user`.'),
   startedAt: z.number(),
-  endedAt: z.number().nullable(),
-  stepsDone: z.int(),
-  stepsTotal: z.int(),
-  told: TranslatableMessage.nullable().describe('How the run ended: why it failed, or the result of its last step.'),
+  endedAt: z.number().nullable().describe('null until the run has reached a final state.'),
+  stepsDone: z.int().describe('The steps that are done or were skipped, including those of child runs.'),
+  stepsTotal: z.int().describe('The number of steps in the plan, including those of child runs.'),
+  told: TranslatableMessage.nullable().describe(
+    'The closing message: why the run has failed or stopped, or a remark of its last step. null if there is none; `result.outcome` says what a run has achieved.',
+  ),
   parent: z.int().nullable().describe('The ID of the parent run, if this is a child run.'),
   children: z
     .object({ total: z.int(), ended: z.int(), failed: z.int() })
@@ -113,7 +115,7 @@ export const RunLogEntry = z
     text: z
       .string()
       .describe(
-        'For the kinds `state` and `person`, names the string `runs:log-<text>`. Calls and responses are ' +
+        'For the kinds `state` and `person`, a keyword such as `cancel`. Calls and responses are ' +
           'verbatim, as sent or received.',
       ),
     user: z.string(),
@@ -194,9 +196,9 @@ export type RunResult = z.infer<typeof RunResult>
 export const RunReply = RunRow.extend({
   result: RunResult,
   manual: ManualStep.exactOptional(),
-  input: z.unknown(),
+  input: z.unknown().describe('The input as it is stored, which may use deprecated names.'),
   checks: z.array(RunCheck),
-  steps: z.array(RunStepView),
+  steps: z.array(RunStepView).describe('Empty for a parent run: see `runs`.'),
   impact: RunImpact,
   problem: TranslatableMessage.nullable().describe("The reason for the run's current state."),
   left: TranslatableMessage.nullable().describe(
@@ -243,7 +245,7 @@ export const RunReply = RunRow.extend({
   cancelling: z.boolean().describe('Cancelling was requested; the run stops before its next write.'),
   cancels: CancelOutcome.exactOptional().describe('Absent for parent runs, and while the run cannot be cancelled.'),
   log: z.array(RunLogEntry),
-  runs: z.array(RunRow),
+  runs: z.array(RunRow).describe('The child runs that have started.'),
   next: z
     .array(
       z.object({

@@ -6,9 +6,9 @@ export type SavedGuest = z.infer<typeof SavedGuest>
 export const SavePointRow = z
   .object({
     name: z.string().describe('The name that all its snapshots share.'),
-    label: z.string(),
+    label: z.string().describe('The name that the user gave it.'),
     at: z.number().describe('Unix seconds.'),
-    until: z.number(),
+    until: z.number().describe('When it expires.'),
     isKept: z.literal(true).exactOptional().describe('The save point does not expire, whatever `until` says.'),
     guests: z.array(SavedGuest).describe('The guests that can be rolled back to it.'),
     missing: z.array(SavedGuest).describe('Guests that were selected but have no complete snapshot.'),

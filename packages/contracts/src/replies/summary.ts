@@ -80,7 +80,7 @@ export type BackupTally = z.infer<typeof BackupTally>
 
 export const ClusterListEntry = z
   .object({
-    id: z.string(),
+    id: z.string().describe('The `{cluster}` in the paths of other operations.'),
     name: z.string(),
     state: z
       .object({
@@ -96,5 +96,7 @@ export const ClusterListEntry = z
       })
       .nullable(),
   })
-  .describe('A cluster in the list of all clusters. `state` is null if the user is not signed in to it.')
+  .describe(
+    'A cluster in the list of all clusters. `state` is null if the user is not signed in to it, or the API token was not checked there.',
+  )
 export type ClusterListEntry = z.infer<typeof ClusterListEntry>

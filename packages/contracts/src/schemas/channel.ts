@@ -25,7 +25,7 @@ export const channel = {
   },
   readNodeLog: {
     summary: 'Read a page of a node’s journal',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     query: z.object({
       unit: z

@@ -39,26 +39,26 @@ export const clusters = {
   },
   readFreeVmid: {
     summary: 'Find the next VMID that no guest, backup, disk, job or permission refers to',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => r.FreeVmid,
   },
   listBackups: {
     summary: 'List the backups of a guest',
-    access: 'session',
+    access: 'token',
     params: guestParams,
     response: (r) => r.BackupsReply,
   },
   readBackupHistory: {
     summary: 'Read backup jobs, the backups of all guests and the results of the last 15 days',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({ fresh: z.literal('1').optional().describe('`1` reads jobs and storages from PVE first.') }),
     response: (r) => r.BackupHistory,
   },
   readSummary: {
     summary: 'Read pending updates, backup jobs and the storage that will fill up first',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({
       updatedAt: z.coerce
@@ -71,8 +71,18 @@ export const clusters = {
     response: (r) => r.ClusterSummary,
   },
   listClusterLines: {
-    summary: 'List all clusters, with the state of those that the user is signed in to',
-    access: 'session',
+    summary: 'List the IDs of all clusters, with the state of those that the user or token has access to',
+    access: 'token',
+    query: z.object({
+      cluster: z
+        .string()
+        .max(48)
+        .optional()
+        .describe(
+          'The cluster of the API token, if there are several. Without it, none of them has a `state`, ' +
+            'because Steward never sends a token to a cluster that it may not belong to.',
+        ),
+    }),
     response: (r) => z.array(r.ClusterListEntry),
   },
   readLoad: {
@@ -83,7 +93,7 @@ export const clusters = {
   },
   readWorld: {
     summary: 'Export an anonymized copy of the cluster for the demo (needs PVEAuditor on /)',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => r.WorldFile,
   },
@@ -96,7 +106,7 @@ export const clusters = {
   },
   readGuestUsage: {
     summary: 'Read what each guest has used of a node over time',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     query: z.object({
       span: z.enum(['hour', 'day', 'week', 'month', 'year']).optional().describe('A day if omitted.'),
@@ -142,7 +152,7 @@ export const clusters = {
   },
   readGrant: {
     summary: 'Get the commands that grant the user a missing permission without removing any',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({
       path: z.string().regex(/^\/[A-Za-z0-9/._-]{0,200}$/),
@@ -164,13 +174,13 @@ export const clusters = {
   },
   readNodeLoss: {
     summary: 'Read the recovery options for the guests of a failed node',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     response: (r) => r.NodeLoss,
   },
   checkPermissions: {
     summary: 'Check which features the user’s or Steward’s own permissions allow',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({ of: z.enum(['reader', 'me']).optional() }),
     response: (r) => r.PermissionCheck,

@@ -11,14 +11,14 @@ export const diagnosis = {
   },
   readTaskExplanation: {
     summary: 'Explain why a task has failed, from its log and the state of the cluster',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({ upid: z.string().max(600) }),
     response: (r) => r.Explanation,
   },
   readStuck: {
     summary: 'Explain why a guest is stuck and whether a shutdown would work',
-    access: 'session',
+    access: 'token',
     params: guestParams,
     response: (r) => r.StuckReply,
   },

@@ -40,7 +40,7 @@ export type Routes = { readonly [Name in RouteName]?: RouteSchema }
 
 export const clusterId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,47}$/)
 export const cluster = z.object({
-  cluster: clusterId.describe('The ID of the cluster, as in the address of its pages.'),
+  cluster: clusterId.describe('The ID of the cluster, from `GET /api/clusters`.'),
 })
 export const userName = z.string().min(1).max(64)
 export const realmName = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,31}$/)
@@ -51,3 +51,5 @@ export const nodeParams = cluster.extend({ node: z.string().regex(/^[A-Za-z0-9][
 export const guestParams = cluster.extend({ vmid: z.string().regex(/^[1-9][0-9]{2,8}$/) })
 /** An ID that the client generates, so that saving twice creates only one object. */
 export const clientGeneratedId = z.string().regex(/^[A-Za-z0-9]{16,64}$/)
+/** Identifies a request, so that repeating it has no further effect. */
+export const idempotencyKey = z.string().regex(/^[A-Za-z0-9-]{8,64}$/)

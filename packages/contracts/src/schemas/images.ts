@@ -11,13 +11,13 @@ export const images = {
   },
   listTemplates: {
     summary: 'List templates with their origins and clones',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => r.TemplatesReply,
   },
   readImageNews: {
     summary: 'Check whether the vendor has a newer cloud image',
-    access: 'session',
+    access: 'token',
     params: cluster.extend({ image: z.string().regex(/^[a-z0-9.-]{1,60}$/) }),
     /** The image of a template, from its notes. */
     query: z.object({ build: z.string().max(500).optional(), sum: z.string().max(200).optional() }),

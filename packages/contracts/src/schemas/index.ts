@@ -1,3 +1,5 @@
 export * from './contract.ts'
 export * from './endpoints.ts'
 export type { RouteAccess, RouteSchema } from './fields.ts'
+export * from '../generated/text-places.ts'
+export type { TextKind, TextPlaces } from '../reply-text.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, emptyResponse, password, type Routes } from './fields.ts'
+import { cluster, emptyResponse, idempotencyKey, password, type Routes } from './fields.ts'
 
 const runParams = cluster.extend({ run: z.string().regex(/^[1-9][0-9]{0,8}$/) })
 const rootSignIn = z.object({ password, otp: z.string().max(64).optional() })
@@ -20,7 +20,7 @@ export const runs = {
   },
   listOffers: {
     summary: 'List the runs that can fix a problem',
-    access: 'session',
+    access: 'token',
     params: cluster,
     query: z.object({
       guide: z.string().max(80),
@@ -48,7 +48,7 @@ export const runs = {
   },
   listChildRuns: {
     summary: 'List the 500 newest runs that are part of another',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => z.array(r.RunRow),
   },
@@ -72,10 +72,9 @@ export const runs = {
     params: cluster,
     body: wanted.extend({
       hash: z.string().max(64).describe('The plan’s `hash`. The run is refused if the plan has changed since.'),
-      key: z
-        .string()
-        .regex(/^[A-Za-z0-9-]{8,64}$/)
-        .describe('An idempotency key, such as a UUID. A second request with the same key returns the same run.'),
+      key: idempotencyKey.describe(
+        'An idempotency key, such as a UUID. A second request with the same key returns the same run.',
+      ),
       confirm: z.string().max(200).optional().describe('The plan’s `confirm`, if it has one.'),
       override,
       continues: z.int().positive().optional().describe('The ID of the run whose `result.remainder` this is.'),
@@ -123,7 +122,7 @@ export const runs = {
   },
   listSavePoints: {
     summary: 'List save points',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => z.array(r.SavePointRow),
   },

@@ -1,12 +1,14 @@
 import { z } from 'zod'
 import { ScheduleDefinition } from '../schedule-definition.ts'
-import { clientGeneratedId, cluster, emptyResponse, type Routes } from './fields.ts'
+import { cluster, emptyResponse, idempotencyKey, type Routes } from './fields.ts'
 
 const rowId = z.string().regex(/^[1-9][0-9]{0,8}$/)
 const scheduleParams = cluster.extend({ schedule: rowId })
 const request = ScheduleDefinition.extend({
   id: z.int().optional().describe('The schedule to replace. Its user becomes the owner.'),
-  key: clientGeneratedId.describe('The same for planning and saving. Saving twice with it creates one schedule.'),
+  key: idempotencyKey.describe(
+    'A random text, such as a UUID. The same for planning and saving. Saving twice with it creates one schedule.',
+  ),
 })
 
 /** Recurring schedules and restore tests. */
@@ -52,7 +54,7 @@ export const schedules = {
   },
   readRestoreTestScreenshot: {
     summary: 'Read the screenshot that a restore test has saved',
-    access: 'session',
+    access: 'token',
     params: cluster.extend({ test: rowId }),
     response: () => z.object({ png: z.string().describe('Base64.') }),
   },

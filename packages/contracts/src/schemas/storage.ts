@@ -15,7 +15,7 @@ const filePath = z.string().max(5500).regex(base64)
 export const storage = {
   readSpace: {
     summary: 'Show what fills a storage or a root disk, and ways to free up space',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     query: z.object({
       storage: z
@@ -52,14 +52,14 @@ export const storage = {
   },
   listBackupFiles: {
     summary: 'List a directory in a Backup Server backup',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     query: backupQuery.extend({ path: filePath.optional().describe('Left out for the top level.') }),
     response: (r) => r.BackupFiles,
   },
   downloadBackupFile: {
     summary: 'Download a file from a Backup Server backup, or a directory as a zip archive',
-    access: 'session',
+    access: 'token',
     params: nodeParams,
     query: backupQuery.extend({
       path: filePath,

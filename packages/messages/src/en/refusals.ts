@@ -44,8 +44,10 @@ export const refusals = {
   'problem-gone': 'This problem no longer exists',
   'proxy-only': 'Without TLS, Steward only accepts requests from its trusted proxy',
   'request-malformed': 'Steward could not read the request. Reload the page, then retry.',
-  'request-malformed_api': 'Steward could not read the request. Send valid JSON, with the header Content-Type: application/json.',
-  'run-not-owner': 'Only {{owner}} can do this, because the change belongs to that account. An API token does not count as its user.',
+  'request-malformed_api':
+    'Steward could not read the request. Send valid JSON, with the header Content-Type: application/json.',
+  'run-not-owner':
+    'Only {{owner}} can do this, because the change belongs to that account. An API token does not count as its user.',
   'run-permissions': 'You lack the permissions in PVE that this change needs',
   'role-edited': 'The role {{role}} has other privileges than Steward gave it. Restore or remove it in PVE.',
   'schedule-cron': 'A cron expression needs five valid fields, such as 0 23 * * 1-5',

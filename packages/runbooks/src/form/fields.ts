@@ -462,7 +462,13 @@ export const isSecretValue = (value: unknown): value is Secret =>
   typeof value.secret === 'string' &&
   typeof value.id === 'string'
 
-const Kept = z.strictObject({ secret: z.string().min(1).max(200), id: z.string().regex(/^[\w-]{20,60}$/) })
+const Kept = z.strictObject({
+  secret: z.string().min(1).max(200).describe('The name of the field.'),
+  id: z
+    .string()
+    .regex(/^[\w-]{20,60}$/)
+    .describe('Identifies the encrypted text.'),
+})
 
 /**
  * Accepts the typed text, or the reference that the plan made of it. A runbook passes the value on to an act and never

@@ -187,7 +187,7 @@ export function createRunService(deps: Deps): RunService {
 
   /** Deciding about another actor's run needs the run's permissions. PVE is asked, because stored ones may be old. */
   async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
-    if (!mayDecide(record, actor, what)) throw tooLate()
+    if (!mayDecide(record, actor, what)) throw refusalOf(record, actor, what)
     // The new actor would inherit the run's overrides.
     if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
     // A recurring schedule checks its owner's permissions itself, each time it fires.
@@ -347,3 +347,12 @@ const busy = (id: number) =>
   new AppError('run-busy', `R-${id} is already changing this object. Wait for it, or open it and cancel it.`)
 
 const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
+
+/** Tells a decision that only the run's owner may make from one that its state rules out. */
+function refusalOf(record: RunRecord, actor: Actor, what: Decision): AppError {
+  const owner = ownerOf(record)
+  if (!mayDecide(record, { ...actor, user: owner }, what)) return tooLate()
+  return new AppError('run-decision-late', `R-${record.id} belongs to ${owner}, so ${actor.user} cannot decide this.`, {
+    reason: { key: 'run-not-owner', params: { owner } },
+  })
+}

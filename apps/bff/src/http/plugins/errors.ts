@@ -75,6 +75,10 @@ export function toClientError(error: FastifyError, request: FastifyRequest): App
       reason: first && reasonForIssue(first),
     })
   }
+  if (error.statusCode === 415)
+    return new AppError('bad-input', 'Send the body as JSON, with the header Content-Type: application/json.', {
+      reason: { key: 'request-malformed' },
+    })
   if (error.statusCode === 429) return new TooManyAttempts()
   if (error.statusCode !== undefined && error.statusCode >= 400 && error.statusCode < 500)
     return new AppError('bad-input', error.message, {

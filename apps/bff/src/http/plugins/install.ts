@@ -23,6 +23,7 @@ import { installSecurityHeaders } from './headers.ts'
 import { installOriginGuard } from './origin-guard.ts'
 import { installPermissionRefresh } from './permission-refresh.ts'
 import { createRefusalRecorder } from './refusals.ts'
+import { installReplyTexts } from './reply-texts.ts'
 import { installTokenScope } from './token-scope.ts'
 import { installUserRateLimit } from './user-rate-limit.ts'
 
@@ -56,6 +57,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
     errorResponseBuilder: () => new TooManyAttempts(),
   })
   await installSecurityHeaders(app, config.tls.mode === 'files' && config.port === 443)
+  installReplyTexts(app)
   installCompression(app)
   installOriginGuard(app, config, (host) => certificate?.isFor(host) ?? false)
   installTokenScope(app)

@@ -13,9 +13,11 @@ export function installTokenScope(app: FastifyInstance): void {
     const access = accessOf.get(`${method === 'HEAD' ? 'GET' : method} ${routeOptions.url}`)
     if (access === 'token') return
     delete headers.authorization
-    if ((access === 'session' || access === 'admin') && headers.cookie === undefined)
-      throw new AppError('signed-out', 'This endpoint needs a session and does not accept API tokens.', {
-        reason: { key: 'token-not-accepted' },
-      })
+    if ((access === 'session' || access === 'admin') && headers.cookie === undefined) throw tokenNotAccepted()
   })
 }
+
+export const tokenNotAccepted = (): AppError =>
+  new AppError('signed-out', 'This endpoint needs a session and does not accept API tokens.', {
+    reason: { key: 'token-not-accepted' },
+  })

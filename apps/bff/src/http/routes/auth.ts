@@ -1,5 +1,5 @@
 import { backgroundRequestMarker, routes, type Session } from '@steward/contracts'
-import type { TicketAuth } from '@steward/pve-client'
+import type { PveAuth, TicketAuth } from '@steward/pve-client'
 import type { FastifyRequest } from 'fastify'
 import type { Actor, Viewer } from '../../users/access/actor.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -220,11 +220,26 @@ export function createRequestAuth({
   return requestAuth
 }
 
-export function sessionViewer(requestAuth: RequestAuth, request: FastifyRequest, id: string): Viewer {
-  const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
-  return { cluster, clusterView, user: session.holders.get(id)?.user ?? 'terminal' }
-}
+/** A viewer with their own credentials for PVE, which a read-only session lacks. */
+export type RequestViewer = Viewer & { auth: PveAuth | null }
 
 /** The signed-in user, or the script's token if the route accepts one. */
-export const viewerOf = async (requestAuth: RequestAuth, request: FastifyRequest, id: string): Promise<Viewer> =>
-  (await requestAuth.scriptActor(request, id)) ?? sessionViewer(requestAuth, request, id)
+export async function viewerOf(requestAuth: RequestAuth, request: FastifyRequest, id: string): Promise<RequestViewer> {
+  const script = await requestAuth.scriptActor(request, id)
+  if (script) return script
+  const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
+  const { user = 'terminal', auth = null } = session.holders.get(id) ?? {}
+  return { cluster, clusterView, user, auth }
+}
+
+/** Like `viewerOf`, but throws for a read-only session. */
+export const actorOf = async (requestAuth: RequestAuth, request: FastifyRequest, id: string): Promise<Actor> =>
+  (await requestAuth.scriptActor(request, id)) ?? signedInActor(requestAuth, request, id)
+
+/** Like `actorOf`, for requests that only ask PVE, and so also work while the cluster is being set up. */
+export const credentialsOf = async (
+  requestAuth: RequestAuth,
+  request: FastifyRequest,
+  id: string,
+): Promise<Pick<Actor, 'cluster' | 'user' | 'auth'>> =>
+  (await requestAuth.scriptActor(request, id)) ?? requestAuth.ticket(request, id)

@@ -4,7 +4,7 @@ import type { BackupHistoryStore } from '../../data/store/tables/backup-history.
 import { readBackupHistory } from '../../pve/backup-history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
-import type { RequestAuth } from './auth.ts'
+import { viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { clock: Clock; requestAuth: RequestAuth; runs: Pick<Runs, 'store'>; backupHistory: BackupHistoryStore }
@@ -16,9 +16,8 @@ export const backupHandlers = ({
   backupHistory,
 }: Deps): Pick<Handlers, 'readBackupHistory'> => ({
   async readBackupHistory({ params, query }, { request }) {
-    const { session, cluster, clusterView } = requestAuth.clusterView(request, params.cluster)
+    const { cluster, clusterView, user, auth } = await viewerOf(requestAuth, request, params.cluster)
     const { id } = cluster.record
-    const { user = '', auth } = session.holders.get(id) ?? {}
     const permissions = cluster.userAccess.get(user)?.permissions ?? {}
     const api = query.fresh && auth ? cluster.api(auth) : null
     return readBackupHistory({

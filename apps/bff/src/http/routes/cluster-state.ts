@@ -13,10 +13,12 @@ import { recordGuestAddresses } from '../../pve/readers/rounds/address-round.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { readGrantCommands } from '../../pve/permissions/grants.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
+import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { mayCompress } from '../plugins/compression.ts'
-import type { RequestAuth } from './auth.ts'
+import { tokenNotAccepted } from '../plugins/token-scope.ts'
+import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
@@ -64,7 +66,7 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       })
     },
     async readGrant({ params, query }, { request }) {
-      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
+      const { cluster, user, auth } = await credentialsOf(requestAuth, request, params.cluster)
       return { commands: await readGrantCommands(cluster.api(auth), { identity: user, ...query }) }
     },
     askNodeAgain({ params }, { request }) {
@@ -83,8 +85,7 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       return guestsByBridge(await requestAuth.readingView(request, params.cluster), params.node)
     },
     async readNodeLoss({ params }, { request }) {
-      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
-      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
       return readNodeRecoveryOptions({
         clusterView,
         api: cluster.api(auth),
@@ -94,8 +95,7 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       })
     },
     async readFreeVmid({ params }, { request }) {
-      const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
-      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)
       const vmid = await proposeVmid({
         api: () => cluster.api(auth),
         clusterView: () => clusterView,
@@ -105,8 +105,7 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       return { vmid }
     },
     async listBackups({ params }, { request }) {
-      const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
-      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)
       const { nodes, storages } = clusterView.poller.clusterState()
       const alive = [...nodes.values()].filter(({ state }) => state === 'online').map(({ name }) => name)
       const { access } = clusterView.view
@@ -130,10 +129,11 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
     },
     async checkPermissions({ params, query }, { request }) {
       if (query.of === 'reader') {
+        if (apiTokenOf(request) !== null) throw tokenNotAccepted()
         requestAuth.requireSettings(request, params.cluster)
         return service.checkReader(params.cluster)
       }
-      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
+      const { cluster, user, auth } = await credentialsOf(requestAuth, request, params.cluster)
       return service.checkIdentity(cluster, user, auth)
     },
   }
@@ -179,7 +179,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
     '/api/clusters/:cluster/pve/*',
     { config: { rateLimit: { max: 300, timeWindow: '1 minute' } } },
     async (request) => {
-      const { cluster, user, auth } = deps.requestAuth.ticket(request, request.params.cluster)
+      const { cluster, user, auth } = await credentialsOf(deps.requestAuth, request, request.params.cluster)
       // Cut by position, because a cluster, node or storage may itself be named "pve". The wildcard is already decoded.
       const path = (request.url.split('?')[0] ?? '').split('/').slice(5).join('/')
       try {
@@ -196,7 +196,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
         })
       } catch (error) {
         // PVE no longer accepts the ticket. Dropping it prompts the user to sign in once, instead of causing retries.
-        if (error instanceof Error && 'kind' in error && error.kind === 'unauthorized')
+        if (error instanceof Error && 'kind' in error && error.kind === 'unauthorized' && auth.kind === 'ticket')
           deps.sessions.dropTicket(cluster.record.id, auth)
         throw error
       }

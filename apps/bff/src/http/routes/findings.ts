@@ -9,7 +9,7 @@ import { readStuckDiagnosis } from '../../pve/diagnosis/stuck.ts'
 import { explainTask } from '../../pve/failures/explain-task.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import type { RequestAuth } from './auth.ts'
+import { actorOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
@@ -71,13 +71,12 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
   return {
     listFindings: async ({ params }, { request }) =>
       (await requestAuth.readingView(request, params.cluster)).view.bytes('findings'),
-    readTaskExplanation: ({ params, query }, { request }) => {
-      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
-      return explainTask(requestAuth.clusterView(request, params.cluster).clusterView, cluster.api(auth), query.upid)
+    readTaskExplanation: async ({ params, query }, { request }) => {
+      const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
+      return explainTask(clusterView, cluster.api(auth), query.upid)
     },
     readStuck: async ({ params }, { request }) => {
-      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
-      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const { cluster, user, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
       return readStuckDiagnosis({
         clusterView,
         api: cluster.api(auth),

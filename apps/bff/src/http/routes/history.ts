@@ -4,7 +4,7 @@ import { listEvents } from '../../pve/history/events.ts'
 import { readGuestUsage } from '../../pve/history/guest-usage.ts'
 import { readHistory } from '../../pve/history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { RequestAuth } from './auth.ts'
+import { credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore }
@@ -24,7 +24,7 @@ export function historyHandlers({
     readHistory: async ({ params: { cluster, kind }, query }, { request }) =>
       readHistory(await deps(request, cluster), { kind, ...query }),
     async readGuestUsage({ params, query }, { request }) {
-      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      const { cluster, auth } = await credentialsOf(requestAuth, request, params.cluster)
       return readGuestUsage(await deps(request, params.cluster), cluster.api(auth), params.node, query.span ?? 'day')
     },
     listEvents: async ({ params: { cluster }, query }, { request }) =>

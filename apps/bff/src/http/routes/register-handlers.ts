@@ -1,6 +1,7 @@
 import { isRouteName, routes, type RouteName } from '@steward/contracts'
 import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { withStoredAction } from '../../changes/runs/plan/parse-input.ts'
 
 export type HandlerContext = {
   request: FastifyRequest
@@ -67,6 +68,7 @@ export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
       config: { rateLimit: rateLimitOf(name) },
       ...(bodyLimits[name] !== undefined && { bodyLimit: bodyLimits[name] }),
       preValidation(request, _, done) {
+        if (name === 'planSchedule' || name === 'saveSchedule') request.body = withStoredAction(request.body)
         if (request.body !== undefined) sentBodies.set(request, request.body)
         done()
       },

@@ -1,4 +1,3 @@
-import type { FastifyRequest } from 'fastify'
 import { contract } from '@steward/contracts/schemas'
 import {
   vmsClonedBy,
@@ -26,7 +25,7 @@ import { offersFor } from '../../pve/diagnosis/offers.ts'
 import { listSavePoints } from '../../changes/lookups/save-points.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import { sessionViewer, signedInActor, viewerOf, type RequestAuth } from './auth.ts'
+import { actorOf, signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Names =
@@ -69,9 +68,6 @@ export function runHandlers({
   outside,
   wake,
 }: Deps): Pick<Handlers, Names> {
-  const actorOf = async (request: FastifyRequest, id: string): Promise<Actor> =>
-    (await requestAuth.scriptActor(request, id)) ?? signedInActor(requestAuth, request, id)
-
   /** Signs in as root@pam for a run, and records the attempt in the audit log. */
   async function signInAsRoot({ cluster, user, address }: Actor, given: RootSignIn, detail: string) {
     const note = (outcome: 'done' | 'refused') =>
@@ -104,8 +100,8 @@ export function runHandlers({
         !held || held.has(privilege) || [...held].some((lock) => lock.startsWith(`${privilege}.`))
       return runbooks.filter((book) => isRunbookOffered(book, has)).map(({ id }) => id)
     },
-    listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
-      const { clusterView } = sessionViewer(requestAuth, request, params.cluster)
+    listOffers: async ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
+      const { clusterView } = await viewerOf(requestAuth, request, params.cluster)
       if (node !== undefined && service !== undefined)
         return offersFor({ guide, subject: { kind: 'node', id: node }, params: { service } }).map((offer) => ({
           runbook: offer.runbook,
@@ -131,12 +127,12 @@ export function runHandlers({
     listChildRuns: async ({ params }, { request }) =>
       runs.listChildren(await viewerOf(requestAuth, request, params.cluster)),
     planRun: async ({ params, body }, { request, sentBody }) =>
-      runs.plan(await actorOf(request, params.cluster), {
+      runs.plan(await actorOf(requestAuth, request, params.cluster), {
         ...body,
         unknownFields: unknownFields(RunRequest, sentBody),
       }),
     exportRun: async ({ params, body: { form, ...wanted } }, { request, sentBody }) => {
-      const actor = await actorOf(request, params.cluster)
+      const actor = await actorOf(requestAuth, request, params.cluster)
       const plan = await runs.plan(actor, { ...wanted, unknownFields: unknownFields(RunRequest, sentBody) })
       refuseIgnoredLimit(plan)
       const { title, runbook, steps, input } = plan
@@ -173,7 +169,7 @@ export function runHandlers({
       return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
     },
     startRun: async ({ params, body: { root, ...body } }, { request, sentBody }) => {
-      const actor = await actorOf(request, params.cluster)
+      const actor = await actorOf(requestAuth, request, params.cluster)
       if (root && actor.kind === 'token')
         throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.', {
           reason: { key: 'token-no-root' },
@@ -188,12 +184,12 @@ export function runHandlers({
     readRun: async ({ params }, { request }) =>
       runs.read(await viewerOf(requestAuth, request, params.cluster), Number(params.run)),
     checkCreatedGuest: async ({ params }, { request }) => {
-      const actor = await actorOf(request, params.cluster)
+      const actor = await actorOf(requestAuth, request, params.cluster)
       const run = await runs.read(actor, Number(params.run))
       return checkGuestAccess(actor, run, Number(params.vmid), { outside, now: unixSeconds(clock) })
     },
     decideRun: async ({ params, body }, { request }) => {
-      const actor = await actorOf(request, params.cluster)
+      const actor = await actorOf(requestAuth, request, params.cluster)
       await runs.decide(actor, Number(params.run), body.what)
       await audit.append({
         at: unixSeconds(clock),
@@ -220,8 +216,8 @@ export function runHandlers({
       executor.wake()
       return { ok: true }
     },
-    listSavePoints: ({ params }, { request }) =>
-      listSavePoints({ actor: signedInActor(requestAuth, request, params.cluster), store }),
+    listSavePoints: async ({ params }, { request }) =>
+      listSavePoints({ actor: await actorOf(requestAuth, request, params.cluster), store }),
     changeFreeze: async ({ params, body }, { request }) => {
       const { address } = requestAuth.requireSettings(request, params.cluster)
       // A user may have a different name in each cluster.

@@ -12,7 +12,7 @@ import { onlyIfComplete } from '../../pve/storage/complete-download.ts'
 import { scanServer } from '../../pve/storage/scan.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { TooManyAttempts } from '../../runtime/app-error.ts'
-import { signedInActor, type RequestAuth } from './auth.ts'
+import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog }
@@ -25,9 +25,9 @@ export const storageHandlers = ({
   outside,
   channel,
 }: Deps & SpaceReportDeps): Pick<Handlers, Names> => ({
-  readSpace: ({ params: { cluster, node }, query }, { request }) =>
+  readSpace: async ({ params: { cluster, node }, query }, { request }) =>
     readSpaceReport(
-      signedInActor(requestAuth, request, cluster),
+      await actorOf(requestAuth, request, cluster),
       { node, ...query },
       { clock, history, outside, channel },
     ),
@@ -39,8 +39,8 @@ export const storageHandlers = ({
     requestAuth.ticket(request, params.cluster)
     return createBackupKey(clock.now())
   },
-  listBackupFiles({ params, query }, { request }) {
-    const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+  async listBackupFiles({ params, query }, { request }) {
+    const { cluster, auth } = await credentialsOf(requestAuth, request, params.cluster)
     return listBackupFiles(cluster.api(auth), { node: params.node, ...query })
   },
 })
@@ -60,7 +60,7 @@ export function installBackupFileRoute(app: FastifyInstance, { requestAuth, cloc
       const { node } = request.params
       const { volume, path } = request.query
       const bytes = request.query.bytes === undefined ? null : Number(request.query.bytes)
-      const { cluster, user, auth } = requestAuth.ticket(request, request.params.cluster)
+      const { cluster, user, auth } = await credentialsOf(requestAuth, request, request.params.cluster)
       const own = [...active].filter((task) => task.user === user)
       if (own.length >= maxDownloads.perUser || active.size >= maxDownloads.inAll)
         throw new TooManyAttempts('Other downloads from backups are still running. Wait until one has ended.')

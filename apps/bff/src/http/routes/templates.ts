@@ -2,7 +2,7 @@ import type { ImageUpdateChecker } from '../../outbound/internet/image-updates.t
 import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
 import type { WebClient } from '../../runtime/web-client.ts'
 import { listTemplates } from '../../pve/lookups/templates.ts'
-import type { RequestAuth } from './auth.ts'
+import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; imageNews: ImageUpdateChecker; outside: Pick<WebClient, 'speed'> }
@@ -20,14 +20,13 @@ export const templateHandlers = ({
       requestFromNode: (url, answerMs) => api.call('nodeQueryUrl', { node, url }, { answerMs }),
     })
   },
-  listTemplates({ params }, { request }) {
-    const { cluster, auth } = requestAuth.ticket(request, params.cluster)
-    const { clusterView } = requestAuth.clusterView(request, params.cluster)
+  async listTemplates({ params }, { request }) {
+    const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
     return listTemplates({ clusterView, api: cluster.api(auth) })
   },
-  readImageNews({ params, query }, { request }) {
-    // Only users who are signed in to PVE may make Steward send requests to the internet.
-    requestAuth.ticket(request, params.cluster)
+  async readImageNews({ params, query }, { request }) {
+    // Only users and tokens that PVE accepts may make Steward send requests to the internet.
+    await credentialsOf(requestAuth, request, params.cluster)
     return imageNews.read(params.image, query)
   },
 })

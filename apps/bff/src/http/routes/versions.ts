@@ -2,6 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { VersionViewer, VersionQueries } from '../../pve/versions/queries.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
+import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
@@ -12,7 +13,9 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
   async function askerOf(request: FastifyRequest, id: string): Promise<VersionViewer> {
     const clusterView = await requestAuth.readingView(request, id)
     const cluster = registry.get(id)
-    const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
+    const { user = '', auth: ticket } = requestAuth.session(request)?.holders.get(id) ?? {}
+    const token = apiTokenOf(request)
+    const auth = token === null ? ticket : { kind: 'token' as const, token }
     const rights = (await requestAuth.scriptPermissions(request, cluster)) ?? cluster.userAccess.get(user)?.permissions
     const mayReadLog = hasPrivilegeAt(rights ?? {}, '/', 'Sys.Syslog')
     // PVE lists these paths whenever the user has any permission on them, so inheritance from "/" need not be

@@ -1,16 +1,15 @@
 import { exportAnonymizedWorld } from '../../pve/world-file/write-world.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import type { RequestAuth } from './auth.ts'
+import { actorOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock }
 
 export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 'readWorld'> => ({
-  readWorld({ params }, { request }) {
-    // Only users with their own ticket may see configurations.
-    requestAuth.ticket(request, params.cluster)
-    const { view, poller } = requestAuth.clusterView(request, params.cluster).clusterView
+  async readWorld({ params }, { request }) {
+    // A read-only session may not see configurations.
+    const { view, poller } = (await actorOf(requestAuth, request, params.cluster)).clusterView
     if (!view.access.seesAll)
       throw new AppError('pve-refused', 'This needs PVEAuditor on / of the cluster.', {
         reason: { key: 'auditor-needed' },

@@ -136,6 +136,14 @@ describe('with a second cluster', () => {
   })
   afterAll(() => other.stop())
 
+  test('a token is only checked in the cluster that its request names', async () => {
+    const list = async (query: string) =>
+      (await world.steward.app.inject({ url: `/api/clusters${query}`, headers: withToken() })).json()
+    const unchecked = { id: second.cluster, state: null }
+    expect(await list('')).toMatchObject([{ id: cluster, state: null }, unchecked])
+    expect(await list(`?cluster=${cluster}`)).toMatchObject([{ state: { nodes: { all: 3 } } }, unchecked])
+  })
+
   test('its administrator can use no operation of the first cluster', async () => {
     const admin = world.steward.browser()
     await admin.signIn(second.cluster)

@@ -29,6 +29,7 @@ export const apiReference = {
   response: 'Response {{status}}',
   optional: 'optional',
   fields: 'Fields of {{name}}',
+  example: 'Example:',
   oneOf: 'One of:',
   'area-clusters': 'Clusters',
   'area-diagnosis': 'Problems and rules',

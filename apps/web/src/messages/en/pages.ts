@@ -1,3 +1,5 @@
+import type { RefusalKey } from '@steward/contracts'
+import { refusals } from '@steward/messages/en/refusals'
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
 import { backups } from './pages/backups.ts'
@@ -19,7 +21,6 @@ import { notifications } from './pages/notifications.ts'
 import { ownData } from './pages/own-data.ts'
 import { palette } from './pages/palette.ts'
 import { permissions } from './pages/permissions.ts'
-import { refusals } from './pages/refusals.ts'
 import { restoreTests } from './pages/restore-tests.ts'
 import { schedules } from './pages/schedules.ts'
 import { session } from './pages/session.ts'
@@ -38,7 +39,7 @@ import { yaml } from './pages/yaml.ts'
 
 /** The strings of all pages but the overview, loaded with the first of them. */
 export const pages = {
-  refusals,
+  refusals: refusals satisfies Record<RefusalKey, string>,
   session,
   setup,
   settings,

@@ -1,8 +1,9 @@
+import type { ErrorCode } from '@steward/contracts'
+import { errors } from '@steward/messages/en/errors'
 import { actions } from './startup/actions.ts'
 import { addresses } from './startup/addresses.ts'
 import { cluster } from './startup/cluster.ts'
 import { common } from './startup/common.ts'
-import { errors } from './startup/errors.ts'
 import { facts } from './startup/facts.ts'
 import { findings } from './startup/findings.ts'
 import { overview } from './startup/overview.ts'
@@ -15,7 +16,7 @@ export const en = {
   actions,
   addresses,
   facts,
-  errors,
+  errors: errors satisfies Record<ErrorCode, string>,
   overview,
   cluster,
   findings,

@@ -31,6 +31,7 @@ export const apiReference = translationOf<typeof english>()({
   response: '响应 {{status}}',
   optional: '可选',
   fields: '{{name}} 的字段',
+  example: '示例：',
   oneOf: '以下之一：',
   'area-clusters': '集群',
   'area-diagnosis': '问题与规则',

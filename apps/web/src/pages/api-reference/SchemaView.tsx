@@ -3,6 +3,7 @@ import { useT } from '../../messages/index.ts'
 import { Disclosure } from '../../ui/index.ts'
 import {
   descriptionOf,
+  examplesOf,
   isEmptyOutline,
   limitsOf,
   type NamedSchemas,
@@ -40,6 +41,11 @@ function Members({ schema, named }: Props) {
   const { fields, variants } = outlineOf(schema, named)
   return (
     <>
+      {examplesOf(schema, named).map((example) => (
+        <p key={example} className="text-ink-2">
+          {t('apiReference:example')} <code className="wrap-anywhere">{example}</code>
+        </p>
+      ))}
       {fields.length > 0 && <FieldList fields={fields} named={named} />}
       {variants.length > 0 && <p className="text-ink-3">{t('apiReference:oneOf')}</p>}
       {variants.map(({ label, schema: variant }) => (

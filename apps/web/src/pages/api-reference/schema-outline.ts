@@ -44,6 +44,9 @@ export const limitsOf = (schema: JsonSchema): string[] =>
 export const descriptionOf = (schema: JsonSchema, named: NamedSchemas): string | undefined =>
   schema.description ?? named[nameOf(optionsOf(schema)?.[0] ?? schema) ?? '']?.description
 
+export const examplesOf = (schema: JsonSchema, named: NamedSchemas): string[] =>
+  (named[nameOf(schema) ?? '']?.examples ?? []).map((example) => JSON.stringify(example))
+
 /** Looks through references, arrays, records and `null` for the objects that a schema describes. */
 export function outlineOf(schema: JsonSchema, named: NamedSchemas): Outline {
   const name = nameOf(schema)

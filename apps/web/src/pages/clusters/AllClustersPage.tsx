@@ -24,7 +24,7 @@ export function AllClustersPage() {
   const t = useT()
   const known = useSession()?.clusters ?? []
   const now = useTimeDerivedValue((time) => Math.floor(time / 10) * 10)
-  const query = useQuery({ ...apiQuery('listClusterLines'), refetchInterval: 10_000 })
+  const query = useQuery({ ...apiQuery('listClusterLines', { query: {} }), refetchInterval: 10_000 })
   const lines = useMemo(() => rankClusters(query.data ?? [], now), [query.data, now])
   const columns = useMemo(() => toColumns(t, now), [t, now])
   if (known.length < 2) return <Navigate to="/" replace />

@@ -6,7 +6,6 @@ import {
   makePlan,
   batchRunbookId,
   planFromReadings,
-  validationMessages,
   say,
   type Json,
   type Permission,
@@ -22,7 +21,6 @@ import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { RunCheckpoint } from '../../../data/store/tables/stored-run.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { AppError } from '../../../runtime/app-error.ts'
-import { reasonForIssue } from '../../../runtime/invalid-field.ts'
 import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
@@ -40,7 +38,6 @@ import {
   type Actor,
 } from '../../../users/access/actor.ts'
 import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
-import { inEnglish } from '../english-messages.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
@@ -50,6 +47,7 @@ import type { RunSecrets } from '../secrets.ts'
 import { storedSavePoints } from '../stored-save-points.ts'
 import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
+import { parseInput } from './parse-input.ts'
 import { planUnread } from './unread.ts'
 
 /**
@@ -158,7 +156,7 @@ export function createPlanner({
     const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
-    const parsed = await secrets.seal(owner, parse(book.input, await withOwnKey(actor, book, input)))
+    const parsed = await secrets.seal(owner, parseInput(book, await withOwnKey(actor, book, input)))
     await secrets.check(owner, parsed)
     if (book.usesTestToken) {
       const { made, runner } = await planRestoreTest(
@@ -240,7 +238,7 @@ export function createPlanner({
       return planOne(actor, { ...child, override }, { shared, hasSiblings: siblings.length > 1 })
     const input = await secrets.seal(
       { cluster: actor.cluster.record.id, user: actor.user },
-      parse(book.input, child.input),
+      parseInput(book, child.input),
     )
     const plan = await finish(actor, book, {
       input,
@@ -299,7 +297,7 @@ export function createPlanner({
 function bookOf(id: string): Runbook {
   const book = findRunbook(id)
   if (!book)
-    throw new AppError('bad-input', `There is no run called "${id}".`, {
+    throw new AppError('bad-input', `There is no runbook called "${id}".`, {
       reason: { key: 'unknown-name', params: { name: id } },
     })
   return book
@@ -328,19 +326,4 @@ async function missingIn(
     }),
   )
   return found.flat()
-}
-
-function parse(schema: Runbook['input'], input: unknown): unknown {
-  const parsed = schema.safeParse(input)
-  if (parsed.success) return parsed.data
-  const says = validationMessages(schema, parsed.error)
-  const fields = Object.fromEntries(
-    parsed.error.issues.map(({ path, message }) => {
-      const name = path.map(String).join('.')
-      return [name || 'input', says[name] ? inEnglish(says[name]) : message]
-    }),
-  )
-  const [first] = parsed.error.issues
-  const reason = first && reasonForIssue({ ...first, path: first.path.map(String).join('.') || 'input' })
-  throw new AppError('bad-input', 'The input of the runbook has an invalid value.', { fields, says, reason })
 }

@@ -15,6 +15,7 @@ test.each([
   ['backup-prune', { ...prune, guests: [101] }, []],
   ['backup-job-create', { ...job, guests: [101] }, ['block input.guests']],
   ['backup-job-create', { ...job, which: 'some', guests: [101] }, []],
+  ['backup-job-create', { ...job, vmids: [101] }, ['block input.vmids']],
   ['guest-disk-add', { vmid: 101, storage: 'local-lvm', gib: 1, path: '/data' }, ['warning input.path']],
   ['storage-add', { type: 'dir', storage: 'extra', path: '/srv/extra', encrypt: true }, ['block input.encrypt']],
   ['many', { runs: [{ runbook: 'backup-prune', input: { ...prune, vmid: 101 } }] }, ['block input.runs.0.input.vmid']],
@@ -29,7 +30,7 @@ test('a prune with `vmid` cannot be started or exported, not even with the input
   const plan = await world.plan(request.runbook, request.input)
   expect(plan).toMatchObject({ blocked: true, steps: [] })
   const body = { ...request, hash: plan.hash, confirm: 'nas', key: pressKey() }
-  const refusal = { code: 'run-blocked', message: expect.stringMatching(/input\.vmid.*guests/) }
+  const refusal = { code: 'run-blocked', message: expect.stringMatching(/input\.vmid.*vmids/) }
   expect(await world.root.refusal('startRun', { params, body })).toMatchObject(refusal)
   expect(await world.root.refusal('exportRun', { params, body: { ...request, form: 'shell' } })).toMatchObject(refusal)
   expect(await world.root.refusal('startRun', { params, body: { ...body, input: plan.input } })).toMatchObject({

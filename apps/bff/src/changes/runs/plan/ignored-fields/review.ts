@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto'
 import type { RunCheck, RunPlan } from '@steward/contracts'
-import { batchRunbookId, findRunbook, serializePlanIdentity } from '@steward/runbooks'
+import {
+  aliasesOf,
+  apiNamesOf,
+  batchRunbookId,
+  findRunbook,
+  resolveAliases,
+  serializePlanIdentity,
+} from '@steward/runbooks'
 import type { Actor } from '../../../../users/access/actor.ts'
 import type { Planner, PreparedPlan } from '../plans.ts'
 import { overridesIn } from '../override.ts'
@@ -28,17 +35,24 @@ export async function reviewIgnoredFields(prepared: PreparedPlan, sent: SentInpu
 
 async function checkInput(
   plan: RunPlan,
-  { input, unknownFields: beside, parents }: SentInput & Pick<IgnoredField, 'parents'>,
+  { input: sent, unknownFields: beside, parents }: SentInput & Pick<IgnoredField, 'parents'>,
   { compared, ...deps }: Deps & { compared: Set<string> },
 ): Promise<RunCheck[]> {
   const book = findRunbook(plan.runbook)
+  const aliases = aliasesOf(plan.runbook)
+  const { input, sentNames } = resolveAliases(aliases, sent)
   if (!book || !isRecord(input) || !isRecord(plan.input)) return []
-  const validNames = inputNamesOf(book.input)
-  const scope = { subject: plan.subject.kind, inputNames: validNames }
-  const ignored = [...beside, ...unknownFields(book.input, input, parents)]
+  const inputNames = inputNamesOf(book.input)
+  const validNames = inputNames.flatMap((name) => apiNamesOf(aliases, name))
+  const scope = { subject: plan.subject.kind, inputNames }
+  const unknown = unknownFields(book.input, input, parents).map((field) =>
+    field.parents.length === parents.length ? { ...field, validNames } : field,
+  )
+  const ignored = [...beside, ...unknown]
   const hidden = plan.blocked ? [] : hiddenFields(book, { sent: input, parsed: plan.input }, deps.actor.clusterView)
   for (const name of hidden) {
-    const field = { name, parents, value: input[name], validNames }
+    const sentName = sentNames.get(name) ?? name
+    const field = { name: sentName, parents, value: input[name], validNames: [sentName, ...validNames] }
     // Each comparison reads PVE again, which a warning is not worth for every child run of a large batch.
     if (compared.has(`${book.id} ${name}`) && !wouldLimit(field, scope)) continue
     compared.add(`${book.id} ${name}`)

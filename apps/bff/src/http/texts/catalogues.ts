@@ -1,0 +1,52 @@
+import { localizeListSeparators, localizeParams, type Locale } from '@steward/messages'
+import { addStrings, createI18n } from '@steward/messages/i18n'
+import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+
+const loaders = {
+  errors: {
+    en: async () => (await import('@steward/messages/en/errors')).errors,
+    'zh-CN': async () => (await import('@steward/messages/zh-CN/errors')).errors,
+  },
+  refusals: {
+    en: async () => (await import('@steward/messages/en/refusals')).refusals,
+    'zh-CN': async () => (await import('@steward/messages/zh-CN/refusals')).refusals,
+  },
+  rules: {
+    en: async () => (await import('@steward/diagnostics/messages/en/rules')).rules,
+    'zh-CN': async () => (await import('@steward/diagnostics/messages/zh-CN/rules')).rules,
+  },
+  runs: {
+    en: async () => (await import('@steward/runbooks/messages/en')).en.runs,
+    'zh-CN': async () => (await import('@steward/runbooks/messages/zh-CN')).zhCN.runs,
+  },
+  stuck: {
+    en: async () => (await import('@steward/diagnostics/messages/en/help')).help.stuck,
+    'zh-CN': async () => (await import('@steward/diagnostics/messages/zh-CN/help')).help.stuck,
+  },
+}
+export type Catalogue = keyof typeof loaders
+
+export type Params = Readonly<Record<string, string | number>>
+export type Translate = (catalogue: Catalogue, key: string, params?: Params) => Promise<string>
+
+// A stored key that no longer has a string is returned as it is.
+const i18n = createI18n(() => undefined)
+
+/** Translates to one language. Each catalogue is loaded when it is first needed, because it stays in memory. */
+export const translatorFor =
+  (locale: Locale): Translate =>
+  async (catalogue, key, params = {}) => {
+    if (!i18n.hasResourceBundle(locale, catalogue))
+      addStrings(i18n, locale, { [catalogue]: await loaders[catalogue][locale]() })
+    const values = printableParams({ ...params, ...localizeParams(params, locale) }, locale)
+    return i18n.t(key, { ...values, lng: locale, ns: catalogue })
+  }
+
+/** Scripts print the sentences, so names and PVE's messages must not bring escape sequences or line breaks. */
+const printableParams = (params: Params, locale: Locale): Params =>
+  Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? localizeListSeparators(toPrintableText(value), locale) : value,
+    ]),
+  )

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import * as z from 'zod'
+import { adHocBatch } from '../ad-hoc-batch.ts'
+import { aliasesOf } from '../form/aliases.ts'
+import { size } from '../form/fields.ts'
+import { runbooks } from '../registry.ts'
+import { describeInput, listFields } from './input-schema.ts'
+import { inputNotes } from './notes.ts'
+
+const inputs = [...runbooks, adHocBatch].map((book) => ({ id: book.id, schema: describeInput(book) }))
+const fields = new Map(inputs.flatMap(({ id, schema }) => [[id, schema] as const, ...listFields(schema, `${id} `)]))
+
+test('every runbook and field is described, by its form, by `.describe()` or in notes.ts', () => {
+  const undescribed = [...fields].filter(([, { description }]) => !description || description.includes('{{'))
+  expect(undescribed.map(([name]) => name)).toEqual([])
+})
+
+test('every note and alias belongs to a field', () => {
+  const named = inputs.flatMap(({ id }) =>
+    Object.keys({ ...inputNotes[id]?.[1], ...aliasesOf(id) }).map((path) => `${id} ${path}`),
+  )
+  expect(named.filter((name) => !fields.has(name))).toEqual([])
+})
+
+test('a form is enough, also for nested fields', () => {
+  const input = z.object({ disks: z.array(z.object({ gib: size().default(8) })) })
+  const schema = describeInput({ id: 'guest-pool', form: { title: 'field.pool' }, input })
+  expect(schema.description).toBe('Resource pool.')
+  expect(new Map(listFields(schema)).get('disks.gib')).toMatchObject({
+    description: 'Size, in GiB.',
+    'x-unit': 'GiB',
+    default: 8,
+  })
+})
+
+test.each([
+  ['guest-clones name', '#'],
+  ['guest-clones memory', 'in MiB'],
+  ['guest-clones copy', '`full`: '],
+  ['guest-config swap', 'For containers'],
+  ['backup-job-create vmids', 'when `which` is `some`'],
+  ['storage-add export', 'when `type` is `nfs`'],
+])('%s mentions %s', (name, text) => {
+  expect(fields.get(name)?.description).toContain(text)
+})
+
+test('a stored name is deprecated, and only the current one has the default', () => {
+  expect(fields.get('backup-job-create keep-daily')).toMatchObject({ default: 7 })
+  expect(fields.get('backup-job-create recent')).toMatchObject({ deprecated: true })
+  expect(fields.get('backup-job-create recent')).not.toHaveProperty('default')
+})
+
+test('lists of VMIDs and retention rules have one name', () => {
+  const current = [...fields].filter(([, field]) => !field.deprecated)
+  const otherNames = current.filter(
+    ([name, { items }]) =>
+      / (keep(Last|Count|\w+ly)|last|recent|daily|weekly|monthly)$/.test(name) ||
+      (name.endsWith(' guests') && Object(items).type === 'integer'),
+  )
+  expect(otherNames.map(([name]) => name)).toEqual([])
+})

@@ -1,0 +1,116 @@
+import * as z from 'zod'
+import type { Runbook } from '../define-runbook.ts'
+import { aliasesOf, apiNamesOf, type Aliases } from '../form/aliases.ts'
+import { fieldOf, type Field } from '../form/fields.ts'
+import { describeConditions } from './conditions.ts'
+import { describeField, englishOf, joinSentences, unitOf } from './describe-field.ts'
+import { inputExamples } from './examples.ts'
+import { commonFieldNotes, inputNotes, type FieldNotes } from './notes.ts'
+
+type JsonSchema = z.core.JSONSchema.JSONSchema
+
+/**
+ * The JSON Schema of a runbook's input for the OpenAPI document. Descriptions come from its form, from `.describe()`,
+ * and from `notes.ts`.
+ */
+export function describeInput({ id, form, input }: Pick<Runbook, 'id' | 'form' | 'input'>): JsonSchema {
+  const converted = toJsonSchema(input)
+  addFormRules(converted, input)
+  const schema = withAliases(converted, aliasesOf(id))
+  const [summary, notes = {}] = inputNotes[id] ?? []
+  addNotes(schema, notes)
+  const title = form && englishOf(form.title).replace('{{name}}', 'a guest')
+  const description = joinSentences([summary ?? schema.description ?? title])
+  const example = inputExamples[id]
+  return { ...schema, description, ...(example && { examples: [example] }) }
+}
+
+function toJsonSchema(input: z.ZodType): JsonSchema {
+  const { $schema: _, ...schema } = z.toJSONSchema(input, {
+    io: 'input',
+    unrepresentable: 'any',
+    override({ zodSchema, jsonSchema }) {
+      if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum
+      if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
+      delete jsonSchema.readOnly
+      const field = fieldOf(zodSchema)
+      if (!field) return
+      jsonSchema.description ??= describeField(field)
+      if (unitOf(field)) jsonSchema['x-unit'] = unitOf(field)
+    },
+  })
+  // Fields that share a zod schema must not share their descriptions.
+  return JSON.parse(JSON.stringify(schema))
+}
+
+/** Adds what a form shows by its behaviour: when a field applies, and what leaving it out means. */
+function addFormRules({ properties = {}, required = [] }: JsonSchema, input: z.ZodType): void {
+  const shape: Readonly<Record<string, z.core.$ZodType>> = input instanceof z.ZodObject ? input.shape : {}
+  const fields = new Map<string, Field>()
+  for (const [name, schema] of Object.entries(shape)) {
+    const field = fieldOf(schema)
+    if (field) fields.set(name, field)
+  }
+  for (const [name, field] of fields) {
+    const property = properties[name]
+    if (typeof property !== 'object') continue
+    const isUnchanged = field.current && !field.none && !required.includes(name) && !('default' in property)
+    const isNullable = property.anyOf?.some(({ type }) => type === 'null')
+    property.description = joinSentences([
+      property.description,
+      ...describeConditions(field, fields),
+      isUnchanged && 'Default: the guest’s current value',
+      isNullable && (field.current ?? field.clears) && '`null` removes the setting',
+    ])
+    for (const option of property.anyOf ?? []) delete option.description
+  }
+}
+
+/** Lists the fields under the API's names, and marks their stored names as deprecated. */
+export function withAliases(schema: JsonSchema, aliases: Aliases): JsonSchema {
+  const properties: NonNullable<JsonSchema['properties']> = {}
+  const deprecated: typeof properties = {}
+  const alternatives: JsonSchema[] = []
+  for (const [stored, property] of Object.entries(schema.properties ?? {})) {
+    const alias = aliases[stored]
+    if (alias === undefined || typeof property !== 'object') {
+      properties[stored] = property
+      continue
+    }
+    const names = apiNamesOf(aliases, stored)
+    Object.assign(properties, typeof alias === 'string' ? { [alias]: property } : toJsonSchema(alias.schema).properties)
+    // A client that fills in defaults would send both names.
+    const { default: _, ...rest } = property
+    const description = `Deprecated: use ${names.map((name) => `\`${name}\``).join(', ')}.`
+    deprecated[stored] = { ...rest, description, deprecated: true }
+    if (schema.required?.includes(stored)) alternatives.push({ if: { required: [stored] }, else: { required: names } })
+  }
+  if (Object.keys(deprecated).length === 0) return schema
+  return {
+    ...schema,
+    properties: { ...properties, ...deprecated },
+    ...(schema.required && { required: schema.required.filter((name) => !(name in deprecated)) }),
+    ...(alternatives.length > 1 ? { allOf: alternatives } : alternatives[0]),
+  }
+}
+
+/** Every field of a schema with its path, such as `changes.key`. Items of arrays and records add nothing to a path. */
+export function listFields(schema: JsonSchema, prefix = ''): [path: string, field: JsonSchema][] {
+  const members = [schema.items, schema.additionalProperties, schema.anyOf, schema.oneOf].flat()
+  return [
+    ...Object.entries(schema.properties ?? {}).flatMap(([name, field]): [string, JsonSchema][] =>
+      typeof field === 'object' ? [[prefix + name, field], ...listFields(field, `${prefix}${name}.`)] : [],
+    ),
+    ...members.flatMap((member) => (typeof member === 'object' ? listFields(member, prefix) : [])),
+  ]
+}
+
+function addNotes(schema: JsonSchema, notes: FieldNotes): void {
+  for (const [path, field] of listFields(schema)) {
+    const note = notes[path] ?? (field.description ? undefined : commonFieldNotes[path.split('.').at(-1) ?? ''])
+    if (note === undefined) continue
+    const { text, unit } = typeof note === 'string' ? { text: note, unit: undefined } : note
+    field.description = joinSentences([field.description, text])
+    if (unit) field['x-unit'] = unit
+  }
+}
