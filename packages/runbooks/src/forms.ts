@@ -21,7 +21,7 @@ export {
   type Suggestion,
 } from './form/form.ts'
 
-export { maxDocumentGuests, documentErrors, DesiredGuestsInput, type DesiredGuest } from './desired-state/schema.ts'
+export { maxDocumentGuests } from './desired-state/schema.ts'
 export { guestDocumentOf } from './desired-state/state.ts'
 
 export function findForm(runbook: string): RunForm | null {

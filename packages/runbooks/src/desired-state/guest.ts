@@ -1,202 +1,71 @@
 import type { RunCheck } from '@steward/contracts'
-import { isPveTrue, type ConfigValues } from '@steward/pve-format'
-import type * as z from 'zod'
-import { block, defineRunbook, listChecks, warn, type Permission } from '../define-runbook.ts'
-import { attachStep } from '../guest/config/attach.ts'
-import { bootOrderStep } from '../guest/config/boot-order.ts'
-import {
-  configRunbookBase,
-  configChecks,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../guest/config/config.ts'
-import { configChangeStep, noChange, withoutSizes, withoutUnchangedLines } from '../guest/config/config-change.ts'
-import { isDrive } from '../guest/config/config-keys.ts'
-import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
-import { isCdrom } from '../shared/guest/drive-line.ts'
-import { notTemplateChecks, unprotectedChecks } from '../shared/guest/checks.ts'
-import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
-import { spaceForDisk, newDiskStorageChecks } from '../hardware/add-disk.ts'
-import type { PveReader, StorageNow } from '../pve-reader.ts'
+import { block, defineRunbook } from '../define-runbook.ts'
+import { configPermissions, configRunbookBase } from '../guest/config/config.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { Step } from '../step.ts'
-import type { WithOptional } from '../stored-readings.ts'
-import { diffDesiredState, keysNeedingRestart, type DesiredStateDifference, type NewDisk } from './difference.ts'
-import { DesiredGuestInput } from './schema.ts'
-import { guestDocumentOf } from './state.ts'
+import { guestTitleParams } from '../shared/guest/read-guest.ts'
+import { creationChecks, creationPermissions, creationSteps, readCreation, type Creation } from './creation.ts'
+import { DesiredGuestInput, type DesiredGuestRequest } from './schema.ts'
+import {
+  differsFromDesiredState,
+  placesNeeded,
+  readDesiredState,
+  settingsChecks,
+  settingsEffects,
+  settingsSteps,
+  upgradeDesiredState,
+  type DesiredStateReadings,
+} from './settings.ts'
 
-type Input = z.output<typeof DesiredGuestInput>
-export type DesiredStateReadings = ConfigReadings & {
-  grow: readonly (DiskGrowthReadings & { disk: string; gib: number })[]
-  add: readonly (NewDisk & { to: StorageNow | null })[]
-  order: string | null
-  orderNow: string | null
-  refused: DesiredStateDifference['refused']
-  /** The guest was changed since the document was made. */
-  isOld: boolean
-  isProtected: boolean
-  /** Lines that a running guest only applies at its next start. */
-  later: readonly string[]
-}
+/** With `creation`, the other readings are those of the future clone. */
+export type DesiredGuestReadings = DesiredStateReadings & { creation?: Creation }
 
-export const upgradeDesiredState = (
-  old: WithOptional<DesiredStateReadings, keyof typeof configReadingDefaults>,
-): DesiredStateReadings => ({
-  ...configReadingDefaults,
-  ...old,
-  grow: old.grow.map((disk: WithOptional<DesiredStateReadings['grow'][number], 'inside'>) => ({
-    inside: null,
-    ...disk,
-  })),
-})
+const book = configRunbookBase<DesiredGuestRequest>()
 
-const book = configRunbookBase<Input>()
-
-/** Changes a guest to match a document, with the same steps as the forms for each setting. */
-export const guestDesiredState = defineRunbook<Input, DesiredStateReadings>({
+/** Creates or changes a guest to match a document, with the same steps as the forms for clones and settings. */
+export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuestReadings>({
   ...book,
   id: 'guest-wanted',
   input: DesiredGuestInput,
-  read: readDesiredState,
+  read: readDesiredGuest,
   stored: { version: 2, upgrade: upgradeDesiredState },
-  title: ({ vmid }, { guest }) => say('wanted.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) => [...configChecks(readings).filter(({ id }) => id !== 'same'), ...differenceChecks(readings)],
-  steps: (_, readings) => stepsOf(readings),
-  effects: (_, readings) => readings.add.map((disk) => spaceForDisk(requireGuest(readings), disk)),
+  title: ({ vmid }, { guest, creation }) =>
+    creation
+      ? say('clone.title-one', { source: creation.template.name, name: creation.input.name, vmid })
+      : say('wanted.title', guestTitleParams(vmid, guest)),
+  locks: (input, readings) => [
+    ...(book.locks?.(input, readings) ?? []),
+    ...(readings.creation
+      ? [{ kind: 'guest', id: String(readings.creation.template.vmid), shared: true } as const]
+      : []),
+  ],
+  checks: checksOf,
+  steps: (_, readings, known) =>
+    readings.creation ? creationSteps(readings.creation, readings, known) : settingsSteps(readings),
+  effects: (_, readings) => [...(readings.creation?.effects ?? []), ...settingsEffects(readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  savePointGuests: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
-  permissions: [configPermissions, placesNeeded],
+  savePointGuests: ({ vmid }, { guest, creation }) => (guest?.template || creation ? [] : [vmid]),
+  permissions: [
+    (input, readings) => {
+      const forSettings = [...configPermissions(input, readings), ...placesNeeded(input, readings)]
+      return readings.creation ? creationPermissions(readings.creation, forSettings) : forSettings
+    },
+  ],
 })
 
-export async function readDesiredState(
-  { vmid, digest, ...wanted }: Input,
-  pve: PveReader,
-): Promise<DesiredStateReadings> {
-  let difference: DesiredStateDifference = { change: noChange, grow: [], add: [], order: null, refused: [] }
-  let config: ConfigValues = {}
-  const change = await readConfigChange(
-    vmid,
-    (_, guest, _taken, next) => {
-      config = next
-      difference = diffDesiredState(guest, next, wanted)
-      return difference.change
-    },
-    pve,
-  )
-  const readings = withoutUnchangedLines(change)
-  const { guest } = readings
-  const { grow, add, order, refused } = difference
-  const storages = guest && add.length > 0 ? await pve.storage.on(guest.node) : []
-  const placeOf = (disk: NewDisk): StorageNow | null => {
-    const to = storages.find(({ storage }) => storage === disk.storage)
-    return to ? { ...to, content: [...to.content] } : null
-  }
-  return {
-    ...readings,
-    grow: guest
-      ? await Promise.all(
-          grow.map(async (entry) => ({ ...entry, ...(await readDiskGrowth(guest, entry.disk, config, pve)) })),
-        )
-      : [],
-    add: add.map((disk) => ({ ...disk, to: placeOf(disk) })),
-    order,
-    orderNow: config['boot'] ?? null,
-    refused,
-    isOld: guest !== null && digest !== undefined && digest !== guestDocumentOf(guest.kind, config, guest.node).digest,
-    isProtected: isPveTrue(config['protection']),
-    later:
-      guest?.status === 'running'
-        ? [...keysNeedingRestart(guest.kind, readings, config), ...(order === null ? [] : ['boot'])]
-        : [],
-  }
+export async function readDesiredGuest(input: DesiredGuestRequest, pve: PveReader): Promise<DesiredGuestReadings> {
+  const present = await readDesiredState(input, pve)
+  return present.guest ? present : ((await readCreation(input, pve)) ?? present)
 }
 
-export const differsFromDesiredState = ({ wanted, grow, add, order, refused }: DesiredStateReadings): boolean =>
-  Object.keys(wanted).length + grow.length + add.length + refused.length > 0 || order !== null
-
-function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
-  if (!readings.guest) return []
-  if (!differsFromDesiredState(readings)) return [block('same', say('wanted.same', { name: readings.guest.name }))]
-  const detached = Object.keys(readings.wanted).filter(
-    (key) => readings.wanted[key] === null && isDrive(key) && !isCdrom(readings.before[key] ?? ''),
-  )
-  return listChecks(
-    readings.isOld && block('digest', say('wanted.old', { name: readings.guest.name })),
-    readings.refused.map(({ at, says }) => block(at, says)),
-    detached.length > 0 && [
-      warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
-      ...unprotectedChecks(readings.isProtected),
-    ],
-    readings.add.length > 0 && [
-      ...notTemplateChecks(readings),
-      ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc'),
-    ],
-    readings.grow.flatMap((entry) => named(growthChecks(entry, entry), `disks.${entry.disk}.size`)),
-    readings.add.flatMap((entry) => named(newDiskStorageChecks(entry, entry.to), `disks.${entry.slot}.storage`)),
-    readings.later.length > 0 && warn('later', say('wanted.later', { keys: readings.later.join(', ') })),
-  )
-}
-
-/** Problems are reported with their place in the document; checks that pass are left out. */
-const named = (checks: readonly RunCheck[], at: string): RunCheck[] =>
-  checks.filter(({ level }) => level !== 'ok').map((check) => ({ ...check, id: at }))
-
-/**
- * Disks grow first: PVE saves a pending line with the size that the disk had at that moment. The plan's digest only
- * applies to the first step, because each step changes it.
- */
-function stepsOf(readings: DesiredStateReadings): Step[] {
-  const guest = requireGuest(readings)
-  const { grow, add, order, orderNow, digest } = readings
-  const changes = Object.keys(readings.wanted).length > 0
-  const drives = Object.fromEntries(add.map(({ slot, line }) => [slot, line]))
-  return [
-    ...grow.flatMap((entry, at) =>
-      growthSteps(guest, entry, { ...entry, ...(at === 0 && { digest }) }).map((step) => ({
-        ...step,
-        id: `${step.id}-${entry.disk}`,
-      })),
-    ),
-    ...(changes
-      ? [
-          configChangeStep(
-            guest,
-            { ...readings, wanted: withoutSizes(readings.wanted) },
-            { isFirst: grow.length === 0 },
-          ),
-        ]
-      : []),
-    ...(add.length > 0
-      ? [
-          attachStep({
-            guest,
-            digest: changes || grow.length > 0 ? null : digest,
-            drives,
-            title: say('hardware.add-disk', { name: guest.name }),
-            source: add.map(({ storage, gib }) => `${storage}, ${gib} GiB`).join('; '),
-          }),
-        ]
-      : []),
-    ...(order === null
-      ? []
-      : [
-          {
-            ...bootOrderStep(guest, order, say('wanted.order')),
-            change: [{ what: 'boot', from: orderNow, to: order }],
-          },
-        ]),
-  ]
-}
-
-/** In addition to permissions on the guest: the storages for new disks, and the bridges for network cards. */
-function placesNeeded({ vmid, networks }: Input, { add, grow, order, wanted }: DesiredStateReadings): Permission[] {
-  const storages = new Set([...add, ...grow].map(({ storage }) => storage))
-  const bridges = new Set(Object.keys(wanted).flatMap((key) => networks?.[key]?.bridge ?? []))
-  return [
-    ...(storages.size > 0 || order !== null ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }] : []),
-    ...[...storages].map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),
-    ...[...bridges].map((id) => ({ path: `/sdn/zones/localnetwork/${id}`, privilege: 'SDN.Use' })),
-  ]
+function checksOf(input: DesiredGuestRequest, readings: DesiredGuestReadings): RunCheck[] {
+  const { vmid, clone } = input
+  const { guest, creation, wanted } = readings
+  if (creation) return creationChecks(input, creation, readings)
+  if (clone && !guest) return [block('clone.template', say('wanted.no-template', { vmid: clone.template }))]
+  // Otherwise a document for a new guest would rename and change whichever guest has got its VMID.
+  if (clone && guest && ('name' in wanted || 'hostname' in wanted))
+    return [block('clone.vmid', say('wanted.other-guest', { vmid, name: guest.name }))]
+  if (guest && !differsFromDesiredState(readings)) return [block('same', say('wanted.same', { name: guest.name }))]
+  return settingsChecks(readings)
 }

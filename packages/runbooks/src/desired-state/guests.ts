@@ -1,13 +1,19 @@
+import type { RunCheck } from '@steward/contracts'
+import { normalizeAddress } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { vmidLocks } from '../guest/clone/vmid.ts'
+import { staticAddressesIn } from '../guest/config/config.ts'
 import { say } from '../say.ts'
-import { differsFromDesiredState, readDesiredState, upgradeDesiredState, type DesiredStateReadings } from './guest.ts'
+import type { Creation } from './creation.ts'
+import { readDesiredGuest, type DesiredGuestReadings } from './guest.ts'
+import { differsFromDesiredState, upgradeDesiredState } from './settings.ts'
 import { DesiredGuestsInput } from './schema.ts'
 
 type Input = z.output<typeof DesiredGuestsInput>
-type Readings = { different: readonly { vmid: number; found: DesiredStateReadings }[]; count: number }
+type Readings = { different: readonly { vmid: number; found: DesiredGuestReadings }[]; count: number }
 
-/** Changes several guests to match one document. Those that already match are not touched. */
+/** Creates and changes several guests to match one document. Those that already match are not touched. */
 export const guestsDesiredState = defineRunbook<Input, Readings>({
   id: 'guests-wanted',
   input: DesiredGuestsInput,
@@ -15,9 +21,12 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
   async read({ guests }, pve) {
     const read = await inTurn(Object.entries(guests), async ([vmid, wanted]) => ({
       vmid: Number(vmid),
-      found: await readDesiredState({ ...wanted, vmid: Number(vmid) }, pve),
+      found: await readDesiredGuest({ ...wanted, vmid: Number(vmid) }, pve),
     }))
-    return { different: read.filter(({ found }) => !found.guest || differsFromDesiredState(found)), count: read.length }
+    return {
+      different: read.filter(({ found }) => !found.guest || found.creation || differsFromDesiredState(found)),
+      count: read.length,
+    }
   },
   stored: {
     version: 2,
@@ -27,20 +36,52 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     }),
   },
   title: (_, { different }) => say('wanted.title-many', { count: different.length }),
-  checks: (_, { different, count }) =>
-    different.length === 0
-      ? [block('same', say('wanted.same-many', { count }))]
-      : count > different.length
-        ? [ok('same', say('wanted.left', { count: count - different.length }))]
-        : [],
+  checks(_, readings) {
+    const { different, count } = readings
+    if (different.length === 0) return [block('same', say('wanted.same-many', { count }))]
+    return listChecks(
+      count > different.length && ok('same', say('wanted.left', { count: count - different.length })),
+      conflictChecks(readings),
+    )
+  },
+  locks: (_, readings) => creationsIn(readings).flatMap(({ input }) => vmidLocks(input.newid)),
+  // Each child run only checks the space for its own copy.
+  effects(_, readings) {
+    const creations = creationsIn(readings)
+    return creations.length > 1
+      ? creations.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'takes-space'))
+      : []
+  },
   steps: () => [],
-  batch: ({ guests }, { different }) => ({
-    runs: different.map(({ vmid }) => ({ runbook: 'guest-wanted', input: { ...guests[String(vmid)], vmid } })),
-    atOnce: 2,
+  batch: ({ guests }, readings) => ({
+    runs: readings.different.map(({ vmid, found: { creation } }) => ({
+      runbook: 'guest-wanted',
+      input: { ...guests[String(vmid)], vmid },
+      ...(creation && { lanes: [`source/${creation.template.vmid}`] }),
+    })),
+    // PVE locks a container while it is cloned.
+    atOnce: creationsIn(readings).some(({ template }) => template.kind === 'lxc') ? 1 : 2,
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'VM.Config' }],
 })
+
+const creationsIn = ({ different }: Readings): Creation[] => different.flatMap(({ found }) => found.creation ?? [])
+
+/** Conflicts between the guests of a document, which no child run can see. */
+function conflictChecks(readings: Readings): RunCheck[] {
+  const addresses = readings.different.flatMap(({ found }) =>
+    found.creation ? staticAddressesIn(found.wanted).map(normalizeAddress) : [],
+  )
+  const address = addresses.find((candidate, index) => addresses.indexOf(candidate) < index)
+  const changed = creationsIn(readings).find(({ template }) =>
+    readings.different.some(({ vmid }) => vmid === template.vmid),
+  )
+  return listChecks(
+    typeof address === 'string' && block('address', say('wanted.address-twice', { address })),
+    changed !== undefined && block('template', say('wanted.template-changes', { name: changed.template.name })),
+  )
+}
 
 /** One after another, because each sends several requests to its node. */
 async function inTurn<Item, Result>(items: readonly Item[], work: (item: Item) => Promise<Result>): Promise<Result[]> {

@@ -1,11 +1,13 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { isPveFalse, isPveTrue, parseSize, toAscii } from '@steward/pve-format'
 import * as z from 'zod'
-import { bridgeName, fieldOf, Vmid, type FieldKind } from '../form/fields.ts'
+import { bridgeName, fieldOf, pool, sshKeys, Vmid, type FieldKind } from '../form/fields.ts'
 import { isSaid, isSizeUnit, readSize, refinementError } from '../form/form.ts'
 import { isSettableKey } from '../guest/config/config-keys.ts'
 import { guestOptionShape } from '../guest/config/config-options.ts'
 import { say } from '../say.ts'
+
+type JsonSchema = z.core.JSONSchema.JSONSchema
 
 const textOf = (given: unknown): string | null =>
   typeof given === 'string' || typeof given === 'number' || typeof given === 'boolean' ? String(given) : null
@@ -14,22 +16,36 @@ const textOf = (given: unknown): string | null =>
  * The schema of a guest's document. Every value may be a string, because YAML reads `no` as false and `010` as eight,
  * so its type is decided here. Parsing is idempotent. The schema accepts everything that PVE does, so that an unedited
  * document always passes; stricter rules for new values are applied in the comparison with the guest.
+ * `documented` is the type in the API document.
  */
-const leaf = <Value>(read: (text: string) => Value | undefined, says: TranslatableMessage) =>
-  z.unknown().transform((given, context): Value => {
-    const text = textOf(given)
-    const value = text === null ? undefined : read(text)
-    if (value !== undefined) return value
-    context.addIssue({ code: 'custom', ...refinementError(says) })
-    return z.NEVER
-  })
+const leaf = <Value>(
+  read: (text: string) => Value | undefined,
+  says: TranslatableMessage,
+  documented: JsonSchema = { type: ['string', 'number'] },
+) =>
+  z
+    .unknown()
+    .meta(documented)
+    .transform((given, context): Value => {
+      const text = textOf(given)
+      const value = text === null ? undefined : read(text)
+      if (value !== undefined) return value
+      context.addIssue({ code: 'custom', ...refinementError(says) })
+      return z.NEVER
+    })
 
 const matching = (form: RegExp, says: TranslatableMessage) =>
   leaf((text) => (form.test(text.trim()) ? text.trim() : undefined), says)
 
+const oneOf = <const Value extends string>(...values: Value[]) =>
+  leaf((text) => values.find((value) => value === text.trim()), say('wanted.one-of', { values: values.join(', ') }), {
+    type: 'string',
+    enum: values,
+  })
+
 const readFlag = (text: string): boolean | undefined =>
   isPveTrue(text.trim()) ? true : isPveFalse(text.trim()) ? false : undefined
-const flag = () => leaf(readFlag, say('wanted.flag'))
+const flag = () => leaf(readFlag, say('wanted.flag'), { type: 'boolean' })
 
 /** Converts a text as the form field for the same option does. */
 function fromText(field: FieldKind | null, text: string): unknown {
@@ -37,24 +53,36 @@ function fromText(field: FieldKind | null, text: string): unknown {
   const plain = (kind === 'number' || kind === 'tags' ? toAscii(text) : text).trim()
   if (kind === 'switch') return readFlag(plain) ?? plain
   if (plain === '') return null
+  if (kind === 'keys') return plain.split('\n')
   if (kind === 'tags') return plain.split(/[\s,;]+/)
   if (field?.kind === 'number' && isSizeUnit(field.unit) && /[a-z]/i.test(plain)) return readSize(plain, field.unit)
   return kind === 'number' && /^\d{1,15}$/.test(plain) ? Number(plain) : plain
 }
 
+/** A size may also be a text with its unit. */
+function documentedType(schema: z.ZodType): JsonSchema {
+  const { $schema: _, ...type } = z.toJSONSchema(schema, { io: 'input' })
+  const field = fieldOf(schema)
+  return field?.kind === 'number' && isSizeUnit(field.unit) ? { anyOf: [type, { type: 'string' }] } : type
+}
+
 /** Uses the schema of the form field for this option, with its messages. */
 const option = <Schema extends z.ZodType>(schema: Schema) =>
-  z.unknown().transform((given, context): z.output<Schema> => {
-    const field = fieldOf(schema)
-    const text = textOf(given)
-    const parsed = schema.safeParse(text === null ? given : fromText(field, text))
-    if (parsed.success) return parsed.data
-    context.addIssue({ code: 'custom', ...refinementError(field?.rule ?? say('rule.wrong')) })
-    return z.NEVER
-  })
+  z
+    .unknown()
+    .meta(documentedType(schema))
+    .transform((given, context): z.output<Schema> => {
+      const field = fieldOf(schema)
+      const text = textOf(given)
+      const parsed = schema.safeParse(text === null ? given : fromText(field, text))
+      if (parsed.success) return parsed.data
+      context.addIssue({ code: 'custom', ...refinementError(field?.rule ?? say('rule.wrong')) })
+      return z.NEVER
+    })
 
 /** The value of one option in a line. A comma would begin another option. */
 const part = () => matching(/^[^\s,\p{Cc}]{1,2000}$/u, say('rule.wrong'))
+const storageId = () => matching(/^[A-Za-z][A-Za-z0-9._-]*$/, say('rule.wrong'))
 const size = () =>
   leaf((text) => {
     const plain = toAscii(text)
@@ -90,17 +118,14 @@ const Disk = z
   .strictObject({
     /** The id of an existing volume; a new disk has none. */
     volume: matching(/^[^,\p{Cc}]{1,300}$/u, say('rule.wrong')),
-    storage: matching(/^[A-Za-z][A-Za-z0-9._-]*$/, say('rule.wrong')),
+    storage: storageId(),
     size: size(),
     /** Mount path inside the container. */
     path: matching(/^[^,\p{Cc}]{1,4096}$/u, say('hardware.path-rule')),
-    discard: matching(/^(on|ignore)$/, say('wanted.one-of', { values: 'on, ignore' })),
+    discard: oneOf('on', 'ignore'),
     ssd: flag(),
     iothread: flag(),
-    cache: matching(
-      /^(none|writethrough|writeback|directsync|unsafe)$/,
-      say('wanted.one-of', { values: 'none, writethrough, writeback, directsync, unsafe' }),
-    ),
+    cache: oneOf('none', 'writethrough', 'writeback', 'directsync', 'unsafe'),
     backup: flag(),
     replicate: flag(),
   })
@@ -112,8 +137,22 @@ const elsewhere =
   /^(name|hostname|description|tags|cores|sockets|memory|swap|onboot|protection|agent|boot|sshkeys|freeze)$/
 export const isPlainOption = (key: string): boolean => isSettableKey(key) && !elsewhere.test(key)
 
+const Clone = z.strictObject({
+  template: leaf((text) => Vmid.safeParse(Number(toAscii(text))).data, say('wanted.template'), {
+    type: 'integer',
+  }).describe('The VMID of a template.'),
+  copy: oneOf('linked', 'full').optional().describe('Default: `linked` if the template allows it, otherwise `full`.'),
+  storage: storageId().optional().describe('Makes a full copy on this storage. Default: that of the template.'),
+  pool: option(pool()).optional().describe('The resource pool of the new guest.'),
+  keys: option(sshKeys()).optional().describe('Public SSH keys for cloud-init. Default: those of the template.'),
+  start: flag().optional().describe('Starts the new guest once it has its settings. Default: true.'),
+})
+
 const DesiredGuest = z
   .strictObject({
+    clone: Clone.describe(
+      'Creates the guest from a template if it does not exist, on `node` if given. Needs `name`, which an existing guest must already have.',
+    ),
     /** Identifies the state from which the document was made, so that later changes are not overwritten. */
     digest: matching(/^[0-9a-f]{16}$/, say('rule.wrong')),
     node: matching(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/, say('rule.wrong')),
@@ -147,12 +186,16 @@ const DesiredGuest = z
   .partial()
 export type DesiredGuest = z.output<typeof DesiredGuest>
 
-export const DesiredGuestInput = DesiredGuest.extend({ vmid: Vmid })
+const hasNameIfNew = ({ clone, name }: DesiredGuest): boolean => clone === undefined || name !== undefined
+const needsName = refinementError(say('wanted.needs-name'), 'clone')
+
+export const DesiredGuestInput = DesiredGuest.extend({ vmid: Vmid }).refine(hasNameIfNew, needsName)
+export type DesiredGuestRequest = z.output<typeof DesiredGuestInput>
 export const maxDocumentGuests = 50
 /** A document with the desired state of several guests, by VMID. */
 export const DesiredGuestsInput = z.strictObject({
   guests: z
-    .record(z.string().regex(/^[1-9]\d{2,8}$/), DesiredGuest)
+    .record(z.string().regex(/^[1-9]\d{2,8}$/), DesiredGuest.refine(hasNameIfNew, needsName))
     .refine((guests) => Object.keys(guests).length > 0, refinementError(say('wanted.no-guests')))
     .refine(
       (guests) => Object.keys(guests).length <= maxDocumentGuests,

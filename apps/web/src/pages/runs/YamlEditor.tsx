@@ -2,7 +2,7 @@ import { useId, useRef } from 'react'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { cx, StatusLabel } from '../../ui/index.ts'
-import type { YamlError } from './yaml-document.ts'
+import type { YamlError } from '@steward/runbooks/guest-document'
 
 type Props = { text: string; wrong: readonly YamlError[]; onChange: (text: string) => void }
 

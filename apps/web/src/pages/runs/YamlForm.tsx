@@ -25,7 +25,12 @@ import {
   StatusLabel,
 } from '../../ui/index.ts'
 import { PlanLoader } from './PlanPage.tsx'
-import { type DesiredGuests, parseGuestDocument, writeGuestDocument, type YamlError } from './yaml-document.ts'
+import {
+  documentRequest,
+  parseGuestDocument,
+  writeGuestDocument,
+  type YamlError,
+} from '@steward/runbooks/guest-document'
 import { YamlEditor } from './YamlEditor.tsx'
 
 /** Guests as a document to read, keep and edit. Pasting it back makes a plan of each difference. */
@@ -81,7 +86,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const submit = useSubmit(async (anyDigest: boolean) => {
     const now = parseGuestDocument(text)
     if (!now.guests) return
-    const request = toYamlRunRequest(now.guests, anyDigest)
+    const request = documentRequest(now.guests, anyDigest)
     const plan = await api.planRun({ params: { cluster }, body: request })
     const same = plan.checks.find(({ id, level }) => id === 'same' && level === 'block')
     const wrong = same ? [] : wrongIn(plan, now)
@@ -176,21 +181,6 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
       )}
     </div>
   )
-}
-
-/** Builds the run request: a single run for one guest, or a bulk run with a child run per guest. */
-function toYamlRunRequest(guests: DesiredGuests, anyDigest: boolean): RunRequest {
-  const requested = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
-    vmid: Number(vmid),
-    guest: { ...guest, ...(digest !== undefined && !anyDigest && { digest }) },
-  }))
-  const [only] = requested
-  return requested.length === 1 && only
-    ? { runbook: 'guest-wanted', input: { vmid: only.vmid, ...only.guest } }
-    : {
-        runbook: 'guests-wanted',
-        input: { guests: Object.fromEntries(requested.map(({ vmid, guest }) => [vmid, guest])) },
-      }
 }
 
 /** Blocking checks that concern a line of the document, shown at that line. The plan itself shows all others. */

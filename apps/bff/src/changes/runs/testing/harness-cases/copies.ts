@@ -80,6 +80,20 @@ export const copyCases: readonly HarnessCase[] = [
     refusesTwice: 'clone.taken',
   },
   {
+    runbook: 'guest-wanted',
+    scenario: 'home-lab',
+    input: {
+      vmid: 140,
+      name: 'web-1',
+      clone: {
+        template: 900,
+        keys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9'],
+      },
+      disks: { scsi0: { cache: 'writeback' } },
+    },
+    refusesTwice: 'clone.taken',
+  },
+  {
     runbook: 'guest-clone',
     scenario: 'healthy',
     input: {

@@ -1,4 +1,4 @@
-import { guestDocumentOf } from '@steward/runbooks/forms'
+import { guestDocumentOf } from './state.ts'
 import { expect, test } from 'vitest'
 import { parseGuestDocument, writeGuestDocument } from './yaml-document.ts'
 

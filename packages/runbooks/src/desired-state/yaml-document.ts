@@ -1,9 +1,9 @@
-import { maxDocumentGuests, documentErrors, type DesiredGuest, DesiredGuestsInput } from '@steward/runbooks/forms'
-import type { TranslatableMessage } from '@steward/contracts'
+import { maxDocumentGuests, documentErrors, type DesiredGuest, DesiredGuestsInput } from './schema.ts'
+import type { RunRequest, TranslatableMessage } from '@steward/contracts'
 import { Document, isAlias, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
 
 /** The desired state of each guest, by VMID. */
-export type DesiredGuests = Readonly<Record<string, DesiredGuest>>
+type DesiredGuests = Readonly<Record<string, DesiredGuest>>
 /** Lines and columns begin at 1. */
 export type TextPosition = { offset: number; line: number; column: number }
 export type YamlError = TextPosition & { says: TranslatableMessage }
@@ -72,6 +72,18 @@ export function parseGuestDocument(text: string): ParsedGuestDocument {
   if (parsed.success) return { guests: parsed.data.guests, wrong: [], placeOf }
   const wrong = documentErrors(parsed.error).map(({ path, says }) => ({ ...(placeOf(path) ?? toPlace(0)), says }))
   return { guests: null, wrong: wrong.toSorted((a, b) => a.offset - b.offset), placeOf }
+}
+
+/** A single run for one guest, or a batch with a child run for each. */
+export function documentRequest(guests: DesiredGuests, ignoresDigest = false): RunRequest {
+  const entries = Object.entries(guests).map(
+    ([vmid, { digest, ...guest }]) =>
+      [vmid, { ...guest, ...(digest !== undefined && !ignoresDigest && { digest }) }] as const,
+  )
+  const [first] = entries
+  return entries.length === 1 && first
+    ? { runbook: 'guest-wanted', input: { vmid: Number(first[0]), ...first[1] } }
+    : { runbook: 'guests-wanted', input: { guests: Object.fromEntries(entries) } }
 }
 
 const syntax: Readonly<Record<string, string>> = {
