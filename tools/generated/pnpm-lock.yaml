@@ -347,9 +347,18 @@ importers:
       '@steward/pve-client':
         specifier: workspace:*
         version: link:../../packages/pve-client
+      '@steward/pve-format':
+        specifier: workspace:*
+        version: link:../../packages/pve-format
+      '@steward/runbooks':
+        specifier: workspace:*
+        version: link:../../packages/runbooks
       commander:
         specifier: ^15.1.0
         version: 15.1.0
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

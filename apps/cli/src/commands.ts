@@ -1,5 +1,6 @@
 import { build, version } from '@steward/bff/version'
 import { Command, Option } from 'commander'
+import { addChangeCommands } from './change/commands.ts'
 import type { DiagnoseFlags } from './diagnose/options.ts'
 import { serve } from './serve.ts'
 import { exitWithError, UsageError, type BackupOptions, type ServerOptions } from './usage.ts'
@@ -50,6 +51,8 @@ function createProgram(): Command {
     .option('--pve <version>', 'the simulated version of Proxmox VE')
     .option('--guests <number>', 'the number of guests in the scenario "large" (5000)')
     .action(startDemo)
+
+  addChangeCommands(command)
 
   addDiagnose(command('diagnose', 'check a cluster once and print its problems; changes nothing'))
 

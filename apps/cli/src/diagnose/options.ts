@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { decodeTextFile } from '@steward/contracts'
 import { normalizeFingerprint, parseHostAndPort } from '@steward/pve-client'
 import { isLocale, type Locale } from '@steward/messages'
+import { isApiToken } from '../usage.ts'
 
 export type DiagnoseOptions = {
   endpoints: { host: string; port: number; fingerprint: string | null }[]
@@ -85,7 +86,6 @@ function readToken(file: string): string {
     throw new DiagnoseError(`The token file ${file} cannot be read (${code}). Check the path and its permissions.`)
   }
   if (text === undefined) throw new DiagnoseError(`The token file ${file} is not UTF-8 text. Save it as UTF-8.`)
-  if (!/^[^\s!@=]+@[^\s!@=]+![^\s!=]+=\S+$/.test(text))
-    throw new DiagnoseError(`The token file ${file} must have one line: user@realm!name=secret.`)
+  if (!isApiToken(text)) throw new DiagnoseError(`The token file ${file} must have one line: user@realm!name=secret.`)
   return text
 }

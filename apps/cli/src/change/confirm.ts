@@ -1,0 +1,44 @@
+import type { RunPlan } from '@steward/contracts'
+import { destroyingEffects, detachedDisks, mayDestroyData } from './data-loss.ts'
+import { CommandError } from './exit-status.ts'
+import type { Session } from './session.ts'
+import type { Translate } from './strings.ts'
+
+export type ConfirmFlags = { yes?: boolean; confirm?: string; dryRun?: boolean }
+
+/**
+ * The name that confirms a plan; null if a yes is enough. It names the guests that lose something, so that a script's
+ * `--confirm` stops working when a later plan affects others.
+ */
+export function nameToConfirm(plan: RunPlan, cluster: string): string | null {
+  if (plan.confirm !== null) return plan.confirm
+  const detached = detachedDisks(plan)
+  if (detached.length === 0 && !mayDestroyData(plan)) return null
+  const { subject } = plan
+  const vmids = new Set([...detached.map(({ vmid }) => vmid), ...destroyingEffects(plan).flatMap(({ id }) => id ?? [])])
+  if (subject.kind === 'guest') vmids.add(subject.id)
+  if (vmids.size === 0) return subject.kind === 'node' || subject.kind === 'storage' ? subject.id : cluster
+  // The list of guests can lag behind a new name.
+  const titles = [plan, ...plan.steps].map(({ title }) => title.params ?? {})
+  return [...vmids].map((vmid) => titles.find((params) => String(params['vmid']) === vmid)?.['name'] ?? vmid).join(',')
+}
+
+export const confirmHint = (name: string, t: Translate): string =>
+  t('needs-name', { name: /^[\w.,-]+$/.test(name) ? name : `'${name.replaceAll("'", String.raw`'\''`)}'` })
+
+/** Returns only if the flags or the user agree. */
+export async function confirmPlan(
+  name: string | null,
+  { yes, confirm }: ConfirmFlags,
+  { terminal, t }: Session,
+): Promise<void> {
+  const refusal = (...reasons: string[]) => new CommandError('notConfirmed', ...reasons, t('unchanged'))
+  if (name === null) {
+    if (yes) return
+    if (!terminal.isInteractive) throw refusal(t('needs-yes'))
+    if (!/^(y|yes|是)$/i.test(await terminal.ask(t('ask-yes')))) throw refusal()
+  } else if (confirm !== name) {
+    if (yes || confirm !== undefined || !terminal.isInteractive) throw refusal(confirmHint(name, t))
+    if ((await terminal.ask(t('ask-name', { name }))) !== name) throw refusal()
+  }
+}

@@ -1,0 +1,53 @@
+import { buildOpenApi } from '@steward/contracts/openapi'
+import { runbooks } from '@steward/runbooks'
+import { describeInput } from '@steward/runbooks/api-docs'
+import { expect, test } from 'vitest'
+import { formatFields, runbooksIn } from './catalogue.ts'
+import { parseAddress, readToken } from './connection.ts'
+import { requestForDocument } from './document.ts'
+import { parseInputFile, withArguments } from './run-input.ts'
+import { translatorFor } from './strings.ts'
+
+const t = translatorFor('en')
+const runbookInputs = Object.fromEntries(runbooks.map((book) => [book.id, describeInput(book)]))
+const schemas = runbooksIn(
+  buildOpenApi({ version: '1', basePath: '', cookies: Object({}), runbookInputs, toActionInput: (action) => action }),
+)
+function inputOf(line: string) {
+  const [id = '', ...args] = line.split(' ')
+  return withArguments({}, args, schemas.get(id) ?? {}, t)
+}
+
+test.each([
+  ['guest-clones vmid=101 name=007 start=no tags=a,1', { vmid: 101, name: '007', start: false, tags: ['a', '1'] }],
+  ['guest-clones tags=null keys=["a,b"]', { tags: null, keys: ['a,b'] }],
+  ['guest-clone lines.cores=2 lines.ipconfig0=ip=dhcp', { lines: { cores: '2', ipconfig0: 'ip=dhcp' } }],
+])('%s gets the types of the API document', (line, input) => expect(inputOf(line)).toEqual(input))
+
+test.each([
+  ['guest-power vimd=101', /no field “vimd”.*vmid/],
+  ['guest-power 101', /NAME=VALUE/],
+  ['guest-power vmid=101 vmid=102', /vmid is given twice/],
+  ['guest-clones tags=[a', /tags is not valid/],
+  ['guest-clones password=hunter2', /password in a file/],
+])('%s is refused', (line, error) => expect(() => inputOf(line)).toThrow(error))
+
+test('the help shows types, required fields and defaults', () => {
+  expect(formatFields(schemas.get('guest-clones') ?? {}, t)).toEqual(
+    expect.arrayContaining(['  vmid=integer  (required)', '  start=true|false  (default: true)']),
+  )
+})
+
+test('errors name the line of a file without quoting it', async () => {
+  expect(() => parseInputFile('a: 1\npassword: @hunter2', 'in.yaml', t)).toThrow(/^in.yaml:2 (?!.*hunter2)/s)
+  const document = 'guests:\n  101:\n    ram: 1'
+  await expect(requestForDocument(document, 'g.yaml', 'en')).rejects.toThrow(/^g.yaml:3:5: Unknown.*ram/)
+  await expect(requestForDocument(document, 'g.yaml', 'zh-CN')).rejects.toThrow(/^g.yaml:3:5: \p{Script=Han}/u)
+})
+
+test('the token is neither an argument nor sent unencrypted', async () => {
+  await expect(readToken('root@pam!ci=hunter2', t)).rejects.toThrow('not the token itself')
+  expect(() => parseAddress('http://127.0.0.1.example.org', t)).toThrow('unencrypted')
+  expect(parseAddress('http://localhost:8088', t)).toBe('http://localhost:8088')
+  expect(parseAddress('nas.lan:8088/steward/', t)).toBe('https://nas.lan:8088/steward')
+})
