@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import type {
   ErrorBody,
   FindingRow,
@@ -52,8 +53,8 @@ async function errorText({ code, message, reason, says = {} }: ErrorBody, langua
 
 function stuckText(key: string, params: Params, { locale, translate }: Language): Promise<string> {
   const seconds = Number(params['seconds'] ?? 0)
-  const [unit, amount] = seconds < 120 ? ['second', seconds] : ['minute', seconds / 60]
-  const age = Math.round(amount).toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })
+  const [second, minute] = locale === 'en' ? ['s', 'min'] : ['秒', '分钟']
+  const age = seconds < 120 ? `${Math.round(seconds)} ${second}` : `${Math.round(seconds / 60)} ${minute}`
   return translate('stuck', key, { age, ...params })
 }
 
@@ -84,11 +85,15 @@ function objectsAt(value: unknown, [name, ...rest]: readonly string[]): object[]
 export async function addTexts(json: string, places: TextPlaces, locale: Locale): Promise<string> {
   const reply: unknown = JSON.parse(json)
   const language = { locale, translate: translatorFor(locale) }
+  let written = 0
   for (const [path, kind] of Object.entries(places))
     for (const value of objectsAt(reply, path.split('.').filter(Boolean))) {
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the places are generated from the reply's schema
       const text = await writers[kind](value as never, language)
       Object.assign(kind === 'check' ? Reflect.get(value, 'says') : value, { text })
+      written += 1
+      // Thousands of problems would otherwise hold up all other requests.
+      if (written % 500 === 0) await setImmediate()
     }
   return JSON.stringify(reply)
 }

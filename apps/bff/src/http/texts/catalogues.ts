@@ -1,5 +1,5 @@
 import { localizeListSeparators, localizeParams, type Locale } from '@steward/messages'
-import { addStrings, createI18n } from '@steward/messages/i18n'
+import { formatString } from '@steward/messages/format'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
 
 const loaders = {
@@ -24,23 +24,19 @@ const loaders = {
     'zh-CN': async () => (await import('@steward/diagnostics/messages/zh-CN/help')).help.stuck,
   },
 }
-export type Catalogue = keyof typeof loaders
+type Catalogue = keyof typeof loaders
 
 export type Params = Readonly<Record<string, string | number>>
 export type Translate = (catalogue: Catalogue, key: string, params?: Params) => Promise<string>
 
-// A stored key that no longer has a string is returned as it is.
-const i18n = createI18n(() => undefined)
-
 /** Translates to one language. Each catalogue is loaded when it is first needed, because it stays in memory. */
-export const translatorFor =
-  (locale: Locale): Translate =>
-  async (catalogue, key, params = {}) => {
-    if (!i18n.hasResourceBundle(locale, catalogue))
-      addStrings(i18n, locale, { [catalogue]: await loaders[catalogue][locale]() })
-    const values = printableParams({ ...params, ...localizeParams(params, locale) }, locale)
-    return i18n.t(key, { ...values, lng: locale, ns: catalogue })
+export function translatorFor(locale: Locale): Translate {
+  const loaded: Partial<Record<Catalogue, Readonly<Record<string, string>>>> = {}
+  return async (catalogue, key, params = {}) => {
+    const strings = (loaded[catalogue] ??= await loaders[catalogue][locale]())
+    return formatString(strings, key, printableParams({ ...params, ...localizeParams(params, locale) }, locale), locale)
   }
+}
 
 /** Scripts print the sentences, so names and PVE's messages must not bring escape sequences or line breaks. */
 const printableParams = (params: Params, locale: Locale): Params =>

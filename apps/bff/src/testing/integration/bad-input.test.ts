@@ -55,7 +55,10 @@ test.each([
   ['versions?group=pets', { key: 'field-choice', params: { name: 'group' } }],
   ['pve/pools?colour=red', { key: 'field-invalid', params: { name: 'colour' } }],
 ])('the query of %s is refused with a reason that names the parameter', async (path, reason) => {
-  expect(JSON.parse((await world.root.get(`/api/clusters/${cluster}/${path}`)).text).reason).toEqual(reason)
+  expect(JSON.parse((await world.root.get(`/api/clusters/${cluster}/${path}`)).text).reason).toEqual({
+    ...reason,
+    text: expect.stringContaining(reason.params.name),
+  })
 })
 
 test('an invalid input of a runbook is refused with a reason that names the field', async () => {
