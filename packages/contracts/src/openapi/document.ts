@@ -37,7 +37,7 @@ const introduction = [
   'The API of Steward, a dashboard for Proxmox VE. Send a PVE API token with each request, and begin with ' +
     '`listClusterLines` (`GET /api/clusters`), which returns the ID of your cluster.',
   'To read: `listFindings` has the problems, `listGuests` each guest with its `lastBackup`, and `readBackupHistory` ' +
-    'all backups and failures. `diagnosis` in `readCluster` says what could not be checked.',
+    'all backups and failures. `judgement` in `readCluster` says what could not be checked.',
   'To change something, choose a runbook from `RunRequest` and send it with its input to `planRun`. Unless the plan ' +
     'is `blocked`, send its `runbook`, `input`, `hash` and any `confirm` to `startRun`, with a random `key`. Then ' +
     'poll `readRun` until `endedAt` is set or `state` is `needs-attention`.',
@@ -107,7 +107,7 @@ export function buildOpenApi({
 const inputName = (id: string) => `${id.replaceAll(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase())}Input`
 
 const runRequest = (inputs: OpenApiOptions['runbookInputs']): JsonSchema => ({
-  description: 'A runbook and its input.',
+  description: 'A runbook and its input. An optional field without a stated default is not set, or stays as it is.',
   oneOf: Object.keys(inputs)
     .toSorted()
     .map((id) => ({

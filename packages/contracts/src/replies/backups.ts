@@ -3,7 +3,7 @@ import { LocalizedText } from './causes.ts'
 
 export const GuestBackup = z.object({
   vmid: z.int().describe("The guest's current VMID."),
-  volid: z.string(),
+  volid: z.string().describe('Its volume ID, by which runbooks name it.'),
   storage: z.string(),
   node: z.string().describe('A node with access to the storage.'),
   takenAt: z.number().describe('Unix seconds.'),
@@ -86,7 +86,7 @@ export const BackupJobRow = z.object({
   id: z.string(),
   comment: z.string(),
   isEnabled: z.boolean(),
-  schedule: z.string(),
+  schedule: z.string().describe('A calendar event of PVE, such as `sat 02:00`.'),
   nextRun: z.number().nullable().describe('Unix seconds.'),
   storage: z
     .string()
@@ -124,6 +124,8 @@ export const BackupHistory = z.object({
         listedAt: z.number().nullable().describe('When the backups that are returned for it were listed.'),
       }),
     )
-    .describe('Visible backup storages whose content is not known, or could not be read again.'),
+    .describe(
+      'Visible backup storages whose content is not known, or could not be read again. `no-right`: listing backups needs VM.Backup and Datastore.AllocateSpace.',
+    ),
 })
 export type BackupHistory = z.infer<typeof BackupHistory>

@@ -154,7 +154,10 @@ export const BoardReply = z
 export type BoardReply = z.infer<typeof BoardReply>
 
 export const UrlTestReply = z
-  .object({ result: z.enum(['answers', 'silent', 'closed']), told: z.string() })
+  .object({
+    result: z.enum(['answers', 'silent', 'closed']),
+    told: z.string().describe('The HTTP status or the error.'),
+  })
   .describe(
     'The result of testing a URL. `closed`: the URL is private or lacks TLS, so an administrator must allow ' +
       'it first.',

@@ -77,13 +77,13 @@ export const ClusterStatus = z.object({
   singleNode: z.boolean().nullable(),
   quorum: QuorumStatus,
   version: z.string().nullable().describe('The PVE version of the node that responded, e.g. "9.2.11".'),
-  parts: z.array(SectionStatus),
+  parts: z.array(SectionStatus).describe('Each part of the data, with its age and any error.'),
   connection: ConnectionState.describe('Whether the connection as a whole works.'),
   isStalled: z
     .literal(true)
     .exactOptional()
     .describe('Steward has stopped polling PVE because of an internal fault, so all data is stale.'),
-  requestsPerMinute: z.number(),
+  requestsPerMinute: z.number().describe('What Steward sends to PVE.'),
   requestBudget: z.number(),
   judgement: DiagnosisStatus,
   firstLook: InitialLoadStatus.exactOptional().describe(
@@ -96,8 +96,8 @@ export type ClusterStatus = z.infer<typeof ClusterStatus>
 export const NodeLoadSeries = z
   .object({
     node: z.string(),
-    from: z.number(),
-    step: z.number(),
+    from: z.number().describe('The time of the first sample.'),
+    step: z.number().describe('The seconds between two samples.'),
     cpu: z.array(z.number().nullable()),
     memory: z.array(z.number().nullable()),
   })

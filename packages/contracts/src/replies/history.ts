@@ -39,8 +39,8 @@ export const HistorySeries = z
     name: z
       .string()
       .describe('The name of a mount point, disk or sensor (untrusted input); empty for the object itself.'),
-    from: z.number(),
-    step: z.number(),
+    from: z.number().describe('The time of the first sample.'),
+    step: z.number().describe('The seconds between two samples.'),
     values: z.array(z.number().nullable()),
     max: z.number().nullable(),
     full: StorageFullForecast.nullable(),

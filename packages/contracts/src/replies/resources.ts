@@ -176,9 +176,9 @@ export const NodeRow = z.object({
         'there is none or it is unknown.',
     ),
   memoryMax: z.number().nullable(),
-  rootUsed: z.number().nullable(),
+  rootUsed: z.number().nullable().describe('Used bytes of its root file system.'),
   rootMax: z.number().nullable(),
-  load: z.number().nullable(),
+  load: z.number().nullable().describe('The load average.'),
   ioWait: z.number().nullable(),
   swapUsed: z.number().nullable(),
   swapMax: z.number().nullable(),
@@ -226,7 +226,7 @@ export const StorageRow = z.object({
   content: z.array(z.string()),
   shared: z.boolean(),
   used: z.number().nullable(),
-  max: z.number().nullable(),
+  max: z.number().nullable().describe('Its size in bytes.'),
   free: z
     .number()
     .nullable()

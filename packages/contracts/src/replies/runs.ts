@@ -187,8 +187,8 @@ export const RunResult = z
       .object({ runbook: RunbookName, input: z.unknown() })
       .nullable()
       .describe('A run that does what is left. Start it with `continues` set to the ID of this run.'),
-    continues: z.int().nullable(),
-    continuedBy: z.int().nullable(),
+    continues: z.int().nullable().describe('The ID of the run whose remainder this one does.'),
+    continuedBy: z.int().nullable().describe('The ID of the run that does the remainder of this one.'),
   })
   .describe('What a run has achieved and what is left, including the runs that it continues.')
 export type RunResult = z.infer<typeof RunResult>

@@ -39,7 +39,7 @@ export const ScheduleRow = z.object({
     .object({ at: z.number(), run: z.int().describe('Use `decideRun` with this ID to start it now or to skip it.') })
     .nullable(),
   results: z.array(ScheduleResult).describe('The last ten, newest first.'),
-  problem: TranslatableMessage.nullable(),
+  problem: TranslatableMessage.nullable().describe('Why the schedule needs attention.'),
   mayEdit: z.boolean().describe('Whether the user may edit and resume the schedule, not only pause and remove it.'),
 })
 export type ScheduleRow = z.infer<typeof ScheduleRow>

@@ -72,7 +72,7 @@ export const BackupTally = z
     failed: z.int(),
     older: z.int().describe('Guests in a job that have no backup from last night. The job may be a weekly one.'),
     unknown: z.int().describe('Guests that are or may be in a job, and whose backups are unknown.'),
-    hasJobs: z.boolean().nullable(),
+    hasJobs: z.boolean().nullable().describe('Whether there are backup jobs; null if that is not known.'),
     newestAt: z.number().nullable(),
   })
   .describe("The number of guests by the outcome of last night's backup.")

@@ -7,7 +7,7 @@ const texts: Readonly<Record<string, string>> = en.runs
 export const englishOf = (key: RunMessageKey): string => texts[key] ?? texts[`${key}_other`] ?? key
 
 export const joinSentences = (parts: readonly (string | false | undefined)[]): string =>
-  parts.flatMap((part) => (part ? part.replace(/(?<![.?!])$/, '.') : [])).join(' ')
+  parts.flatMap((part) => (part ? part.replace(/(?<![.?!…])$/, '.') : [])).join(' ')
 
 /** What to send where a form offers a list to choose from. */
 const valueFormats: Partial<Record<Field['kind'], string>> = {
@@ -17,7 +17,7 @@ const valueFormats: Partial<Record<Field['kind'], string>> = {
   certificate: 'Its SHA-256 fingerprint, with colons',
   device: '`usb:VENDOR:PRODUCT`, `pci:ADDRESS`, `usb-mapping:NAME` or `pci-mapping:NAME`',
   disk: 'Its key in the configuration, such as `scsi0` or `rootfs`',
-  file: 'A volume ID, such as `local:iso/debian.iso`',
+  file: 'A volume ID: `STORAGE:iso/FILE`, `STORAGE:vztmpl/FILE` or `STORAGE:import/FILE`',
   guest: 'A VMID',
   guests: 'A list of VMIDs',
   keys: 'One key per item, as in `authorized_keys`',
@@ -51,6 +51,7 @@ export function describeField(field: Field): string {
   return joinSentences([
     `${englishOf(field.label)}${unit ? `, in ${unit === 's' ? 'seconds' : unit}` : ''}`,
     valueFormats[field.kind],
+    field.rule.key === 'rule.cidr' && 'With its prefix length, such as `/24`',
     field.help && englishOf(field.help),
     ...describeValues(field),
     field.none && `Default: ${englishOf(field.none)}`,

@@ -57,9 +57,10 @@ function addFormRules({ properties = {}, required = [] }: JsonSchema, input: z.Z
     const isUnchanged = field.current && !field.none && !required.includes(name) && !('default' in property)
     const isNullable = property.anyOf?.some(({ type }) => type === 'null')
     property.description = joinSentences([
-      property.description,
+      // A script cannot leave a field empty as a form can.
+      property.description?.replace(/\bEmpty(?::| for)/, isNullable ? '`null`:' : 'Default:'),
       ...describeConditions(field, fields),
-      isUnchanged && 'Default: the guest’s current value',
+      isUnchanged && 'Default: the current value',
       isNullable && (field.current ?? field.clears) && '`null` removes the setting',
     ])
     for (const option of property.anyOf ?? []) delete option.description

@@ -33,6 +33,7 @@ const unusedDisk = { disk: 'Its key in the configuration, such as `unused0`' }
 const startedBy = { by: 'What has started the run. Steward sets it; leave it out' }
 const storageContent = { content: 'PVE’s content types, such as `images`, `rootdir`, `backup`, `iso` and `vztmpl`' }
 const formerLines = 'The former values by key, as `readVersions` lists them. `null` removes a setting'
+const onForNewCard = 'Default: the current value, or true for a new card'
 const cloneStorage = 'The storage for the disks of a full clone. Default: those of the source'
 const cloneFormat = 'The disk format of a full clone. Default: chosen by PVE'
 
@@ -71,7 +72,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'backup-restore': [
     'Restore a backup as a new guest, even if the original no longer exists',
-    { from: 'It must have access to the backup' },
+    { from: 'It must have access to the backup', unique: 'Default: true if the original guest still exists' },
   ],
   'backup-tmpdir': [
     'Give the backups of a node a local temporary directory',
@@ -119,6 +120,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     'Put the system disk first in the boot order',
     { disk: 'The disk to boot from, such as `scsi0`. `null`: the one that most likely holds the system' },
   ],
+  'guest-cd': [
+    'Insert an ISO image into a VM, or eject it',
+    { drive: 'The key of the CD drive, such as `ide2`. Default: chosen by the plan' },
+  ],
   'guest-clear-lock': ['Remove a guest’s lock, if the task that set it has ended'],
   'guest-clone': [
     'Make one clone with a given VMID. Prefer `guest-clones`, which chooses VMIDs and checks more',
@@ -147,16 +152,20 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     },
   ],
   'guest-clones': [
-    'Make one or several clones of a template or guest, each with its own name, VMID and address',
+    'Make one or several clones of a template or guest, each with its own name, VMID and address. ' +
+      'A template from a cloud image needs `keys` or `password`, unless it has its own',
     {
       copy: 'Default: `linked` if the source is a template that allows it, otherwise `full`',
       nodes: 'With `spread`: the node of each clone. Default: chosen by the plan',
+      storage: 'Choosing one makes full clones',
       spread: 'Default: false',
+      auto6: 'Default: false',
       fix: 'Default: false',
     },
   ],
   'guest-cloudinit': ['Regenerate the cloud-init drive of a VM'],
   'guest-cloudinit-move': ['Move the cloud-init drive of a VM or template off IDE'],
+  'guest-cloudinit-settings': ['Change the cloud-init settings of a VM', { nic: 'Default: `net0`' }],
   'guest-config': [
     'Change the settings of a guest. What is left out stays as it is',
     {
@@ -167,6 +176,13 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       'drives.option': 'The option, such as `discard`',
       'drives.value': 'Its new value. `null` removes it',
       eject: 'The keys of CD drives to empty, such as `ide2`',
+    },
+  ],
+  'guest-container-device': [
+    'Give a container a device of its node',
+    {
+      key: 'The key of the one to change, such as `dev0`. Default: a new one',
+      type: 'It only suggests `path` in the form',
     },
   ],
   'guest-delete': [
@@ -181,10 +197,15 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   'guest-discard-hibernation': ['Discard the saved memory of a hibernated VM'],
   'guest-disk-attach': ['Attach an unused disk of a VM again', unusedDisk],
   'guest-disk-delete': ['Delete an unused disk of a guest, with its data', unusedDisk],
+  'guest-disk-options': ['Change the options of a disk or mount point. What is left out stays as it is'],
   'guest-end-task': ['End a running task that locks a guest'],
   'guest-fix': [
     'Fix a problem in the configuration of a guest',
     { rule: 'The `rule` of the problem, from `listFindings`' },
+  ],
+  'guest-folder': [
+    'Mount a directory of the node in a container',
+    { key: 'The key of the one to change, such as `mp0`. Default: a new one' },
   ],
   'guest-grow-filesystem': [
     'Enlarge a guest’s disk, and then the file system on it',
@@ -194,6 +215,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     },
   ],
   'guest-like-template': ['Copy the hardware settings of its template to a clone that does not boot'],
+  'guest-network': [
+    'Add a network card to a guest, or change one',
+    { vlan: 'Leaving it out removes the tag of an existing card', firewall: onForNewCard, connected: onForNewCard },
+  ],
   'guest-notes': ['Replace the notes of a guest'],
   'guest-own-address': [
     'Give a guest its own addresses where it shares them with another',
