@@ -257,8 +257,8 @@ describe('scripts', () => {
     expect(await refused()).toBe(before)
   })
 
-  test('cannot write, read through or change settings', async () => {
-    expect((await ask(simulator.readingToken, `/api/clusters/${cluster}/pve/cluster/options`)).statusCode).toBe(401)
+  test('can read through with their own token, but not see Steward’s settings', async () => {
+    expect((await ask(simulator.readingToken, `/api/clusters/${cluster}/pve/cluster/options`)).statusCode).toBe(200)
     expect((await ask(simulator.readingToken, '/api/connections')).statusCode).toBe(401)
   })
 })
