@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import * as z from 'zod'
 import type { Situation } from '../testing/situation.ts'
 import { testCalls } from '../testing/step-tables.ts'
-import { testChecks } from '../testing/tables.ts'
+import { planIn, testChecks } from '../testing/tables.ts'
 import { testPermissions } from '../testing/writes.ts'
 import { DesiredGuestsInput } from './schema.ts'
 import { parseGuestDocument } from './yaml-document.ts'
@@ -78,6 +78,17 @@ testChecks('guests-wanted', { ...template, input: { guests: { 102: atAddress(40)
   ],
   ['their template changes too', { input: { guests: { 101: { cores: 4 }, 102: web } } }, 'wanted.template-changes'],
 ])
+
+test('what new guests would inherit with their VMIDs is read once, and named', async () => {
+  const read = vi.fn(() => ({ found: [{ vmid: 103, kind: 'job', name: 'nightly' } as const], isComplete: true }))
+  const { plan } = await planIn('guests-wanted', {
+    ...template,
+    input: { guests: { 102: web, 103: web } },
+    'cluster.vmidReferences': read,
+  })
+  expect(read.mock.calls).toEqual([[[102, 103]]])
+  expect(plan.checks.map(({ id }) => id)).toContain('vmid-job-103')
+})
 
 test('a new guest needs a name', () => {
   const { wrong } = parseGuestDocument('guests:\n  102:\n    clone: {template: 101}')

@@ -82,10 +82,12 @@ async function planClone(
     target: node,
     nameserver: options?.['nameserver'],
   }
-  const readings = await guestClones.read(request, {
-    ...pve,
-    cluster: { ...pve.cluster, freeVmids: async () => [vmid] },
-  })
+  const cluster: PveReader['cluster'] = {
+    ...pve.cluster,
+    freeVmids: async () => [vmid],
+    vmidReferences: (vmids) => pve.cluster.vmidReferences(vmids, { unlessInBatch: true }),
+  }
+  const readings = await guestClones.read(request, { ...pve, cluster })
   const { input, forecast }: { input: StoredClone; forecast: CloneReadings } = Object(
     guestClones.batch?.(request, readings).runs[0],
   )
@@ -94,7 +96,7 @@ async function planClone(
     // Waiting for each guest's agent would hold up the others.
     input: { ...input, wait: false },
     source: forecast,
-    vmid: await readVmid(vmid, pve),
+    vmid: await readVmid(vmid, { ...pve, cluster }),
     checks: guestClones.checks({ ...request, ...(bytes && { gib: bytes / 1024 ** 3 }) }, readings),
     effects: guestClones.effects?.(request, readings) ?? [],
   }

@@ -4,6 +4,7 @@ import { configPermissions, configRunbookBase } from '../guest/config/config.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { guestTitleParams } from '../shared/guest/read-guest.ts'
+import { cachedReader } from './cached-reader.ts'
 import { creationChecks, creationPermissions, creationSteps, readCreation, type Creation } from './creation.ts'
 import { DesiredGuestInput, type DesiredGuestRequest } from './schema.ts'
 import {
@@ -55,7 +56,7 @@ export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuest
 
 export async function readDesiredGuest(input: DesiredGuestRequest, pve: PveReader): Promise<DesiredGuestReadings> {
   const present = await readDesiredState(input, pve)
-  return present.guest ? present : ((await readCreation(input, pve)) ?? present)
+  return present.guest ? present : ((await readCreation(input, cachedReader(pve))) ?? present)
 }
 
 function checksOf(input: DesiredGuestRequest, readings: DesiredGuestReadings): RunCheck[] {

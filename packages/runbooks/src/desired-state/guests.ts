@@ -2,16 +2,23 @@ import type { RunCheck } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { vmidReferenceChecks } from '../guest/clone/vmid-references.ts'
 import { vmidLocks } from '../guest/clone/vmid.ts'
 import { staticAddressesIn } from '../guest/config/config.ts'
+import type { VmidReferences } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { cachedReader } from './cached-reader.ts'
 import type { Creation } from './creation.ts'
 import { readDesiredGuest, type DesiredGuestReadings } from './guest.ts'
 import { differsFromDesiredState, upgradeDesiredState } from './settings.ts'
 import { DesiredGuestsInput } from './schema.ts'
 
 type Input = z.output<typeof DesiredGuestsInput>
-type Readings = { different: readonly { vmid: number; found: DesiredGuestReadings }[]; count: number }
+type Readings = {
+  different: readonly { vmid: number; found: DesiredGuestReadings }[]
+  count: number
+  references?: VmidReferences
+}
 
 /** Creates and changes several guests to match one document. Those that already match are not touched. */
 export const guestsDesiredState = defineRunbook<Input, Readings>({
@@ -19,13 +26,18 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
   input: DesiredGuestsInput,
   subject: () => ({ kind: 'bulk', id: 'wanted' }),
   async read({ guests }, pve) {
+    // Finding what refers to a VMID lists every storage, so it is done once for all new guests.
+    const vmidReferences = async () => ({ found: [], isComplete: true })
+    const reader = cachedReader({ ...pve, cluster: { ...pve.cluster, vmidReferences } })
     const read = await inTurn(Object.entries(guests), async ([vmid, wanted]) => ({
       vmid: Number(vmid),
-      found: await readDesiredGuest({ ...wanted, vmid: Number(vmid) }, pve),
+      found: await readDesiredGuest({ ...wanted, vmid: Number(vmid) }, reader),
     }))
+    const newVmids = read.flatMap(({ vmid, found: { creation } }) => (creation && !creation.vmid?.owner ? vmid : []))
     return {
       different: read.filter(({ found }) => !found.guest || found.creation || differsFromDesiredState(found)),
       count: read.length,
+      ...(newVmids.length > 0 && { references: await pve.cluster.vmidReferences(newVmids) }),
     }
   },
   stored: {
@@ -42,6 +54,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     return listChecks(
       count > different.length && ok('same', say('wanted.left', { count: count - different.length })),
       conflictChecks(readings),
+      referenceChecks(readings),
     )
   },
   locks: (_, readings) => creationsIn(readings).flatMap(({ input }) => vmidLocks(input.newid)),
@@ -67,6 +80,13 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
 })
 
 const creationsIn = ({ different }: Readings): Creation[] => different.flatMap(({ found }) => found.creation ?? [])
+
+function referenceChecks(readings: Readings): RunCheck[] {
+  const { found = [], isComplete = true } = readings.references ?? {}
+  return creationsIn(readings).flatMap(({ input, template }) =>
+    vmidReferenceChecks({ found: found.filter(({ vmid }) => vmid === input.newid), isComplete }, template.kind),
+  )
+}
 
 /** Conflicts between the guests of a document, which no child run can see. */
 function conflictChecks(readings: Readings): RunCheck[] {

@@ -38,7 +38,7 @@ test('errors are reported with line and column', () => {
   expect(wrongIn('guests:\n\t101: {}\n')[0]).toMatch(/^2:/)
   const unclosed = wrongIn('guests:\n  101:\n    tags: [media\n    cores: 2\n    memory: 512\n')
   expect(unclosed).toEqual([...new Set(unclosed)])
-  expect(wrongIn('')).toEqual(['1:1 wanted.form'])
+  expect(wrongIn('')).toEqual(['1:1 wanted.no-guests'])
   expect(wrongIn('guests: {}')).toEqual(['1:1 wanted.no-guests'])
 })
 
@@ -47,4 +47,12 @@ test('a missing path resolves to its nearest parent', () => {
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'size'])).toMatchObject({ line: 4, column: 15 })
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'storage'])).toMatchObject({ line: 4 })
   expect(placeOf(['guests', '102'])).toMatchObject({ line: 1 })
+})
+
+test.each([
+  ['# nothing yet', 1, 'wanted.no-guests'],
+  ['```yaml\nguests:\n  101: {}\n```', 1, 'wanted.fence'],
+  ['guests:\n  101:\n    cores:\u00A02\n    name: a', 3, 'wanted.special-space'],
+])('the error for %j names its cause', (text, line, key) => {
+  expect(parseGuestDocument(text).wrong).toMatchObject([{ line, says: { key } }])
 })

@@ -67,7 +67,14 @@ export function parseGuestDocument(text: string): ParsedGuestDocument {
         broken.push({ ...toPlace(node.range?.[0] ?? 0), says: { key: 'wanted.alias' } })
     },
   })
+  // Text that was copied from a web page or a chat causes errors far from their cause.
+  const pasted = broken.length > 0 && /^```|(?:^ *|:)[\u00A0\u3000]/m.exec(text)
+  if (pasted) {
+    const says = { key: pasted[0] === '```' ? 'wanted.fence' : 'wanted.special-space' }
+    return { guests: null, wrong: [{ ...toPlace(pasted.index), says }], placeOf }
+  }
   if (broken.length > 0) return { guests: null, wrong: onceEach(broken), placeOf }
+  if (document.contents === null) return nothing({ key: 'wanted.no-guests' })
   const parsed = DesiredGuestsInput.safeParse(document.toJS({ maxAliasCount: 0 }))
   if (parsed.success) return { guests: parsed.data.guests, wrong: [], placeOf }
   const wrong = documentErrors(parsed.error).map(({ path, says }) => ({ ...(placeOf(path) ?? toPlace(0)), says }))

@@ -43,6 +43,8 @@ export const wanted = {
   'wanted.syntax': 'Invalid YAML',
   'wanted.alias': 'Anchors and aliases are not supported',
   'wanted.twice': 'Duplicate key',
+  'wanted.fence': 'Remove the Markdown code fences around the document',
+  'wanted.special-space': 'Replace the non-breaking or full-width space with an ordinary one',
   'wanted.tab': 'Use spaces instead of tabs',
   'wanted.indent': 'Wrong indentation',
 } as const

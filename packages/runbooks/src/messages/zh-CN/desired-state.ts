@@ -41,6 +41,8 @@ export const wanted = translationOf<typeof english>()({
   'wanted.syntax': 'YAML 无效',
   'wanted.alias': '不支持锚点和别名',
   'wanted.twice': '此键重复',
+  'wanted.fence': '请删除文档前后的 Markdown 代码围栏',
+  'wanted.special-space': '请将不换行空格或全角空格替换为普通空格',
   'wanted.tab': '请使用空格而不是制表符',
   'wanted.indent': '缩进错误',
 })
