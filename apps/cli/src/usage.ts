@@ -28,7 +28,7 @@ export const noDataError = (dataDir: string): UsageError =>
   new UsageError(`There is no Steward data in ${dataDir}. Specify the directory with --data-dir.`)
 
 /** The default data directory. It does not depend on the working directory, unless that already contains data. */
-export function usualFolder(env: NodeJS.ProcessEnv): string {
+function usualFolder(env: NodeJS.ProcessEnv): string {
   if (existsSync(join('data', 'steward.db'))) return 'data'
   const home = homedir()
   if (process.platform === 'darwin') return join(home, 'Library/Application Support/Steward')

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { getCACertificates } from 'node:tls'
-import { isApiToken, usualFolder } from '../usage.ts'
+import { isApiToken } from '../usage.ts'
 import { CommandError } from './exit-status.ts'
 import { readText } from './read-text.ts'
 import type { Translate } from './strings.ts'
@@ -35,9 +35,10 @@ export async function readTrustedRoots(file: string | undefined, t: Translate): 
   return [text]
 }
 
-/** The root of a Steward on this machine, if this user may read its data. */
+/** The root of a Steward on this machine, if this user may read its data. Packages and containers set the variable. */
 function localRoot(): string[] {
-  const dataDir = process.env['STEWARD_DATA_DIR'] ?? usualFolder(process.env)
+  const dataDir = process.env['STEWARD_DATA_DIR']
+  if (!dataDir) return []
   try {
     return [new X509Certificate(readFileSync(join(dataDir, 'steward-root.pem'))).toString()]
   } catch {

@@ -24,6 +24,19 @@ test.each<[string, Scene, number, string]>([
     2,
     'lacks VM.Clone',
   ],
+  [
+    'one blocked guest',
+    {
+      plan: {
+        blocked: true,
+        input: { guests: { 101: {} } },
+        checks: [{ id: '101/lock', level: 'warning', says: message('Locked') }],
+      },
+      guestPlan: blockedBy('lock'),
+    },
+    2,
+    'Blocked: [101] Locked',
+  ],
   ['another run', { flags, plan: { busyWith: 3 } }, 2, 'R-3'],
   ['no terminal', {}, 3, 'Add --yes'],
   ['an empty answer', { answer: '' }, 3, 'Nothing was changed'],

@@ -20,7 +20,7 @@ export async function makeChange(
     terminal.print(...blocks.map(({ says }) => textOf(says)), t('nothing-to-do'))
     return 'done'
   }
-  terminal.print(...formatPlan(plan, t))
+  terminal.print(...formatPlan(await withBlocksOfGuests(plan, session), t))
   if (plan.blocked || plan.busyWith !== null) throw new CommandError('blocked', t('unchanged'))
   const name = nameToConfirm(plan, cluster)
   if (flags.dryRun) {
@@ -34,6 +34,21 @@ export async function makeChange(
   const outcome = await followRun(id, session)
   if (outcome === 'done' && leavesOutRuns(plan)) throw new CommandError('failed', t('left-out'))
   return outcome
+}
+
+/** A batch lists the blocks of its child runs among their warnings. The plan of each guest tells them apart. */
+async function withBlocksOfGuests(plan: RunPlan, { api }: Session): Promise<RunPlan> {
+  if (!plan.blocked || plan.runbook !== 'guests-wanted') return plan
+  const blocks = new Set<string>()
+  for (const [vmid, guest] of Object.entries<object>(Object(plan.input).guests ?? {})) {
+    if (!plan.checks.some(({ id }) => id.startsWith(`${vmid}/`))) continue
+    const { checks } = await api<RunPlan>('/runs/plan', {
+      runbook: 'guest-wanted',
+      input: { ...guest, vmid: Number(vmid) },
+    })
+    for (const { id, level } of checks) if (level === 'block') blocks.add(`${vmid}/${id}`)
+  }
+  return { ...plan, checks: plan.checks.map((check) => (blocks.has(check.id) ? { ...check, level: 'block' } : check)) }
 }
 
 async function start({ runbook, input, hash, confirm }: RunPlan, session: Session): Promise<number> {

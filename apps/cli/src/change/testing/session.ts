@@ -58,6 +58,7 @@ export const finishedRun = {
 
 export type Scene = {
   plan?: Partial<RunPlan>
+  guestPlan?: Partial<RunPlan>
   flags?: ConfirmFlags
   /** What the user types. Without it, there is no terminal. */
   answer?: string
@@ -67,12 +68,13 @@ export type Scene = {
 }
 
 /** Makes a change on a scripted server, whose guests are web (101) and db (102). */
-export async function changeIn({ plan, flags = {}, answer, startErrors = [], polls = [{}] }: Scene) {
+export async function changeIn({ plan, guestPlan, flags = {}, answer, startErrors = [], polls = [{}] }: Scene) {
   const output: string[] = []
   const starts: unknown[] = []
   let [now, polled] = [0, 0]
   function reply(path: string, body: unknown): unknown {
-    if (path === '/runs/plan') return { ...harmlessPlan, ...plan }
+    if (path === '/runs/plan')
+      return { ...harmlessPlan, ...(Object(body).runbook === 'guest-wanted' ? guestPlan : plan) }
     if (path === '/runs') return startErrors[starts.push(body) - 1] ?? { id: 7 }
     const poll = polls[Math.min(polled++, polls.length - 1)]
     return poll instanceof Error ? poll : { ...finishedRun, ...poll }
