@@ -1,5 +1,5 @@
 /**
- * Generates the simulator's call table: the parameters (types, limits, formats), permission rule and routing of every
+ * Generates the types of reads, and the simulator's call table: the parameters (types, limits, formats), permission rule and routing of every
  * call that Steward could use. The input is PVE's own schema, which is not part of this project: the array in
  * `/usr/share/pve-docs/api-viewer/apidoc.js` on a node, saved as JSON.
  *
@@ -7,6 +7,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { pveReads, type Read } from './generate/pve-reads.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const target = `${root}/packages/pve-simulator/src/generated/call-table.ts`
@@ -107,6 +108,7 @@ const ofAnyType = (types: readonly Obj[]): Obj =>
   )
 
 const rows: string[] = []
+const reads: Read[] = []
 function visit(entry: Obj): void {
   const path = typeof entry.path === 'string' ? entry.path : ''
   if (kept(path)) for (const [method, info] of Object.entries(obj(entry.info))) call(method, path, obj(info))
@@ -114,6 +116,7 @@ function visit(entry: Obj): void {
 }
 
 function call(method: string, path: string, info: Obj): void {
+  if (method === 'GET') reads.push({ path, parameters: obj(info.parameters), returns: obj(info.returns) })
   let permissions = obj(info.permissions)
   const row: Obj = {
     params: Object.fromEntries(
@@ -155,4 +158,5 @@ ${rows.join('\n')}
 }
 `,
 )
+writeFileSync(`${root}/packages/pve-format/src/api/generated/reads.ts`, pveReads(reads))
 console.log(`${rows.length} calls, ${pool.length} parameters`)

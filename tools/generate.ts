@@ -4,6 +4,7 @@ import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
 import { causesPage } from './generate/causes-page.ts'
+import { resourceCatalog } from './generate/resource-catalog.ts'
 import { joinShellSources } from './generate/shell-sources.ts'
 import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
@@ -112,6 +113,7 @@ function ruleIndex(): string {
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
 put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
+put(join(root, 'packages/contracts/src/generated/resources.ts'), resourceCatalog())
 put(join(root, 'packages/contracts/src/generated/text-places.ts'), textPlaces())
 put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 

@@ -14,7 +14,7 @@ const answer = (node: string, rows: PveStatusRow[] | null, haRows: PveHaRow[] | 
   readAt: rows ? 100 : null,
   notAsked: rows ? null : 'failed',
 })
-const votes = (...names: string[]) => names.map((node) => ({ node, quorum_votes: '1' }))
+const votes = (...names: string[]) => names.map((node) => ({ node, quorum_votes: 1 }))
 
 test('with three of three nodes, one more may fail', () => {
   const facts = deriveQuorumStatus({
@@ -126,9 +126,9 @@ test('with one of four nodes missing, each further failure stops the others, and
 
 test('a node with several votes counts with all of them', () => {
   const configNodes = [
-    { node: 'a', quorum_votes: '2' },
-    { node: 'b', quorum_votes: '1' },
-    { node: 'c', quorum_votes: '1' },
+    { node: 'a', quorum_votes: 2 },
+    { node: 'b', quorum_votes: 1 },
+    { node: 'c', quorum_votes: 1 },
   ]
   const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 1 }), ha(1))],

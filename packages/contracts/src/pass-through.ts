@@ -2,8 +2,8 @@ import type { PassThroughEnvelope } from './replies/index.ts'
 
 /**
  * The PVE calls that the browser may make through Steward with the user's own ticket: an allow-list of path templates.
- * `GET /api/clusters/:cluster/pve/<path>` returns `PassThroughReply`. The type of each reply is in `PassThroughReplies`
- * of `@steward/pve-format`, under the same name. Query parameters that are not listed here are refused. No call reads
+ * `GET /api/clusters/:cluster/pve/<path>` returns `PassThroughReply`. The type of each reply is `ForwardedReply`
+ * of `@steward/pve-format`. Query parameters that are not listed here are refused. No call reads
  * files, and the only dump is that of cloud-init, without its password.
  */
 export const passThrough = {

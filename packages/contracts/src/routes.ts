@@ -39,6 +39,7 @@ export const routes = {
   listTasks: { method: 'GET', path: '/api/clusters/:cluster/tasks' },
   listFindings: { method: 'GET', path: '/api/clusters/:cluster/findings' },
   readFreeVmid: { method: 'GET', path: '/api/clusters/:cluster/free-vmid' },
+  listEntries: { method: 'GET', path: '/api/clusters/:cluster/lists/:kind' },
   listBackups: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/backups' },
   readBackupHistory: { method: 'GET', path: '/api/clusters/:cluster/backups' },
   readTaskExplanation: { method: 'GET', path: '/api/clusters/:cluster/task-explanation' },

@@ -1,4 +1,5 @@
 import type { SettingChange, SettingsVersions, VersionSettings } from './replies/index.ts'
+import { resourceCatalog } from './resource-kinds.ts'
 import type { VersionKind } from './versions.ts'
 
 /** Reconstructs an object's settings as they were just before the version with this ID. */
@@ -16,18 +17,18 @@ export function settingsBefore({ settings, versions }: SettingsVersions, id: num
 /**
  * For each kind of object, a setting that is always present, so that it appears and disappears only with the object.
  */
-export const alwaysPresentSetting = {
+export const alwaysPresentSetting: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(Object.entries(resourceCatalog).map(([kind, { idKey }]) => [kind, idKey])),
   storage: 'type',
   ha: 'type',
   'ha-rule': 'type',
   job: 'schedule',
   user: 'enable',
-} as const
+}
 
 /** Whether a change of settings created or removed its object. */
 export function addedOrRemoved(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
-  const keys: Partial<Record<VersionKind, string>> = alwaysPresentSetting
-  const change = changes.find(({ key }) => key === keys[kind])
+  const change = changes.find(({ key }) => key === alwaysPresentSetting[kind])
   return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
 }
 

@@ -1,11 +1,11 @@
+import { resourceKinds } from './resource-kinds.ts'
+
 export const versionKinds = [
   'guest',
   'network',
   'packages',
-  'storage',
-  'ha',
+  ...resourceKinds,
   'ha-rule',
-  'job',
   'user',
   'group',
   'role',
@@ -20,7 +20,7 @@ export const versionGroups = {
   guests: ['guest'],
   nodes: ['network', 'packages'],
   storages: ['storage'],
-  cluster: ['ha', 'ha-rule', 'job', 'options', 'corosync'],
+  cluster: [...resourceKinds.filter((kind) => kind !== 'storage'), 'ha-rule', 'options', 'corosync'],
   permissions: ['user', 'group', 'role', 'acl'],
 } as const satisfies Record<string, readonly VersionKind[]>
 export type VersionGroup = keyof typeof versionGroups

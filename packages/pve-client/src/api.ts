@@ -1,9 +1,16 @@
 import type { WebSocket } from 'undici'
 import { authHeaders, authSecrets, type PveAuth } from './auth.ts'
-import { type CallArgs, type CallName, type CallReply, callDefinitions } from './calls.ts'
-import type { CallDefinition, HttpMethod } from './calls/define.ts'
+import {
+  type CallArgs,
+  type CallName,
+  type CallReply,
+  callDefinitions,
+  type CallDefinition,
+  type HttpMethod,
+} from '@steward/pve-format/api'
 import { PveError } from './errors.ts'
 import { encodeForm, fillPath, type ParamValue, pathParams } from './form.ts'
+import { maxListBytes } from './http-request.ts'
 import { type ParamTable, splitArgs } from './params.ts'
 import { parseReplyData, parseReplyEnvelope } from './reply.ts'
 import type { PveTransport } from './transport.ts'
@@ -140,7 +147,7 @@ function prepare(
         // Wake-on-LAN is sent by the node that is asked, so it must not wait for the node that is off.
         node: path.endsWith('/wakeonlan') ? null : (/^\/nodes\/([^/]+)/.exec(path)?.[1] ?? null),
         slow,
-        maxBytes,
+        maxBytes: maxBytes === 'by-heap' ? maxListBytes : maxBytes,
         via,
         signal,
         timeoutMs,

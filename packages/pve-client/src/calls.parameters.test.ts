@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { callTable, params as described } from '../../pve-simulator/src/generated/call-table.ts'
-import { pveCalls } from './calls.ts'
+import { pveCalls } from '@steward/pve-format/api'
 import { pathParams } from './form.ts'
 
 const jsonTypes: Record<string, readonly string[]> = {

@@ -1,10 +1,9 @@
 import { readStoryRecordings, recordedStoryNames } from '@steward/pve-recordings'
 import { describe, expect, it } from 'vitest'
 import type * as z from 'zod'
-import { pveCalls } from './calls.ts'
+import { describeMismatch, generatedSchemaOf, pveCalls } from '@steward/pve-format/api'
 import { PveError } from './errors.ts'
 import { parseReplyEnvelope } from './reply.ts'
-import { describeMismatch } from './reply-schemas.ts'
 import type { TransportRequest } from './transport-request.ts'
 
 const templates = Object.entries(pveCalls).map(([name, { method, path, reply }]) => ({
@@ -45,6 +44,19 @@ describe('recordings of a real PVE', () => {
     expect(wrong).toEqual([])
     expect(used.size).toBeGreaterThan(55)
   })
+
+  it.each(['/cluster/ha/resources', '/access/users', '/cluster/replication', '/version'] as const)(
+    'the schema that is generated for %s accepts real replies, and refuses others',
+    (path) => {
+      const replies = recordings.filter((call) => call.method === 'GET' && call.path === path && call.status === 200)
+      expect(replies).not.toEqual([])
+      for (const { body } of replies)
+        expect(Object.keys(generatedSchemaOf(path).parse(body?.data) as object)).toHaveLength(
+          Object.keys(body?.data as object).length,
+        )
+      expect(generatedSchemaOf(path).safeParse([{ other: 1 }]).success).toBe(false)
+    },
+  )
 
   it('every error becomes a PveError with PVE’s message', () => {
     let failures = 0

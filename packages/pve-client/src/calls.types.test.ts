@@ -1,6 +1,6 @@
 import { expectTypeOf, it } from 'vitest'
 import type { PveApi } from './api.ts'
-import type { CallArgs, CallReply } from './calls.ts'
+import type { CallArgs, CallReply } from '@steward/pve-format/api'
 
 it('the name of a call determines the types of its arguments and reply', () => {
   expectTypeOf<CallArgs<'nodeStatus'>>().toEqualTypeOf<{ node: string | number }>()

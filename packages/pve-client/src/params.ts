@@ -1,4 +1,4 @@
-import type { ParamKind } from './calls/define.ts'
+import type { ParamKind } from '@steward/pve-format/api'
 import { type ParamValue, pathParams, urlencodedValue } from './form.ts'
 
 /** Parameters of kind `raw` are passed on unchanged. */

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { PveError, type PveErrorKind } from './errors.ts'
-import { describeMismatch } from './reply-schemas.ts'
+import { describeMismatch } from '@steward/pve-format/api'
 import { parseRows } from './rows.ts'
 import { sanitizeText, maskSecrets } from './sanitize.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'

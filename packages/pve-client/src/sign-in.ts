@@ -1,6 +1,6 @@
 import { createApi } from './api.ts'
 import type { TicketAuth } from './auth.ts'
-import type { CallArgs, CallReply } from './calls.ts'
+import type { CallArgs, CallReply } from '@steward/pve-format/api'
 import { PveError } from './errors.ts'
 import type { PveTransport } from './transport.ts'
 

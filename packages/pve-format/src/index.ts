@@ -75,7 +75,6 @@ export {
 export { compareKernels, findOldKernels, type KernelState } from './kernel.ts'
 export { isNetworkKey, parseNetwork, parseNetworks, type GuestNetworkCard } from './guest/networks.ts'
 export { isPveFalse, isPveTrue, parseProperty, printProperty, withOption, type PropertyString } from './property.ts'
-export type * from './pass-through-replies.ts'
 export { isVersionAtLeast } from './releases.ts'
 export type * from './replies.ts'
 export { isSnapshotName, suggestSnapshotName } from './guest/snapshot-name.ts'

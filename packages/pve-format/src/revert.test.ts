@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { canRevert, checkGuestRevert } from './revert.ts'
+import { canRevert, checkGuestRevert, revertibleKeys } from './revert.ts'
 import { maskedValue } from './stored-settings.ts'
 
 const vm = {
@@ -53,5 +53,5 @@ test.each([
   ['job', 'exclude-path', '["/var/cache"]', {}, true],
   ['job', 'exclude-path', null, { 'exclude-path': '["/a","/b"]' }, true],
 ] as const)('putting back a %s’s %s to %s at %o is possible: %s', (kind, key, line, now, expected) => {
-  expect(canRevert(kind, { key, line }, now)).toBe(expected)
+  expect(canRevert([...revertibleKeys[kind]], { key, line }, now)).toBe(expected)
 })

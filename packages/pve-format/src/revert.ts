@@ -120,11 +120,11 @@ export const parseExcludedPaths = (line: string): string[] =>
 type Setting = { key: string; line: string | null }
 
 /**
- * Whether this setting of a storage, HA resource or backup job can be reverted with one call, and that undone with
+ * Whether this setting of an entry of a list can be reverted with one call, and that undone with
  * another.
  */
-export function canRevert(kind: keyof typeof revertibleKeys, { key, line }: Setting, now: StoredSettings): boolean {
+export function canRevert(keys: readonly string[], { key, line }: Setting, now: StoredSettings): boolean {
   const lines = [line, now[key]].filter((other) => typeof other === 'string')
-  if (!revertibleKeys[kind].has(key) || lines.includes(maskedValue)) return false
-  return kind !== 'storage' || !fixedByType.get(now['type'] ?? '')?.has(key)
+  if (!keys.includes(key) || lines.includes(maskedValue)) return false
+  return !fixedByType.get(now['type'] ?? '')?.has(key)
 }

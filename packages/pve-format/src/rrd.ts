@@ -1,4 +1,4 @@
-import type { RrdPoint } from './pass-through-replies.ts'
+import type { RrdPoint } from './replies.ts'
 
 /** The seconds between a chart's points, so that it has fewer than 300. PVE 9 sends up to 1,460. */
 export const rrdStepSec = { hour: 60, day: 300, week: 3600, month: 10_800, year: 172_800 } as const

@@ -54,7 +54,7 @@ const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs',
 
 /** Normalizes a value, so that equivalent values compare equal. Earlier releases stored structured values as JSON. */
 export function inOneSpelling(key: string, value: unknown): string {
-  const parts = typeof value === 'string' ? partsInJson(value) : value
+  const parts = typeof value === 'string' && key !== 'comment' ? partsInJson(value) : value
   if (typeof parts === 'object' && parts !== null && !Array.isArray(parts))
     return Object.entries(parts)
       .map(([name, part]) => `${name}=${inOneSpelling(name, part)}`)

@@ -22,8 +22,8 @@ const [vmid, node] = [101, 'alder']
 const nodeOff: Situation = { alder: { online: false } }
 const withSnapshot: Situation = { input: { vmid, name: 'before' }, 'guest.snapshots': [snapshot('before')] }
 const replicated: Situation = {
-  'storage.replicationJobs': [{ id: '101-0', vmid, target: 'beech', isRemoving: false, settings: {} }],
-  'storage.replicationStatus': null,
+  'GET /cluster/replication': [{ id: '101-0', guest: 101, target: 'beech' }],
+  'GET /nodes/{node}/replication': [],
 }
 const restoring = task('qmrestore', { user: 'mia@pve' })
 const savePoint = snapshot(savePointNameAt(now), { description: savePointDescription({ label: 'before', until: now }) })
@@ -288,7 +288,7 @@ planOf('storage-file-delete', { input: { node, volid: disk }, files: [file(disk)
 
 planOf('storage-remove', {
   input: { storage: 'vault' },
-  'storage.configs': [{ id: 'vault', settings: { type: 'pbs' }, key: 'aa:bb' }],
+  storageConfigs: [{ id: 'vault', settings: { type: 'pbs' }, key: 'aa:bb' }],
 }).declares({
   confirm: 'vault',
   data: 'lost',
@@ -403,8 +403,6 @@ planOf('network-apply', {
 
 planOf('access-put-back', {
   input: { path: '/vms', lines: { 'mia@pve': 'PVEAuditor' } },
-  'cluster.kept': {},
-  'cluster.accessNames': ['mia@pve', 'PVEAuditor'],
 }).declares({
   confirm: '/vms',
   data: 'none',

@@ -6,6 +6,7 @@ import type {
   RunImpact,
   RunSubject,
   TranslatableMessage,
+  ChangeTopic,
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
@@ -77,6 +78,8 @@ type Definition<Input, Id> = {
   /** The run must finish while its user is away, so their sign-in is kept across a restart of Steward. */
   keepsSignIn?: true
   subject(input: Input): RunSubject
+  /** What pages and the server read again when a run ends. Guests, nodes and storages are kept current anyway. */
+  changes?: readonly ChangeTopic[]
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
   replaces?: readonly RunbookId[]
 }

@@ -1,4 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import type { ReadPath, ReadArgs, ReadReply } from '@steward/pve-format/api'
 import type { UnconnectedPve, CallTarget } from './acts.ts'
 import type { ExternalClient } from './external-client.ts'
 import type { BackupReader } from './reader/backup.ts'
@@ -29,6 +30,11 @@ export type * from './reader/task.ts'
  * again.
  */
 export type PveReader = {
+  /** Any GET call, typed from PVE's schema. The groups below are for reads that combine calls or use polled data. */
+  get<Path extends ReadPath>(
+    path: Path,
+    ...args: object extends ReadArgs<Path> ? [ReadArgs<Path>?] : [ReadArgs<Path>]
+  ): Promise<ReadReply<Path>>
   backup: BackupReader
   cluster: ClusterReader
   guest: GuestReader

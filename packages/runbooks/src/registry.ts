@@ -45,6 +45,7 @@ import { guestMigrate } from './guest/migrate/migrate.ts'
 import { guestClearLock } from './guest/power/clear-lock.ts'
 import { guestEndTask } from './guest/power/end-task.ts'
 import { guestForceStop } from './guest/power/force-stop.ts'
+import { resources } from './lists/resources.ts'
 import { haClearError } from './repair/ha-error.ts'
 import { guestDiscardHibernation } from './guest/power/hibernation.ts'
 import { guestPower } from './guest/power/power.ts'
@@ -94,9 +95,10 @@ import { nodeStartElsewhere } from './repair/start-all-elsewhere.ts'
 import { guestStartElsewhere } from './repair/start-elsewhere.ts'
 import { clusterWake, nodeWake } from './repair/wake.ts'
 import { replicationCreate } from './replication/create.ts'
-import { replicationEdit } from './replication/edit.ts'
 import { replicationRemove } from './replication/remove.ts'
+import { replicationEdit } from './replication/resource.ts'
 import { replicationRun } from './replication/run.ts'
+import { formRunbooksOf } from './resource/form-runbooks.ts'
 import { restoreTest } from './restore-test/restore-test.ts'
 import { accessRevert } from './revert/access.ts'
 import { networkRevert } from './revert/network.ts'
@@ -133,6 +135,7 @@ import { packagesRefresh } from './updates/refresh.ts'
 
 /** All runbooks except the one for ad-hoc batches. */
 export const runbooks: readonly Runbook[] = [
+  ...resources.flatMap(formRunbooksOf),
   guestPower,
   guestForceStop,
   guestClearLock,

@@ -1,5 +1,5 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
-import type { PassThroughReplies } from '@steward/pve-format'
+import type { ForwardedReply } from '@steward/pve-format'
 import { queryOptions } from '@tanstack/react-query'
 import { buildPath, sendApiRequest, toApiError } from './client.ts'
 import { retriesOnce } from './query.ts'
@@ -19,7 +19,7 @@ export const pveQuery = <N extends PassThroughName>(cluster: string, name: N, pa
     queryKey: ['pve', cluster, name, params, query ?? {}] as const,
     queryFn: ({ signal }) => {
       const path = buildPath(passThrough[name].path, params, query)
-      return sendApiRequest<PassThroughReply<PassThroughReplies[N]>>({
+      return sendApiRequest<PassThroughReply<ForwardedReply<Entry<N>['path']>>>({
         method: 'GET',
         path: `/api/clusters/${encodeURIComponent(cluster)}/pve${path}`,
         signal,

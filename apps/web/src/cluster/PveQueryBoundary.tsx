@@ -1,6 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import type { PassThroughReply } from '@steward/contracts'
 import { toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Loading } from '../ui/index.ts'
@@ -8,7 +7,7 @@ import { ErrorNotice } from './ClusterFrame.tsx'
 import { MissingPermission, type RequiredPermission } from './MissingPermission.tsx'
 
 type Props<Data> = {
-  query: UseQueryResult<PassThroughReply<Data>>
+  query: UseQueryResult<{ data: Data }>
   right: RequiredPermission
   children: (data: Data) => ReactNode
 }

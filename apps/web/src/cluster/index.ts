@@ -75,4 +75,4 @@ export {
 } from './use-rows.ts'
 export { useSummary } from './use-summary.ts'
 export { VotesDiagram } from './VotesDiagram.tsx'
-export { canReplicate } from './replication.ts'
+export { resourceLabel, resourceNoun, resourceQuery, resourcesOn } from './resources.ts'

@@ -3,9 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import { apiQuery } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
-const changesSummary = /^(node-update|cluster-update|nodes-and-guests-update|packages-refresh|backup-job-)/
+const changesSummary = ({ changes = [] }: RunRow) => changes.includes('packages') || changes.includes('job')
 const lastChangeOf = (runs: readonly RunRow[]): number =>
-  Math.max(0, ...runs.map(({ runbook, endedAt }) => (changesSummary.test(runbook) ? (endedAt ?? 0) : 0)))
+  Math.max(0, ...runs.map((run) => (changesSummary(run) ? (run.endedAt ?? 0) : 0)))
 
 /** The server responds at once with what it has, so poll again soon while it is still reading. */
 const againMs = (summary: ClusterSummary | undefined, count: number): number =>

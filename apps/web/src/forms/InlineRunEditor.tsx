@@ -1,11 +1,9 @@
 import { type RunbookId, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { useT } from '../messages/index.ts'
-import { Button } from '../ui/index.ts'
+import { EditorFrame, RowPlan } from '../row-editor/index.ts'
 import type { FormValues } from './form-context.ts'
-import { RowForm } from './RowForm.tsx'
-import { RowPlan } from './RowPlan.tsx'
+import { RowForm, type RowFormState } from './RowForm.tsx'
 
 export type InlineRunEditorProps = {
   runbook: RunbookId
@@ -32,39 +30,16 @@ export function InlineRunEditor({
   onClose,
 }: InlineRunEditorProps) {
   const t = useT()
-  const formId = useId()
-  const frame = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    frame.current?.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true })
-    frame.current?.scrollIntoView({ block: 'nearest' })
-  }, [])
-  const press = (event: KeyboardEvent) => {
-    if (event.key === 'Escape') onClose()
-    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.nativeEvent.isComposing) return
-    event.preventDefault()
-    document.forms.namedItem(formId)?.requestSubmit()
-  }
-  const cancel = (
-    <Button variant="quiet" onClick={onClose}>
-      {t('cancel')}
-    </Button>
-  )
   return (
     <RowForm runbook={runbook} names={names} config={config ?? null} given={given} first={{}}>
-      {({ fields, input, isTouched }) => (
-        // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the fields inside
-        <div
-          ref={frame}
-          onKeyDown={press}
-          className="grid scroll-my-20 grid-cols-1 gap-x-7 gap-y-3 lg:grid-cols-[minmax(0,23rem)_minmax(0,1fr)]"
-        >
-          <div className="grid grid-cols-1 content-start gap-3">{fields}</div>
-          <div className="grid grid-cols-1 content-start gap-3 border-line text-sm max-lg:border-t max-lg:pt-3 lg:border-s lg:ps-7">
-            {input && (isTouched || !config) ? (
+      {({ fields, input, isTouched, changes }) => (
+        <EditorFrame fields={fields} comparison={config && <BeforeAndAfter changes={changes} />} onClose={onClose}>
+          {(frame) =>
+            input && (isTouched || !config) ? (
               <RowPlan
                 runRequest={uncheckedRequest({ runbook, input })}
-                {...{ label, formId, cancel }}
-                startAt={undefined}
+                label={label}
+                {...frame}
                 onClose={() => {
                   onStarted?.(input)
                   onClose()
@@ -73,12 +48,38 @@ export function InlineRunEditor({
             ) : (
               <>
                 <p className="text-ink-3">{t(config ? 'guestSettings:noPlan' : 'storageSetup:noPlan')}</p>
-                <p className="-ms-2">{cancel}</p>
+                <p className="-ms-2">{frame.cancel}</p>
               </>
-            )}
-          </div>
-        </div>
+            )
+          }
+        </EditorFrame>
       )}
     </RowForm>
+  )
+}
+
+function BeforeAndAfter({ changes }: Pick<RowFormState, 'changes'>) {
+  const t = useT()
+  return (
+    <table className="w-full table-fixed wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
+      <thead className="text-xs text-ink-3">
+        <tr>
+          {(['setting', 'before', 'after'] as const).map((key) => (
+            <th key={key} scope="col">
+              {t(`resources:${key}`)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {changes.map(({ label, before, after }) => (
+          <tr key={label} className="border-t border-line">
+            <th scope="row">{label}</th>
+            <td className="text-ink-3">{before}</td>
+            <td className={before === after ? 'text-ink-3' : 'font-semibold'}>{after}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   )
 }

@@ -11,8 +11,9 @@ import {
 } from '@steward/runbooks/forms'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useForm } from 'react-hook-form'
-import { useT } from '../messages/index.ts'
-import { Disclosure } from '../ui/index.ts'
+import { useT, type T } from '../messages/index.ts'
+import { translateRunMessage } from '../runs/index.ts'
+import { Disclosure, sanitizeInlineName } from '../ui/index.ts'
 import { FormField } from './fields/FormField.tsx'
 import {
   buildFormContext,
@@ -29,6 +30,8 @@ export type RowFormState = {
   input: Readonly<Record<string, unknown>> | null
   /** The user has changed a field. */
   isTouched: boolean
+  /** The fields that have a current value, in words. */
+  changes: readonly { label: string; before: string; after: string }[]
 }
 
 type Props = {
@@ -105,5 +108,27 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
       {advanced.length > 0 && <Disclosure summary={t('run:askAll')}>{advanced.map(toField)}</Disclosure>}
     </>
   )
-  return children({ fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })
+  const changes = shown
+    .filter(({ current }) => current)
+    .map((field) => ({
+      label: translateRunMessage(t, { key: field.label }),
+      before: valueInWords(t, field, defaultValues[field.name], about),
+      after: valueInWords(t, field, about.typed[field.name], about),
+    }))
+  return children({ changes, fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })
+}
+
+function valueInWords(
+  t: T,
+  field: RunForm['steps'][number]['fields'][number],
+  value: FormValues[string] | undefined,
+  about: FormContext,
+): string {
+  if (typeof value === 'boolean') return t(value ? 'resources:yes' : 'resources:no')
+  const options = field.kind === 'choice' ? field.choices : field.kind === 'checklist' ? field.options(about) : []
+  const names = [value ?? ''].flat().map((item) => {
+    const key = options.find((option) => option.value === item)?.label
+    return key ? translateRunMessage(t, { key }) : sanitizeInlineName(item, 200)
+  })
+  return names.toSorted().join(', ') || '–'
 }

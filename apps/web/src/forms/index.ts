@@ -1,6 +1,5 @@
 export { RunForm } from './RunForm.tsx'
 export { FileUploader } from './upload/FileUploader.tsx'
 export { RowForm, type RowFormState } from './RowForm.tsx'
-export { RowPlan } from './RowPlan.tsx'
 export { InlineRunEditor, type InlineRunEditorProps } from './InlineRunEditor.tsx'
 export { readSubmittedForm, storeUnsavedInput } from './unsaved.ts'

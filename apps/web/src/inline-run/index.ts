@@ -1,3 +1,3 @@
 export { InlineRun } from './InlineRun.tsx'
-export { useAfterRuns } from './use-after-runs.ts'
+export { useAfterChanges } from './use-after-changes.ts'
 export { useOpenEditor } from './use-open-editor.ts'

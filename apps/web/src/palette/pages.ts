@@ -1,7 +1,6 @@
 import type { RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import { guestCreationActions } from '../actions/index.ts'
-import { canReplicate } from '../cluster/index.ts'
 import type { T } from '../messages/index.ts'
 import { paths, navItemGroupsOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
 import { toPlanSearch } from '../runs/index.ts'
@@ -63,11 +62,6 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     ...run('backup-job-create', t('actions:first-backup'), paths.firstBackup(cluster)),
     ...run('guest-power', t('actions:schedule'), paths.scheduleForm(cluster)),
     ...run('storage-add', t('actions:storage-add'), paths.askRun(cluster, { runbook: 'storage-add' })),
-    ...run(
-      'replication-create',
-      t('actions:replication-create'),
-      paths.askRun(cluster, { runbook: 'replication-create' }),
-    ).filter(() => canReplicate(context.storages)),
     page(`${t('shell:backups')} › ${t('backupFiles:title')}`, 'paper', paths.backupFiles(cluster, {})),
     ...run('backup-job-run', t('backups:searchRun'), paths.backups(cluster)),
     ...run('backup-job-edit', t('backups:searchEdit'), paths.backups(cluster)),

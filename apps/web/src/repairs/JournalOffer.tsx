@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useIsClusterAdmin } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { useAfterRuns } from '../inline-run/index.ts'
+import { useAfterChanges } from '../inline-run/index.ts'
 import { useT } from '../messages/index.ts'
 import { confirmRun, useOfferedRunbooks } from '../runs/index.ts'
 
@@ -15,7 +15,7 @@ export function JournalOffer() {
     ...apiQuery('checkPermissions', { params: { cluster }, query: { of: 'reader' } }),
     enabled,
   })
-  useAfterRuns(/^journal-access$/, () => {
+  useAfterChanges(['permissions'], () => {
     if (enabled) void refetch()
   })
   if (!enabled || !data?.features.some(({ feature, state }) => feature === 'journal' && state !== 'on')) return null

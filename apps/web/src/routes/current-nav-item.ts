@@ -1,3 +1,4 @@
+import { clusterResourceKinds } from '@steward/contracts'
 import type { NavItemKey } from './nav-items.ts'
 
 const bySegment = new Map<string, NavItemKey>([
@@ -57,6 +58,7 @@ export function currentNavItem({
   if (isTemplate || (place === 'guests' && detail === 'templates')) return 'templates'
   // Clones are made under Templates, and found under Guests.
   if (place === 'runs' && !isForm && runbook === 'guest-clones') return 'guests'
+  if (place === 'runs' && clusterResourceKinds.some((kind) => runbook.startsWith(`${kind}-`))) return 'cluster'
   if (isForm || (place === 'runs' && runbook !== ''))
     return byRunbook.find(([pattern]) => pattern.test(runbook))?.[1] ?? 'guests'
   return bySegment.get(place) ?? null

@@ -17,9 +17,7 @@ function useSavePoints() {
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const changes = useRuns().rows.flatMap((run) =>
-    /^(?:save-point|guest-snapshot-keep|many)/.test(run.runbook) && isRunFinished(run)
-      ? [`${run.id} ${run.state}`]
-      : [],
+    run.changes?.includes('save-points') && isRunFinished(run) ? [`${run.id} ${run.state}`] : [],
   )
   return useQuery({
     queryKey: ['listSavePoints', cluster, changes.join()],

@@ -1,5 +1,5 @@
-import type { VersionKind } from '@steward/contracts'
-import { guestName, useClusterId, useGuests } from '../cluster/index.ts'
+import { isResourceKind, type VersionKind } from '@steward/contracts'
+import { guestName, resourceLabel, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
@@ -13,6 +13,7 @@ export function useVersionedObjectLabels() {
   const guests = useGuests().rows
   return {
     nameOf: ({ kind, subject }: Named): string => {
+      if (isResourceKind(kind)) return `${resourceLabel(t, kind)} ${sanitizeInlineName(subject, 63)}`
       const guest = kind === 'guest' ? guests.find(({ id }) => id === subject) : undefined
       return guest
         ? sanitizeInlineName(guestName(guest), 63)

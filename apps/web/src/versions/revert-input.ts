@@ -1,4 +1,11 @@
-import { addedOrRemoved, isOwnAccessChange, type ObjectVersion, type SettingChange } from '@steward/contracts'
+import {
+  addedOrRemoved,
+  isOwnAccessChange,
+  isResourceKind,
+  resourceCatalog,
+  type ObjectVersion,
+  type SettingChange,
+} from '@steward/contracts'
 import { canRevert, maskedValue, checkGuestRevert } from '@steward/pve-format'
 import { toPlanSearch, type RunRequest } from '../runs/index.ts'
 
@@ -14,8 +21,8 @@ export function revertibleChanges({ kind, changes, settings }: Version): Setting
     return changes.filter(({ key }) => key in possible)
   }
   const isPossible = ({ key, from }: SettingChange) =>
-    kind === 'storage' || kind === 'ha' || kind === 'job'
-      ? canRevert(kind, { key, line: from }, settings)
+    isResourceKind(kind)
+      ? canRevert(resourceCatalog[kind].revert.keys, { key, line: from }, settings)
       : ![from, settings[key]].includes(maskedValue)
   return changes.filter((change) => (settings[change.key] ?? null) !== change.from && isPossible(change))
 }
@@ -32,7 +39,9 @@ export function revertInput(whole: Version, omitted: readonly string[] = []): Ru
   // These come and go with their schedule or board, which would break without them.
   if (isOwnAccessChange(whole)) return null
   const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
-  if (revertibleChanges(version).length === 0) return null
+  const event = addedOrRemoved(version.kind, version.changes)
+  const changesExistence = event === (Object.keys(version.settings).length === 0 ? 'removed' : 'added')
+  if (!changesExistence && revertibleChanges(version).length === 0) return null
   const runRequest = runFor(version)
   return runRequest && encodeURIComponent(toPlanSearch(runRequest).input ?? '').length <= longestInput
     ? runRequest
@@ -42,11 +51,12 @@ export function revertInput(whole: Version, omitted: readonly string[] = []): Ru
 function runFor({ kind, subject, changes, settings }: Version): RunRequest | null {
   const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))
   const former = { lines, replaced: Object.fromEntries(changes.map(({ key, to }) => [key, to])) }
-  const ofList = (list: 'ha' | 'job' | 'storage'): RunRequest => ({
-    runbook: 'settings-put-back',
-    input: { kind: list, id: subject, ...former },
-  })
-  const isGone = Object.keys(settings).length === 0
+  if (isResourceKind(kind)) {
+    const event = addedOrRemoved(kind, changes)
+    const isGone = Object.keys(settings).length === 0 && event !== 'removed'
+    if (isGone || (event && !resourceCatalog[kind].revert.addsAndRemoves)) return null
+    return { runbook: 'settings-put-back', input: { kind, id: subject, ...former } }
+  }
   switch (kind) {
     case 'guest':
       return { runbook: 'guest-put-back', input: { vmid: Number(subject), ...former } }
@@ -54,12 +64,6 @@ function runFor({ kind, subject, changes, settings }: Version): RunRequest | nul
       return { runbook: 'network-put-back', input: { node: subject, ...former } }
     case 'acl':
       return { runbook: 'access-put-back', input: { path: subject, ...former } }
-    case 'ha':
-    case 'job':
-      return isGone && addedOrRemoved(kind, changes) !== 'removed' ? null : ofList(kind)
-    // A storage may need a password, which is not kept.
-    case 'storage':
-      return isGone || addedOrRemoved(kind, changes) ? null : ofList(kind)
     // Members are added and removed by their own wizards.
     case 'corosync':
       return changes.some(({ key }) => key.endsWith('.nodeid'))

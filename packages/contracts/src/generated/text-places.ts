@@ -11,6 +11,7 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   listAudit: {"*.run.title":"message"},
   listChildRuns: {"*.title":"message","*.told":"message"},
   listClusterLines: {"*.state.findings.*":"problem"},
+  listEntries: {"purpose":"message","unavailable":"message","rows.*.meaning.*":"message","rows.*.state.says":"message","rows.*.actions.*.title":"message"},
   listEvents: {"problems.*":"problem"},
   listFindings: {"rows.*":"problem"},
   listGuestUpdates: {"guests.*.obstacle":"message","guests.*.last.says":"message"},

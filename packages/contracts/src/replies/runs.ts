@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { changeTopics } from '../resource-kinds.ts'
 import {
   PlannedStep,
   RunCheck,
@@ -77,6 +78,7 @@ export const RunRow = z.object({
   token: z.string().exactOptional().describe('The ID of the API token that acts on behalf of `user`.'),
   startedAt: z.number(),
   endedAt: z.number().nullable().describe('null until the run has reached a final state.'),
+  changes: z.array(z.enum(changeTopics)).exactOptional().describe('What to read again once the run has ended.'),
   stepsDone: z.int().describe('The steps that are done or were skipped, including those of child runs.'),
   stepsTotal: z.int().describe('The number of steps in the plan, including those of child runs.'),
   told: TranslatableMessage.nullable().describe(

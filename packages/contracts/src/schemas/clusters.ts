@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { resourceCatalog, resourceKinds } from '../generated/resources.ts'
 import { historyKinds } from '../history.ts'
 import { versionGroupNames, versionKinds } from '../versions.ts'
 import { cluster, guestParams, nodeParams, emptyResponse, type Routes } from './fields.ts'
@@ -42,6 +43,12 @@ export const clusters = {
     access: 'token',
     params: cluster,
     response: (r) => r.FreeVmid,
+  },
+  listEntries: {
+    summary: 'List the entries of an editable list, such as replication jobs, with their state and possible changes',
+    access: 'token',
+    params: cluster.extend({ kind: z.enum(resourceKinds.filter((kind) => resourceCatalog[kind].list)) }),
+    response: (r) => r.ResourceRows,
   },
   listBackups: {
     summary: 'List the backups of a guest',

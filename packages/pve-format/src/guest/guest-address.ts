@@ -1,6 +1,6 @@
 import { isHostAddress, isPrivateAddress, parseCidr } from '../addresses.ts'
-import type { GuestInterface } from '../pass-through-replies.ts'
 import { parseProperty } from '../property.ts'
+import type { GuestInterface } from '../replies.ts'
 import type { ConfigValues } from './config.ts'
 import { parseDisks } from './disks.ts'
 import { isNetworkKey, parseNetwork } from './networks.ts'

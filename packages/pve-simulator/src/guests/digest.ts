@@ -1,3 +1,4 @@
+import type { Storage } from '../world/storage.ts'
 import { createHash } from 'node:crypto'
 import type { ApiCall } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
@@ -27,3 +28,12 @@ export function requireMatchingDigest(call: ApiCall, guest: Guest): void {
       : 'detected modified configuration - file changed by other user? Try again.',
   )
 }
+
+/** The same for a list, whose digest covers all entries (pve-common: src/PVE/SectionConfig.pm, assert_if_modified). */
+export function requireListDigest(call: ApiCall, digest: string): void {
+  if ((call.text('digest') ?? digest) !== digest)
+    throw serverError('detected modified configuration - file changed by other user? Try again.')
+}
+
+export const storageDigestOf = (all: Iterable<Storage>): string =>
+  sha1OfJson([...all].map(({ id, content, config, disabled, nodes }) => [id, content, config, disabled, nodes]))

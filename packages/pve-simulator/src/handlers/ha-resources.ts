@@ -1,4 +1,4 @@
-import { sha1OfJson } from '../guests/digest.ts'
+import { requireListDigest, sha1OfJson } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, noQuorumError } from '../protocol/errors.ts'
 import type { HaService } from '../world/world.ts'
@@ -12,11 +12,14 @@ function sidOf(call: ApiCall): string {
   return `${call.world.guests.get(Number(given))?.type === 'lxc' ? 'ct' : 'vm'}:${given}`
 }
 
+const digestOf = ({ world }: ApiCall): string =>
+  sha1OfJson([...world.services.values()].map(({ sid, request, comment }) => [sid, request, comment]))
+
 const row = (call: ApiCall, service: HaService): Row => ({
   sid: service.sid,
   type: service.sid.split(':')[0],
   state: service.request,
-  digest: sha1OfJson([...call.world.services.keys()]),
+  digest: digestOf(call),
   ...(service.comment === undefined ? {} : { comment: service.comment }),
   ...(service.maxRestart === undefined ? {} : { max_restart: service.maxRestart }),
   ...(service.maxRelocate === undefined ? {} : { max_relocate: service.maxRelocate }),
@@ -69,6 +72,7 @@ const stateOf = (call: ApiCall, otherwise: string): string => {
 
 function update(call: ApiCall): null {
   const service = serviceOf(call)
+  requireListDigest(call, digestOf(call))
   if (service.crm === 'error' && call.text('state') !== 'disabled' && call.text('state') !== undefined)
     throw serverError(`service '${service.sid}' in error state, must be disabled and fixed first`)
   needWritable(call)

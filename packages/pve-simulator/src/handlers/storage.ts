@@ -1,5 +1,5 @@
 import { offlineError } from './storage/activation.ts'
-import { sha1OfJson } from '../guests/digest.ts'
+import { storageDigestOf } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
@@ -20,7 +20,7 @@ function configRow(storage: Storage, all: readonly Storage[]): Row {
     storage: storage.id,
     type: storage.type,
     content: contentText(storage),
-    digest: sha1OfJson(all.map((other) => [other.id, other.content])),
+    digest: storageDigestOf(all),
     ...storage.config,
     ...(storage.shared ? { shared: 1 } : {}),
     ...(storage.disabled ? { disable: 1 } : {}),

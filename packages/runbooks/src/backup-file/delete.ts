@@ -15,6 +15,7 @@ import {
 /** Deletes one backup, also of a guest that no longer exists. */
 export const backupDelete = defineRunbook<BackupPlace, BackupReadings>({
   id: 'backup-delete',
+  changes: ['backups'],
   input: BackupPlace,
   subject: backupSubject,
   read: readBackup,

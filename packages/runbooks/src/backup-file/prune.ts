@@ -79,6 +79,7 @@ type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; l
  */
 export const backupPrune = defineRunbook<Input, Readings>({
   id: 'backup-prune',
+  changes: ['backups'],
   input: Input,
   form: { title: 'prune.form' },
   subject: ({ storage: id }) => ({ kind: 'storage', id }),

@@ -1,30 +1,21 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
+import type { SettingEdits } from '../resource/entries.ts'
+import { defineOperation, type EntryReadings } from '../resource/operations.ts'
 import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-volumes.ts'
 import type { ListedGuest } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import {
-  JobId,
-  jobChecks,
-  jobName,
-  jobSubject,
-  optionsOf,
-  readJob,
-  selectionOf,
-  updateJobStep,
-  updatePermissions,
-  type JobReadings,
-  type OptionChanges,
-} from './job.ts'
+import { JobId, jobName, optionsOf, selectionOf, storedJobReadings } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+import { jobResource, updateJobSteps } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Input = z.object({ id: JobId, vmid: Vmid })
 type Input = z.infer<typeof Input>
-type Readings = JobReadings &
+type Readings = EntryReadings &
   SubvolumeReadings & {
     added: ListedGuest | null
     /** The guest's node may use the job's storage. */
@@ -34,16 +25,11 @@ type Readings = JobReadings &
   }
 
 /** Adds a guest to a job's list, or takes it off the list of exceptions. */
-export const backupJobAddGuest = defineRunbook<Input, Readings>({
+export const backupJobAddGuest = defineOperation(jobResource, 'edit', {
   id: 'backup-job-add-guest',
   input: Input,
-  subject: jobSubject,
-  async read({ id, vmid }, pve) {
-    const [readings, guests, storages] = await Promise.all([
-      readJob(id, pve),
-      pve.backup.guests(),
-      pve.storage.settings(),
-    ])
+  async read({ vmid }, pve, readings): Promise<Readings> {
+    const [guests, storages] = await Promise.all([pve.backup.guests(), pve.storage.settings()])
     const options = optionsOf(readings)
     const added = guests.find((guest) => guest.vmid === vmid) ?? null
     const config = pve.safety.knownConfigs().find((candidate) => candidate.vmid === vmid)
@@ -59,15 +45,15 @@ export const backupJobAddGuest = defineRunbook<Input, Readings>({
       retention,
     }
   },
+  stored: storedJobReadings,
   title: (input, readings) =>
     say('job.add-title', { job: jobName(input, readings), name: readings.added?.name ?? String(input.vmid) }),
-  checks: (input, readings) => listChecks(jobChecks(input, readings), readings.job && guestChecks(input, readings)),
-  steps: (input, readings) => [updateJobStep(input.id, optionsOf(readings), changesOf(input, readings))],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  permissions: [{ privilege: 'Sys.Modify', on: '/' }, (_, readings) => updatePermissions(optionsOf(readings), {})],
+  checks: guestChecks,
+  edits: changesOf,
+  steps: updateJobSteps,
 })
 
-function changesOf({ vmid }: Input, readings: Readings): OptionChanges {
+function changesOf({ vmid }: Input, readings: Readings): SettingEdits {
   const options = optionsOf(readings)
   if (selectionOf(options) !== 'all') return { vmid: [...new Set([...parseVmidList(options['vmid']), vmid])].join() }
   const others = parseVmidList(options['exclude']).filter((other) => other !== vmid)

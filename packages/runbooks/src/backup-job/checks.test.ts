@@ -4,12 +4,12 @@ import type { Situation } from '../testing/situation.ts'
 import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const job = (options: object = {}): Situation => ({
-  'backup.job': { options: { storage: 'nas', schedule: '02:30', vmid: '101', ...options }, lists: [] },
+  jobs: { nightly: { storage: 'nas', schedule: '02:30', vmid: '101', ...options } },
 })
 
 const request = (input: object = {}): Situation => ({ ...job(), input: { id: 'nightly', ...input } })
 
-const jobRows: Row[] = [noQuorum, ['the job does not exist', { 'backup.job': null }, 'job.not-found']]
+const jobRows: Row[] = [noQuorum, ['the job does not exist', { jobs: {} }, 'job.not-found']]
 const settingRows: Row[] = [
   ['the storage does not exist', { nas: null }, 'backup.no-storage'],
   ['the storage takes no backups', { nas: { content: ['images'] } }, 'backup.no-content'],
@@ -39,7 +39,7 @@ testChecks('backup-job-edit', request({ comment: 'new' }), [
 ])
 
 testGuard('backup-job-edit', 'update', request({ schedule: '03:00' }), [
-  ['the same option is edited', job({ schedule: '04:00' }), 'job.edited-meanwhile'],
+  ['the same option is edited', job({ schedule: '04:00' }), 'put-back.changed'],
   ['another option is edited', job({ mode: 'stop' }), null],
 ])
 
@@ -61,8 +61,8 @@ testChecks('backup-job-run', request(), [
 testChecks('backup-job-remove', request(), jobRows)
 
 testGuard('backup-job-remove', 'remove', request(), [
-  ['a guest is added', job({ vmid: '101,102' }), 'job.edited-meanwhile'],
-  ['an option is added', job({ mode: 'stop' }), 'job.edited-meanwhile'],
+  ['a guest is added', job({ vmid: '101,102' }), 'put-back.changed'],
+  ['an option is added', job({ mode: 'stop' }), 'put-back.changed'],
 ])
 
 test.each([

@@ -1,19 +1,19 @@
 import type { RunCheck } from '@steward/contracts'
-import { suggestCalendarEvent, toAscii } from '@steward/pve-format'
+import { parseVmidList, suggestCalendarEvent, toAscii, type StoredSettings } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
-import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { compareNames, fieldValueOf } from '../form/suggest.ts'
+import { readEntries } from '../resource/entries.ts'
+import { defineOperation } from '../resource/operations.ts'
 import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-volumes.ts'
-import type { BackupJobNow, PveReader } from '../pve-reader.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
 import { selectedGuests } from './job.ts'
 import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
+import { jobResource, readEnabledJobs } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const hasOwnRules = (about: FormContext): boolean => fieldValueOf(about, 'retention') !== 'storage'
@@ -84,9 +84,6 @@ const Input = z
   )
 type Input = z.infer<typeof Input>
 type Readings = {
-  quorate: boolean | null
-  /** An unused job id. */
-  id: string
   content: readonly string[] | null
   /** Nodes without access to the storage. */
   without: readonly string[]
@@ -100,69 +97,36 @@ type Readings = {
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
-export const backupJobCreate = defineRunbook<Input, Readings>({
+export const backupJobCreate = defineOperation(jobResource, 'create', {
   id: 'backup-job-create',
   input: Input,
   form: { title: 'job.form' },
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
-  async read(input, pve) {
-    const [quorate, jobs, nodes, content, settings] = await Promise.all([
-      pve.cluster.quorate(),
-      pve.cluster.backupJobs(),
+  chooseId: async (input, pve) =>
+    freeId(input.storage, new Set((await readEntries(jobResource, pve)).map(({ id }) => id))),
+  async read(input, pve): Promise<Readings> {
+    const [jobs, nodes, content, settings] = await Promise.all([
+      readEnabledJobs(pve),
       pve.cluster.nodes(),
       pve.storage.content(input.storage),
       pve.storage.settings(),
     ])
     const on = settings.find(({ storage: name }) => name === input.storage)?.nodes ?? null
     return {
-      quorate,
-      id: freeId(input.storage, new Set(jobs.map(({ id }) => id))),
       content,
       without: on === null ? [] : nodes.map(({ name }) => name).filter((name) => !on.includes(name)),
-      same: jobs.find((job) => isSame(job, input))?.id ?? null,
+      same: jobs.find((job) => isSame(job.settings, input))?.id ?? null,
       isBackupServer: nodes.some(({ name }) => pve.storage.kind(name, input.storage) === 'pbs'),
       partial: partialOf(input, pve),
       preview: content?.includes('backup') ? await previewOf(input, pve) : null,
     }
   },
-  stored: upgradeWithDefaults(4, { isBackupServer: false, partial: [], preview: null }),
+  stored: { version: 5, added: () => ({ isBackupServer: false, partial: [], preview: null }) },
   title: ({ storage: name }) => say('job.title', { storage: name }),
-  checks: checksOf,
-  steps(input, { id }) {
-    const found = async (pve: PveReader) => (await pve.cluster.backupJobs()).find((job) => job.id === id)
-    const isMade = async (pve: PveReader) => {
-      const job = await found(pve)
-      return job !== undefined && isSame(job, input)
-    }
-    return [
-      {
-        id: 'create',
-        title: say('job.step', { storage: input.storage }),
-        act: pveshAct('POST /cluster/backup', {}, { node: null, parameters: { id, ...settingsOf(input) } }),
-        isAlreadyDone: isMade,
-        verify: async (pve) => ((await isMade(pve)) ? null : say('job.missing')),
-        undo: {
-          says: say('job.undo'),
-          act: () => pveshAct('DELETE /cluster/backup/{id}', { id }, { node: null }),
-          verify: async (pve) => ((await found(pve)) ? say('job.still') : null),
-          overwrites: {
-            now: async (pve) => ({ ...(await found(pve))?.settings }),
-            wrote: settingsOf(input),
-            back: () => ({}),
-            says: say('job.changed-since'),
-          },
-        },
-      },
-    ]
-  },
+  checks: (input, readings) => checksOf(input, readings),
+  edits: settingsOf,
+  steps: (_, __, write) => [write({ title: say('job.step') })],
   impact: () => ({ downtime: 'none', data: 'none', says: say('job.costs') }),
-  permissions: [
-    { privilege: 'Sys.Modify', on: '/' },
-    ({ storage: name }) => [
-      // The job deletes old backups there (pve-manager: PVE/API2/Backup.pm).
-      { path: `/storage/${name}`, privilege: 'Datastore.Allocate' },
-    ],
-  ],
 })
 
 /**
@@ -199,11 +163,10 @@ function settingsOf(input: Input): Record<string, string> {
 }
 
 const sorted = (vmids: readonly number[]) => vmids.toSorted((a, b) => a - b).join()
-const isSame = (job: BackupJobNow, input: Input): boolean =>
-  job.enabled &&
-  job.storage === input.storage &&
-  job.schedule === scheduleOf(input) &&
-  (input.which === 'all' ? job.all : sorted(job.vmids) === sorted(input.guests ?? []))
+const isSame = (job: StoredSettings, input: Input): boolean =>
+  job['storage'] === input.storage &&
+  job['schedule'] === scheduleOf(input) &&
+  (input.which === 'all' ? job['all'] === '1' : sorted(parseVmidList(job['vmid'])) === sorted(input.guests ?? []))
 
 function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNullable<Readings['partial']> {
   return pve.safety
@@ -229,7 +192,6 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { storage: name } = input
   const { content, without, same, partial, preview } = readings
   return listChecks(
-    quorateCheck(readings),
     content?.includes('backup')
       ? ok('storage', say('job.storage-ok', { storage: name }))
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),

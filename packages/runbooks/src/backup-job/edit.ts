@@ -1,25 +1,14 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVmidList } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { pool, storage, Vmid } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { withEdits, type SettingEdits } from '../resource/entries.ts'
+import { defineOperation, type EntryReadings } from '../resource/operations.ts'
 import { say } from '../say.ts'
-import {
-  JobId,
-  jobChecks,
-  jobName,
-  jobSubject,
-  optionsOf,
-  readJob,
-  selectedGuests,
-  updateJobStep,
-  updatePermissions,
-  withChanges,
-  type JobReadings,
-  type OptionChanges,
-} from './job.ts'
+import { JobId, jobName, optionsOf, selectedGuests, storedJobReadings } from './job.ts'
 import {
   countDeleted,
   previewRetention,
@@ -28,6 +17,7 @@ import {
   scheduleChecks,
   type GuestRetention,
 } from './preview.ts'
+import { jobResource, updateJobSteps } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Count = z.number().int().min(0).max(9999).optional()
@@ -67,7 +57,7 @@ const Input = z
   .refine((input) => Object.keys(input).length > 1, refinementError(say('job.nothing-given')))
 type Input = z.infer<typeof Input>
 
-type Readings = JobReadings &
+type Readings = EntryReadings &
   SubvolumeReadings & {
     nextRuns: readonly number[] | null
     /** The content types of the new storage, and the nodes with selected guests that cannot use it. */
@@ -82,16 +72,7 @@ type Readings = JobReadings &
 
 const listOf = (vmids: readonly number[]) => [...new Set(vmids)].toSorted((a, b) => a - b).join()
 
-function changesOf({
-  comment,
-  schedule,
-  storage: to,
-  mode,
-  guests,
-  allExcept,
-  pool: name,
-  keep,
-}: Input): OptionChanges {
+function changesOf({ comment, schedule, storage: to, mode, guests, allExcept, pool: name, keep }: Input): SettingEdits {
   const none = { all: null, exclude: null, pool: null, vmid: null }
   return {
     ...(comment !== undefined && { comment: comment || null }),
@@ -106,25 +87,21 @@ function changesOf({
 }
 
 /** Edits one of PVE's backup jobs. */
-export const backupJobEdit = defineRunbook<Input, Readings>({
+export const backupJobEdit = defineOperation(jobResource, 'edit', {
   id: 'backup-job-edit',
   input: Input,
-  subject: jobSubject,
   read,
+  stored: storedJobReadings,
   title: (input, readings) => say('job.edit-title', { job: jobName(input, readings) }),
   checks: checksOf,
-  steps: (input, readings) => [updateJobStep(input.id, optionsOf(readings), changesOf(input))],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  permissions: [
-    { privilege: 'Sys.Modify', on: '/' },
-    (input, readings) => updatePermissions(optionsOf(readings), changesOf(input)),
-  ],
+  edits: changesOf,
+  steps: updateJobSteps,
 })
 
-async function read(input: Input, pve: PveReader): Promise<Readings> {
-  const [readings, all] = await Promise.all([readJob(input.id, pve), pve.backup.guests()])
+async function read(input: Input, pve: PveReader, readings: EntryReadings): Promise<Readings> {
+  const all = await pve.backup.guests()
   const before = optionsOf(readings)
-  const options = withChanges(before, changesOf(input))
+  const options = withEdits(before, changesOf(input))
   const [former, guests] = [selectedGuests(before, all), selectedGuests(options, all)]
   const nextRuns = options['schedule'] ? await pve.backup.nextRuns(options['schedule'], 3) : null
   const at = nextRuns?.[0] ?? pve.now()
@@ -156,14 +133,12 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
 }
 
 function checksOf(input: Input, readings: Readings): RunCheck[] {
-  if (!readings.job) return jobChecks(input, readings)
   const { nextRuns, target, dropped, unknown, retention, usualDeletions } = readings
-  const options = withChanges(optionsOf(readings), changesOf(input))
+  const options = withEdits(optionsOf(readings), changesOf(input))
   // Without a storage, each node uses its own default.
   const name = options['storage'] ?? null
   const unusable = say(target.content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name ?? '' })
   return listChecks(
-    jobChecks(input, readings),
     // What is wrong with the job already must not prevent other repairs.
     scheduleChecks(options['schedule'] ?? '', nextRuns).map((check) =>
       input.schedule === undefined && check.level === 'block' ? warn(check.id, check.says) : check,

@@ -1,30 +1,19 @@
 import * as z from 'zod'
-import { defineRunbook } from '../define-runbook.ts'
+import { defineOperation } from '../resource/operations.ts'
 import { say } from '../say.ts'
-import {
-  JobId,
-  jobChecks,
-  jobName,
-  jobSubject,
-  optionsOf,
-  readJob,
-  updateJobStep,
-  updatePermissions,
-  type JobReadings,
-} from './job.ts'
+import { JobId, jobName, storedJobReadings } from './job.ts'
+import { jobResource, updateJobSteps } from './resource.ts'
 
 const Input = z.object({ id: JobId, paused: z.boolean().default(true) })
 
 /** Disables a backup job, or enables it again. */
-export const backupJobPause = defineRunbook<z.infer<typeof Input>, JobReadings>({
+export const backupJobPause = defineOperation(jobResource, 'edit', {
   id: 'backup-job-pause',
   input: Input,
-  subject: jobSubject,
-  read: ({ id }, pve) => readJob(id, pve),
+  stored: storedJobReadings,
   title: (input, readings) =>
     say(input.paused ? 'job.pause-title' : 'job.resume-title', { job: jobName(input, readings) }),
-  checks: jobChecks,
-  steps: ({ id, paused }, readings) => [updateJobStep(id, optionsOf(readings), { enabled: paused ? '0' : '1' })],
+  edits: ({ paused }) => ({ enabled: paused ? '0' : '1' }),
+  steps: updateJobSteps,
   impact: ({ paused }) => ({ downtime: 'none', data: 'none', says: paused ? say('job.pause-costs') : null }),
-  permissions: [{ privilege: 'Sys.Modify', on: '/' }, (_, readings) => updatePermissions(optionsOf(readings), {})],
 })

@@ -5,27 +5,29 @@ import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import type { ListedGuest, PveReader } from '../pve-reader.ts'
+import { withEdits } from '../resource/entries.ts'
+import { missingEntryCheck, readResource, type EntryReadings } from '../resource/operations.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 import { type Json } from '../text.ts'
 import {
   aclStorageOf,
   fleecingPermissions,
-  hasRootOnlyOption,
+  isRootOnlyOption,
   JobId,
-  jobChecks,
   jobName,
   optionsOf,
   readDefaults,
-  readJob,
   selectedGuests,
-  withChanges,
+  storedJobReadings,
+  toJobCall,
   withDefaults,
-  type JobReadings,
   type Options,
 } from './job.ts'
 import { countDeleted, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+import { jobResource } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Input = z.object({ id: JobId })
@@ -39,7 +41,7 @@ type NodeBackup = {
   /** From the node's vzdump.conf; null if it could not be read. */
   defaults?: Options | null
 }
-type Readings = JobReadings &
+type Readings = EntryReadings &
   SubvolumeReadings & {
     nodes: readonly NodeBackup[]
     unknown: readonly number[]
@@ -67,11 +69,16 @@ const retentionOf = ({ retention }: Readings, guests: readonly ListedGuest[]) =>
 /** Runs a backup job now, with its own options, one node after the other. */
 export const backupJobRun = defineRunbook<Input, Readings>({
   id: 'backup-job-run',
+  changes: ['backups', 'job'],
   input: Input,
   // The job can be edited while it runs.
   subject: ({ id }) => ({ kind: 'cluster', id: `backup ${id}` }),
   async read({ id }, pve) {
-    const [readings, all, nodes] = await Promise.all([readJob(id, pve), pve.backup.guests(), pve.cluster.nodes()])
+    const [readings, all, nodes] = await Promise.all([
+      readResource(jobResource, id, pve),
+      pve.backup.guests(),
+      pve.cluster.nodes(),
+    ])
     const options = optionsOf(readings)
     const byNode = [...Map.groupBy(selectedGuests(options, all), ({ node }) => node)]
     const backups = await Promise.all(
@@ -106,8 +113,17 @@ export const backupJobRun = defineRunbook<Input, Readings>({
     const running = guests.filter(({ isRunning }) => isRunning)
     return { ...readings, ...(await readSubvolumes(options, running, pve)), nodes: backups, unknown, retention }
   },
+  stored: {
+    version: 2,
+    upgrade: (old: Readings & Parameters<typeof storedJobReadings.added>[0], { input }) => ({
+      ...old,
+      ...input,
+      ...storedJobReadings.added(old),
+    }),
+  },
   title: (input, readings) => say('job.run-title', { job: jobName(input, readings) }),
-  checks: (input, readings) => listChecks(jobChecks(input, readings), readings.job && nodeChecks(readings)),
+  checks: (input, readings) =>
+    readings.entry ? [quorateCheck(readings), ...nodeChecks(readings)] : [missingEntryCheck(jobResource, input.id)],
   steps: (_, readings) => ready(readings).map((backup) => backupStep(backup, readings)),
   impact(_, readings) {
     const modes = ready(readings)
@@ -125,7 +141,7 @@ export const backupJobRun = defineRunbook<Input, Readings>({
 /** The mode and the storage are always sent, so that the run does what the plan shows even if vzdump.conf changes. */
 function sentOptions(backup: NodeBackup, readings: Readings): Options {
   const { mode = null, storage = null } = optionsOn(backup, readings)
-  return withChanges(optionsOf(readings), { ...scheduling, mode, storage })
+  return withEdits(optionsOf(readings), { ...scheduling, mode, storage })
 }
 
 /** pve-manager: PVE/API2/VZDump.pm */
@@ -191,9 +207,9 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
       { node },
       {
         node,
-        parameters: { vmid: vmids.join(), ...sentOptions(backup, readings) },
-        lists: readings.job?.lists ?? [],
-        asRoot: hasRootOnlyOption(optionsOf(readings)),
+        parameters: { vmid: vmids.join(), ...toJobCall(sentOptions(backup, readings)).values },
+        lists: toJobCall(optionsOf(readings)).lists ?? [],
+        asRoot: Object.keys(optionsOf(readings)).some(isRootOnlyOption),
         task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
       },
     ),

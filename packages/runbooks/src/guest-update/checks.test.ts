@@ -56,7 +56,7 @@ testChecks('guest-update', { ...update('user'), ...container }, [
 
 const byBackup: Situation = {
   'guest.canSnapshot': false,
-  'storage.configs': [{ id: 'nas', settings: { 'max-protected-backups': '1' }, key: null }],
+  storageConfigs: [{ id: 'nas', settings: { 'max-protected-backups': '1' }, key: null }],
 }
 testChecks('guest-update', { ...update('user'), ...byBackup }, [
   ['neither snapshot nor backup is possible', { nas: { active: false } }, 'guest-update.no-way-back'],

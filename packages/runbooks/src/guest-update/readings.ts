@@ -8,6 +8,7 @@ import { fallsBackToSuspend } from '../guest/backup/backup.ts'
 import { excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-volumes.ts'
 import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
+import { readStorageConfigs } from '../storage/config/resource.ts'
 import { accessObstacle, execPrivilege } from './access.ts'
 import { isPassing } from './count.ts'
 import { holdsBack, lastInstalling } from './report.ts'
@@ -131,7 +132,7 @@ async function reachedProtectedLimit(
   storage: string,
   pve: PveReader,
 ): Promise<number | null> {
-  const configured = (await pve.storage.configs()).find(({ id }) => id === storage)?.settings['max-protected-backups']
+  const configured = (await readStorageConfigs(pve)).find(({ id }) => id === storage)?.settings['max-protected-backups']
   const limit = Number(configured ?? (pve.may(`/storage/${storage}`, 'Datastore.Allocate') ? -1 : 5))
   const count = (await pve.backup.files({ node, storage, vmid })).filter((file) => file.protected).length
   return limit >= 0 && count >= limit ? limit : null

@@ -23,6 +23,7 @@ import { remedies } from './en/remedies.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
 import { replication } from './en/replication.ts'
+import { resources } from './en/resources.ts'
 import { restoreTest } from './en/restore-test.ts'
 import { revert } from './en/revert.ts'
 import { safety } from './en/safety.ts'
@@ -69,6 +70,7 @@ export const en = {
     ...storage,
     ...storageConfig,
     ...replication,
+    ...resources,
     ...hardware,
     ...notify,
     ...newGuest,

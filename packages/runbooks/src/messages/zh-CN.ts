@@ -23,6 +23,7 @@ import { remedies } from './zh-CN/remedies.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
 import { replication } from './zh-CN/replication.ts'
+import { resources } from './zh-CN/resources.ts'
 import { restoreTest } from './zh-CN/restore-test.ts'
 import { revert } from './zh-CN/revert.ts'
 import { safety } from './zh-CN/safety.ts'
@@ -68,6 +69,7 @@ export const zhCN = {
     ...storage,
     ...storageConfig,
     ...replication,
+    ...resources,
     ...hardware,
     ...notify,
     ...newGuest,

@@ -7,6 +7,7 @@ import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts
 import { networkInterface, node as nodeField } from '../form/fields.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { readStorageConfigs } from '../storage/config/resource.ts'
 import { addressSteps, replaceHostsAddress, type AddressMove, type HostsFile } from './address-steps.ts'
 import { addressOf, isHostName } from '../shared/node/corosync-addresses.ts'
 import { chosenNode, cidr, gateway } from './inputs.ts'
@@ -77,7 +78,7 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
     pve.safety.ceph(node),
     pve.node.service(node, 'pve-firewall'),
     pve.node.endpoints(node),
-    pve.storage.configs(),
+    readStorageConfigs(pve),
     pve.cluster.usedAddresses(),
     Promise.all(peers.map((peer) => pve.node.addresses(peer))),
   ])

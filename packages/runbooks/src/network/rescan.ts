@@ -16,6 +16,7 @@ const Input = z.object({ node: nodeName })
  */
 export const networkRescan = defineRunbook<z.infer<typeof Input>, NetworkReadings>({
   id: 'network-rescan',
+  changes: ['network'],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),

@@ -1,11 +1,5 @@
+import type { StoredSettings } from '@steward/pve-format'
 import type { FileNow } from './storage.ts'
-
-/** A backup job with all its options, known to Steward or not, in the form in which PVE accepts them again. */
-export type JobOptions = {
-  options: Readonly<Record<string, string>>
-  /** The options that PVE takes as arrays. Their values have one item per line. */
-  lists: readonly string[]
-}
 
 export type ListedGuest = { vmid: number; name: string; node: string; pool: string | null; isRunning: boolean }
 
@@ -17,14 +11,13 @@ export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damage
 type Place = { node: string; storage: string }
 
 export type BackupReader = {
-  job(id: string): Promise<JobOptions | null>
   /** All guests that the user may see. */
   guests(): Promise<readonly ListedGuest[]>
   /**
    * What a node's vzdump.conf gives a job that lacks these options: `storage` or `dumpdir`, `mode`, `remove`, `script`
    * and `prune-backups`, where the storage's own rules come first. null if PVE does not show them.
    */
-  defaults(place: { node: string; storage?: string }): Promise<JobOptions['options'] | null>
+  defaults(place: { node: string; storage?: string }): Promise<StoredSettings | null>
   /** A node's time zone; null if it has not been read. */
   timeZone(node: string): string | null
   /** The next times of a schedule, in Unix seconds; null if PVE cannot parse it. */

@@ -2,18 +2,6 @@ import type { SettingChange, VersionKind, GuestKind } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import type { NodeWithKvm } from './node.ts'
 
-/** One of PVE's own backup jobs. */
-export type BackupJobNow = {
-  id: string
-  enabled: boolean
-  storage: string | null
-  schedule: string | null
-  all: boolean
-  vmids: readonly number[]
-  /** All settings of the job, under PVE's own names. */
-  settings?: Readonly<Record<string, string>>
-}
-
 /** A webhook of PVE's own notifications; its secrets cannot be read. */
 export type WebhookNow = { name: string; url: string; enabled: boolean }
 /** Decides which of PVE's notifications go to which targets. */
@@ -120,13 +108,10 @@ export type ClusterReader = {
   /** Addresses of guests, by their configuration, and of nodes; includes guests that the user may not see. */
   usedAddresses(): Promise<UsedAddresses>
 
-  backupJobs(): Promise<readonly BackupJobNow[]>
   notifications(): Promise<{ webhooks: readonly WebhookNow[]; matchers: readonly MatcherNow[] }>
   /** The datacenter's HA shutdown policy; null if the user may not read it. */
   shutdownPolicy(): Promise<ShutdownPolicy | null>
   ownSettings(): Promise<LocalSettingNames>
-  /** The settings of one object, as its versions have them; null when it does not exist. `acl`: `id` is a path. */
-  kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<StoredSettings | null>
   /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
   haRulesOf(sid: string): Promise<readonly string[]>
   /** The HA groups; empty once PVE has replaced them by rules. */
@@ -137,10 +122,6 @@ export type ClusterReader = {
   readingToken(): Promise<string | null>
   /** What a user or token may do on a path. */
   privilegesOf(holder: string, path: string): Promise<readonly string[]>
-  /** Null if there is no such role. */
-  rolePrivileges(role: string): Promise<readonly string[] | null>
-  /** All users, roles and `@groups`. */
-  accessNames(): Promise<readonly string[]>
   /** What a save point stores besides its snapshots; empty if another installation made it. */
   savedWith(name: string): Promise<SavePointExtras>
 }

@@ -90,12 +90,6 @@ export type NodeReader = {
   /** Devices and mappings that a VM can use and the user may see. */
   devices(node: string): Promise<readonly PassthroughDevice[]>
   notes(node: string): Promise<{ notes: string; digest: string }>
-  /** The node's own configuration, such as its start delay and ACME domains. */
-  options(node: string): Promise<Readonly<Record<string, string>>>
-  /** When a certificate expires (Unix seconds); null if the node has no such file. */
-  certificateExpiry(node: string, file: string): Promise<number | null>
-  /** `tmpdir` of /etc/vzdump.conf. */
-  backupTmpdir(node: string): Promise<string | null>
   /** The cluster as the node sees it; null while it does not answer. */
   side(node: string): Promise<ClusterPartition | null>
   /** Whether HA keeps guests away from the node. */

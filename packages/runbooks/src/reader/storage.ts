@@ -49,31 +49,14 @@ export type FileNow = {
 /** A storage's entry in the cluster's configuration. `key`: the fingerprint of its encryption key. */
 export type StorageConfigNow = { id: string; settings: StoredSettings; key: string | null }
 
-/** A replication job. `isRemoving`: it is marked for removal, and waits for the guest's node to clean up. */
-export type ReplicationJobNow = {
-  id: string
-  vmid: number
-  target: string
-  isRemoving: boolean
-  settings: StoredSettings
-}
-
-/** Times are Unix seconds, and 0 for never. `error`: why the last attempt failed. */
-export type ReplicationStatusNow = { syncedAt: number; triedAt: number; isRunning: boolean; error: string | null }
-
 type VolumePlace = { node: string; storage: string; volid: string }
 
 export type StorageReader = {
   settings(): Promise<readonly StorageSettings[]>
-  /** The storages that the user may see. */
-  configs(): Promise<readonly StorageConfigNow[]>
   /** Makes a node activate a storage. Returns PVE's reason if it cannot, or else null. */
   whyInactive(place: { node: string; storage: string }): Promise<string | null>
   /** Guests with a volume on the storage: name and VMID, or only the VMID if the user may not see the guest. */
   guestsOn(storage: string): Promise<readonly string[]>
-  replicationJobs(): Promise<readonly ReplicationJobNow[]>
-  /** The progress of a job, which only the guest's node knows; null if the job is not there. */
-  replicationStatus(job: { node: string; id: string }): Promise<ReplicationStatusNow | null>
   /** The storages of a node. */
   on(node: string): Promise<readonly StorageWithUsage[]>
   /** PVE's type of a storage, even if the user may not see the storage: it decides what a disk there can do. */

@@ -20,11 +20,11 @@ export const backupTmpdir = defineRunbook<z.infer<typeof Input>, { before: strin
   id: 'backup-tmpdir',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  read: async ({ node }, pve) => ({ before: await pve.node.backupTmpdir(node) }),
+  read: async ({ node }, pve) => ({ before: await readTmpdir(node, pve) }),
   title: ({ node }) => say('tmpdir.title', { node }),
   checks: (_, { before }) => (before === directory ? [warn('same', say('tmpdir.already', { directory }))] : []),
   steps({ node }, { before }) {
-    const isSet = async (pve: PveReader) => (await pve.node.backupTmpdir(node)) === directory
+    const isSet = async (pve: PveReader) => (await readTmpdir(node, pve)) === directory
     const lines = [
       ...(before === null ? [] : [`sed -i '/^tmpdir:/d' ${file}`]),
       // The file's last line may lack its line break.
@@ -55,3 +55,6 @@ export const backupTmpdir = defineRunbook<z.infer<typeof Input>, { before: strin
     { privilege: 'Sys.Audit', on: nodeAclPath },
   ],
 })
+
+const readTmpdir = async (node: string, pve: PveReader): Promise<string | null> =>
+  (await pve.get('/nodes/{node}/vzdump/defaults', { node })).tmpdir ?? null

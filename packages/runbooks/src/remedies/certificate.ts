@@ -17,12 +17,13 @@ type Readings = { expiresAt: number | null; usesAcme: boolean; quorate: boolean 
 /** Renews a node's certificate: through the API if it comes from ACME, and otherwise as a manual step. */
 export const certificateRenew = defineRunbook<Input, Readings>({
   id: 'certificate-renew',
+  changes: ['certificates'],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node, file }, pve) => ({
-    expiresAt: await pve.node.certificateExpiry(node, file),
-    usesAcme: Object.entries(await pve.node.options(node)).some(
-      ([key, line]) => /^acmedomain\d$/.test(key) || (key === 'acme' && line.includes('domains=')),
+    expiresAt: await readExpiry({ node, file }, pve),
+    usesAcme: Object.entries(await pve.get('/nodes/{node}/config', { node })).some(
+      ([key, line]) => /^acmedomain\d$/.test(key) || (key === 'acme' && String(line).includes('domains=')),
     ),
     quorate: await pve.cluster.quorate(node),
   }),
@@ -30,8 +31,7 @@ export const certificateRenew = defineRunbook<Input, Readings>({
   checks: (input, readings) =>
     listChecks(quorateCheck(readings), readings.expiresAt === null && block('file', say('renew.missing', input))),
   steps(input, { expiresAt, usesAcme }) {
-    const isRenewed = async (pve: PveReader) =>
-      ((await pve.node.certificateExpiry(input.node, input.file)) ?? 0) > (expiresAt ?? 0)
+    const isRenewed = async (pve: PveReader) => ((await readExpiry(input, pve)) ?? 0) > (expiresAt ?? 0)
     return [
       {
         id: 'renew',
@@ -63,3 +63,7 @@ function renewal({ node, file }: Input, usesAcme: boolean): Step['act'] {
     { node, shell: ['pvenode', 'acme', 'cert', 'renew'], task: { types: ['acmerenew'], id: '' } },
   )
 }
+
+const readExpiry = async ({ node, file }: { node: string; file: string }, pve: PveReader): Promise<number | null> =>
+  (await pve.get('/nodes/{node}/certificates/info', { node })).find(({ filename }) => filename === file)?.notafter ??
+  null

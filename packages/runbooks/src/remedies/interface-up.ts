@@ -21,6 +21,7 @@ const Input = z.object({
 /** Brings up one interface. The API can only reload all of them, and applies pending changes with that. */
 export const networkInterfaceUp = defineRunbook<z.infer<typeof Input>, NetworkReadings>({
   id: 'network-interface-up',
+  changes: ['network'],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),

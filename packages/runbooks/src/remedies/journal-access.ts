@@ -5,7 +5,7 @@ import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { noImpact } from '../guest/power/actions.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { aclStep } from '../revert/access.ts'
+import { aclStep, readAcl } from '../revert/access.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
@@ -32,6 +32,7 @@ const userOf = (token: string): string => token.replace(/!.*/, '')
 /** Lets the cluster's reading token read the journals of the nodes. */
 export const journalAccess = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'journal-access',
+  changes: ['permissions'],
   input: Input,
   subject: () => ({ kind: 'cluster', id: 'acl /' }),
   async read(_, pve) {
@@ -42,7 +43,7 @@ export const journalAccess = defineRunbook<z.infer<typeof Input>, Readings>({
       token,
       nodes,
       quorate: await pve.cluster.quorate(),
-      rolePrivileges: await pve.cluster.rolePrivileges(journalRole),
+      rolePrivileges: await readRolePrivileges(pve),
       grants: token === null ? [] : await readGrants(token, nodes, pve),
     }
   },
@@ -100,9 +101,7 @@ async function readGrants(token: string, nodes: readonly string[], pve: PveReade
   const user = userOf(token)
   const forbiddenToUser = await forbiddenNodes(user, nodes, pve)
   const paths = ['/', '/nodes', ...nodes.map((node) => nodeAclPath({ node }))]
-  const entries = new Map(
-    await Promise.all(paths.map(async (path) => [path, await pve.cluster.kept('acl', path)] as const)),
-  )
+  const entries = new Map(await Promise.all(paths.map(async (path) => [path, await readAcl(path, pve)] as const)))
   const rolesOf = ({ holder, path }: Grant) => parseAclRoles(entries.get(path)?.[holder] ?? null)
   const grants = new Map<string, Grant>()
   for (const node of nodes) {
@@ -117,7 +116,7 @@ async function readGrants(token: string, nodes: readonly string[], pve: PveReade
   return [...grants.values()].filter((grant) => !rolesOf(grant).has(journalRole))
 }
 
-const hasRole = async (pve: PveReader) => (await pve.cluster.rolePrivileges(journalRole))?.join() === privilege
+const hasRole = async (pve: PveReader) => (await readRolePrivileges(pve))?.join() === privilege
 const notSaved = say('put-back.not-saved', { id: journalRole })
 const roleStep: Step = {
   id: 'role',
@@ -131,4 +130,9 @@ const roleStep: Step = {
     verify: async (pve) => ((await hasRole(pve)) ? notSaved : null),
     untilDone: true,
   },
+}
+
+async function readRolePrivileges(pve: PveReader): Promise<string[] | null> {
+  const role = (await pve.get('/access/roles')).find(({ roleid }) => roleid === journalRole)
+  return role ? (role.privs ?? '').split(',').filter(Boolean) : null
 }

@@ -10,13 +10,14 @@ import { networkOffloadingOff } from './offloading.ts'
 
 const [user, token] = ['monitor@pve', 'monitor@pve!read']
 const acl = (byPath: Record<string, string[]>): Situation => ({
-  'cluster.kept': (_, path) => Object.fromEntries((byPath[path] ?? []).map((holder) => [holder, 'PVEAuditor'])),
+  'GET /access/acl': Object.entries(byPath).flatMap(([path, holders]) =>
+    holders.map((ugid) => ({ path, ugid, roleid: 'PVEAuditor' })),
+  ),
 })
 const account: Situation = {
   input: {},
   'cluster.readingToken': token,
   'cluster.privilegesOf': [],
-  'cluster.rolePrivileges': null,
   ...acl({ '/': [user, token] }),
 }
 
@@ -25,7 +26,11 @@ testChecks('journal-access', account, [
   ['there is no token', { 'cluster.readingToken': null }, 'journal-access.no-token'],
   ['it has the permission', { 'cluster.privilegesOf': ['Sys.Syslog'] }, 'journal-access.already'],
   ['the user would lose the roles of a group', acl({ '/': ['@monitors', token] }), 'journal-access.indirect'],
-  ['the role grants more', { 'cluster.rolePrivileges': ['Sys.Syslog', 'Sys.Modify'] }, 'journal-access.other-role'],
+  [
+    'the role grants more',
+    { 'GET /access/roles': [{ roleid: 'StewardSysSyslog', privs: 'Sys.Syslog,Sys.Modify' }] },
+    'journal-access.other-role',
+  ],
 ])
 testSteps('journal-access', account, [
   ['the token is privilege-separated', {}, `role ${user} / ${token} / readable`],
@@ -36,7 +41,11 @@ testSteps('journal-access', account, [
     `role ${token} / readable`,
   ],
   ['a deeper entry applies', acl({ '/': [user, token], '/nodes': [token] }), `role ${user} / ${token} /nodes readable`],
-  ['the role exists', { 'cluster.rolePrivileges': ['Sys.Syslog'] }, `${user} / ${token} / readable`],
+  [
+    'the role exists',
+    { 'GET /access/roles': [{ roleid: 'StewardSysSyslog', privs: 'Sys.Syslog' }] },
+    `${user} / ${token} / readable`,
+  ],
 ])
 testVerify('journal-access', 'readable', account, [
   ['the token is still refused', {}, 'fails'],
@@ -68,12 +77,14 @@ testWrite('network-interface-up', 'up', down, {
   done: network(1),
 })
 
-const delay = (seconds: number): Situation => ({ 'node.options': { 'startall-onboot-delay': String(seconds) } })
+const delay = (seconds: number): Situation => ({
+  'GET /nodes/{node}/config': { 'startall-onboot-delay': String(seconds) },
+})
 const late: Situation = {
   input: { node: 'alder', vmids: [102, 101] },
   guest: stopped,
   other: stopped,
-  'node.options': {},
+  'GET /nodes/{node}/config': {},
 }
 testSteps('node-start-delay', late, [
   ['both guests are off', {}, 'delay start-102 start-101'],
@@ -96,29 +107,34 @@ testWarnings('node-start-delay', late, [['the delay cannot grow', delay(300), 's
 testWrite(
   'backup-tmpdir',
   'tmpdir',
-  { input: { node: 'alder' }, 'node.backupTmpdir': '/mnt/nas' },
+  { input: { node: 'alder' }, 'GET /nodes/{node}/vzdump/defaults': { tmpdir: '/mnt/nas' } },
   {
     sends: String.raw`alder: sed -i '/^tmpdir:/d' /etc/vzdump.conf; printf %b '\ntmpdir: /var/tmp\n' >> /etc/vzdump.conf`,
-    done: { 'node.backupTmpdir': '/var/tmp' },
+    done: { 'GET /nodes/{node}/vzdump/defaults': { tmpdir: '/var/tmp' } },
   },
 )
 
 const acme: Situation = {
   input: { node: 'alder', file: 'pveproxy-ssl.pem' },
-  'node.certificateExpiry': 100,
-  'node.options': { acmedomain0: 'alder.example.org' },
+  'GET /nodes/{node}/certificates/info': [{ filename: 'pveproxy-ssl.pem', notafter: 100 }],
+  'GET /nodes/{node}/config': { acmedomain0: 'alder.example.org' },
 }
-const done = { 'node.certificateExpiry': 200 }
+const done = { 'GET /nodes/{node}/certificates/info': [{ filename: 'pveproxy-ssl.pem', notafter: 200 }] }
 testChecks('certificate-renew', acme, [
   noQuorum,
-  ['the file is gone', { 'node.certificateExpiry': null }, 'renew.missing'],
+  ['the file is gone', { 'GET /nodes/{node}/certificates/info': [] }, 'renew.missing'],
 ])
 testWrite('certificate-renew', 'renew', acme, { sends: 'PUT /nodes/alder/certificates/acme/certificate', done })
-testWrite('certificate-renew', 'renew', { ...acme, 'node.options': { acme: 'account=default' } }, { sends: '', done })
+testWrite(
+  'certificate-renew',
+  'renew',
+  { ...acme, 'GET /nodes/{node}/config': { acme: 'account=default' } },
+  { sends: '', done },
+)
 
 const directory = (settings: Record<string, string>): Situation => ({
   input: { node: 'alder', storage: 'usb' },
-  'storage.configs': [{ id: 'usb', settings: { type: 'dir', path: '/mnt/usb/pve', ...settings }, key: null }],
+  storageConfigs: [{ id: 'usb', settings: { type: 'dir', path: '/mnt/usb/pve', ...settings }, key: null }],
   'storage.whyInactive': 'not mounted',
 })
 testChecks('storage-mount', directory({ is_mountpoint: 'yes' }), [

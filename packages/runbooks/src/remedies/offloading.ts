@@ -25,6 +25,7 @@ type Input = z.infer<typeof Input>
 /** Turns off segmentation offloading. Root executes what makes this permanent, so only the user writes it. */
 export const networkOffloadingOff = defineRunbook<Input, NetworkReadings>({
   id: 'network-offloading-off',
+  changes: ['journal'],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),

@@ -43,6 +43,7 @@ type Readings = ConfigReadings & {
 /** Finds out why two guests have the same address, and gives one of them its own. */
 export const guestOwnAddress = defineRunbook<Input, Readings>({
   id: 'guest-own-address',
+  changes: ['addresses'],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,

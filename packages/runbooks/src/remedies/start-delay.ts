@@ -20,7 +20,8 @@ const addedSec = 120
 const Input = z.object({ node: nodeName, vmids: z.array(Vmid).max(500).default([]) })
 type Readings = { delay: number; quorate: boolean | null; guests: readonly GuestNow[] }
 
-const readDelay = async (node: string, pve: PveReader) => Number((await pve.node.options(node))[key] ?? 0)
+const readDelay = async (node: string, pve: PveReader) =>
+  Number((await pve.get('/nodes/{node}/config', { node }))[key] ?? 0)
 
 /** Makes a node wait longer for its storages at boot, and starts the guests that came too early. */
 export const nodeStartDelay = defineRunbook<z.infer<typeof Input>, Readings>({

@@ -6,7 +6,8 @@ import type { StorageConfigNow } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import { shellLine } from '../shell-words.ts'
-import { accessCheckStep, storageConfigPermissions } from '../storage/config/node-checks.ts'
+import { accessCheckStep } from '../storage/config/node-checks.ts'
+import { readStorageConfigs, storageResource } from '../storage/config/resource.ts'
 
 const Input = z.object({ node: nodeName, storage: z.string().regex(/^[A-Za-z][\w.-]{0,99}$/) })
 
@@ -19,10 +20,11 @@ function mountPointOf({ path, is_mountpoint: option = '' }: StorageConfigNow['se
 /** Mounts the disk of a directory storage, as the node does at boot. PVE has no call for that. */
 export const storageMount = defineRunbook<z.infer<typeof Input>, { path: string | null }>({
   id: 'storage-mount',
+  changes: ['storage'],
   input: Input,
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
   async read({ storage }, pve) {
-    const found = (await pve.storage.configs()).find(({ id }) => id === storage)
+    const found = (await readStorageConfigs(pve)).find(({ id }) => id === storage)
     return { path: found ? mountPointOf(found.settings) : null }
   },
   title: (input) => say('storage-mount.title', input),
@@ -49,5 +51,8 @@ export const storageMount = defineRunbook<z.infer<typeof Input>, { path: string 
     ]
   },
   impact: () => ({ ...noImpact, says: say('storage-mount.risk') }),
-  permissions: storageConfigPermissions,
+  permissions: [
+    storageResource.privilege,
+    ({ storage: id }) => storageResource.permissions?.({ id, from: {}, to: {} }, null) ?? [],
+  ],
 })

@@ -1,18 +1,18 @@
-import type { ReplicationJobNow } from '../pve-reader.ts'
+import { expect, test } from 'vitest'
 import { noGuest, noQuorum } from '../testing/rows.ts'
-import { disk, now } from '../testing/samples.ts'
+import { disk } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
-import { testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { testCalls } from '../testing/step-tables.ts'
+import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
-const job = (changes: Partial<ReplicationJobNow> = {}): Situation => ({
-  'storage.replicationJobs': [{ id: '101-0', vmid: 101, target: 'beech', isRemoving: false, settings: {}, ...changes }],
+const job = (changes = {}): Situation => ({
+  'GET /cluster/replication': [{ id: '101-0', guest: 101, target: 'beech', ...changes }],
 })
 
 const sourceOffline: Row = ['the guest’s node is offline', { alder: { online: false } }, 'replication.offline']
 const create: Situation = {
   input: { vmid: 101, target: 'beech' },
   fast: { kind: 'zfspool' },
-  'storage.replicationJobs': [],
 }
 
 testChecks('replication-create', create, [
@@ -31,21 +31,20 @@ testChecks('replication-create', create, [
   ],
 ])
 
-const existing: Situation = { input: { id: '101-0' }, ...job(), 'storage.replicationStatus': null }
+const existing: Situation = { input: { id: '101-0' }, ...job(), 'GET /nodes/{node}/replication': [] }
 const jobRows: Row[] = [
   noQuorum,
   ['only another job exists', job({ id: '101-1' }), 'replication.missing'],
-  ['the job is being removed', job({ isRemoving: true }), 'replication.removing'],
+  ['the job is being removed', job({ remove_job: 'full' }), 'replication.removing'],
 ]
-const running = { syncedAt: 0, triedAt: now, isRunning: true, error: null }
 
 testChecks('replication-run', existing, [
   ...jobRows,
   noGuest,
   sourceOffline,
   ['the target is offline', { beech: { online: false } }, 'replication.offline'],
-  ['the job is paused', job({ settings: { disable: '1' } }), 'replication.paused'],
-  ['a transfer is running', { 'storage.replicationStatus': running }, 'replication.running'],
+  ['the job is paused', job({ disable: 1 }), 'replication.paused'],
+  ['a transfer is running', { 'GET /nodes/{node}/replication': [{ id: '101-1', pid: 7 }] }, 'replication.running'],
 ])
 
 testChecks('replication-remove', existing, [
@@ -63,3 +62,22 @@ testGuard('replication-remove', 'remove', existing, [
 testGuard('replication-remove', 'remove', { ...existing, input: { id: '101-0', keep: true } }, [
   ['the guest’s node fails, but the replica is kept', { alder: { online: false } }, null],
 ])
+
+const removal = 'DELETE /cluster/replication/101-0'
+testCalls('replication-remove', existing, [
+  ['the job is a usual one', {}, [removal]],
+  ['the target has left the cluster', { beech: null }, [`${removal} keep=1`]],
+  ['the guest is gone', { guest: null }, [`${removal} force=1`]],
+  [
+    'a removal waits, and the replica is to stay',
+    { ...job({ remove_job: 'full' }), input: { keep: true } },
+    [`${removal} keep=1`],
+  ],
+])
+
+test.each([{ beech: null }, { guest: null }])(
+  'a removal that cannot delete the replica loses no data: %j',
+  async (change) => {
+    expect((await planIn('replication-remove', { ...existing, ...change })).plan.impact.data).toBe('settings')
+  },
+)

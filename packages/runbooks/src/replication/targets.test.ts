@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { replicationTargets } from './targets.ts'
+import { replicationTargets } from './create.ts'
 
 test.each([
   ['the same ZFS storage', {}, 102, ['birch']],
@@ -8,8 +8,12 @@ test.each([
   ['no ZFS', { kind: 'lvmthin' }, 102, []],
 ])('the targets if the other node has %s', (_, change, guest, expected) => {
   const tank = { node: 'alder', storage: 'tank', kind: 'zfspool' }
-  const storages = [tank, { ...tank, node: 'birch', ...change }] as never
+  const storages = [tank, { ...tank, node: 'birch', ...change }]
+  const nodes = [{ name: 'alder' }, { name: 'birch' }]
   expect(
-    replicationTargets({ vmid: 101, node: 'alder' }, { storages, replicas: [{ guest, target: 'birch' }] }),
+    replicationTargets(
+      { vmid: 101, node: 'alder' } as never,
+      { nodes, storages, replicas: [{ guest, target: 'birch' }] } as never,
+    ),
   ).toEqual(expected)
 })

@@ -1,4 +1,4 @@
-import { parseAclRoles, type StoredSettings } from '@steward/pve-format'
+import { aclByPath, parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
@@ -27,11 +27,12 @@ type Entry = { holder: string; role: string; from: boolean | null; to: boolean |
 /** Gives users, groups and tokens their former roles on one path. */
 export const accessRevert = defineRunbook<Input, Readings>({
   id: 'access-put-back',
+  changes: ['permissions'],
   input: Input,
   subject: ({ path }) => ({ kind: 'cluster', id: `acl ${path}` }),
   async read(input, pve) {
-    const now = (await pve.cluster.kept('acl', input.path)) ?? {}
-    const known = await pve.cluster.accessNames()
+    const now = (await readAcl(input.path, pve)) ?? {}
+    const known = await readAccessNames(pve)
     const named = entriesOf(input, now).flatMap(({ holder, role, to }) =>
       to === null ? [] : [holder.replace(/!.*/, ''), role],
     )
@@ -85,8 +86,7 @@ function write(path: string, { holder, role }: Entry, inherited: boolean | null)
 
 export function aclStep(path: string, entry: Entry): Step {
   const { holder, role, from, to } = entry
-  const has = async (pve: PveReader) =>
-    parseAclRoles((await pve.cluster.kept('acl', path))?.[holder] ?? null).get(role) ?? null
+  const has = async (pve: PveReader) => parseAclRoles((await readAcl(path, pve))?.[holder] ?? null).get(role) ?? null
   const isAs = (wanted: boolean | null) => async (pve: PveReader) =>
     (await has(pve)) === wanted ? null : say('put-back.not-saved', { id: path })
   return {
@@ -98,3 +98,12 @@ export function aclStep(path: string, entry: Entry): Step {
     undo: { says: say('put-back.undo', { id: path }), act: () => write(path, entry, from), verify: isAs(from) },
   }
 }
+
+export const readAcl = async (path: string, pve: PveReader): Promise<StoredSettings | null> =>
+  aclByPath(await pve.get('/access/acl')).get(path) ?? null
+
+const readAccessNames = async (pve: PveReader): Promise<string[]> => [
+  ...(await pve.get('/access/users')).map(({ userid }) => userid),
+  ...(await pve.get('/access/groups')).map(({ groupid }) => `@${groupid}`),
+  ...(await pve.get('/access/roles')).map(({ roleid }) => roleid),
+]

@@ -1,30 +1,33 @@
 import { haError, noGuest, noQuorum } from '../testing/rows.ts'
+import { aclRows } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testChecks, testGuard } from '../testing/tables.ts'
 
 const access: Situation = {
   input: { path: '/vms', lines: { 'mia@pve': 'PVEAuditor' } },
-  'cluster.kept': {},
-  'cluster.accessNames': ['mia@pve', 'PVEAuditor'],
 }
 
 testChecks('access-put-back', access, [
   noQuorum,
-  ['the user no longer exists', { 'cluster.accessNames': ['PVEAuditor'] }, 'put-back.gone'],
-  ['the role no longer exists', { 'cluster.accessNames': ['mia@pve'] }, 'put-back.gone'],
-  ['the permission is back already', { 'cluster.kept': { 'mia@pve': 'PVEAuditor' } }, 'put-back.same'],
+  ['the user no longer exists', { 'GET /access/users': [] }, 'put-back.gone'],
+  ['the role no longer exists', { 'GET /access/roles': [] }, 'put-back.gone'],
+  [
+    'the permission is back already',
+    { 'GET /access/acl': aclRows({ '/vms': { 'mia@pve': 'PVEAuditor' } }) },
+    'put-back.same',
+  ],
 ])
 
 const options = { type: 'vzdump', storage: 'nas', schedule: '02:30' }
 const job: Situation = {
   input: { kind: 'job', id: 'nightly', lines: { script: '/root/hook' } },
-  'cluster.kept': options,
+  jobs: { nightly: options },
   'cluster.changesOf': [{ key: 'script', from: '/root/hook', to: null }],
 }
 
 testChecks('settings-put-back', job, [
   noQuorum,
-  ['the job is gone', { 'cluster.kept': null }, 'put-back.gone'],
+  ['the job is gone', { jobs: {} }, 'put-back.gone'],
   ['the job never had this script', { input: { lines: { script: '/root/other' } } }, 'put-back.unrecorded'],
   ['the value was another option’s', { input: { lines: { tmpdir: '/root/hook' } } }, 'put-back.unrecorded'],
   ['the setting cannot be written', { input: { lines: { unknown: '1' } } }, 'put-back.left'],
@@ -32,13 +35,13 @@ testChecks('settings-put-back', job, [
 ])
 
 testGuard('settings-put-back', 'write', job, [
-  ['the job is edited', { 'cluster.kept': { ...options, schedule: '04:00' } }, 'put-back.changed'],
-  ['the job is removed', { 'cluster.kept': null }, 'put-back.changed'],
+  ['the job is edited', { jobs: { nightly: { ...options, schedule: '04:00' } } }, 'put-back.changed'],
+  ['the job is removed', { jobs: {} }, 'put-back.changed'],
 ])
 
 const ha: Situation = {
   input: { kind: 'ha', id: 'vm:101', lines: { group: 'main' } },
-  'cluster.kept': { state: 'started' },
+  'GET /cluster/ha/resources': [{ sid: 'vm:101', state: 'started' }],
   'cluster.haGroups': ['main'],
 }
 testChecks('settings-put-back', ha, [

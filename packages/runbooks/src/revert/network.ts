@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { isEditableInterfaceType, removeInterfaceChecks, removeInterfaceStep } from '../network/change.ts'
+import { withEdits } from '../resource/entries.ts'
 import {
   suggestNetworkApply,
   connectionCheck,
@@ -17,13 +18,7 @@ import {
 } from '../shared/node/network.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import {
-  changedAgainChecks,
-  revertInputShape,
-  unrevertableChecks,
-  applySettingLines,
-  type SettingLines,
-} from '../shared/revert-input.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks, type SettingLines } from '../shared/revert-input.ts'
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */
 const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
@@ -79,7 +74,7 @@ function hasMethod(key: string, line: string | null, change: Change): boolean {
 function changeOf(name: string, lines: SettingLines, readings: NetworkReadings): Change | null {
   const from = findInterface(name, readings)
   const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
-  const { type, ...settings } = applySettingLines(
+  const { type, ...settings } = withEdits(
     { ...from?.settings, ...(from && { type: from.type }) },
     Object.fromEntries(own),
   )

@@ -1,3 +1,4 @@
+import { aclRows } from '../testing/samples.ts'
 import { testPermissions, testWrite } from '../testing/writes.ts'
 import { planIn, testChecks } from '../testing/tables.ts'
 import { testSteps, testWarnings } from '../testing/step-tables.ts'
@@ -5,16 +6,9 @@ import type { Situation } from '../testing/situation.ts'
 import { expect, test } from 'vitest'
 import { grantsNodeAccess } from '../guest/config/revert-permissions.ts'
 
-const stored =
-  (entry: string) =>
-  (settings: Record<string, string> | null): Situation => ({
-    'cluster.kept': (kind, id) => (`${kind} ${id}` === entry ? settings : null),
-  })
-
-const acl = stored('acl /vms')
+const acl = (lines: Record<string, string>): Situation => ({ 'GET /access/acl': aclRows({ '/vms': lines }) })
 const access = (lines: object, current = {}): Situation => ({
   input: { path: '/vms', lines },
-  'cluster.accessNames': ['mia@pve', '@family', 'PVEAdmin', 'PVEAuditor'],
   ...acl(current),
 })
 const admin = 'PUT /access/acl path=/vms roles=PVEAdmin'
@@ -53,7 +47,7 @@ test.each([',', ';', ' '])('a holder with %j is refused, because PVE would read 
   ).rejects.toHaveProperty('issues')
 })
 
-const job = stored('job nightly')
+const job = (nightly: Record<string, string> | null): Situation => ({ jobs: nightly ? { nightly } : {} })
 const options = { type: 'vzdump', storage: 'nas', schedule: '02:30' }
 const revertJob = (lines: object): Situation => ({
   input: { kind: 'job', id: 'nightly', lines },
@@ -70,7 +64,7 @@ testWrite('settings-put-back', 'write', revertJob(keepOne), {
 testWrite('settings-put-back', 'write', revertJob({ type: null, schedule: null }), {
   sends: 'DELETE /cluster/backup/nightly',
   done: job(null),
-  undo: 'POST /cluster/backup id=nightly storage=nas schedule=02:30',
+  undo: 'POST /cluster/backup id=nightly schedule=02:30 storage=nas',
 })
 testPermissions('settings-put-back', revertJob(keepOne), ['Sys.Modify /', 'Datastore.Allocate /storage/nas'])
 testChecks('settings-put-back', revertJob(keepOne), [
@@ -86,7 +80,7 @@ test('reverting to a shorter retention counts as a loss of backups', async () =>
 
 const storage: Situation = {
   input: { kind: 'storage', id: 'vault', lines: { username: 'pve@pbs' } },
-  ...stored('storage vault')({ type: 'pbs' }),
+  'GET /storage': [{ storage: 'vault', type: 'pbs' }],
 }
 testChecks('settings-put-back', storage, [
   ['the storage would be removed with its key', { input: { lines: { type: null } } }, 'put-back.same'],

@@ -30,6 +30,7 @@ type Readings = {
 /** Removes the snapshots of one save point, and no others. */
 export const savePointRemove = defineRunbook<Input, Readings>({
   id: 'save-point-remove',
+  changes: ['save-points'],
   input: Input,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),

@@ -51,6 +51,7 @@ type Readings = {
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
 export const savePointRollback = defineRunbook<Input, Readings>({
   id: 'save-point-return',
+  changes: ['save-points'],
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),

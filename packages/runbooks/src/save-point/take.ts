@@ -79,6 +79,7 @@ const togetherWithinSec = 60
 /** Takes snapshots of several guests at the same time, so that all can be rolled back to that moment. */
 export const savePoint = defineRunbook<Input, Readings>({
   id: 'save-point',
+  changes: ['save-points'],
   input: Input,
   form: { title: 'savepoint.form' },
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),

@@ -43,14 +43,14 @@ testChecks('guest-system-drive', request({ drive: 'tpm', storage: 'fast' }), [
   ['the bus is full', { input: { drive: 'cloudinit' }, config: slots('scsi', 31, disk) }, 'import.no-place'],
 ])
 
-const manage: Situation = { ...request({ managed: true }), 'cluster.kept': null }
+const manage: Situation = { ...request({ managed: true }) }
 testChecks('guest-ha', manage, [...guestRows, isTemplate])
 
 testGuard('guest-ha', 'ha', manage, [['the guest is stopped', { guest: stopped }, 'config.changed']])
 
 testChecks(
   'guest-ha',
-  { ...request({ managed: false }), 'cluster.kept': { state: 'started' } },
+  { ...request({ managed: false }), 'GET /cluster/ha/resources': [{ sid: 'vm:101', state: 'started' }] },
   ['fence', 'recovery', 'migrate', 'relocate'].map((state) => [
     `HA is in state ${state}`,
     { guest: managed(state) },

@@ -4,11 +4,13 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
+import { readEntry } from '../resource/entries.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
+import { haResource } from './ha-resource.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),
@@ -44,7 +46,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
     const nodes = (await pve.cluster.nodes()).length
     return {
       ...readings,
-      resource: await pve.cluster.kept('ha', sidOf(guest)),
+      resource: await readEntry(haResource, sidOf(guest), pve),
       rules: managed ? [] : await pve.cluster.haRulesOf(sidOf(guest)),
       nodes,
       hasQdevice: managed && nodes === 2 && (await pve.cluster.qdevice()) !== null,
@@ -64,7 +66,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
     const sid = sidOf(guest)
     const from = readings.resource
     const to = managed ? (from ?? { state: guest.status === 'running' ? 'started' : 'stopped' }) : null
-    const isManaged = async (pve: PveReader) => (await pve.cluster.kept('ha', sid)) !== null
+    const isManaged = async (pve: PveReader) => (await readEntry(haResource, sid, pve)) !== null
     const is = (wanted: boolean) => async (pve: PveReader) =>
       (await isManaged(pve)) === wanted ? null : say('put-back.not-saved', { id: sid })
     return [

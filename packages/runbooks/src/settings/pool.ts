@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
+import { readEnabledJobs } from '../backup-job/resource.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
@@ -29,12 +30,12 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   async read({ vmid, pool }, pve) {
     const readings = await readGuest(vmid, pve)
     const from = readings.guest && (await pve.guest.pool(vmid))
-    const jobs = from !== null && from !== pool && pve.may('/', 'Sys.Audit') ? await pve.cluster.backupJobs() : []
+    const jobs = from !== null && from !== pool && pve.may('/', 'Sys.Audit') ? await readEnabledJobs(pve) : []
     return {
       ...readings,
       from,
       isKnown: pool === undefined || (await pve.cluster.pools()).includes(pool),
-      jobs: jobs.flatMap(({ id, enabled, settings }) => (enabled && settings?.['pool'] === from ? [id] : [])),
+      jobs: jobs.flatMap(({ id, settings }) => (settings['pool'] === from ? [id] : [])),
     }
   },
   title: ({ vmid, pool }, { guest }) =>

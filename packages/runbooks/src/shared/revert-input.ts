@@ -18,11 +18,6 @@ export const revertInputShape = (key: RegExp) => {
   }
 }
 
-export const applySettingLines = (settings: StoredSettings, lines: SettingLines): StoredSettings =>
-  Object.fromEntries(
-    Object.entries({ ...settings, ...lines }).filter((entry): entry is [string, string] => entry[1] !== null),
-  )
-
 /** The keys whose present value is neither the former one nor the one that replaced it. */
 export function changedAgainChecks(
   { lines, replaced }: { lines: SettingLines; replaced: SettingLines },

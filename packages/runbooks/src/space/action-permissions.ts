@@ -1,5 +1,5 @@
 import { backupPermissions } from '../backup-file/backup-file.ts'
-import { updatePermissions } from '../backup-job/job.ts'
+import { jobResource } from '../backup-job/resource.ts'
 import { receiptPermission } from '../channel/receipt.ts'
 import type { Permission } from '../define-runbook.ts'
 import type { SpaceAction } from './proposal.ts'
@@ -19,7 +19,10 @@ export function permissionsOfAction(node: string, action: SpaceAction): Permissi
     case 'prune':
       return backupPermissions({ storage: action.storage, vmid: action.pruned.vmid })
     case 'set-retention':
-      return [{ path: '/', privilege: 'Sys.Modify' }, ...updatePermissions(action.options, {})]
+      return [
+        { path: '/', privilege: 'Sys.Modify' },
+        ...(jobResource.permissions?.({ id: action.job, from: action.options, to: action.options }, null) ?? []),
+      ]
     case 'delete-unused':
       return [
         { path: `/vms/${action.guest.vmid}`, privilege: 'VM.Config.Disk' },

@@ -1,5 +1,6 @@
 import { pruneSteps } from '../backup-file/prune.ts'
-import { updateJobStep } from '../backup-job/job.ts'
+import { jobResource } from '../backup-job/resource.ts'
+import { entryStep } from '../resource/entry-step.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { fileStep, removedGuestStep, snapshotStep, unusedDiskStep } from './deletion-steps.ts'
@@ -55,7 +56,11 @@ function stepsOfAction(node: string, action: SpaceAction): Step | Step[] {
     case 'set-retention':
       // An Undo button would suggest that the backups come back.
       return {
-        ...updateJobStep(action.job, action.options, { 'prune-backups': action.rules }),
+        ...entryStep(
+          jobResource,
+          { id: action.job, from: action.options, to: { ...action.options, 'prune-backups': action.rules } },
+          { id: 'update', title: say('job.update-step') },
+        ),
         undo: { notPossible: say('space.job-stays') },
       }
     case 'delete-unused':

@@ -1,9 +1,10 @@
 import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
 import * as z from 'zod'
-import { jobSubject } from '../backup-job/job.ts'
+import { jobResource, readEnabledJobs } from '../backup-job/resource.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, storage as storageField } from '../form/fields.ts'
 import { powerStep } from '../guest/power/step.ts'
+import { subjectOfEntry } from '../resource/define-resource.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader, SpaceUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -56,6 +57,7 @@ const losesData = (readings: Readings): boolean => actionsOf(readings).some(({ k
 /** Carries out the ticked proposals of a storage or a root disk, and resumes the VMs that it had paused. */
 export const freeSpace = defineRunbook<Input, Readings>({
   id: 'free-space',
+  changes: ['disk-pools', 'backups', 'job'],
   input: Input,
   subject: ({ node, storage }) =>
     storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
@@ -168,10 +170,10 @@ async function readBlockedBackups(
 ): Promise<Pick<Readings, 'blockedBackup' | 'blockedJobs'>> {
   if (!survey?.nextBackup || survey.nextBackup.bytes <= survey.usage.free)
     return { blockedBackup: null, blockedJobs: [] }
-  const jobs = pve.may('/', 'Sys.Audit') ? await pve.cluster.backupJobs() : []
-  const here = jobs.filter((job) => job.enabled && survey.inventories.some(({ storage }) => storage === job.storage))
-  const named = here.map(async ({ id }) => ({ id, job: (await pve.backup.job(id))?.options['comment'] ?? id }))
-  return { blockedBackup: survey.nextBackup, blockedJobs: await Promise.all(named) }
+  const jobs = pve.may('/', 'Sys.Audit') ? await readEnabledJobs(pve) : []
+  const here = jobs.filter((job) => survey.inventories.some(({ storage }) => storage === job.settings['storage']))
+  const named = here.map(({ id, settings }) => ({ id, job: settings['comment'] ?? id }))
+  return { blockedBackup: survey.nextBackup, blockedJobs: named }
 }
 
 function goalOf(before: SpaceUsage, chosen: readonly Proposal[]): UsageGoal {
@@ -226,6 +228,6 @@ function locksOf(readings: Readings): RunLock[] {
   return [
     ...[...new Set(storages)].map((id): RunLock => ({ kind: 'storage', id })),
     ...[...new Set(guests.map(({ vmid }) => String(vmid)))].map((id): RunLock => ({ kind: 'guest', id })),
-    ...actions.flatMap((action) => (action.kind === 'set-retention' ? jobSubject({ id: action.job }) : [])),
+    ...actions.flatMap((action) => (action.kind === 'set-retention' ? subjectOfEntry(jobResource, action.job) : [])),
   ]
 }

@@ -30,6 +30,7 @@ type Readings = GuestReadings & { isSilent: boolean; found: FoundFileSystem | nu
 /** Enlarges the disk below a full file system, and then the file system. */
 export const guestGrowFilesystem = defineRunbook<Input, Readings>({
   id: 'guest-grow-filesystem',
+  changes: ['agent'],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,

@@ -1,6 +1,7 @@
 import type { StoredSettings } from '@steward/pve-format'
 import type { ListedVolume, PolledGuest, PveReader, StorageConfigNow, StorageNow, ThinPoolNow } from '../pve-reader.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
+import { readStorageConfigs } from '../storage/config/resource.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
 import { maxProposalsOfKind } from './limits.ts'
 import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
@@ -31,7 +32,7 @@ export async function readConfigurations(pve: PveReader): Promise<Configurations
   const [guests, lines, storages] = await Promise.all([
     pve.space.guests(),
     pve.space.configLines(),
-    pve.storage.configs(),
+    readStorageConfigs(pve),
   ])
   return { guests, storages, usesOf: indexVolumeUses(lines, storages) }
 }

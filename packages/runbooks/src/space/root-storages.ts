@@ -1,4 +1,5 @@
 import type { PveReader, StorageConfigNow } from '../pve-reader.ts'
+import { readStorageConfigs } from '../storage/config/resource.ts'
 import { mebibyte } from './limits.ts'
 
 /** `isDataset`: it has its own dataset in the root disk's ZFS pool, so the root disk's usage leaves it out. */
@@ -11,7 +12,7 @@ const isNear = (a: number, b: number): boolean => Math.abs(a - b) <= Math.max(16
 export async function findRootStorages(pve: PveReader, node: string): Promise<RootStorage[]> {
   const sizes = await pve.space.polledSizes(node)
   const root = sizes.find(({ storage }) => storage === undefined)
-  return (await pve.storage.configs()).flatMap((config): RootStorage[] => {
+  return (await readStorageConfigs(pve)).flatMap((config): RootStorage[] => {
     const own = sizes.find(({ storage }) => storage === config.id)
     if (!root || !own) return []
     const { type, path, pool } = config.settings

@@ -77,11 +77,10 @@ test('the growth names new files, and adds up to the change since yesterday', as
 })
 
 const week = [19, 18, 17, 16, 15].map((day) => backup(day))
-const job = { id: 'nightly', enabled: true, storage: 'nas', schedule: '02:30', all: true, vmids: [] }
+const job = { all: '1', storage: 'nas', 'prune-backups': 'keep-daily=7,keep-weekly=2' }
 const nightly: Situation = {
   ...holding(...week.map(listed)),
-  'cluster.backupJobs': [job],
-  'backup.job': { options: { all: '1', storage: 'nas', 'prune-backups': 'keep-daily=7,keep-weekly=2' }, lists: [] },
+  jobs: { nightly: job },
   'backup.toPrune': week.slice(3).map(({ volid }) => volid),
 }
 
@@ -93,7 +92,7 @@ test('a job keeps fewer of its most numerous backups, and its other rules stay',
 })
 
 test.each<[string, Situation, string[]]>([
-  ['a second job has the same guest', { 'cluster.backupJobs': [job, { ...job, id: 'weekly' }] }, ['prune 2']],
+  ['a second job has the same guest', { jobs: { nightly: job, weekly: job } }, ['prune 2']],
   [
     'the job also writes to the disks of other nodes',
     { nas: { shared: false }, other: { node: 'beech' } },
@@ -111,7 +110,7 @@ test.each<[string, Situation, string[]]>([
   ],
   [
     'the job never prunes',
-    { 'backup.job': { options: { all: '1', storage: 'nas', remove: '0', 'prune-backups': 'keep-last=9' }, lists: [] } },
+    { jobs: { nightly: { all: '1', storage: 'nas', remove: '0', 'prune-backups': 'keep-last=9' } } },
     ['prune 2'],
   ],
   ['the storage deduplicates', { nas: { kind: 'pbs' } }, ['retention ?']],
@@ -139,7 +138,7 @@ test('a single backup is not proposed just to get below 80 %', async () => {
 })
 
 test('without a job, the few backups that fill a storage are pruned once', async () => {
-  expect(await proposed('nas', onlyBackups(2, 40), { 'cluster.backupJobs': [] })).toEqual(['prune 40 only-copy'])
+  expect(await proposed('nas', onlyBackups(2, 40), { jobs: {} })).toEqual(['prune 40 only-copy'])
 })
 
 const unused: Situation = { config: { unused0: 'fast:vm-101-disk-1' }, ...holding(volume('fast:vm-101-disk-1', 8)) }
@@ -185,7 +184,7 @@ test('ZFS shows what snapshots and reservations hold', async () => {
     fast: { kind: 'zfspool' },
     config: { ...vmConfig, parent: 'a' },
     'guest.snapshots': [snapshot('a')],
-    'storage.configs': [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null }],
+    storageConfigs: [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null }],
     'node.printed': printed(
       `tank/vm-101-disk-0\t${90 * gib}\t${20 * gib}\t${40 * gib}\ntank/vm-101-disk-0@a\t${20 * gib}\t-\t-\n`,
     ),
@@ -212,14 +211,14 @@ test.each(['/', '/etc', '/mnt/pve', '/mnt/..', '/mnt/a b', "/mnt/a';reboot"])(
   'nothing is deleted under the mount point %s',
   async (path) => {
     const configs = [{ id: 'nas', settings: { type: 'nfs', path }, key: null }]
-    expect(await proposed(undefined, { 'storage.configs': configs })).toEqual(['packages ?', 'journal ? only-copy'])
+    expect(await proposed(undefined, { storageConfigs: configs })).toEqual(['packages ?', 'journal ? only-copy'])
   },
 )
 
 test('the files of a storage that works from the root disk are not hidden files', async () => {
   const size = { used: 97 * gib, total: 100 * gib }
   const boundToItself: Situation = {
-    'storage.configs': [{ id: 'nas', settings: { type: 'dir', path: '/mnt/data', is_mountpoint: '1' }, key: null }],
+    storageConfigs: [{ id: 'nas', settings: { type: 'dir', path: '/mnt/data', is_mountpoint: '1' }, key: null }],
     'space.polledSizes': [size, { storage: 'nas', ...size }],
   }
   expect(await proposed(undefined, boundToItself)).toEqual(['packages ?', 'journal ? only-copy'])
@@ -251,7 +250,7 @@ test.each([
 ])('an unused disk on tank, while its name is attached from a storage on %s, has %i proposals', async (pool, count) => {
   const second: Situation = {
     config: { scsi1: 'second:vm-101-disk-1' },
-    'storage.configs': [
+    storageConfigs: [
       { id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null },
       { id: 'second', settings: { type: 'zfspool', pool, sparse: '1' }, key: null },
     ],

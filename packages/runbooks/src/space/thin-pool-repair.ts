@@ -11,6 +11,7 @@ import type { PolledGuest, PveReader, ThinPoolNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { readStorageConfigs } from '../storage/config/resource.ts'
 import { guestsOnStorage } from './guests-on.ts'
 import { findThinPool, thinPoolNameOf, usedShareOf } from './thin-pool.ts'
 
@@ -22,11 +23,12 @@ type Readings = { found: ThinPoolNow | null; storages: readonly string[]; guests
 /** Rebuilds the metadata of a thin pool. That can lose data, so only the user sends the command. */
 export const thinPoolRepair = defineRunbook<Input, Readings>({
   id: 'thin-pool-repair',
+  changes: ['disk-pools'],
   input: Input,
   subject: ({ node: id }) => ({ kind: 'node', id }),
   async read({ node, pool }, pve) {
     const here = new Set((await pve.storage.on(node)).map(({ storage }) => storage))
-    const storages = (await pve.storage.configs()).flatMap(({ id, settings }) =>
+    const storages = (await readStorageConfigs(pve)).flatMap(({ id, settings }) =>
       here.has(id) && thinPoolNameOf(settings) === pool ? [id] : [],
     )
     return { found: await findThinPool(pve, node, pool), storages, guests: await readGuests(pve, node, storages) }

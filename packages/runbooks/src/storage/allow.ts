@@ -17,6 +17,7 @@ type Readings = { now: StorageNow | null; content: string[] | null; quorate: boo
 /** Adds a content type to a storage. */
 export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-content',
+  changes: ['storage'],
   input: Input,
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
   async read({ node: at, storage: id }, pve) {

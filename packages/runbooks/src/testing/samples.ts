@@ -1,4 +1,4 @@
-import { parseNodeInterface } from '@steward/pve-format'
+import { parseAclRoles, parseNodeInterface } from '@steward/pve-format'
 import type { BackupFile, CommandOutput, GuestNow, LiveTask, SnapshotNow, StuckNow } from '../pve-reader.ts'
 
 export const now = Date.UTC(2026, 11, 20) / 1000
@@ -70,3 +70,11 @@ export const corosyncText = [
   ...nodeNames.map((name, at) => `node {\nname: ${name}\nquorum_votes: 1\nring0_addr: 192.0.2.${at + 1}\n}`),
   '}\ntotem {\nconfig_version: 3\n}\n',
 ].join('\n')
+
+/** PVE's access list for roles by path and holder, as versions store them. */
+export const aclRows = (byPath: Record<string, Record<string, string>>): object[] =>
+  Object.entries(byPath).flatMap(([path, lines]) =>
+    Object.entries(lines).flatMap(([ugid, line]) =>
+      [...parseAclRoles(line)].map(([roleid, isInherited]) => ({ path, ugid, roleid, propagate: Number(isInherited) })),
+    ),
+  )

@@ -1,21 +1,30 @@
-import { parseDisks } from '@steward/pve-format'
+import { parseDisks, type StoredSettings } from '@steward/pve-format'
+import type { ReadPath } from '@steward/pve-format/api'
 import { guest as runningVm } from '../guest/testing/guest.ts'
-import type { BackupFile, GuestNow, LiveTask, NodeWithKvm, PveReader, StorageWithUsage } from '../pve-reader.ts'
+import type {
+  BackupFile,
+  GuestNow,
+  LiveTask,
+  NodeWithKvm,
+  PveReader,
+  StorageWithUsage,
+  StorageConfigNow,
+} from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import type { Outputs } from '../text.ts'
 import { backup, containerConfig, gib, nic, nodeNames, now, vmConfig } from './samples.ts'
 
-type Group = Exclude<keyof PveReader, 'at' | 'may' | 'user' | 'entry' | 'trustFor' | 'self' | 'now'>
+type Group = Exclude<keyof PveReader, 'get' | 'at' | 'may' | 'user' | 'entry' | 'trustFor' | 'self' | 'now'>
 type Call = { [G in Group]: `${G}.${keyof PveReader[G] & string}` }[Group]
 type Answer<Method> = Method extends (...args: infer Args) => Promise<infer Result>
   ? Result | ((...args: Args) => Result)
   : Method
-/** What the reader returns, such as `'guest.snapshots': []`. A function gets the call's arguments. */
+/** What the reader returns, such as `'guest.snapshots': []` or `'GET /pools': []`. A function gets the call's arguments. */
 type Answers = {
   [C in Call]?: C extends `${infer G extends Group}.${infer Name}`
     ? Answer<PveReader[G][Name & keyof PveReader[G]]>
     : never
-}
+} & { [Path in ReadPath as `GET ${Path}`]?: unknown }
 
 const storageNames = ['local', 'fast', 'nas'] as const
 
@@ -38,6 +47,9 @@ export type Situation = Answers &
     config?: Record<string, string | null>
     pending?: Record<string, string>
     files?: BackupFile[]
+    storageConfigs?: readonly StorageConfigNow[]
+    /** The options of backup jobs by their IDs. */
+    jobs?: Record<string, StoredSettings>
     tasks?: LiveTask[]
     quorate?: boolean | null
     elapsedSec?: number
@@ -71,7 +83,12 @@ export function readerFor(situation: Situation): PveReader {
   })
   const { may = () => true, self = { vmid: null, node: null }, entry = null, elapsedSec = 0 } = situation
   const at = situation.at ?? (async () => readerFor(situation))
-  return readerWith(...methods, { at, may, self, entry, user: 'lena@pve', now: () => now + elapsedSec })
+  async function get(path: string, args?: object) {
+    const answer = Reflect.get(answers, `GET ${path}`)
+    if (answer === undefined) throw new TypeError(`the situation has no 'GET ${path}'`)
+    return typeof answer === 'function' ? answer(args) : answer
+  }
+  return readerWith(...methods, { get, at, may, self, entry, user: 'lena@pve', now: () => now + elapsedSec })
 }
 
 function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situation): Answers {
@@ -197,7 +214,9 @@ function storageAnswers(situation: Situation): Answers {
     'storage.kind': (_, id) => find(id)?.kind ?? null,
     'storage.content': (id) => find(id)?.content ?? null,
     'storage.settings': rows.map((row) => ({ ...row, place: row.storage, nodes: null, chained: false })),
-    'storage.configs': rows.map(({ storage, kind }) => ({ id: storage, settings: { type: kind ?? '' }, key: null })),
+    'GET /storage':
+      situation.storageConfigs?.map(({ id, settings, key }) => ({ storage: id, ...settings, 'encryption-key': key })) ??
+      rows.map(({ storage, kind }) => ({ storage, type: kind })),
     'space.volumes': [],
     'space.thinPools': [],
     'space.oldKernels': [],
@@ -212,7 +231,13 @@ function storageAnswers(situation: Situation): Answers {
     'backup.timeZone': () => null,
     'backup.defaults': {},
     'backup.nextRuns': [now + 3600],
-    'cluster.backupJobs': [],
+    'GET /cluster/backup': Object.entries(situation.jobs ?? {}).map(([id, options]) => ({ id, ...options })),
+    'GET /cluster/ha/resources': [],
+    'GET /cluster/replication': [],
+    'GET /access/acl': [],
+    'GET /access/users': [{ userid: 'mia@pve' }],
+    'GET /access/groups': [{ groupid: 'family' }],
+    'GET /access/roles': [{ roleid: 'PVEAdmin' }, { roleid: 'PVEAuditor' }],
     'safety.storageTraits': new Map(
       rows.map(({ storage, kind }) => [
         storage,

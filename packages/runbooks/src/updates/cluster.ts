@@ -25,6 +25,7 @@ type Readings = {
 /** Updates one node after another: the next one only starts when the one before works again with all its guests. */
 export const clusterUpdate = defineRunbook<Input, Readings>({
   id: 'cluster-update',
+  changes: ['packages'],
   input: Input,
   form: { title: 'update.form' },
   subject: () => ({ kind: 'cluster', id: 'packages' }),

@@ -14,6 +14,7 @@ import { updateSteps } from './steps.ts'
 /** Updates the packages of one node: its guests are moved meanwhile, or are off during the reboot. */
 export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'node-update',
+  changes: ['packages'],
   input: UpdateForm,
   form: { title: 'update.form-node' },
   subject: ({ node }) => ({ kind: 'node', id: node }),

@@ -20,6 +20,7 @@ const guestsInput = ({ vmids }: Input) => ({ vmids, by: 'batch' })
 /** Updates nodes one after another, and then the packages inside guests, unless a node has failed. */
 export const nodesAndGuestsUpdate = defineRunbook<Input, { ofNodes: Json; ofGuests: Json }>({
   id: 'nodes-and-guests-update',
+  changes: ['packages'],
   input: Input,
   subject: (input) => clusterUpdate.subject(input),
   read: async (input, pve) => ({

@@ -9,6 +9,7 @@ type Readings = { nodes: readonly string[] }
 /** Makes every node refresh its package lists, which PVE otherwise does once a day. */
 export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'packages-refresh',
+  changes: ['packages'],
   input: Input,
   subject: () => ({ kind: 'cluster', id: 'packages' }),
   read: async (_, pve) => ({

@@ -39,9 +39,13 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
   const batch = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
   const children = batch && (await store.childrenOf(record.id))
   const over = children?.filter((child) => hasRunEnded(child.record)) ?? []
+  const changes = new Set(
+    [record, ...(batch?.runs ?? [])].flatMap(({ runbook }) => findRunbook(runbook)?.changes ?? []),
+  )
   return {
     id: record.id,
     runbook: record.runbook,
+    ...(changes.size > 0 && { changes: [...changes] }),
     subject: plan.subject,
     title: plan.title,
     state: record.state,

@@ -1,5 +1,6 @@
 import { routes, type CollectionName } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
+import { listEntries } from '../../changes/lookups/entries.ts'
 import type { Runs } from '../../changes/runs/area.ts'
 import { proposeVmid } from '../../changes/runs/reader/guest/vmids.ts'
 import { readRenumberedGuests } from '../../pve/clusters/renumbered.ts'
@@ -44,6 +45,7 @@ type Names =
   | 'readNodeLoss'
   | 'readBridgeGuests'
   | 'readFreeVmid'
+  | 'listEntries'
   | 'listBackups'
 
 export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
@@ -103,6 +105,10 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
         promised: () => runs.store.heldGuests(cluster.record.id),
       })
       return { vmid }
+    },
+    async listEntries({ params }, { request }) {
+      const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
+      return listEntries(params.kind, cluster.api(auth), clusterView)
     },
     async listBackups({ params }, { request }) {
       const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)

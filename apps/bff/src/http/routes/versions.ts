@@ -1,3 +1,4 @@
+import type { Permission } from '@steward/runbooks'
 import type { FastifyRequest } from 'fastify'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { VersionViewer, VersionQueries } from '../../pve/versions/queries.ts'
@@ -21,7 +22,8 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
     // PVE lists these paths whenever the user has any permission on them, so inheritance from "/" need not be
     // considered.
     const seesAccess = !rights || ['/access', '/access/groups'].every((path) => 'Sys.Audit' in (rights[path] ?? {}))
-    return { cluster, clusterView, seesAccess, logReader: auth && mayReadLog ? cluster.api(auth) : null }
+    const may = ({ path, privilege }: Permission) => !rights || hasPrivilegeAt(rights, path, privilege)
+    return { cluster, clusterView, seesAccess, may, logReader: auth && mayReadLog ? cluster.api(auth) : null }
   }
   return {
     readVersions: async ({ params: { cluster, kind }, query: { id, fresh } }, { request }) =>

@@ -1,6 +1,7 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
 import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
-import { type GuestInterface, type PassThroughReplies, stripStoragePrefix } from '@steward/pve-format'
+import { type GuestInterface, type ForwardedReply, stripStoragePrefix } from '@steward/pve-format'
+import { namedReadOf } from '@steward/pve-format/api'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
@@ -27,11 +28,8 @@ const whole = (text: string | undefined, max: number) => {
   return text !== undefined && Number.isInteger(number) && number >= 0 ? Math.min(number, max) : undefined
 }
 
-/** The client's call for each path. A missing name does not compile. */
-const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
-  guestStatus: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuStatus' : 'lxcStatus', { node, vmid }),
-  guestConfig: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid }),
-  guestPending: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node, vmid }),
+/** The reads that check a query, or add to the reply. All others are forwarded as they are. */
+const reads: { [Name in PassThroughName]?: Read<ForwardedReply<(typeof passThrough)[Name]['path']>> } = {
   async cloudInitDump(api, { node, vmid }, query) {
     const type = (['network', 'meta'] as const).find((name) => name === query['type']) ?? 'user'
     const reply = await api.call('qemuCloudinitDump', { node, vmid, type })
@@ -42,8 +40,6 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
     const feature = (['snapshot', 'clone', 'copy'] as const).find((name) => name === query['feature']) ?? 'snapshot'
     return api.call(kind === 'qemu' ? 'qemuFeature' : 'lxcFeature', { node, vmid, feature })
   },
-  guestSnapshots: (api, { node, kind, vmid }) =>
-    api.call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid }),
   guestHistory: (api, { node, kind, vmid }, query) =>
     api.call(kind === 'qemu' ? 'qemuRrd' : 'lxcRrd', { node, vmid, ...timeframe(query) }),
   async guestAgentNetwork(api, { node, vmid }, _, { onAddress }) {
@@ -52,7 +48,6 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
     if (Array.isArray(reply.data.result)) onAddress(vmid, reply.data.result)
     return reply
   },
-  guestAgentOs: (api, { node, vmid }) => api.call('agentOsinfo', { node, vmid }),
   async containerInterfaces(api, { node, vmid }, _, { onAddress }) {
     const reply = await api.call('lxcInterfaces', { node, vmid })
     onAddress(vmid, reply.data ?? [])
@@ -70,9 +65,6 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
       until: whole(query['until'], 99_999_999_999),
       typefilter: query['typefilter'],
     }),
-  nodeStatus: (api, { node }) => api.call('nodeStatus', { node }),
-  nodeConfig: (api, { node }) => api.call('nodeConfig', { node }),
-  nodeServices: (api, { node }) => api.call('nodeServices', { node }),
   // Health and wear need the disks themselves to answer, so this slow call is made only on demand.
   async nodeDisks(api, { node }, query, { readings }) {
     const skipsmart = query['skipsmart'] === '1'
@@ -80,20 +72,10 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
     const known = skipsmart ? readings?.nodeDisks.read.get(node)?.value : undefined
     return known ? { ...reply, data: withKnownSmart(reply.data, known) } : reply
   },
-  nodeTemplates: (api, { node }) => api.call('nodeTemplates', { node }),
   nodeNetwork: (api, { node }, query) =>
     api.call('nodeNetwork', { node, type: query['type'] === 'any_bridge' ? 'any_bridge' : undefined }),
-  nodeCertificates: (api, { node }) => api.call('nodeCertificates', { node }),
-  nodePackages: (api, { node }) => api.call('nodeAptVersions', { node }),
-  nodeUsb: (api, { node }) => api.call('nodeUsb', { node }),
-  nodePci: (api, { node }) => api.call('nodePci', { node }),
-  usbMappings: (api) => api.call('usbMappings', {}),
-  pciMappings: (api) => api.call('pciMappings', {}),
-  nodeUpdates: (api, { node }) => api.call('nodeAptUpdates', { node }),
   packageChangelog: (api, { node }, query) =>
     api.call('nodeAptChangelog', { node, name: query['name'] ?? '', version: query['version'] }),
-  nodeRepositories: (api, { node }) => api.call('nodeAptRepositories', { node }),
-  nodeSubscription: (api, { node }) => api.call('nodeSubscription', { node }),
   nodeHistory: (api, { node }, query) => api.call('nodeRrd', { node, ...timeframe(query) }),
   async storageContent(api, { node, storage }, query, { catalog }) {
     const vmid = whole(query['vmid'], 999_999_999)
@@ -102,10 +84,7 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   },
   importMetadata: (api, { node, storage }, query) =>
     api.call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(query['volume'] ?? '') }),
-  storageStatus: (api, { node, storage }) => api.call('storageStatus', { node, storage }),
   storageHistory: (api, { node, storage }, query) => api.call('storageRrd', { node, storage, ...timeframe(query) }),
-  storageConfig: (api) => api.call('storageConfig', {}),
-  taskStatus: (api, { node, upid }) => api.call('taskStatus', { node, upid }),
   taskLog: (api, { node, upid }, query) =>
     api.call('taskLog', {
       node,
@@ -113,17 +92,15 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
       start: whole(query['start'], 10_000_000),
       limit: whole(query['limit'], 5000) ?? 500,
     }),
-  haStatus: (api) => api.call('clusterHaStatus', {}),
-  haManager: (api) => api.call('clusterHaManager', {}),
-  clusterNodes: (api) => api.call('clusterConfigNodes', {}),
-  clusterTotem: (api) => api.call('clusterConfigTotem', {}),
-  nextVmid: (api) => api.call('clusterNextId', {}),
-  clusterOptions: (api) => api.call('clusterOptions', {}),
-  pools: (api) => api.call('pools', {}),
-  replicationJobs: (api) => api.call('clusterReplication', {}),
-  replicationStatus: (api, { node }) => api.call('nodeReplication', { node }),
-  backupJobs: (api) => api.call('clusterBackup', {}),
 }
+
+const plainRead =
+  (path: string): Read<unknown> =>
+  (api, { kind, ...params }) => {
+    const name = namedReadOf(path.replace('{kind}', kind))
+    if (!name) throw new TypeError(`the client has no call for ${path}`)
+    return api.call(name, Object.fromEntries(Object.entries(params).filter(([key]) => path.includes(`{${key}}`))))
+  }
 
 const segment: Record<keyof Params, RegExp> = {
   node: /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
@@ -191,7 +168,8 @@ export async function forwardReadToPve(
     throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not forwarded.`, {
       fields: { [stray.slice(0, 40)]: 'not allowed' },
     })
-  const reply = await reads[match.name](api, match.params, request.query, request).catch((error: unknown) => {
+  const read = reads[match.name] ?? plainRead(entry.path)
+  const reply = await read(api, match.params, request.query, request).catch((error: unknown) => {
     // A new guest has no RRD files yet: its history is empty, which is not an error.
     if (error instanceof PveError && /^RRD error: .*No such file/.test(error.reason))
       return { data: [], via: error.via ?? '', ms: 0 }

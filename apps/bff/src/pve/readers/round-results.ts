@@ -1,7 +1,7 @@
 import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { RuleInput } from '@steward/diagnostics'
 import type { CallReply } from '@steward/pve-client'
-import type { BackupLog, ConfigValues, PveNodeStatus, PveTask } from '@steward/pve-format'
+import type { BackupLog, ConfigValues, PveNodeStatus, PveTask, StoredSettings } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
 import type { BackupTaskRecord, ObservedJob } from '../../data/store/tables/backup-history.ts'
 import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../backup-catalog/catalog.ts'
@@ -33,6 +33,8 @@ export type RoundResults = {
   /** How often each reading that others depend on has changed, by `name/target`. */
   readingChanges: Map<string, number>
   versioned: VersionedLists
+  /** The same for editable lists, by their kind. */
+  entries: Record<string, ReadingSet<readonly { id: string; settings: StoredSettings }[]>>
   /** The VMIDs of restore tests' copies, which the cluster state leaves out. */
   testCopies: readonly number[]
   /** Guests whose configuration has the agent switched on. */
@@ -106,6 +108,7 @@ export const emptyRoundResults = (
     haRules: emptyReadingSet(),
     clusterConfigNodes: emptyReadingSet(),
   },
+  entries: {},
   testCopies: [],
   agentEnabled: new Set(),
   nodeDetails: new Map(),

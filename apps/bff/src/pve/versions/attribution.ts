@@ -1,7 +1,7 @@
 import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import { inOneSpelling, isDiskKey, isNetworkKey } from '@steward/pve-format'
-import type { Act, WriteIntent, PveAct, RunRecord } from '@steward/runbooks'
+import { findResource, type Act, type WriteIntent, type PveAct, type RunRecord } from '@steward/runbooks'
 import type { VersionAuthors } from '../../data/store/tables/versions.ts'
 import { configChangingTaskPattern } from '../readers/rounds/config-round.ts'
 
@@ -33,6 +33,8 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
 /** The subjects of all runs that may change an object, also in passing. `%` stands for any text. */
 export function runSubjectsFor({ kind, subject }: Target): string[] {
   if (kind === 'job') return ['cluster/job %', 'storage/%']
+  const own = findResource(kind)?.subject?.(subject)
+  if (own) return [`${own.kind}/${own.id}`]
   return [runSubjectOf(kind, subject), ...(kind === 'ha' ? [`guest/${subject.replace(/^\w+:/, '')}`] : [])]
 }
 
@@ -53,9 +55,8 @@ export function canChangeSettings(act: Act, kind: VersionKind): boolean {
   const path = endOf(act)
   if (kind === 'guest') return /\/(config|rollback)$/.test(path) || movesDisks.test(path) || restoresOver(act)
   if (kind === 'network') return path.endsWith('/network') && act.method === 'PUT'
-  if (kind === 'job') return path.startsWith('/cluster/backup')
   if (kind === 'ha') return path.startsWith('/cluster/ha/resources') || requestedBy(act) !== null
-  return kind === 'storage' ? path.startsWith('/storage/') : kind !== 'packages'
+  return kind !== 'packages' && path.startsWith(findResource(kind)?.path ?? '')
 }
 
 const isDevice = (key: string) => isDiskKey(key) || isNetworkKey(key)
@@ -84,10 +85,12 @@ function explains(act: Act, { kind, subject }: Target, { key, from, to }: Settin
   if (kind === 'acl')
     return key.replace(/^@/, '') === (parameters['users'] ?? parameters['groups'] ?? parameters['tokens'])
   if (requestedBy(act) !== null) return key === 'state' && to === requestedBy(act)
-  if (kind === 'job' && parameters['id'] !== subject && !endOf(act).endsWith(`/${encodeURIComponent(subject)}`))
-    return false
+  const idKey = findResource(kind)?.idKey
+  if (idKey && parameters[idKey] !== subject && !endOf(act).endsWith(`/${encodeURIComponent(subject)}`)) return false
   if (method !== 'PUT') return method === 'POST' ? from === null : to === null
-  return to === null ? removed.includes(key) : typeof sent === 'string' && inOneSpelling(key, sent) === to
+  return to === null
+    ? removed.includes(key) || sent === ''
+    : typeof sent === 'string' && inOneSpelling(key, sent) === to
 }
 
 /** A task does not say which settings it has written, so an edit (`qmconfig`) accounts for none: the log does. */

@@ -9,6 +9,7 @@ import {
   type VersionList,
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
+import { findResource, type Permission } from '@steward/runbooks'
 import type { VersionStore } from '../../data/store/tables/versions.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -26,6 +27,7 @@ export type VersionViewer = {
   clusterView: ClusterView
   /** Whether PVE shows the user all users, groups and permissions. */
   seesAccess: boolean
+  may: (permission: Permission) => boolean
   /** The user's own connection, if they may read the cluster's log. Steward's token usually may not. */
   logReader: PveApi | null
 }
@@ -142,10 +144,15 @@ function sightOf({
   cluster,
   clusterView: { view, poller },
   seesAccess,
+  may,
 }: VersionViewer): (objects: VersionedObjectSelector) => boolean {
   // A user's own reading is never filtered, but says nothing about what the token has read.
   const isShared = poller === cluster.sharedPoller()
-  if (isShared && view.access.seesAll) return ({ kind }) => seesAccess || !ofAccess.has(kind)
+  if (isShared && view.access.seesAll)
+    return ({ kind }) => {
+      const audit = findResource(kind)?.list?.audit
+      return audit ? may(audit) : seesAccess || !ofAccess.has(kind)
+    }
   const guests = new Set(view.rows('guests').map(({ id }) => id))
   const storages = new Set(view.rows('storages').map(({ storage }) => storage))
   return ({ kind, subject = '' }) => {

@@ -1,4 +1,4 @@
-import { versionKinds, type VersionKind } from '@steward/contracts'
+import { isResourceKind, versionKinds, type VersionKind } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
@@ -41,8 +41,9 @@ export function settingsChangedByRun(run: RunRecord): VersionedObjectSelector[] 
   const { kind: of, id } = book.subject(run.input)
   const acts = book.steps(run.input, run.facts, outputLookupFor(run)).flatMap(({ act }) => act ?? [])
   return versionKinds.flatMap((kind): VersionedObjectSelector[] => {
-    // A job is added by a run on its storage, and may get an id that the run has chosen.
-    if (kind === 'job') return acts.some((act) => canChangeSettings(act, kind)) ? [{ kind }] : []
+    // The run's subject need not be the entry, which may get an ID that the run has chosen.
+    const isEntry = kind === 'job' || (isResourceKind(kind) && book.changes?.includes(kind))
+    if (isEntry) return acts.some((act) => canChangeSettings(act, kind)) ? [{ kind }] : []
     const subject = of === 'cluster' ? id.slice(kind.length + 1) : id
     // While changes of a network are pending, the settings in use cannot be read, so the first edit counts too.
     const isWritten =

@@ -1,7 +1,8 @@
-import type { VersionKind, VersionSettings } from '@steward/contracts'
+import { isResourceKind, type VersionKind, type VersionSettings } from '@steward/contracts'
 import type { GuestConfig } from '@steward/diagnostics'
 import { aclByPath, settingsById, storableSettingsOf } from '@steward/pve-format'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { entriesIn, unpolledResources } from '../readers/rounds/version-rounds.ts'
 import { guestSettings } from './settings.ts'
 
 export type SettingsReading<Value = unknown> = { value: Value; readAt: number }
@@ -85,6 +86,18 @@ export const settingsSources: readonly SettingsSource[] = [
     readings: (poller) => readingsOf(poller).backupJobs,
     settings: (rows) => settingsById(rows, 'id'),
   }),
+  ...unpolledResources.flatMap(({ kind, idKey }) =>
+    isResourceKind(kind)
+      ? source({
+          kind,
+          round: `${kind}Entries`,
+          isList: true,
+          readings: (poller) => entriesIn(poller.gathered(), kind),
+          // An entry may have no settings, so its ID shows when it was added or removed.
+          settings: (entries) => new Map(entries.map(({ id, settings }) => [id, { [idKey]: id, ...settings }])),
+        })
+      : [],
+  ),
   source({
     kind: 'user',
     round: 'users',

@@ -29,7 +29,7 @@ import { setup } from './pages/setup.ts'
 import { space } from './pages/space.ts'
 import { storage } from './pages/storage.ts'
 import { firstBackup } from './pages/first-backup.ts'
-import { replication } from './pages/replication.ts'
+import { resources } from './pages/resources.ts'
 import { backupFiles } from './pages/backup-files.ts'
 import { storageSetup } from './pages/storage-setup.ts'
 import { templates } from './pages/templates.ts'
@@ -60,7 +60,7 @@ export const pages = {
   restoreTests,
   guestUpdates,
   schedules,
-  replication,
+  resources,
   backupFiles,
   storageSetup,
   activity,

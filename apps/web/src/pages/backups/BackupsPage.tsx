@@ -3,7 +3,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { type BackupTab, backupTabs, tabsOfBackups, useTab } from '../../routes/index.ts'
 import { PageTabs } from '../../ui/index.ts'
-import { ReplicationList } from '../replication/index.ts'
+import { ResourceHead, ResourceLists } from '../resources/index.ts'
 import { RestoreTests } from '../restore-tests/index.ts'
 import { BackupsHead } from './BackupsHead.tsx'
 import { BackupsTable } from './BackupsTable.tsx'
@@ -14,7 +14,7 @@ const tabContents: Readonly<Record<BackupTab, () => ReactNode>> = {
   jobs: BackupsTable,
   removed: RemovedGuests,
   tests: RestoreTests,
-  replication: ReplicationList,
+  replication: () => <ResourceLists page="backups/replication" />,
 }
 
 export function BackupsPage() {
@@ -28,7 +28,7 @@ export function BackupsPage() {
   )
   return (
     <>
-      <BackupsHead history={history} />
+      {tab === 'replication' ? <ResourceHead kind={tab} /> : <BackupsHead history={history} />}
       <PageTabs tabs={tabs} current={tab} />
       <Content />
     </>

@@ -1,13 +1,13 @@
 import type { ClusterStatus } from '@steward/contracts'
-import { ErrorNotice, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
+import { ErrorNotice, resourcesOn, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
 import { loadQuorumStrings, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
 import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
 import { HealthTab } from '../health/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
+import { ResourceHead, ResourceLists } from '../resources/index.ts'
 import { HaSection } from './HaSection.tsx'
 import { OptionsSection } from './OptionsSection.tsx'
-import { PoolsSection } from './PoolsSection.tsx'
 import { VersionsSection } from './VersionsSection.tsx'
 
 export const ClusterPage = () => <Page tab={useTab(clusterTabs)} />
@@ -17,6 +17,7 @@ function Page({ tab }: { tab: ClusterTab }) {
   const t = useT()
   const cluster = useClusterId()
   const { clusterStatus, error, again } = useCluster({ againMs: 15_000 })
+  const [firstList] = resourcesOn(`cluster/${tab}`)
   if (!clusterStatus)
     return error ? (
       <>
@@ -28,9 +29,10 @@ function Page({ tab }: { tab: ClusterTab }) {
     )
   return (
     <WithLazyStrings load={loadQuorumStrings} fallback={<Loading rows={6} />}>
-      <QuorumHead clusterStatus={clusterStatus} />
+      {firstList ? <ResourceHead kind={firstList} /> : <QuorumHead clusterStatus={clusterStatus} />}
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
       <Tab tab={tab} clusterStatus={clusterStatus} />
+      {firstList && <ResourceLists page={`cluster/${tab}`} />}
     </WithLazyStrings>
   )
 }
@@ -52,9 +54,9 @@ function Tab({ tab, clusterStatus }: { tab: ClusterTab; clusterStatus: ClusterSt
       )
     case 'ha':
       return <HaSection />
-    case 'pools':
-      return <PoolsSection />
     case 'options':
       return <OptionsSection name={clusterStatus.name} />
+    default:
+      return null
   }
 }

@@ -2,7 +2,7 @@ import { acceptsData } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
-import { useAfterRuns } from '../../inline-run/index.ts'
+import { useAfterChanges } from '../../inline-run/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import { useBackupHistory } from '../backups/index.ts'
 
@@ -45,7 +45,7 @@ export function useProgress() {
   })
   const backup = job && backups.data?.rows.find((other) => other.storage === storage && other.formerVmid === undefined)
 
-  useAfterRuns(/^(backup-|guest-backup)/, () => {
+  useAfterChanges(['job', 'backups'], () => {
     void jobs.refetch()
     if (backups.isEnabled) void backups.refetch()
   })

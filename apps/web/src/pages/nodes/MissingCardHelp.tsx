@@ -1,5 +1,5 @@
 import { useClusterId } from '../../cluster/index.ts'
-import { useAfterRuns } from '../../inline-run/index.ts'
+import { useAfterChanges } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { confirmRun } from '../../runs/index.ts'
 import { Button, CodeLine, Disclosure } from '../../ui/index.ts'
@@ -8,7 +8,7 @@ import { Button, CodeLine, Disclosure } from '../../ui/index.ts'
 export function MissingCardHelp({ node, onRescanned }: { node: string; onRescanned: () => void }) {
   const t = useT()
   const cluster = useClusterId()
-  useAfterRuns(/^network-rescan$/, onRescanned)
+  useAfterChanges(['network'], onRescanned)
   const rescan = () => confirmRun(cluster, { runbook: 'network-rescan', input: { node } }, t('node:cardRescan'))
   return (
     <Disclosure summary={t('node:cardMissing')}>

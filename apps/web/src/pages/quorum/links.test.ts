@@ -3,7 +3,7 @@ import { corosyncLinksOf, linkRedundancyOf } from './links.ts'
 
 const row = (node: string, ...addresses: string[]) => ({
   node,
-  nodeid: '1',
+  nodeid: 1,
   ...Object.fromEntries(addresses.map((address, number) => [`ring${number}_addr`, address])),
 })
 

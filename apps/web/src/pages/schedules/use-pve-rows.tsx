@@ -1,12 +1,13 @@
 import type { BackupJobRow } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useClusterId } from '../../cluster/index.ts'
+import { resourceQuery, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
+import { sanitizeInlineName, StatusLabel, WithRunStrings } from '../../ui/index.ts'
 import { jobNameOf, scheduleText, useBackupHistory } from '../backups/index.ts'
-import { JobStatus, useReplicationJobs } from '../replication/index.ts'
+import { RowState } from '../resources/index.ts'
 
 /** A row of the Schedules page. */
 export type Row = {
@@ -25,7 +26,7 @@ export function usePveRows(): Row[] {
   const t = useT()
   const cluster = useClusterId()
   const { history } = useBackupHistory()
-  const { jobs, guestOf, statusOf } = useReplicationJobs()
+  const jobs = useQuery({ ...resourceQuery(cluster, 'replication'), refetchInterval: 30_000 })
   const common = { note: t('schedules:byPve'), actions: null }
 
   function backupResults({ id, guests: vmids, delivered: done }: BackupJobRow): ReactNode {
@@ -54,21 +55,18 @@ export function usePveRows(): Row[] {
     isPaused: !job.isEnabled,
     results: backupResults(job),
   }))
-  const replications = (jobs.data?.data ?? []).map((job): Row => {
-    const status = statusOf(job)
-    const names = {
-      name: sanitizeInlineName(guestOf(job)?.name ?? String(job.guest), 63),
-      target: sanitizeInlineName(job.target, 63),
-    }
-    return {
-      ...common,
-      key: `replication ${job.id}`,
-      name: <Link {...paths.backups(cluster, 'replication')}>{t('schedules:replicationJob', names)}</Link>,
-      when: sanitizeInlineName(job.schedule ?? '*/15', 60),
-      nextAt: status?.next_sync ?? null,
-      isPaused: Boolean(job.disable),
-      results: <JobStatus job={job} status={status} isOverdue={false} />,
-    }
-  })
+  const replications = (jobs.data?.rows ?? []).map(({ id, name, settings, nextAt, state }): Row => ({
+    ...common,
+    key: `replication ${id}`,
+    name: (
+      <Link {...paths.backups(cluster, 'replication')}>
+        {t('schedules:replicationJob', { name: sanitizeInlineName(name, 130) })}
+      </Link>
+    ),
+    when: sanitizeInlineName(settings['schedule'] ?? '*/15', 60),
+    nextAt,
+    isPaused: settings['disable'] === '1',
+    results: <WithRunStrings>{state && <RowState state={state} />}</WithRunStrings>,
+  }))
   return [...backups, ...replications]
 }

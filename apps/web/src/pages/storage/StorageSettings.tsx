@@ -3,7 +3,7 @@ import { storableSettingsOf, type StorageConfig } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
-import { InlineRun, useAfterRuns, useOpenEditor } from '../../inline-run/index.ts'
+import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useOfferedRunbooks } from '../../runs/index.ts'
 import { sanitizeInlineName, Section, UntrustedText } from '../../ui/index.ts'
@@ -17,7 +17,7 @@ export function useStorageConfigs() {
     staleTime: 60_000,
     refetchOnMount: 'always',
   })
-  useAfterRuns(/^(storage|settings)-/, () => void query.refetch())
+  useAfterChanges(['storage'], () => void query.refetch())
   return query
 }
 

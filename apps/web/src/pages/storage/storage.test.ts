@@ -59,7 +59,7 @@ test('the owner of a volume is said with care', () => {
   expect(volumeOwnerOf(disk, at)).toEqual({ kind: 'orphan', id: '105' })
   // Before the guests are read, no owner counts as missing.
   expect(volumeOwnerOf(disk, { ...at, guests: null }).kind).toBe('unknown')
-  expect(volumeOwnerOf({ volid: 'local:iso/a.iso', content: 'iso' }, at).kind).toBe('none')
+  expect(volumeOwnerOf({ volid: 'local:iso/a.iso', content: 'iso', size: 1 }, at).kind).toBe('none')
 })
 
 test('volumes are found, brought into order and added up', () => {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
+import { requireListDigest, storageDigestOf } from '../../guests/digest.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'
 import { storageKinds } from '../../world/description.ts'
@@ -95,6 +96,7 @@ async function update(call: ApiCall): Promise<Row> {
   const verb = 'update storage failed'
   const storage = call.world.storage(call.needed('storage'))
   await needStorageFile(call, verb)
+  requireListDigest(call, storageDigestOf(call.world.storages.values()))
   const settings = settingsIn(call)
   const removed = call.list('delete')
   const required = removed.find((key) => fixed[storage.type]?.includes(key))

@@ -1,3 +1,4 @@
+import { requireListDigest, sha1OfJson } from '../../guests/digest.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'
 import type { Guest } from '../../world/guest.ts'
@@ -103,10 +104,21 @@ export function runSoon(world: World, id: string, onSuccess = () => {}): void {
   )
 }
 
+const digestOf = ({ world }: ApiCall): string => sha1OfJson(world.replications.map(jobSettings))
+
+function read(call: ApiCall): object {
+  const id = call.needed('id')
+  const job = call.world.replications.find((replication) => replication.id === id)
+  if (!job) throw serverError(`no such replication job '${id}'`)
+  call.need(`/vms/${job.guest}`, 'VM.Audit')
+  return { ...jobSettings(job), digest: digestOf(call) }
+}
+
 function update(call: ApiCall): null {
   needWrite(call)
   const id = call.needed('id')
   if (!call.world.replications.some((job) => job.id === id)) throw serverError(`no such job '${id}'`)
+  requireListDigest(call, digestOf(call))
   const removed = call.list('delete')
   if (removed.includes('target')) throw serverError("unable to delete required option 'target'")
   replaceJob(call.world, id, (job) => {
@@ -142,6 +154,7 @@ function remove(call: ApiCall): null {
 export const replicationConfigHandlers: Handlers = {
   'GET /cluster/replication': (call) =>
     call.world.replications.filter(({ guest }) => call.may(`/vms/${guest}`, 'VM.Audit')).map(jobSettings),
+  'GET /cluster/replication/{id}': read,
   'POST /cluster/replication': create,
   'PUT /cluster/replication/{id}': update,
   'DELETE /cluster/replication/{id}': remove,

@@ -91,6 +91,7 @@ const unread = {
 /** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
 export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-backup',
+  changes: ['backups'],
   input: Input,
   form: { title: 'backup.title' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),

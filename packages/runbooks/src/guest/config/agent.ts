@@ -39,6 +39,7 @@ export { isAgentEnabled }
  */
 export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-agent',
+  changes: ['agent'],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),

@@ -2,10 +2,12 @@ import { type ConfigValues, isHostPath, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { onNodes } from '../../channel/manual-step.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { readEntry } from '../../resource/entries.ts'
+import { entryStep } from '../../resource/entry-step.ts'
 import { say } from '../../say.ts'
-import { editEntryStep } from '../../shared/list-entry.ts'
 import { shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import { storageResource } from '../../storage/config/resource.ts'
 import { allowIdRangesCommand, asOptionalMount, replaceLineCommand } from './lxc-line-commands.ts'
 
 /** `target` is a storage, or a key of the guest's configuration. Paths are read from PVE, and never taken from a log. */
@@ -30,9 +32,6 @@ type Input = z.infer<typeof Preparation>
 /** `value`: the storage, path, volume or `lxc.*` values. `keys`: the settings that only work after the preparation. */
 export type Prepared = { action: Input['action']; value: string; keys: readonly string[] }
 
-const readStorage = async (pve: PveReader, storage: string) =>
-  (await pve.storage.configs()).find(({ id }) => id === storage)?.settings
-
 /** Null if the guest has nothing that the preparation applies to. */
 export async function readPreparation(
   { action, target, line }: Input,
@@ -42,7 +41,7 @@ export async function readPreparation(
   const disks = parseDisks(config)
   if (action === 'enable-storage') {
     const keys = disks.flatMap(({ key, storage }) => (storage === target ? [key] : []))
-    return (await readStorage(pve, target)) ? { action, value: target, keys } : null
+    return (await readEntry(storageResource, target, pve)) ? { action, value: target, keys } : null
   }
   if (action !== 'create-directory' && action !== 'make-executable') {
     const values = await pve.guest.lxcValues(guest, target)
@@ -78,12 +77,8 @@ function commandOf({ action, value, keys: [key = ''] }: Prepared, vmid: number):
 }
 
 const enableStep = (storage: string): Step =>
-  editEntryStep({
-    id: storage,
-    call: 'PUT /storage/{storage}',
-    entry: storage,
-    title: say('repair-start.enable-storage', { storage }),
-    current: { disable: '1' },
-    edits: { disable: null },
-    read: (pve) => readStorage(pve, storage),
-  })
+  entryStep(
+    storageResource,
+    { id: storage, from: { disable: '1' }, to: {} },
+    { title: say('repair-start.enable-storage', { storage }) },
+  )

@@ -5,7 +5,7 @@ import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
-import { readCluster, replicationPermission } from '../../replication/job.ts'
+import { readJobContext, replicationPermission } from '../../replication/resource.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
@@ -49,7 +49,7 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
   if (!guest) return { ...rollbackReadingDefaults, ...readings }
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
-  const isPve8 = jobs.length > 0 && (await readCluster(vmid, pve)).isPve8
+  const isPve8 = jobs.length > 0 && (await readJobContext(String(vmid), pve)).isPve8
   const { path, privilege } = replicationPermission(vmid, isPve8)
   return {
     ...readings,

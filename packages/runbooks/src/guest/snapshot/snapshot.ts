@@ -252,6 +252,7 @@ export const deleteStep = (guest: GuestNow, { name, force }: { name: string; for
 
 export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings>({
   id: 'guest-snapshot-delete',
+  changes: ['save-points'],
   input: Delete,
   subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),

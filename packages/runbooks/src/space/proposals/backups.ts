@@ -1,7 +1,8 @@
 import { parseRetentionRules, type RetentionRules } from '@steward/pve-format'
 import { groupPruned } from '../../backup-file/prune.ts'
-import { hasRootOnlyOption, selectedGuests } from '../../backup-job/job.ts'
+import { isRootOnlyOption, selectedGuests } from '../../backup-job/job.ts'
 import { printRetention } from '../../backup-job/preview.ts'
+import { readEnabledJobs } from '../../backup-job/resource.ts'
 import type { ListedGuest, PveReader, SpaceUsage } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import { backupsIn, countThatFits } from '../backup-room.ts'
@@ -83,12 +84,9 @@ async function previewPruning(
 async function readJobs(pve: PveReader, { storage }: Inventory, guests: readonly ListedGuest[]) {
   const mayEdit =
     pve.may('/', 'Sys.Audit') && pve.may('/', 'Sys.Modify') && pve.may(`/storage/${storage}`, 'Datastore.Allocate')
-  const listed = mayEdit ? (await pve.cluster.backupJobs()).filter((job) => job.enabled && job.storage === storage) : []
+  const listed = mayEdit ? (await readEnabledJobs(pve)).filter(({ settings }) => settings['storage'] === storage) : []
   if (listed.length > maxJobs) return []
-  const jobs = await Promise.all(
-    listed.map(async ({ id }) => ({ id, options: (await pve.backup.job(id))?.options ?? {} })),
-  )
-  return jobs.map((job) => ({ ...job, selected: selectedGuests(job.options, guests) }))
+  return listed.map(({ id, settings: options }) => ({ id, options, selected: selectedGuests(options, guests) }))
 }
 
 /** Fewer backups of each guest. Their job is changed too where possible, or the storage would fill up again. */
@@ -110,7 +108,7 @@ export async function proposePruning(pve: PveReader, inventory: Inventory, usage
       (file) => file.former === 'same-type' && !file.protected && vmids.has(file.vmid),
     )
     // A job with `remove=0` ignores its retention.
-    if (!isAllShown || hasFormer || options['remove'] === '0' || hasRootOnlyOption(options)) continue
+    if (!isAllShown || hasFormer || options['remove'] === '0' || Object.keys(options).some(isRootOnlyOption)) continue
     const own = options['prune-backups']
     const before = own === undefined ? await pve.storage.keepRules({ node, storage }) : parseRetentionRules(own)
     const fitting = countThatFits(inventory, usage, { guests: selected, usual: 2 * keptRecent, isLasting: true })

@@ -3,6 +3,7 @@ import { isPveTrue } from '@steward/pve-format'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
+import { readStorageConfigs } from '../../storage/config/resource.ts'
 import { mebibyte, sum, sumIfKnown } from '../limits.ts'
 import { measureRootDisk } from '../measurements.ts'
 import { listNames, propose, type Proposal } from '../proposal.ts'
@@ -30,7 +31,9 @@ export async function surveySystem(
   // Nothing hides the files of a storage that works from the root disk: they are its live data.
   const isInUse = (point: string) => onRoot.some(({ settings }) => `${settings['path']}/`.startsWith(`${point}/`))
   const mounts = [
-    ...new Set((await pve.storage.configs()).flatMap((config) => (here.has(config.id) && mountPointOf(config)) || [])),
+    ...new Set(
+      (await readStorageConfigs(pve)).flatMap((config) => (here.has(config.id) && mountPointOf(config)) || []),
+    ),
   ].filter((point) => !isInUse(point))
   const [journal, packages] = [sizeOf('/var/log/journal'), sizeOf('/var/cache/apt/archives')]
   const proposals = [

@@ -27,8 +27,7 @@ export function onlyBackups(count: number, gibs: number, rules = 'keep-all=1'): 
   return {
     ...filled(count * gibs),
     ...holding(...files.map(listed)),
-    'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: 'nas', schedule: '02:30', all: true, vmids: [] }],
-    'backup.job': { options: { all: '1', storage: 'nas', 'prune-backups': rules }, lists: [] },
+    jobs: { nightly: { all: '1', storage: 'nas', 'prune-backups': rules } },
     'backup.toPrune': (_, rule) => files.slice(Number(/\d+/.exec(rule)?.[0])).map(({ volid }) => volid),
   }
 }
@@ -36,7 +35,7 @@ export function onlyBackups(count: number, gibs: number, rules = 'keep-all=1'): 
 /** The storage `fast` is the thin pool ssd/guests, with this usage in percent. */
 export const thinPool = (data: number, metadata: number, changes: Partial<ThinPoolNow> = {}): Situation => ({
   ...filled(data),
-  'storage.configs': [{ id: 'fast', settings: { type: 'lvmthin', vgname: 'ssd', thinpool: 'guests' }, key: null }],
+  storageConfigs: [{ id: 'fast', settings: { type: 'lvmthin', vgname: 'ssd', thinpool: 'guests' }, key: null }],
   'space.thinPools': [
     {
       name: 'ssd/guests',
@@ -68,7 +67,7 @@ export function zfsRoot(freeGib: number, path = '/var/lib/vz'): Situation {
   const usage = (used: number) => ({ used: used * gib, free: freeGib * gib, total: (used + freeGib) * gib })
   const [root, beside] = [usage(7), usage(93 - freeGib)]
   return {
-    'storage.configs': [{ id: 'nas', settings: { type: 'dir', path }, key: null }],
+    storageConfigs: [{ id: 'nas', settings: { type: 'dir', path }, key: null }],
     'space.polledSizes': [root, { storage: 'nas', ...beside }],
     'space.usage': ({ storage }) => (storage === undefined ? root : beside),
   }

@@ -3,7 +3,7 @@ import { combine, type Situation } from '../../testing/situation.ts'
 import { testChecks, testGuard, testUndoGuard, type Row } from '../../testing/tables.ts'
 
 const configured = (settings: object, key: string | null = null, id = 'vault'): Situation => ({
-  'storage.configs': [{ id, settings: { type: 'pbs', ...settings }, key }],
+  storageConfigs: [{ id, settings: { type: 'pbs', ...settings }, key }],
 })
 
 const add: Situation = { input: { type: 'dir', storage: 'vault', path: '/mnt/vault', nodes: ['alder'] } }
@@ -12,7 +12,6 @@ const unknownNode: Row = [
   { input: { nodes: ['alder', 'elm'] } },
   'storage-config.nodes-unknown',
 ]
-const job = { id: 'nightly', enabled: true, storage: 'vault', schedule: null, all: true, vmids: [] }
 
 testChecks('storage-add', add, [
   noQuorum,
@@ -26,13 +25,13 @@ testChecks('storage-add', add, [
 testUndoGuard('storage-add', 'create', { ...add, atStep: configured({}) }, [
   ['the storage gets an encryption key', configured({}, 'aa:bb'), 'storage-add.undo-key'],
   ['a guest uses it', { 'storage.guestsOn': ['web'] }, 'storage-add.undo-in-use'],
-  ['a backup job uses it', { 'cluster.backupJobs': [job] }, 'storage-add.undo-in-use'],
+  ['a backup job uses it', { jobs: { nightly: { storage: 'vault' } } }, 'storage-add.undo-in-use'],
 ])
 
 const existing: Situation = { input: { storage: 'vault' }, ...configured({}) }
 const edit = combine(existing, { input: { username: 'new@pbs' } })
 
-const missing: Row = ['the storage does not exist', { 'storage.configs': [] }, 'storage-config.missing']
+const missing: Row = ['the storage does not exist', { storageConfigs: [] }, 'storage-config.missing']
 
 testChecks('storage-edit', edit, [
   noQuorum,
@@ -44,7 +43,7 @@ testChecks('storage-edit', edit, [
 
 testGuard('storage-edit', 'write', edit, [
   ['the setting is edited', configured({ username: 'other@pbs' }), 'put-back.changed'],
-  ['the storage is removed', { 'storage.configs': [] }, 'put-back.changed'],
+  ['the storage is removed', { storageConfigs: [] }, 'put-back.changed'],
 ])
 
 testChecks('storage-remove', existing, [
@@ -53,7 +52,7 @@ testChecks('storage-remove', existing, [
   [
     'an LVM is based on it',
     {
-      'storage.configs': [
+      storageConfigs: [
         { id: 'vault', settings: { type: 'iscsi' }, key: null },
         { id: 'disks', settings: { type: 'lvm', base: 'vault:0.0.1.scsi-36' }, key: null },
       ],

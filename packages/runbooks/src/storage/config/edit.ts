@@ -1,15 +1,15 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, parseRetentionRules, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
-import type { PveReader } from '../../pve-reader.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
-import { shorterRetention } from '../../shared/retention.ts'
-import { applySettingLines } from '../../shared/revert-input.ts'
+import { changedKeys, withEdits, type SettingEdits } from '../../resource/entries.ts'
+import { defineOperation, type EntryReadings } from '../../resource/operations.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { storageResource } from './resource.ts'
+import { shorterRetention } from './retention.ts'
 import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './excluded-users.ts'
 import { say } from '../../say.ts'
-import { editEntryStep, effectiveEdits, type SettingEdits } from '../../shared/list-entry.ts'
 import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
 import {
   accessCheckStep,
@@ -17,10 +17,9 @@ import {
   nodeListOf,
   nodesServed,
   readNodeStates,
-  storageConfigPermissions,
   type NodeState,
 } from './node-checks.ts'
-import { listNames, uncheckedJobChecks } from './users.ts'
+import { uncheckedJobChecks } from './users.ts'
 
 const periods = {
   keepLast: 'last',
@@ -75,10 +74,8 @@ const Input = z.object({
 })
 type Input = z.infer<typeof Input>
 
-type Readings = {
-  quorate: boolean | null
+type Readings = EntryReadings & {
   nodes: readonly NodeState[]
-  current: StoredSettings | null
   excluded: ExcludedStorageUsers | null
   /** The new retention, if it would delete backups that are kept now. */
   shorter: string | null
@@ -96,53 +93,38 @@ const typesWith: Readonly<Record<string, readonly string[]>> = {
   is_mountpoint: ['dir', 'btrfs'],
 }
 
-const readSettings = async (pve: PveReader, storage: string) =>
-  (await pve.storage.configs()).find(({ id }) => id === storage)?.settings
-
 /** Edits the settings of a storage. Those that the input leaves out stay as they are. */
-export const storageEdit = defineRunbook<Input, Readings>({
-  id: 'storage-edit',
+export const storageEdit = defineOperation(storageResource, 'edit', {
   input: Input,
   form: { title: 'storage-edit.form' },
-  subject: ({ storage: id }) => ({ kind: 'storage', id }),
-  async read(input, pve) {
-    const now = (await readSettings(pve, input.storage)) ?? null
-    const states = now && { now, former: applySettingLines(now, editsOf(input, now)) }
+  async read(input, pve, { entry: now }): Promise<Omit<Readings, keyof EntryReadings>> {
+    const states = now && { now, former: withEdits(now, editsOf(input, now)) }
     return {
-      quorate: await pve.cluster.quorate(),
       nodes: await readNodeStates(pve),
-      current: now,
       excluded: states && (await findExcludedStorageUsers(input.storage, states, pve)),
       shorter: (states && (await shorterRetention('storage', states, pve))) ?? null,
     }
   },
+  stored: { version: 2, added: (old: { current: StoredSettings | null }) => ({ entry: old.current }) },
   title: ({ storage }) => say('storage-edit.title', { storage }),
   checks: checksOf,
-  steps(input, readings) {
-    const { storage, password } = input
-    const current = readings.current ?? {}
-    return [
-      editEntryStep({
-        id: storage,
-        call: 'PUT /storage/{storage}',
-        entry: storage,
-        title: say('storage-edit.title', { storage }),
-        current,
-        edits: editsOf(input, current),
-        ...(password && { writeOnly: { password: [password] } }),
-        read: (pve) => readSettings(pve, storage),
-      }),
-      ...nodesToCheck(input, current, readings.nodes)
-        .filter(({ online }) => online)
-        .map(({ name }) => ({ ...accessCheckStep(storage, name), branch: name })),
-    ]
-  },
+  edits: (input, { entry }) => editsOf(input, entry ?? {}),
+  steps: (input, { id, entry, nodes }, write) => [
+    write(
+      input.password && {
+        parameters: { password: [input.password] },
+        undo: { notPossible: say('storage-edit.undo-password') },
+      },
+    ),
+    ...nodesToCheck(input, entry ?? {}, nodes)
+      .filter(({ online }) => online)
+      .map(({ name }) => ({ ...accessCheckStep(id, name), branch: name })),
+  ],
   impact: (_, { excluded, shorter }) => ({
     downtime: excluded?.guests.length ? 'maybe' : 'none',
     data: shorter === null ? 'none' : 'old-backups',
     says: null,
   }),
-  permissions: storageConfigPermissions,
 })
 
 function retentionOf(input: Input, current: StoredSettings): string | undefined {
@@ -152,40 +134,47 @@ function retentionOf(input: Input, current: StoredSettings): string | undefined 
   )
   if (edited.length === 0) return undefined
   const rules = Object.entries({ ...parseRetentionRules(current['prune-backups']), ...Object.fromEntries(edited) })
-  return rules.flatMap(([rule, count]) => (count > 0 ? [`${rule}=${count}`] : [])).join(',') || 'keep-all=1'
+  return (
+    rules
+      .flatMap(([rule, count]) => (count > 0 ? [`${rule}=${count}`] : []))
+      .toSorted()
+      .join(',') || 'keep-all=1'
+  )
 }
 
-const editsOf = (input: Input, current: StoredSettings): SettingEdits =>
-  effectiveEdits(current, {
-    disable: input.enabled === undefined ? undefined : input.enabled ? null : '1',
-    content: input.content?.join(','),
-    nodes: input.nodes && (input.nodes.join(',') || null),
-    'prune-backups': retentionOf(input, current),
-    username: input.username,
-    fingerprint: input.fingerprint,
-    options: input.options,
-    is_mountpoint: input.mountPoint,
-  })
+const editsOf = (input: Input, current: StoredSettings): SettingEdits => ({
+  disable: input.enabled === undefined ? undefined : input.enabled ? null : '1',
+  content: input.content?.toSorted().join(','),
+  nodes: input.nodes && (input.nodes.toSorted().join(',') || null),
+  'prune-backups': retentionOf(input, current),
+  username: input.username,
+  fingerprint: input.fingerprint,
+  options: input.options,
+  is_mountpoint: input.mountPoint,
+})
+
+const editedKeys = (input: Input, from: StoredSettings): string[] =>
+  changedKeys(storageResource, { from, to: withEdits(from, editsOf(input, from)) })
 
 /** The nodes that get the storage, or all of its nodes if the way to reach it changes. */
 function nodesToCheck(input: Input, current: StoredSettings, nodes: readonly NodeState[]): NodeState[] {
-  const edits = editsOf(input, current)
-  const next = applySettingLines(current, edits)
+  const next = withEdits(current, editsOf(input, current))
   if (isPveTrue(next['disable'])) return []
   const affectsAll =
     input.password !== undefined ||
-    ['disable', 'username', 'fingerprint', 'options', 'is_mountpoint'].some((key) => key in edits)
+    ['disable', 'username', 'fingerprint', 'options', 'is_mountpoint'].some((key) =>
+      editedKeys(input, current).includes(key),
+    )
   const before = affectsAll ? [] : nodesServed(nodes, nodeListOf(current))
   return nodesServed(nodes, nodeListOf(next)).filter((node) => !before.includes(node))
 }
 
 function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { storage } = input
-  const { current, excluded, shorter, nodes } = readings
-  if (!current) return [block('storage', say('storage-config.missing', { storage }))]
+  const { excluded, shorter, nodes } = readings
+  const current = readings.entry ?? {}
   const type = current['type'] ?? ''
-  const edits = editsOf(input, current)
-  const keys = [...Object.keys(edits), ...(input.password ? ['password'] : [])]
+  const keys = [...editedKeys(input, current), ...(input.password ? ['password'] : [])]
   const possible: readonly string[] = contentTypesOf(type)
   const unsupported = [
     ...keys.filter((key) => typesWith[key]?.includes(type) === false),
@@ -196,12 +185,11 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...new Set([...unchecked, ...(input.nodes ?? []).filter((node) => !nodeListOf(current).includes(node))]),
   ]
   return listChecks(
-    quorateCheck(readings),
     keys.length === 0 && ok('same', say('config.same')),
     unsupported.length > 0 && block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') })),
     listed.length > 0 && nodeListChecks(nodes, listed),
     shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),
-    'options' in edits && warn('remount', say('storage-edit.remount')),
+    keys.includes('options') && warn('remount', say('storage-edit.remount')),
     uncheckedJobChecks(excluded?.uncheckedJobs),
     storageUserKinds.flatMap((users) =>
       excluded?.[users]?.length

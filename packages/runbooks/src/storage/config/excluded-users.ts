@@ -1,6 +1,7 @@
 import { isPveTrue, type StoredSettings } from '@steward/pve-format'
 import { dependentStoragesOf } from '@steward/verdicts'
 import type { PveReader } from '../../pve-reader.ts'
+import { readStorageConfigs } from './resource.ts'
 import { findJobsWritingTo } from './users.ts'
 
 /**
@@ -28,7 +29,7 @@ export async function findExcludedStorageUsers(
 ): Promise<ExcludedStorageUsers> {
   const nodes = await pve.cluster.nodes()
   const leaves = (node: string) => isOn(now, node) && !isOn(former, node)
-  const configs = nodes.some(({ name }) => leaves(name)) ? await pve.storage.configs() : []
+  const configs = nodes.some(({ name }) => leaves(name)) ? await readStorageConfigs(pve) : []
   const dependents = configs.filter(({ id }) => dependentStoragesOf(storage, configs).some((other) => other.id === id))
   const dependentsLostOn = (node: string) =>
     dependents.flatMap(({ id, settings }) => (leaves(node) && isOn(settings, node) ? [id] : []))
@@ -39,14 +40,14 @@ export async function findExcludedStorageUsers(
   const losesVolumes = (node: string) =>
     ['images', 'rootdir', 'iso'].some((content) => lostOn(node, content).length > 0)
   const mayReplicate = now['type'] === 'zfspool' && nodes.some(({ name }) => losesVolumes(name))
-  const replicationJobs = mayReplicate ? await pve.storage.replicationJobs() : []
+  const replicationJobs = mayReplicate ? await pve.get('/cluster/replication') : []
 
   const guests: string[] = []
   const replications: string[] = []
   for (const { name: node, online } of nodes) {
     if (!online || (!losesVolumes(node) && replicationJobs.length === 0)) continue
     for (const guest of await pve.node.guests(node)) {
-      const own = replicationJobs.filter(({ vmid }) => vmid === guest.vmid)
+      const own = replicationJobs.filter(({ guest: vmid }) => vmid === guest.vmid)
       if (!losesVolumes(node) && own.length === 0) continue
       const disks = await pve.guest.disks(guest)
       const contentOf = (volid: string) =>

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
-import { block, listChecks, warn, type PermissionRule } from '../../define-runbook.ts'
+import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -39,9 +39,3 @@ export const accessCheckStep = (storage: string, node: string): Step => ({
   waitSec: 10,
   undo: 'nothing-to-undo',
 })
-
-/** PVE hides a storage from users who may only configure it, so the result could not be verified. */
-export const storageConfigPermissions: readonly PermissionRule<{ storage: string }, unknown>[] = [
-  { privilege: 'Datastore.Allocate', on: '/storage', beforeReading: true },
-  { privilege: 'Datastore.Audit', or: 'Datastore.AllocateSpace', on: ({ storage }) => `/storage/${storage}` },
-]

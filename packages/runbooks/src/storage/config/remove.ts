@@ -1,74 +1,60 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
-import { pveshAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { storage as storageField } from '../../form/fields.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../../reader/errors.ts'
+import { defineOperation } from '../../resource/operations.ts'
 import { say } from '../../say.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { nodeListOf, nodesServed, readNodeStates, storageConfigPermissions } from './node-checks.ts'
-import { listNames, readStorageUsers, uncheckedJobChecks, type StorageUsers } from './users.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { nodeListOf, nodesServed, readNodeStates } from './node-checks.ts'
+import { findStorageConfig, storageResource } from './resource.ts'
+import { readStorageUsers, uncheckedJobChecks, type StorageUsers } from './users.ts'
 
 const Input = z.object({ storage: storageField() })
 type Readings = StorageUsers & {
-  quorate: boolean | null
   config: StorageConfigNow | null
   /** The owner of each backup on the storage; null if the backups could not be listed. */
   backupOwners: readonly (number | null)[] | null
 }
 
-const find = async (pve: PveReader, storage: string) =>
-  (await pve.storage.configs()).find(({ id }) => id === storage) ?? null
-
 /** Removes a storage from the configuration. Its data stays, but PVE deletes its password and encryption key. */
-export const storageRemove = defineRunbook<z.infer<typeof Input>, Readings>({
-  id: 'storage-remove',
+export const storageRemove = defineOperation(storageResource, 'remove', {
   input: Input,
-  subject: ({ storage: id }) => ({ kind: 'storage', id }),
-  async read({ storage }, pve) {
-    const config = await find(pve, storage)
+  async read({ storage }, pve): Promise<Readings> {
+    const config = await findStorageConfig(pve, storage)
     return {
-      quorate: await pve.cluster.quorate(),
       config,
       ...(config ? await readStorageUsers(storage, pve) : { dependents: [], guests: [], jobs: [], uncheckedJobs: [] }),
       backupOwners: config && (await readBackupOwners(config, pve)),
     }
   },
-  stored: upgradeWithDefaults(3, { dependents: [], uncheckedJobs: [] }),
+  stored: {
+    version: 4,
+    added: ({ config }: Readings) => ({ dependents: [], uncheckedJobs: [], entry: config?.settings ?? null }),
+  },
   title: ({ storage }) => say('storage-remove.title', { storage }),
   checks: ({ storage }, readings) => checksOf(storage, readings),
   confirm: ({ storage }) => storage,
   declaration: (_, { config }) =>
     config?.key ? say('storage-remove.declaration', { key: shortFingerprint(config.key) }) : null,
-  steps: ({ storage }, { config }) => [
-    {
-      id: 'remove',
-      title: say('storage-remove.title', { storage }),
-      act: pveshAct('DELETE /storage/{storage}', { storage }, { node: null }),
-      change: Object.entries(config?.settings ?? {})
-        .toSorted(([a], [b]) => a.localeCompare(b))
-        .map(([what, from]) => ({ what, from, to: null })),
+  steps: ({ storage }, { config }, write) => [
+    write({
       ...(config?.key && { deletes: [`encryption-key ${shortFingerprint(config.key)}`] }),
-      isAlreadyDone: async (pve) => (await find(pve, storage)) === null,
       // The user has only confirmed the loss of this key.
       guard: async (pve) =>
-        JSON.stringify(identityOf(await find(pve, storage))) === JSON.stringify(identityOf(config))
+        JSON.stringify(identityOf(await findStorageConfig(pve, storage))) === JSON.stringify(identityOf(config))
           ? null
           : say('storage-remove.changed', { storage }),
-      verify: async (pve) => ((await find(pve, storage)) ? say('storage-remove.still', { storage }) : null),
-      atomic: true,
       undo: { notPossible: say('storage-remove.no-undo') },
-    },
+    }),
   ],
   impact: (_, { config, guests }) => ({
     downtime: guests.length > 0 ? 'maybe' : 'none',
     data: config?.key ? 'lost' : 'settings',
     says: say(config?.key ? 'storage-remove.impact-key' : 'storage-remove.impact'),
   }),
-  permissions: storageConfigPermissions,
 })
 
 /** As long as in PVE's own interface. */
@@ -104,9 +90,7 @@ async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveRead
 
 function checksOf(storage: string, readings: Readings): RunCheck[] {
   const { config, dependents, guests, backupOwners } = readings
-  if (!config) return [block('storage', say('storage-config.missing', { storage }))]
   return listChecks(
-    quorateCheck(readings),
     // PVE always adds it again (pve-storage: src/PVE/Storage/Plugin.pm, parse_config).
     storage === 'local' && block('local', say('storage-remove.local')),
     dependents.map(({ id, through }) =>
@@ -120,7 +104,7 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
       : ok('guests', say('storage-remove.no-guests', { storage })),
     jobChecks(storage, readings),
     backupChecks(storage, backupOwners),
-    config.key && warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) })),
+    config?.key && warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) })),
   )
 }
 

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 
 const location = { type: 'pbs', server: 'pbs.example', datastore: 'main' }
 const configured = (settings: object, key: string | null = null): Situation => ({
-  'storage.configs': [{ id: 'vault', settings: { ...location, ...settings }, key }],
+  storageConfigs: [{ id: 'vault', settings: { ...location, ...settings }, key }],
 })
 const fingerprint = `${'aa:'.repeat(31)}aa`
 const add: Situation = {
@@ -62,7 +62,7 @@ test('a password among the mount options is refused, because plans and logs woul
   ).rejects.toMatchObject({ issues: [{ path: ['options'] }] })
 })
 
-testWrite('storage-remove', 'remove', existing, { sends: 'DELETE /storage/vault', done: { 'storage.configs': [] } })
+testWrite('storage-remove', 'remove', existing, { sends: 'DELETE /storage/vault', done: { storageConfigs: [] } })
 testWarnings('storage-remove', existing, [
   ['it has an encryption key', configured({}, 'aa:bb'), 'storage-remove.key'],
   ['the jobs cannot be read', { may: () => false }, 'storage-remove.jobs-unread'],
@@ -77,20 +77,20 @@ test('a removal is another plan once the storage has another key', async () => {
 })
 
 const withDependent: Situation = {
-  'storage.configs': [
+  storageConfigs: [
     { id: 'vault', settings: { type: 'nfs' }, key: null },
     { id: 'weekly', settings: { type: 'dir', path: '/mnt/pve/vault/weekly' }, key: null },
   ],
 }
 const jobWithDefaultStorage: Situation = {
-  'cluster.backupJobs': [{ id: 'nightly', enabled: true, storage: null, schedule: null, all: true, vmids: [] }],
+  jobs: { nightly: { all: '1' } },
   'backup.defaults': { storage: 'vault' },
 }
 const unreadDefaults: Situation = { ...jobWithDefaultStorage, 'backup.defaults': null }
 const replicated: Situation = {
   ...configured({ type: 'zfspool', content: 'images' }),
   'guest.disks': [{ key: 'scsi0', volid: 'vault:vm-101-disk-0' } as never],
-  'storage.replicationJobs': [{ id: '101-0', vmid: 101, target: 'birch', isRemoving: false, settings: {} }],
+  'GET /cluster/replication': [{ id: '101-0', guest: 101, target: 'birch' }],
 }
 testWarnings('storage-remove', existing, [
   ['another storage lies in it', withDependent, 'storage-remove.dependents'],

@@ -3,6 +3,8 @@ import { dependentStoragesOf, type DependentStorage } from '@steward/verdicts'
 import { warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { readStorageConfigs } from './resource.ts'
 
 /** The guests and jobs include those of the dependent storages. */
 export type StorageUsers = {
@@ -15,7 +17,7 @@ export type StorageUsers = {
 }
 
 export async function readStorageUsers(storage: string, pve: PveReader): Promise<StorageUsers> {
-  const dependents = dependentStoragesOf(storage, await pve.storage.configs())
+  const dependents = dependentStoragesOf(storage, await readStorageConfigs(pve))
   const affected = [storage, ...dependents.map(({ id }) => id)]
   const jobs = pve.may('/', 'Sys.Audit') ? await findJobsWritingTo(() => affected, pve) : null
   const guests = await Promise.all(affected.map((id) => pve.storage.guestsOn(id)))
@@ -33,15 +35,17 @@ export async function findJobsWritingTo(
   pve: PveReader,
 ): Promise<Record<'writing' | 'unchecked', { id: string; enabled: boolean }[]>> {
   const nodes = (await pve.cluster.nodes()).filter(({ name }) => storagesOn(name).length > 0)
-  const jobs = (nodes.length > 0 ? await pve.cluster.backupJobs() : []).filter(({ settings }) => !settings?.['dumpdir'])
+  const jobs = (nodes.length > 0 ? await pve.get('/cluster/backup') : []).flatMap(
+    ({ id, enabled, storage, node, dumpdir }) => (dumpdir ? [] : [{ id, enabled: enabled !== 0, storage, node }]),
+  )
   const defaults = new Map<string, string | undefined>()
   if (jobs.some(({ storage }) => !storage))
     for (const { name: node, online } of nodes) {
       const options = online ? await pve.backup.defaults({ node }) : null
       if (options) defaults.set(node, options['storage'])
     }
-  const nodesOf = ({ settings }: (typeof jobs)[number]) =>
-    nodes.map(({ name }) => name).filter((name) => (settings?.['node'] ?? name) === name)
+  const nodesOf = ({ node }: (typeof jobs)[number]) =>
+    nodes.map(({ name }) => name).filter((name) => (node ?? name) === name)
   const writing = jobs.filter((job) =>
     nodesOf(job).some((node) => storagesOn(node).includes(job.storage ?? defaults.get(node) ?? '')),
   )
@@ -55,8 +59,3 @@ export const uncheckedJobChecks = (jobs: readonly string[] = []): RunCheck[] =>
   jobs.length === 0
     ? []
     : [{ ...warn('jobs-unchecked', say('storage-config.jobs-unchecked', { names: listNames(jobs) })), unchecked: true }]
-
-const maxNamed = 20
-
-export const listNames = (names: readonly string[]): string =>
-  `${names.slice(0, maxNamed).join(', ')}${names.length > maxNamed ? ' …' : ''}`

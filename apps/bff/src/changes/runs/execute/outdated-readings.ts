@@ -1,4 +1,5 @@
-import { mayHaveChanged, type Act, type PveAct, type RunRecord } from '@steward/runbooks'
+import type { ChangeTopic } from '@steward/contracts'
+import { findRunbook, mayHaveChanged, type Act, type PveAct, type RunRecord } from '@steward/runbooks'
 import { readingDefinitions, type ReadingName } from '../../../pve/readers/reading-definitions.ts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'
@@ -74,18 +75,18 @@ export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): R
   return [...new Map(outdated.map((entry) => [`${entry.round} ${entry.target}`, entry])).values()]
 }
 
-/** These runs change things by hand or inside a guest, which their acts do not show. */
+const roundsByTopic: Partial<Record<ChangeTopic, readonly (ReadingName | 'addresses')[]>> = {
+  addresses: ['addresses'],
+  agent: ['agents'],
+  certificates: ['nodeCertificates'],
+  'disk-pools': ['nodeThinPools', 'nodeZfs'],
+  journal: ['nodeJournals'],
+  network: ['nodeNetwork'],
+}
+
+/** What a runbook declares. Its acts do not show what it changes by hand or inside a guest. */
 export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
   const { node, vmid }: { node?: string; vmid?: number } = Object(input)
-  const rounds: Readonly<Record<string, readonly (ReadingName | 'addresses')[]>> = {
-    'guest-own-address': ['addresses'],
-    'free-space': ['nodeThinPools', 'nodeZfs'],
-    'network-offloading-off': ['nodeJournals'],
-    'network-interface-up': ['nodeNetwork'],
-    'certificate-renew': ['nodeCertificates'],
-    'thin-pool-repair': ['nodeThinPools'],
-    'guest-agent': ['agents'],
-    'guest-grow-filesystem': ['agents'],
-  }
-  return (rounds[runbook] ?? []).map((round) => ({ round, target: node ?? String(vmid), withinMs: 0 }))
+  const rounds = findRunbook(runbook)?.changes?.flatMap((topic) => roundsByTopic[topic] ?? []) ?? []
+  return rounds.map((round) => ({ round, target: node ?? String(vmid), withinMs: 0 }))
 }

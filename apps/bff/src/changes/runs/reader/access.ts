@@ -1,5 +1,4 @@
 import type { ClusterReader } from '@steward/runbooks'
-import { readRoles } from '../../../pve/permissions/grants.ts'
 import type { ReaderContext } from './reader-context.ts'
 
 export const accessReads = ({
@@ -8,16 +7,11 @@ export const accessReads = ({
   cluster,
 }: Pick<ReaderContext, 'api' | 'translateErrors' | 'cluster'>): Pick<
   ClusterReader,
-  'readingToken' | 'privilegesOf' | 'rolePrivileges'
+  'readingToken' | 'privilegesOf'
 > => ({
   readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
   privilegesOf: (userid, path) =>
     translateErrors(async () =>
       Object.keys((await api().call('accessPermissions', { userid, path })).data[path] ?? {}),
     ),
-  rolePrivileges: (role) =>
-    translateErrors(async () => {
-      const privileges = (await readRoles(api())).get(role)
-      return privileges ? [...privileges] : null
-    }),
 })

@@ -1,14 +1,9 @@
 import { PveError } from '@steward/pve-client'
-import type { BackupReader, JobOptions } from '@steward/runbooks'
+import type { BackupReader } from '@steward/runbooks'
 import { backupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 export const backupReader = ({ api, translateErrors, clusterView }: ReaderContext): BackupReader => ({
-  job: (id) =>
-    translateErrors(async () => {
-      const job = (await api().call('clusterBackup', {})).data.find((backup) => backup.id === id)
-      return job ? toJobOptions(job) : null
-    }),
   guests: () =>
     translateErrors(async () =>
       (await api().call('clusterResources', { type: 'vm' })).data
@@ -55,28 +50,6 @@ export const backupReader = ({ api, translateErrors, clusterView }: ReaderContex
       ),
     ),
 })
-
-/** PVE lists these with a job, but they are no options. */
-const notOptions = new Set(['id', 'type', 'next-run', 'digest'])
-
-/** PVE returns property strings, such as the retention, as objects, but only accepts them as strings. */
-function toJobOptions(job: Readonly<Record<string, unknown>>): JobOptions {
-  const entries = Object.entries({ ...job, enabled: job['enabled'] ?? 1 })
-    .filter(
-      ([key, value]: [string, unknown]) => value !== undefined && !notOptions.has(key) && !(key === 'all' && !value),
-    )
-    // PVE's order changes with every call, and the plan must not.
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-  return {
-    options: Object.fromEntries(
-      entries.map(([key, value]) => [
-        key,
-        key === 'prune-backups' ? textOf(value).split(',').toSorted().join() : textOf(value),
-      ]),
-    ),
-    lists: entries.flatMap(([key, value]) => (Array.isArray(value) ? [key] : [])),
-  }
-}
 
 function textOf(value: unknown): string {
   if (Array.isArray(value)) return value.join('\n')

@@ -1,7 +1,6 @@
 import { PveError, unresolvedNodeName, type CallReply, type PveApi } from '@steward/pve-client'
 import type {
   AddressNow,
-  BackupJobNow,
   MembershipNow,
   RepositoryNow,
   QdeviceNow,
@@ -213,24 +212,6 @@ export async function readRepositories(api: PveApi, node: string) {
 export async function readUpdates(api: PveApi, node: string): Promise<UpdateNow[]> {
   const { data } = await api.call('nodeAptUpdates', { node })
   return data.map(({ Package, OldVersion, Version }) => ({ name: Package, from: OldVersion ?? null, to: Version }))
-}
-
-export async function readBackupJobs(api: PveApi): Promise<BackupJobNow[]> {
-  const { data } = await api.call('clusterBackup', {})
-  return data.map((job) => ({
-    id: job.id,
-    enabled: job.enabled !== 0,
-    storage: job.storage ?? null,
-    schedule: job.schedule ?? null,
-    all: job.all === 1,
-    vmids: (job.vmid ?? '').split(',').filter(Boolean).map(Number),
-    settings: Object.fromEntries(
-      Object.entries(job)
-        // The time of the next run is left out, because it changes by itself.
-        .filter(([key, value]) => value !== undefined && key !== 'id' && key !== 'type' && key !== 'next-run')
-        .map(([key, value]) => [key, typeof value === 'string' ? value : JSON.stringify(value)]),
-    ),
-  }))
 }
 
 export async function readNotifications(api: PveApi) {

@@ -1,13 +1,12 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import { accessReads } from './access.ts'
 import {
-  readBackupJobs,
+  readCorosyncFileVersion,
   readMembership,
   readNodeQuorum,
   readNotifications,
   readOfflineNodes,
   readQdevice,
-  readCorosyncFileVersion,
 } from './cluster-reads.ts'
 import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
@@ -16,7 +15,6 @@ import { readOwnSettings } from './own-settings.ts'
 import { brokenServiceOf } from '../../../pve/readers/rounds/view-rounds.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
-import { readAccessNames, readVersionedSettings } from './versioned-settings.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
@@ -82,14 +80,11 @@ export const clusterReader = (
   pools: () => translateErrors(async () => (await api().call('pools', {})).data.map(({ poolid }) => poolid)),
   usedAddresses: () => translateErrors(() => readUsedAddresses({ api, view: clusterView(), entry })),
 
-  backupJobs: () => translateErrors(() => readBackupJobs(api())),
   notifications: () => translateErrors(() => readNotifications(api())),
   shutdownPolicy: () => translateErrors(() => readShutdownPolicy(api())),
   ownSettings: () => translateErrors(() => readOwnSettings(api())),
-  kept: (kind, id) => translateErrors(() => readVersionedSettings(api(), kind, id)),
   haRulesOf: (sid) => translateErrors(() => readHaRulesOf(api(), sid)),
   haGroups: () => translateErrors(() => readHaGroups(api())),
-  accessNames: () => translateErrors(() => readAccessNames(api())),
   savedWith,
   changesOf,
 })

@@ -27,7 +27,6 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     ...guestsOfNode(context, onGuest),
     ...networkReads(context),
     ...addressReads(context),
-    ...settingReads(context),
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
@@ -67,27 +66,6 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
       translateErrors(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
   }
 }
-
-const settingReads = ({
-  api,
-  translateErrors,
-}: ReaderContext): Pick<NodeReader, 'options' | 'certificateExpiry' | 'backupTmpdir'> => ({
-  options: (node) =>
-    translateErrors(async () => {
-      const { data } = await api().call('nodeConfig', { node })
-      return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, String(value)]))
-    }),
-  certificateExpiry: (node, file) =>
-    translateErrors(async () => {
-      const { data } = await api().call('nodeCertificates', { node })
-      return data.find(({ filename }) => filename === file)?.notafter ?? null
-    }),
-  backupTmpdir: (node) =>
-    translateErrors(async () => {
-      const { tmpdir } = (await api().call('backupDefaults', { node })).data
-      return typeof tmpdir === 'string' ? tmpdir : null
-    }),
-})
 
 const guestsOfNode = (
   context: ReaderContext,

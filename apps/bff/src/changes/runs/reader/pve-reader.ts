@@ -1,3 +1,4 @@
+import { readPath } from '@steward/pve-client'
 import { ReadRefused, type PveReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
@@ -71,6 +72,7 @@ export function createPveReader({
   const clusterReads = clusterReader(context, { entry, vmids, savedWith, changesOf })
 
   return {
+    get: (path, ...[args]) => translateErrors(() => readPath(api(), path, args)),
     backup: backupReader(context),
     cluster: clusterReads,
     safety: safetyReader(context, clusterReads, ownerAccess),

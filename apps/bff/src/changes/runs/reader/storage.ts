@@ -1,11 +1,10 @@
 import {
+  parseAppliance,
   parseDisk,
+  parseRetentionRules,
+  stripStoragePrefix,
   type ConfigValues,
   type StorageVolume,
-  parseAppliance,
-  parseRetentionRules,
-  storableSettingsOf,
-  stripStoragePrefix,
 } from '@steward/pve-format'
 import { ReadRefused, type FileNow, type StorageReader } from '@steward/runbooks'
 import { backupFlags, type backupReads } from './backups.ts'
@@ -23,14 +22,6 @@ export const storageReader = (
   { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => translateErrors(() => readStorageSettings(api())),
-  configs: () =>
-    translateErrors(async () =>
-      (await api().call('storageConfig', {})).data.map((row) => ({
-        id: row.storage,
-        settings: storableSettingsOf(row, /^(storage|digest)$/),
-        key: row['encryption-key'] ?? null,
-      })),
-    ),
   whyInactive: (place) =>
     translateErrors(async () => {
       if ((await api().call('storageStatus', place)).data.active) return null
@@ -51,23 +42,6 @@ export const storageReader = (
         return row?.name && view.view.access.row.guests(row) ? `${row.name} (${vmid})` : String(vmid)
       })
   },
-  replicationJobs: () =>
-    translateErrors(async () =>
-      (await api().call('clusterReplication', {})).data.map((job) => ({
-        id: job.id,
-        vmid: job.guest,
-        target: job.target,
-        isRemoving: job.remove_job !== undefined,
-        settings: storableSettingsOf(job, /^(id|digest|guest|jobnum)$/),
-      })),
-    ),
-  replicationStatus: ({ node, id }) =>
-    translateErrors(async () => {
-      const job = (await api().call('nodeReplication', { node })).data.find((replication) => replication.id === id)
-      if (!job) return null
-      const { last_sync: syncedAt = 0, last_try: triedAt = 0, pid, fail_count: failures, error = '?' } = job
-      return { syncedAt, triedAt, isRunning: pid !== undefined, error: failures ? error : null }
-    }),
   on: (node) => readStoragesNow(clusterView(), node, api()),
   kind: (node, storage) =>
     [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,

@@ -1,3 +1,4 @@
+import { resources, toEdits, withEdits, type Resource } from '@steward/runbooks'
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
 import { guestUpdateCases } from './harness-cases/guest-updates.ts'
@@ -13,6 +14,7 @@ import type { HarnessCase } from './harness-rig.ts'
 
 /** At least one world for each runbook in which it can be carried out, and more if its steps differ. */
 export const cases: readonly HarnessCase[] = [
+  ...resources.flatMap(casesOf),
   ...guestCases,
   ...hardwareCases,
   ...settingCases,
@@ -25,3 +27,15 @@ export const cases: readonly HarnessCase[] = [
   ...clusterCases,
   ...remedyCases,
 ]
+
+function casesOf({ kind, path, form, examples }: Resource): HarnessCase[] {
+  if (!examples) return []
+  const { scenario, inputs } = examples
+  const firstCall = { method: 'POST', path, args: withEdits(null, toEdits(inputs[`${kind}-create`] ?? {})) } as const
+  return Object.entries(inputs).map(([runbook, input]) => ({
+    runbook,
+    scenario,
+    input,
+    ...(form && runbook !== `${kind}-create` && { firstCall }),
+  }))
+}

@@ -1,5 +1,13 @@
 import { randomUUID } from 'node:crypto'
-import { createApi, createTransport, signIn, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
+import {
+  type RawCall,
+  createApi,
+  createTransport,
+  signIn,
+  type PveApi,
+  type PveAuth,
+  type PveTransport,
+} from '@steward/pve-client'
 import {
   reportSpace,
   commandInput,
@@ -39,6 +47,8 @@ export type HarnessCase = {
   pve?: string
   input: Json
   prepare?: readonly { type: string; [key: string]: unknown }[]
+  /** A call that is sent first, such as the one that adds the entry to edit. */
+  firstCall?: RawCall
   /** Adds this running task to the input, as `upid`. */
   withTask?: { node: string; type: string }
   /** Adds the newest backup of the guest, or of another one, on this storage to the input, with a node that can read it. */
@@ -124,7 +134,14 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   connection.clock = clock
   const { transport, auth } = connection
   const api = createApi(transport, auth)
-  const entered = JSON.stringify([testCase.scenario, testCase.pve, testCase.prepare, testCase.joins])
+  if (testCase.firstCall) await api.callRaw(testCase.firstCall)
+  const entered = JSON.stringify([
+    testCase.scenario,
+    testCase.pve,
+    testCase.prepare,
+    testCase.joins,
+    testCase.firstCall,
+  ])
   const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
   begins.set(entered, reading)
   const { source, rights: permissions, text: worldBefore } = await reading

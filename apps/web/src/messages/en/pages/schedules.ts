@@ -16,7 +16,7 @@ export const schedules = {
   backupsFailed_one: 'last backup of {{count}} guest failed',
   backupsFailed_other: 'last backup of {{count}} guests failed',
   backupsDone: '{{done}} of {{total}} backed up',
-  replicationJob: 'Replicate {{name}} to {{target}}',
+  replicationJob: 'Replication: {{name}}',
   keepsCount: 'keeps {{number}}',
   keepsDays_one: 'keeps them {{count}} day',
   keepsDays_other: 'keeps them {{count}} days',

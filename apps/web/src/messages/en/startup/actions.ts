@@ -76,7 +76,6 @@ export const actions = {
   'storage-add': 'Add storage',
   'storage-edit': 'Edit options',
   'storage-remove': 'Remove',
-  'replication-create': 'Add replication job',
   'guest-update': 'Update',
   keep: 'Keep',
   'restore-test': 'Test restore',

@@ -18,7 +18,7 @@ export const schedules = translationOf<typeof english>()({
   backupJob: '备份作业 {{name}}',
   backupsFailed_other: '{{count}} 台客户机的上次备份失败',
   backupsDone: '已备份 {{done}}/{{total}} 台客户机',
-  replicationJob: '将 {{name}} 复制到 {{target}}',
+  replicationJob: '复制：{{name}}',
   keepsCount: '保留 {{number}} 个',
   keepsDays_other: '保留 {{count}} 天',
   'result-running': '执行中',

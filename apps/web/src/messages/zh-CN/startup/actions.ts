@@ -78,7 +78,6 @@ export const actions = translationOf<typeof english>()({
   'storage-add': '添加存储',
   'storage-edit': '编辑选项',
   'storage-remove': '删除',
-  'replication-create': '添加复制作业',
   'guest-update': '更新',
   keep: '保留',
   'restore-test': '测试还原',

@@ -3,9 +3,10 @@ import type { ConfigValues } from '@steward/pve-format'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { serverNow } from '../../../api/index.ts'
 import { formatClock } from '../../../format/index.ts'
-import { RowForm, type RowFormState, RowPlan } from '../../../forms/index.ts'
+import { RowForm, type RowFormState } from '../../../forms/index.ts'
 import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
+import { RowPlan } from '../../../row-editor/index.ts'
 import { nextNight } from '../../../runs/index.ts'
 import { Button, cx, UntrustedText } from '../../../ui/index.ts'
 import { CapacityImpact } from './CapacityImpact.tsx'
@@ -47,7 +48,7 @@ export function RowEditor(props: Props) {
 const moments = ['pending', 'tonight', 'now'] as const
 type Moment = (typeof moments)[number]
 
-function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Props & RowFormState) {
+function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Props & Omit<RowFormState, 'changes'>) {
   const t = useT()
   const formId = useId()
   const column = useRef<HTMLDivElement>(null)

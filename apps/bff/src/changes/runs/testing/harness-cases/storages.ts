@@ -43,8 +43,4 @@ export const storageCases: readonly HarnessCase[] = [
     prepare: [{ type: 'guest-set', vmid: 103, diskUsed: 0.95 }],
     byHand: { type: 'guest-grow-partitions', vmid: 103 },
   },
-  { runbook: 'replication-create', scenario: 'two-nodes', input: { vmid: 103, target: 'pve1', rate: 50 } },
-  { runbook: 'replication-edit', scenario: 'two-nodes', input: { id: '100-0', schedule: '*/5', enabled: false } },
-  { runbook: 'replication-run', scenario: 'two-nodes', input: { id: '101-0' } },
-  { runbook: 'replication-remove', scenario: 'two-nodes', input: { id: '101-0' } },
 ]

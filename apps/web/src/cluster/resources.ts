@@ -1,0 +1,21 @@
+import { resourceCatalog, resourceKinds, type ResourceKind } from '@steward/contracts'
+import { apiQuery } from '../api/index.ts'
+import { localeOf, type T } from '../messages/index.ts'
+
+/** The lists of a tab, such as `cluster/pools`. */
+export const resourcesOn = (page: string): ResourceKind[] =>
+  resourceKinds.filter((kind) => resourceCatalog[kind].list?.page === page)
+
+export function resourceNoun(t: T, kind: ResourceKind, count = 1): string {
+  const { noun } = resourceCatalog[kind]
+  return noun[localeOf(t) === 'en' && count !== 1 ? 'plural' : localeOf(t)]
+}
+
+/** The noun at the start of a heading. */
+export const resourceLabel = (t: T, kind: ResourceKind, count = 1): string =>
+  resourceNoun(t, kind, count).replace(/^./, (first) => first.toUpperCase())
+
+export const resourceQuery = (cluster: string, kind: ResourceKind) => ({
+  ...apiQuery('listEntries', { params: { cluster, kind } }),
+  staleTime: 10_000,
+})

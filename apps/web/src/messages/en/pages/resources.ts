@@ -1,0 +1,16 @@
+export const resources = {
+  add: 'Add {{noun}}',
+  none: 'No {{noun}}',
+  total: '{{total}} {{noun}}',
+  failed: '{{failed}} of {{total}} {{noun}} failed',
+  filter: 'Filter {{noun}}',
+  noMatch: 'Nothing matches the filter',
+  ago: '{{age}} ago',
+  succeeded: 'last success {{age}} ago',
+  versions: 'Versions',
+  setting: 'Setting',
+  before: 'Before',
+  after: 'After',
+  yes: 'yes',
+  no: 'no',
+} as const

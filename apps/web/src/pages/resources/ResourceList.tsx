@@ -1,0 +1,115 @@
+import { resourceCatalog, type ResourceKind, type ResourceRows } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { toApiError, useNow } from '../../api/index.ts'
+import {
+  clusterAuditPermission,
+  ErrorNotice,
+  findingDisplayState,
+  PveQueryBoundary,
+  resourceLabel,
+  resourceNoun,
+  resourceQuery,
+  resourcesOn,
+  useClusterId,
+  useFindings,
+} from '../../cluster/index.ts'
+import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
+import { useT } from '../../messages/index.ts'
+import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { Loading, SearchBox, WithRunStrings } from '../../ui/index.ts'
+import { ObjectProblems } from '../findings/index.ts'
+import { Row } from './Row.tsx'
+
+const maxUnfilteredRows = 15
+
+/** All editable lists of a tab. */
+export const ResourceLists = ({ page }: { page: string }) => (
+  <WithRunStrings fallback={<Loading />}>
+    {resourcesOn(page).map((kind) => (
+      <ResourceList key={kind} kind={kind} />
+    ))}
+  </WithRunStrings>
+)
+
+function ResourceList({ kind }: { kind: ResourceKind }) {
+  const query = useQuery({
+    ...resourceQuery(useClusterId(), kind),
+    refetchInterval: 30_000,
+    refetchOnMount: 'always',
+    select: (data) => ({ data }),
+  })
+  useAfterChanges([kind], () => void query.refetch())
+  return (
+    <PveQueryBoundary query={query} right={resourceCatalog[kind].list?.audit ?? clusterAuditPermission}>
+      {(list) => (
+        <>
+          {query.error && <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />}
+          <Rows kind={kind} list={list} />
+        </>
+      )}
+    </PveQueryBoundary>
+  )
+}
+
+function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind; list: ResourceRows }) {
+  const t = useT()
+  const now = useNow()
+  const editor = useOpenEditor()
+  const [filter, setFilter] = useState('')
+  const create = [...useOfferedRunbooks()].find((id) => id === `${kind}-create`)
+  const problems = useFindings().rows.filter(
+    (row) => rules.includes(row.rule) && findingDisplayState(row, now) === 'open',
+  )
+  const [label, plural] = [resourceLabel(t, kind, 0), { noun: resourceNoun(t, kind, 0) }]
+  const add = t('resources:add', { noun: resourceNoun(t, kind) })
+  const shown = rows.filter(({ id, name, note }) =>
+    `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
+  )
+  return (
+    <section aria-label={label} className="grid grid-cols-1 pt-3 pb-7 text-sm">
+      <ObjectProblems rows={problems} />
+      <div className="flex min-h-9 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line-2 pb-1">
+        <h2 className="me-auto font-semibold">{label}</h2>
+        {(rows.length > maxUnfilteredRows || filter !== '') && (
+          <SearchBox
+            placeholder={t('resources:filter', plural)}
+            label={t('resources:filter', plural)}
+            searchText={filter}
+            onSearch={setFilter}
+          />
+        )}
+        {create && !unavailable && (
+          <button
+            type="button"
+            data-edit={kind}
+            className="tap cursor-pointer link-action"
+            onClick={() => editor.setOpen(kind)}
+          >
+            {add}
+          </button>
+        )}
+      </div>
+      {create && editor.open === kind && <InlineRun title={add} runbook={create} label={add} onClose={editor.close} />}
+      {shown.length === 0 ? (
+        <p className="py-3 text-ink-2">
+          {rows.length > 0
+            ? t('resources:noMatch')
+            : unavailable
+              ? translateRunMessage(t, unavailable)
+              : t('resources:none', plural)}
+        </p>
+      ) : (
+        <ul aria-label={label}>
+          {shown.map((row) => (
+            <Row
+              key={row.id}
+              {...{ kind, row, editor }}
+              hasProblem={problems.some(({ subject }) => subject.id.split('/').includes(row.id))}
+            />
+          ))}
+        </ul>
+      )}
+    </section>
+  )
+}

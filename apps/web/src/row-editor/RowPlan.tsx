@@ -1,0 +1,83 @@
+import { type RunPlan, uncheckedRequest } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
+import { ErrorNotice, FormError, useClusterId } from '../cluster/index.ts'
+import { useT } from '../messages/index.ts'
+import { paths } from '../routes/index.ts'
+import {
+  followRun,
+  needsFullPlan,
+  PlanSummary,
+  StartBar,
+  toPlanSearch,
+  usePlan,
+  type RunRequest,
+} from '../runs/index.ts'
+import { ButtonLink, Loading, Notice } from '../ui/index.ts'
+
+type PlanProps = {
+  runRequest: RunRequest
+  label: string
+  formId: string
+  /** Nothing has been edited, so the plan is only shown for its checks. */
+  isPreview?: boolean
+  renderDetails?: (plan: RunPlan) => ReactNode
+  startAt?: { from: number; until: number } | undefined
+  cancel: ReactNode
+  onClose: () => void
+}
+
+/** A row does not show the steps, which otherwise say that they can be undone. */
+function withUndo(plan: RunPlan): RunPlan {
+  const undos = plan.steps.flatMap(({ undo }) => undo ?? [])
+  if (undos.length === 0 || undos.some((undo) => !undo.possible || undo.onlyIfFailed)) return plan
+  return { ...plan, checks: [...plan.checks, { id: 'undo', level: 'ok', says: { key: 'config.can-undo' } }] }
+}
+
+/** The plan beside the fields of an open row, with its start button. */
+export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails, ...start }: PlanProps) {
+  const t = useT()
+  const cluster = useClusterId()
+  const view = usePlan(runRequest, (id) => {
+    followRun(cluster, id)
+    onClose()
+  })
+  const { plan, error } = view
+  if (!plan)
+    return (
+      <>
+        {!error ? (
+          <Loading rows={3} what={t('run:planReading')} />
+        ) : error.code === 'bad-input' ? (
+          <FormError error={error} />
+        ) : (
+          <ErrorNotice error={error} onAgain={view.again} />
+        )}
+        <p className="-ms-2">{cancel}</p>
+      </>
+    )
+  // The plan's own input has a reference in place of a password.
+  const fullPlan = paths.planRun(cluster, toPlanSearch(uncheckedRequest(plan)))
+  return (
+    <>
+      {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
+      <PlanSummary plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)} />
+      {renderDetails?.(plan)}
+      {isPreview ? (
+        <p className="-ms-2">{cancel}</p>
+      ) : needsFullPlan(plan) ? (
+        <p className="flex gap-2">
+          <ButtonLink {...fullPlan}>{t('run:fullPlan')}</ButtonLink>
+          {cancel}
+        </p>
+      ) : (
+        <StartBar plan={plan} view={view} {...start}>
+          {cancel}
+          <Link {...fullPlan} className="link-action tap ms-auto">
+            {t('run:fullPlan')}
+          </Link>
+        </StartBar>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,2 @@
+export { EditorFrame } from './EditorFrame.tsx'
+export { RowPlan } from './RowPlan.tsx'

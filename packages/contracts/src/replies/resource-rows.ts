@@ -1,0 +1,39 @@
+import { z } from 'zod'
+import { TranslatableMessage } from './run-plans.ts'
+import { VersionSettings } from './versions.ts'
+
+export const ResourceAction = z.object({
+  title: TranslatableMessage,
+  runbook: z.string(),
+  input: z.record(z.string(), z.unknown()),
+  opensForm: z.boolean().describe('The input only names the entry; the fields to change have to be added.'),
+})
+export type ResourceAction = z.infer<typeof ResourceAction>
+
+export const ResourceRow = z.object({
+  id: z.string(),
+  name: z.string(),
+  note: z.string().nullable(),
+  meaning: z.array(TranslatableMessage).describe('What the entry does, in words.'),
+  guests: z.array(z.int()).describe('The VMIDs of the guests that it is about.'),
+  state: z
+    .object({
+      mark: z.enum(['ok', 'off', 'busy', 'critical', 'unknown']),
+      says: TranslatableMessage,
+      succeededAt: z.number().nullable().describe('When a job last succeeded (Unix seconds).'),
+      error: z.string().nullable().describe("PVE's own message."),
+    })
+    .nullable(),
+  nextAt: z.number().nullable().describe('When a job runs next (Unix seconds).'),
+  settings: VersionSettings,
+  actions: z.array(ResourceAction).describe('The most likely first.'),
+})
+export type ResourceRow = z.infer<typeof ResourceRow>
+
+export const ResourceRows = z.object({
+  purpose: TranslatableMessage,
+  unavailable: TranslatableMessage.nullable().describe('Why nothing can be added in this cluster.'),
+  rules: z.array(z.string()).describe('The rules that report problems of these entries.'),
+  rows: z.array(ResourceRow),
+})
+export type ResourceRows = z.infer<typeof ResourceRows>

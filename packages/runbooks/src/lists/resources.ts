@@ -1,0 +1,11 @@
+import { jobResource } from '../backup-job/resource.ts'
+import { replicationResource } from '../replication/resource.ts'
+import type { Resource } from '../resource/define-resource.ts'
+import { haResource } from '../settings/ha-resource.ts'
+import { storageResource } from '../storage/config/resource.ts'
+
+/** PVE's lists that Steward edits. Run `pnpm generate` after adding one. */
+export const resources: readonly Resource[] = [storageResource, haResource, jobResource, replicationResource]
+
+export const findResource = (kind: string): Resource | null =>
+  resources.find((resource) => resource.kind === kind) ?? null

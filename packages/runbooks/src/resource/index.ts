@@ -1,0 +1,11 @@
+/** All that the definition of a resource usually needs. */
+export { block, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+export type { PveReader } from '../pve-reader.ts'
+export { say } from '../say.ts'
+export { listNames } from '../shared/list-names.ts'
+export { defineResource, type ListView } from './define-resource.ts'
+export { readEntry, type Entry } from './entries.ts'
+export { calendarEvent, comment, describeCalendarEvent } from './fields.ts'
+export { editableFields } from './form-runbooks.ts'
+export { defineOperation, readResource, toEdits, type EntryReadings } from './operations.ts'
+export { jobActions, jobState, rowAction, type JobState } from './rows.ts'

@@ -1,0 +1,74 @@
+import type { ResourceAction, ResourceRows, ResourceRow } from '@steward/contracts'
+import { compareNames } from '../form/suggest.ts'
+import { say, type RunMessageKey } from '../say.ts'
+import type { JsonObject, ListContext, Resource } from './define-resource.ts'
+import { readEntries } from './entries.ts'
+
+export const rowAction = (title: RunMessageKey, runbook: string, input: JsonObject): ResourceAction => ({
+  title: say(title),
+  runbook,
+  input,
+  opensForm: false,
+})
+
+const editAction = (runbook: string, input: JsonObject): ResourceAction => ({
+  ...rowAction('resource.verb-edit', runbook, input),
+  opensForm: true,
+})
+
+const jobMarks = {
+  succeeded: 'ok',
+  never: 'off',
+  paused: 'off',
+  running: 'busy',
+  removing: 'busy',
+  failed: 'critical',
+  unknown: 'unknown',
+} as const
+export type JobState = keyof typeof jobMarks
+
+/** The state of an entry that PVE runs on a schedule. PVE keeps a job's last error while it runs again. */
+export const jobState = (state: JobState, succeededAt?: number, error?: string): ResourceRow['state'] => ({
+  mark: jobMarks[state],
+  says: say(`resource.state-${state}`),
+  succeededAt: succeededAt || null,
+  error: (state === 'failed' && error) || null,
+})
+
+/** Edit, run, and pause or resume, the most likely first. `KIND-edit` must take `enabled`. */
+export function jobActions(kind: string, id: string, state: JobState): ResourceAction[] {
+  const [edit, run] = [editAction(`${kind}-edit`, { id }), rowAction('resource.verb-run', `${kind}-run`, { id })]
+  if (state === 'paused') return [rowAction('resource.verb-resume', `${kind}-edit`, { id, enabled: true }), edit]
+  const pause = rowAction('resource.verb-pause', `${kind}-edit`, { id, enabled: false })
+  return state === 'failed' ? [run, edit, pause] : [edit, run, pause]
+}
+
+/** A list in words; null for a resource that has no list of its own. */
+export async function describeList(resource: Resource, context: ListContext): Promise<ResourceRows | null> {
+  const { kind, idKey, list, form } = resource
+  if (!list) return null
+  const entries = (await readEntries(resource, context)).toSorted((a, b) => compareNames(a.id, b.id))
+  const rows = entries.map(async ({ id, settings }) => ({
+    id,
+    settings,
+    name: id,
+    note: settings['comment'] ?? null,
+    meaning: [],
+    guests: [],
+    state: null,
+    nextAt: null,
+    actions: form
+      ? [
+          editAction(`${kind}-edit`, { [idKey]: id }),
+          rowAction('resource.verb-remove', `${kind}-remove`, { [idKey]: id }),
+        ]
+      : [],
+    ...(await list.describe({ id, settings }, context)),
+  }))
+  return {
+    purpose: say(list.purpose),
+    unavailable: list.whyUnavailable?.(context) ?? null,
+    rules: [...(list.rules ?? [])],
+    rows: await Promise.all(rows),
+  }
+}

@@ -1,0 +1,23 @@
+import { resources, revertRulesOf } from '@steward/runbooks'
+
+/** What the web app needs to know about each editable list without loading the runbooks. */
+export function resourceCatalog(): string {
+  const kindsOf = (some: typeof resources) => JSON.stringify(some.map(({ kind }) => kind))
+  const entries = resources.map((resource) => {
+    const { kind, idKey, noun, list } = resource
+    const summary = {
+      idKey,
+      noun,
+      list: list ? { page: list.page, audit: list.audit } : null,
+      revert: revertRulesOf(resource),
+    }
+    return `  '${kind}': ${JSON.stringify(summary)},`
+  })
+  return `// Written by \`pnpm generate\` from packages/runbooks/src/lists/resources.ts.
+export const resourceKinds = ${kindsOf(resources)} as const
+export const clusterResourceKinds: readonly string[] = ${kindsOf(resources.filter(({ list }) => list?.page.startsWith('cluster/')))}
+export const resourceCatalog = {
+${entries.join('\n')}
+}
+`
+}
