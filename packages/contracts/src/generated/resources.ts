@@ -1,9 +1,10 @@
 // Written by `pnpm generate` from packages/runbooks/src/lists/resources.ts.
-export const resourceKinds = ["storage","ha","job","replication"] as const
-export const clusterResourceKinds: readonly string[] = []
+export const resourceKinds = ["storage","ha","job","replication","pool"] as const
+export const clusterResourceKinds: readonly string[] = ["pool"]
 export const resourceCatalog = {
   'storage': {"idKey":"storage","noun":{"en":"storage","plural":"storages","zh-CN":"存储"},"list":null,"revert":{"keys":["blocksize","bwlimit","comstar_hg","comstar_tg","content","content-dirs","create-base-path","create-subdirs","data-pool","disable","domain","fingerprint","format","fs-name","fuse","is_mountpoint","krbd","lio_tpg","max-protected-backups","mkdir","monhost","mountpoint","namespace","nocow","nodes","nowritecache","options","pool","port","preallocation","prune-backups","saferemove","saferemove-stepsize","saferemove_throughput","server","shared","skip-cert-verification","smbversion","snapshot-as-volume-chain","sparse","subdir","tagged_only","username","zfs-base-path"],"addsAndRemoves":false}},
   'ha': {"idKey":"sid","noun":{"en":"HA resource","plural":"HA resources","zh-CN":"HA 资源"},"list":null,"revert":{"keys":["comment","failback","group","max_relocate","max_restart","state"],"addsAndRemoves":true}},
   'job': {"idKey":"id","noun":{"en":"backup job","plural":"backup jobs","zh-CN":"备份作业"},"list":{"page":"backups/jobs","audit":{"path":"/","privilege":"Sys.Audit"}},"revert":{"keys":["all","bwlimit","comment","compress","dumpdir","enabled","exclude","exclude-path","fleecing","ionice","lockwait","mailnotification","mailto","mode","node","notes-template","notification-mode","pbs-change-detection-mode","performance","pigz","pool","protected","prune-backups","quiet","remove","repeat-missed","schedule","script","stdexcludes","stop","stopwait","storage","tmpdir","vmid","zstd"],"addsAndRemoves":true}},
   'replication': {"idKey":"id","noun":{"en":"replication job","plural":"replication jobs","zh-CN":"复制作业"},"list":{"page":"backups/replication","audit":{"path":"/vms","privilege":"VM.Audit"}},"revert":{"keys":["schedule","rate","comment","disable"],"addsAndRemoves":false}},
+  'pool': {"idKey":"poolid","noun":{"en":"pool","plural":"pools","zh-CN":"资源池"},"list":{"page":"cluster/pools","audit":{"path":"/pool","privilege":"Pool.Audit"}},"revert":{"keys":["comment"],"addsAndRemoves":true}},
 }

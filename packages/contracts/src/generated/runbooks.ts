@@ -118,6 +118,9 @@ export type RunbookInputs = {
   'node-wake': { node: string }
   'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number> }
   'packages-refresh': {  }
+  'pool-create': { poolid: string; comment?: string | undefined }
+  'pool-edit': { poolid: string; comment?: string | null | undefined }
+  'pool-remove': { poolid: string }
   'pve-notifications': { url: string; key?: string | { secret: string; id: string } | undefined }
   'qdevice-remove': {  }
   'qdevice-setup': { address: string }
@@ -129,7 +132,7 @@ export type RunbookInputs = {
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
   'save-point-remove': { name: string; vmids: ReadonlyArray<number>; evenIfKept?: boolean | undefined }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }
-  'settings-put-back': { kind: "storage" | "ha" | "job" | "replication"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'settings-put-back': { kind: "storage" | "ha" | "job" | "replication" | "pool"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'storage-add': { type: "nfs" | "cifs" | "pbs" | "dir"; server?: string | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | undefined; export?: string | undefined; share?: string | undefined; subdir?: string | undefined; datastore?: string | undefined; nfs4?: boolean | undefined; path?: string | undefined; separateDisk?: boolean | undefined; mountPoint?: string | undefined; encrypt?: boolean | undefined; key?: string | { secret: string; id: string } | undefined; storage: string; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; domain?: string | undefined; namespace?: string | undefined; port?: number | undefined }
   'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
   'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }

@@ -54,6 +54,10 @@ async function add(call: ApiCall): Promise<null> {
   const id = call.needed('poolid')
   await requireWritableUserConfig(call, 'create pool failed')
   if (call.world.access.pools.has(id)) throw serverError(`create pool failed: pool '${id}' already exists`)
+  const [, parent, name = id] = /^(.*)\/([^/]+)$/.exec(id) ?? []
+  if (parent && !call.world.access.pools.has(parent))
+    throw serverError(`create pool failed: parent '${parent}' of pool '${id}' does not exist`)
+  if (!/^[a-z]/i.test(name)) throw serverError('create pool failed: pool name must start with a letter')
   call.world.access.pools.set(id, { comment: call.text('comment'), guests: new Set(), storages: new Set() })
   call.world.access.changed()
   return null
@@ -87,6 +91,8 @@ async function remove(call: ApiCall): Promise<null> {
   await requireWritableUserConfig(call, 'delete pool failed')
   const pool = poolOf(call)
   const id = call.needed('poolid')
+  const nested = [...call.world.access.pools.keys()].find((other) => other.startsWith(`${id}/`))
+  if (nested) throw serverError(`delete pool failed: pool '${id}' is not empty (contains pool '${nested}')`)
   if (pool.guests.size > 0 || pool.storages.size > 0) throw serverError(`delete pool failed: pool '${id}' is not empty`)
   call.world.access.pools.delete(id)
   call.world.access.changed()

@@ -3,9 +3,16 @@ import { replicationResource } from '../replication/resource.ts'
 import type { Resource } from '../resource/define-resource.ts'
 import { haResource } from '../settings/ha-resource.ts'
 import { storageResource } from '../storage/config/resource.ts'
+import { poolResource } from './pool.ts'
 
 /** PVE's lists that Steward edits. Run `pnpm generate` after adding one. */
-export const resources: readonly Resource[] = [storageResource, haResource, jobResource, replicationResource]
+export const resources: readonly Resource[] = [
+  storageResource,
+  haResource,
+  jobResource,
+  replicationResource,
+  poolResource,
+]
 
 export const findResource = (kind: string): Resource | null =>
   resources.find((resource) => resource.kind === kind) ?? null
