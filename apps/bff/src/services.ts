@@ -85,6 +85,7 @@ export type AppDeps = {
  * Creates the server's services and wires them together. Some depend on each other, such as sessions and runs: the
  * earlier one gets a function that is called only once everything exists.
  */
+// oxlint-disable-next-line max-lines-per-function -- only wires services together
 export async function createServices(deps: AppDeps) {
   const { config, clock, log, database, seal, certificate } = deps
   const hub = createEventStreamHub()

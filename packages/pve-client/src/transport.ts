@@ -1,47 +1,15 @@
-import { type Agent, type Dispatcher, WebSocket } from 'undici'
-import { type CircuitBreaker, type BreakerState, createCircuitBreaker } from './breaker.ts'
+import { WebSocket, type Dispatcher } from 'undici'
+import { createCircuitBreaker } from './breaker.ts'
 import { type AddressFilter, createHttpAgent } from './connector.ts'
+import { createEndpointSender, type EndpointHealth, type RequestRecord, type Member } from './endpoint-sender.ts'
 import { urlAuthority, checkEndpoint, type PveEndpoint } from './endpoint.ts'
-import { PveError, type PveErrorKind } from './errors.ts'
-import { classifyNodeResponse, isEndpointUnhealthy, mayFailOver, buildProbeRequest } from './failover.ts'
-import {
-  defaultTimeouts,
-  sendHttpRequest,
-  HttpRequestFailure,
-  maxReplyBytes,
-  type Timeouts,
-  type WireRequest,
-} from './http-request.ts'
-import { createNodeGate, NodeUnresponsiveError, type GatePermit } from './node-gate.ts'
+import { PveError } from './errors.ts'
+import { isEndpointUnhealthy, mayFailOver } from './failover.ts'
+import { defaultTimeouts, HttpRequestFailure, type Timeouts, type WireRequest } from './http-request.ts'
+import { createNodeGate } from './node-gate.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
-/** A record of one HTTP request, for statistics. Contains no parameters or secrets. */
-export type RequestRecord = {
-  /** Milliseconds of the transport's clock when it was sent. */
-  at: number
-  via: string
-  method: WireRequest['method']
-  call: string
-  /** A label that the caller chose for the request. */
-  purpose: string | null
-  status: number | null
-  /** Connection failure; null if there was a status. */
-  error: PveErrorKind | null
-  ms: number
-}
-
-export type EndpointHealth = {
-  name: string
-  host: string
-  port: number
-  /** `paused`: the endpoint is not used until `pausedUntil`. `trial`: the first request after a pause is in flight. */
-  state: BreakerState
-  pausedUntil: number | null
-  lastError: { kind: PveErrorKind; reason: string; at: number; seenFingerprint: string | null } | null
-  lastAnswerAt: number | null
-  /** Duration of the last answered request, null before the first. */
-  roundTripMs: number | null
-}
+export type { EndpointHealth, RequestRecord }
 
 export type PveTransport = {
   /** Replaces the endpoints. Connections are kept if host, port and fingerprint are the same. @throws TypeError */
@@ -85,27 +53,6 @@ export type TransportOptions = {
   maxReplyBytes?: number
 }
 
-type Member = {
-  key: string
-  endpoint: PveEndpoint
-  /**
-   * The endpoint's name before the cluster reported its node names, kept so that consoles issued earlier can still be
-   * opened.
-   */
-  formerName: string | null
-  agent: Agent
-  breaker: CircuitBreaker
-  lastError: EndpointHealth['lastError']
-  lastAnswerAt: number | null
-  roundTripMs: number | null
-}
-
-type Limits = {
-  deadline: number
-  /** Whether another endpoint can serve the same request. */
-  hasChoice: boolean
-}
-
 /** A node may have to start a VM before it can send a file from a backup. */
 const streamSilenceMs = 120_000
 
@@ -126,6 +73,7 @@ export function createTransport(options: TransportOptions): PveTransport {
   const toWallClock = (atMs: number | null) => (atMs === null ? null : Math.round(now() + atMs - monotonic()))
   const timeouts: Timeouts = { ...defaultTimeouts, ...options.timeouts }
   const gate = createNodeGate(now)
+  const sendTo = createEndpointSender({ ...options, gate, timeouts, now, monotonic })
   let members: Member[] = []
   let preferred = ''
 
@@ -155,126 +103,6 @@ export function createTransport(options: TransportOptions): PveTransport {
     for (const dropped of old.values()) dropped.agent.close().catch(() => dropped.agent.destroy())
   }
 
-  /** Sends and records one HTTP request. */
-  const attempt = async (member: Member, request: TransportRequest, limits: Limits): Promise<TransportReply> => {
-    const visit = await enter(member, request, limits)
-    const at = now()
-    const started = performance.now()
-    const startedOnClock = monotonic()
-    const { endpoint, breaker } = member
-    const record = (status: number | null, error: PveErrorKind | null): number => {
-      const ms = performance.now() - started
-      const { method, call, purpose = null } = request
-      options.onRequest?.({ at, via: endpoint.name, method, call, purpose, status, error, ms })
-      return ms
-    }
-    try {
-      const origin = `https://${urlAuthority(endpoint.host, endpoint.port)}`
-      const reply = await sendHttpRequest(member.agent, request, {
-        origin,
-        signal: request.signal,
-        remainingMs: limits.deadline - started,
-        answerMs: request.answerMs ?? timeouts.headersMs,
-        maxBytes: request.maxBytes ?? options.maxReplyBytes ?? maxReplyBytes,
-      })
-      const ms = record(reply.status, null)
-      visit.end(classifyNodeResponse(reply))
-      breaker.succeeded()
-      // Asking one node for its own view, or probing it, does not change where other requests go.
-      if (request.via === undefined && request.node === null) preferred = member.key
-      member.lastAnswerAt = now()
-      member.roundTripMs = ms
-      // Callers infer from the duration that PVE has waited, which a simulated PVE does on the given clock.
-      return { ...reply, via: endpoint.name, ms: Math.max(ms, monotonic() - startedOnClock), at: now() }
-    } catch (failure) {
-      if (!(failure instanceof HttpRequestFailure)) throw failure
-      const ms = record(null, failure.kind)
-      follow(member, visit, failure)
-      // A slow call, or one that another node has to answer, says nothing about this endpoint.
-      const own = !request.slow && (request.node === null || request.node === endpoint.name)
-      const silent = failure.kind === 'timeout' && own && ms >= timeouts.silenceMs
-      if (failure.kind !== 'aborted' && (!failure.sent || silent)) breaker.failed(monotonic())
-      else breaker.undecided()
-      if (failure.kind !== 'aborted') {
-        const { kind, message: reason, seenFingerprint } = failure
-        member.lastError = { kind, reason, at: now(), seenFingerprint }
-      }
-      throw failure
-    }
-  }
-
-  /** Waits until the nodes involved have responded to earlier calls. */
-  const enter = async (
-    { endpoint, breaker }: Member,
-    request: TransportRequest,
-    { deadline, hasChoice }: Limits,
-  ): Promise<GatePermit> => {
-    const ended = AbortSignal.any([
-      AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now()))),
-      ...(request.signal ? [request.signal] : []),
-    ])
-    try {
-      const isQuick = request.reading && !request.slow
-      return await gate.enter([endpoint.name, request.node], {
-        isQuick,
-        hasChoice,
-        together: request.together ?? false,
-        ended,
-      })
-    } catch (reason) {
-      breaker.undecided()
-      if (reason instanceof NodeUnresponsiveError)
-        throw new HttpRequestFailure('resting', reason.message, { sent: false })
-      if (request.signal?.aborted) throw new HttpRequestFailure('aborted', 'the call was aborted', { sent: false })
-      throw new HttpRequestFailure('timeout', 'an earlier call was not answered in time', { sent: false })
-    }
-  }
-
-  /** An abandoned call still blocks its worker, and its late response shows that the node has recovered. */
-  const follow = (member: Member, visit: GatePermit, { kind, later }: HttpRequestFailure) => {
-    if (!later) return visit.end('unknown')
-    visit.leave(kind === 'timeout')
-    void later.then((reply) => {
-      visit.end(reply ? classifyNodeResponse(reply) : 'unknown')
-      if (!reply) return
-      member.breaker.succeeded()
-      member.lastAnswerAt = now()
-    })
-  }
-
-  /**
-   * Probes the node with a fast call first. A slow or proxied call would hide that the node hangs, whereas a hung probe
-   * blocks only one worker.
-   */
-  const prove = async (member: Member, request: TransportRequest, limits: Limits): Promise<void> => {
-    const { name } = member.endpoint
-    const isProxied = request.node !== null && request.node !== name
-    const isLong = request.slow || !request.reading
-    if (!isLong && !isProxied) return
-    const nodes = [name, ...(isLong && isProxied ? [request.node] : [])]
-    for (const node of nodes)
-      if (node !== null && gate.isStale(node))
-        await attempt(member, { ...buildProbeRequest(request, node === name ? null : node), via: name }, limits)
-  }
-
-  /** Makes all attempts on one endpoint. A read is retried after a lost connection. */
-  const ask = async (member: Member, request: TransportRequest, limits: Limits): Promise<TransportReply> => {
-    try {
-      await prove(member, request, limits)
-    } catch (failure) {
-      if (!(failure instanceof HttpRequestFailure) || !failure.sent) throw failure
-      throw new HttpRequestFailure('resting', `${member.endpoint.name} does not answer: ${failure.message}`, {
-        sent: false,
-      })
-    }
-    try {
-      return await attempt(member, request, limits)
-    } catch (failure) {
-      if (!(failure instanceof HttpRequestFailure) || failure.kind !== 'reset' || !request.reading) throw failure
-      return attempt(member, request, limits)
-    }
-  }
-
   const candidates = (request: TransportRequest): Member[] => {
     if (request.via !== undefined) return members.filter((member) => member.endpoint.name === request.via)
     const open = members.filter(({ endpoint }) => !endpoint.aside)
@@ -295,23 +123,6 @@ export function createTransport(options: TransportOptions): PveTransport {
       : inOrder
   }
 
-  const toError = (request: TransportRequest, via: string | null, failure: HttpRequestFailure): PveError => {
-    const { kind, message: reason, seenFingerprint, cause } = failure
-    const passing = kind === 'unreachable' || kind === 'timeout' || kind === 'reset'
-    const retryable = passing && (request.reading || !failure.sent)
-    return new PveError({
-      kind,
-      reason,
-      call: request.call,
-      path: request.path,
-      via,
-      retryable,
-      sent: failure.sent,
-      seenFingerprint,
-      cause,
-    })
-  }
-
   const send = async (request: TransportRequest): Promise<TransportReply> => {
     if (request.signal?.aborted)
       throw toError(request, null, new HttpRequestFailure('aborted', 'the call was aborted', { sent: false }))
@@ -325,10 +136,12 @@ export function createTransport(options: TransportOptions): PveTransport {
         continue
       }
       try {
-        const reply = await ask(member, request, {
+        const reply = await sendTo(member, request, {
           deadline,
           hasChoice: request.node === null && member !== selected.at(-1),
         })
+        // Asking one node for its own view, or probing it, does not change where other requests go.
+        if (request.via === undefined && request.node === null) preferred = member.key
         if (!isEndpointUnhealthy(request, reply)) return reply
         outcome = reply
       } catch (failure) {
@@ -409,5 +222,22 @@ function pausedError(request: TransportRequest, member: Member, now: number): Pv
     via: member.endpoint.name,
     retryable: true,
     seenFingerprint,
+  })
+}
+
+const toError = (request: TransportRequest, via: string | null, failure: HttpRequestFailure): PveError => {
+  const { kind, message: reason, seenFingerprint, cause } = failure
+  const passing = kind === 'unreachable' || kind === 'timeout' || kind === 'reset'
+  const retryable = passing && (request.reading || !failure.sent)
+  return new PveError({
+    kind,
+    reason,
+    call: request.call,
+    path: request.path,
+    via,
+    retryable,
+    sent: failure.sent,
+    seenFingerprint,
+    cause,
   })
 }

@@ -139,22 +139,6 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     })
   }
 
-  async function read(reply: IncomingMessage, host: string): Promise<string> {
-    const chunks: Buffer[] = []
-    let bytes = 0
-    try {
-      for await (const chunk of reply) {
-        if (!Buffer.isBuffer(chunk)) continue
-        bytes += chunk.length
-        if (bytes > textBytes) throw new ExternalError('too-large', host, `more than ${textBytes} bytes`)
-        chunks.push(chunk)
-      }
-    } catch (error) {
-      throw toOutside(error, host)
-    }
-    return Buffer.concat(chunks).toString('utf8')
-  }
-
   /** Follows redirects itself, and checks each address like the first. */
   async function open(text: string, { method, headers: own }: Query, signal: AbortSignal) {
     const via: string[] = []
@@ -175,7 +159,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     async text(address) {
       const signal = AbortSignal.timeout(timeoutMs)
       const { reply, url } = await open(address, { method: 'GET' }, signal)
-      return read(reply, url.hostname)
+      return readText(reply, url.hostname)
     },
     async find(address): Promise<FoundOutside> {
       const { reply, url, via } = await open(address, { method: 'HEAD' }, AbortSignal.timeout(timeoutMs))
@@ -186,20 +170,8 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     async start(address, bytes) {
       const request: Query = { method: 'GET', headers: { range: `bytes=0-${bytes - 1}` } }
       const { reply, url } = await open(address, request, AbortSignal.timeout(timeoutMs))
-      const chunks: Buffer[] = []
-      let length = 0
-      try {
-        for await (const chunk of reply) {
-          if (!Buffer.isBuffer(chunk)) continue
-          chunks.push(chunk)
-          length += chunk.length
-          // Some servers ignore the range and send the whole file.
-          if (length >= bytes) break
-        }
-      } catch (error) {
-        throw toOutside(error, url.hostname)
-      }
-      return Buffer.concat(chunks).subarray(0, bytes)
+      // Some servers ignore the range and send the whole file.
+      return (await readUntil(reply, url.hostname, bytes)).subarray(0, bytes)
     },
     async send({ url: address, headers, body }) {
       const url = parse(address)
@@ -210,7 +182,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
           : { method: 'POST', headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) }, body }
       const reply = await ask(url, request, signal)
       const retryAfter = reply.headers['retry-after'] ?? null
-      return { status: reply.statusCode ?? 0, text: await read(reply, url.hostname), retryAfter }
+      return { status: reply.statusCode ?? 0, text: await readText(reply, url.hostname), retryAfter }
     },
     async status(address) {
       const url = parse(address)
@@ -223,15 +195,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
       const begin = performance.now()
       const { reply, url } = await open(address, { method: 'GET' }, AbortSignal.timeout(timeoutMs))
       const firstByteMs = performance.now() - begin
-      let bytes = 0
-      try {
-        for await (const chunk of reply) {
-          bytes += Buffer.isBuffer(chunk) ? chunk.length : 0
-          if (bytes >= sampleBytes) break
-        }
-      } catch (error) {
-        throw toOutside(error, url.hostname)
-      }
+      const { length: bytes } = await readUntil(reply, url.hostname, sampleBytes)
       return { firstByteMs, bytesPerSec: (bytes * 1000) / (performance.now() - begin) }
     },
     async addressOf(host) {
@@ -258,6 +222,29 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
       }
     },
   }
+}
+
+/** Reads a body until it ends, or until at least `enoughBytes` have arrived. */
+async function readUntil(reply: IncomingMessage, host: string, enoughBytes: number): Promise<Buffer> {
+  const chunks: Buffer[] = []
+  let bytes = 0
+  try {
+    for await (const chunk of reply) {
+      if (!Buffer.isBuffer(chunk)) continue
+      chunks.push(chunk)
+      bytes += chunk.length
+      if (bytes >= enoughBytes) break
+    }
+  } catch (error) {
+    throw toOutside(error, host)
+  }
+  return Buffer.concat(chunks)
+}
+
+async function readText(reply: IncomingMessage, host: string): Promise<string> {
+  const body = await readUntil(reply, host, textBytes + 1)
+  if (body.length > textBytes) throw new ExternalError('too-large', host, `more than ${textBytes} bytes`)
+  return body.toString('utf8')
 }
 
 const lookUp = (host: string) =>

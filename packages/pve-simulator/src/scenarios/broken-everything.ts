@@ -22,6 +22,7 @@ const longNote =
   )
 
 /** As many problems as possible at the same time, and names that look like code. */
+// oxlint-disable-next-line max-lines-per-function -- the data of one scenario
 export const brokenEverythingScenario: Scenario = () => ({
   cluster: { name: 'trouble', version: 14, qdevice: { host: '192.168.1.9:5403', connected: false } },
   nodes: [

@@ -6,14 +6,11 @@ import type {
   BoardReply,
   BoardSummary,
   BoardTile,
-  BoardView,
   EmbedReply,
   CreateBoardTokenReply,
   PressReply,
-  RunImpact,
   TileAction,
   TileState,
-  TileSubject,
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { HouseholdBoardStore, StoredBoard, StoredDevice } from '../../data/store/tables/boards.ts'
@@ -23,18 +20,14 @@ import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
-import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import type { BackupWatch } from '../../users/boards/backups.ts'
-import type { BoardClusterState } from '../../users/boards/cluster-state.ts'
 import type { BoardDeviceService } from '../../users/boards/devices.ts'
 import type { BoardEmbedService } from '../../users/boards/embeds.ts'
 import { hashPin, verifyPin } from '../../users/boards/pin.ts'
 import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from '../../users/boards/replaced-guests.ts'
-import type { TileActionService } from './tile-actions.ts'
-import { tileBackupTimeOf, tileCauseOf, tileOutageStartOf, tileStateOf } from '../../users/boards/tiles.ts'
+import { createBoardViews, photosOf, type BoardInput, type BoardViewDeps } from './board-views.ts'
+import { tileCauseOf } from '../../users/boards/tiles.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 
-export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
 type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
 type Pressed = { tile: string; action: TileAction; pin: string; key: string }
 
@@ -61,114 +54,26 @@ export type BoardService = {
   removeDevice(id: string, actor: Requester): Promise<void>
 }
 
-type Deps = {
-  clock: Clock
+type Deps = BoardViewDeps & {
   note: SettingsAuditor
   store: HouseholdBoardStore
   devices: BoardDeviceService
   build: string
-  seen: (cluster: string) => BoardClusterState | null
   guestSince: GuestSince
-  pages: PageMonitor
-  backups: BackupWatch
-  /** Whether a running change has rebooted or shut down the node. */
-  isStopping: (cluster: string, node: string) => boolean
-  /** The effect of a running change on this object; null if there is none. */
-  downtimeOf: (subject: {
-    cluster: string
-    kind: 'guest' | 'node' | 'storage'
-    id: string
-  }) => Promise<RunImpact['downtime'] | null>
   tokens: BoardTokens
-  presses: TileActionService
   embeds: BoardEmbedService
 }
 
-const most = 30
+const maxBoards = 30
 
 /** The permission to restart includes starting a guest that is off. */
 const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) =>
   actions.includes(action) || (action === 'start' && actions.includes('restart'))
 
 export function createBoardService(deps: Deps): BoardService {
-  const { clock, note, store, devices, build, seen, pages, backups, downtimeOf, tokens, presses, embeds } = deps
-  /** Since when each tile has its state; null if it had it at the first reading. */
-  const since = new Map<string, { state: TileState; at: number | null }>()
-
-  const { guestSince } = deps
+  const { note, store, devices, build, pages, tokens, presses, embeds, guestSince } = deps
+  const { view, questionFor } = createBoardViews(deps)
   const readBoards = async () => (await store.list()).map((board) => markReplacedGuests(board, guestSince))
-
-  function sinceOf(tile: string, state: TileState): number | null {
-    const before = since.get(tile)
-    if (before?.state === state) return before.at
-    const at = before ? unixSeconds(clock) : null
-    since.set(tile, { state, at })
-    return at
-  }
-
-  /** The effects of running changes on the tiles' objects and their nodes. */
-  async function workOn(tiles: BoardInput['tiles']) {
-    const found = new Map<TileSubject, RunImpact['downtime']>()
-    const nodes = new Map<string, RunImpact['downtime'] | null>()
-    const stopped = new Set<TileSubject>()
-    for (const subject of tiles.flatMap(({ watches }) => watches)) {
-      const { cluster, kind, id } = subject
-      if (kind === 'url' || kind === 'backup') continue
-      const node = kind === 'guest' ? seen(cluster)?.guests.get(id)?.node : kind === 'storage' ? id.split('/')[0] : id
-      const key = `${cluster} ${node}`
-      if (node !== undefined && !nodes.has(key)) nodes.set(key, await downtimeOf({ cluster, kind: 'node', id: node }))
-      const work = (kind === 'node' ? null : await downtimeOf({ cluster, kind, id })) ?? nodes.get(key) ?? null
-      if (work !== null) found.set(subject, work)
-      if (node !== undefined && deps.isStopping(cluster, node)) stopped.add(subject)
-    }
-    return { found, stopped, isMaintained: [...nodes.values()].some((work) => work !== null) }
-  }
-
-  async function questionFor(tiles: BoardInput['tiles']) {
-    const { found, stopped, isMaintained } = await workOn(tiles)
-    const now = unixSeconds(clock)
-    const workNow = (subject: TileSubject) => found.get(subject) ?? null
-    return {
-      isMaintained,
-      seen,
-      pageCheckOf: pages.resultOf,
-      backups,
-      workOn: workNow,
-      stopsNode: (subject: TileSubject) => stopped.has(subject),
-      now,
-    }
-  }
-
-  /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
-  async function view(
-    { name, locale, notices, tiles }: BoardInput,
-    board: StoredBoard | null,
-    photos?: number,
-  ): Promise<BoardView> {
-    const question = await questionFor(tiles)
-    const { now, isMaintained } = question
-    const mayAct = board !== null && board.pinHash !== null
-    return {
-      name,
-      locale,
-      isMaintained,
-      version: board?.version ?? 0,
-      photos: board && photos !== board.version ? photosOf(board) : null,
-      notices: notices.filter(({ until }) => until === null || until > now),
-      tiles: await Promise.all(
-        tiles.map(async (tile) => {
-          const state = tileStateOf(tile, question)
-          const { id, picture, help } = tile
-          const pressed = board && (await presses.shown(id))
-          const actions = mayAct && pressed?.state !== 'running' ? presses.possible(board.id, tile) : []
-          const backupAt = tileBackupTimeOf(tile, backups)
-          const changedAt = sinceOf(id, state)
-          const begunAt = (state === 'broken' ? tileOutageStartOf(tile, question) : null) ?? changedAt
-          return { id, name: tile.name, picture, help, state, since: begunAt, backupAt, actions, pressed }
-        }),
-      ),
-    }
-  }
 
   async function find(id: string | null): Promise<StoredBoard> {
     const board = (await readBoards()).find((candidate) => candidate.id === id)
@@ -239,9 +144,9 @@ export function createBoardService(deps: Deps): BoardService {
     async save({ pin, ...board }, actor) {
       const all = await store.list()
       const before = all.find(({ id }) => id === board.id)
-      if (!before && all.length >= most)
-        throw new AppError('bad-input', `There can be ${most} boards at most.`, {
-          reason: { key: 'too-many-boards', params: { max: most } },
+      if (!before && all.length >= maxBoards)
+        throw new AppError('bad-input', `There can be ${maxBoards} boards at most.`, {
+          reason: { key: 'too-many-boards', params: { max: maxBoards } },
         })
       const pinHash = pin === undefined ? (before?.pinHash ?? null) : await hashPin(pin)
       // Saving an open editor must not bring back a board that was removed meanwhile.
@@ -301,6 +206,3 @@ export function createBoardService(deps: Deps): BoardService {
     },
   }
 }
-
-const photosOf = ({ tiles }: StoredBoard): Record<string, string> =>
-  Object.fromEntries(tiles.flatMap(({ id, photo }) => (photo === null ? [] : [[id, photo]])))

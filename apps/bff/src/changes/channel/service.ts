@@ -8,6 +8,7 @@ import {
   type ShellCommand,
 } from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -56,7 +57,8 @@ type Deps = {
 /** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
 const ssh = () => import('./lazy-ssh.ts')
 
-export function createSshAccessService({ clock, store, audit, suggest }: Deps): SshAccessService {
+/** Signs in to nodes with Steward's key, and stores why a connection has failed. */
+function createSshConnector(store: SshAccessStore) {
   let held: SshKeyPair | null = null
   /** Returns Steward's key pair, and creates it on first use. The private key never leaves this server. */
   async function ownKey(): Promise<SshKeyPair> {
@@ -67,11 +69,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
   async function find(cluster: string, node: string): Promise<StoredSshAccess | null> {
     return (await store.list()).find((channel) => channel.cluster === cluster && channel.node === node) ?? null
   }
-  async function get(cluster: Cluster, node: string): Promise<StoredSshAccess> {
-    const channel = await find(cluster.record.id, node)
-    if (!channel) throw new AppError('channel-unknown', `SSH access is not set up for ${node}.`)
-    return channel
-  }
+
   const targetOf = async ({ host, port, user, hostKey }: StoredSshAccess): Promise<SshTarget> => {
     if (hostKey === null) throw new AppError('channel-unconfirmed', 'Confirm the key of the SSH server first.')
     return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
@@ -110,18 +108,25 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       await store.save({ ...current, ...result })
   }
 
-  async function note(cluster: Cluster, actor: Requester, entry: { action: string; detail: string; ok?: boolean }) {
-    await audit.append({
-      at: unixSeconds(clock),
-      cluster: cluster.record.id,
-      user: actor.user,
-      address: actor.address,
-      action: entry.action,
-      calls: [],
-      outcome: entry.ok === false ? 'failed' : 'done',
-      detail: entry.detail,
-    })
+  const publicKey = async () => (held ?? (await store.key()))?.publicKey ?? null
+  return { ownKey, publicKey, find, targetOf, runListed, saveResult }
+}
+
+export function createSshAccessService({ clock, store, audit, suggest }: Deps): SshAccessService {
+  const { ownKey, publicKey, find, targetOf, runListed, saveResult } = createSshConnector(store)
+
+  async function get(cluster: Cluster, node: string): Promise<StoredSshAccess> {
+    const channel = await find(cluster.record.id, node)
+    if (!channel) throw new AppError('channel-unknown', `SSH access is not set up for ${node}.`)
+    return channel
   }
+
+  const auditor = createSettingsAuditor({ clock, audit })
+  const note = (cluster: Cluster, actor: Requester, entry: { action: string; detail: string; ok?: boolean }) =>
+    auditor(entry.action, actor, entry.detail, {
+      cluster: cluster.record.id,
+      ...(entry.ok === false && { outcome: 'failed' }),
+    })
 
   function guess({ record }: Cluster, node: string): SshAddress {
     const known = record.endpoints.find((endpoint) => endpoint.node === node)
@@ -144,7 +149,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
 
   return {
     read,
-    publicKey: async () => (held ?? (await store.key()))?.publicKey ?? null,
+    publicKey,
     async setUp(cluster, node, { host: typed, port }, actor) {
       if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
       const host = parseHostInput(typed)

@@ -63,6 +63,7 @@ type Deps = {
 }
 
 /** Creates the services that plan, start, schedule and follow changes. */
+// oxlint-disable-next-line max-lines-per-function -- only wires services together
 export async function createRuns(deps: Deps) {
   const { clock, log, database, seal, audit, sessions, channel, outside, registry, boardTokens } = deps
   const store = runStore(database)

@@ -1,43 +1,27 @@
 import type { PlannedStep, RunPlan, RunReply, RunRow } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
-import {
-  findRunbook,
-  initialStatus,
-  isActive,
-  hasRunEnded,
-  planFromReadings,
-  transition,
-  type Json,
-  type RunRecord,
-} from '@steward/runbooks'
-import { locksOf } from '../../data/store/tables/run-locks.ts'
-import type { RunStore } from '../../data/store/tables/runs.ts'
-import type { Schedule } from '../../data/store/tables/schedules.ts'
+import { findRunbook, planFromReadings, transition, type Json, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import type { Sessions } from '../../users/sessions/sessions.ts'
-import { canSeeRun, ownerOf, toRunActor, type Actor, type Viewer } from '../../users/access/actor.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { canSeeRun, type Actor, type Viewer } from '../../users/access/actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'
 import type { StartedChild } from './batch/batch-deps.ts'
 import { isHeldUp } from './batch/busy-guests.ts'
-import { decisionsFor, eventForDecision, mayDecide, permissionsToContinue, type Decision } from './decisions.ts'
+import { createDecider } from './decider.ts'
+import type { Decision } from './decisions.ts'
 import { inEnglish } from './english-messages.ts'
 import { throwUnavailable } from './execute/errors.ts'
-import type { RootTickets } from './execute/root-tickets.ts'
-import type { RunExecutor } from './execute/run-executor.ts'
-import { recordFromPlan } from './plan/from-plan.ts'
 import { reviewIgnoredFields } from './plan/ignored-fields/review.ts'
 import type { IgnoredField } from './plan/ignored-fields/unknown.ts'
-import { hasPermissionsNow } from './plan/missing-permissions.ts'
-import { assertMayOverride } from './plan/override.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
-import { assertMayStart, changedSince } from './plan/start-conditions.ts'
+import { assertMayStart } from './plan/start-conditions.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { previewRunOf } from './schedule/next-run.ts'
 import { assertSchedulable } from './schedule/schedulable.ts'
 import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
+import { createRunStarter, type StarterDeps } from './starter.ts'
 import { toRunReply, toRunRow } from './views.ts'
 
 type ClientRequest = PlanRequest & {
@@ -75,24 +59,17 @@ export type RunService = {
   resume(): Promise<void>
 }
 
-type Deps = {
-  clock: Clock
-  store: RunStore
-  executor: RunExecutor
-  roots: Pick<RootTickets, 'put'>
-  sessions: Pick<Sessions, 'keepFor'>
+type Deps = StarterDeps & {
   tokens: Pick<ActorTokens, 'keep'>
   scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'runByKey' | 'wake'>
   scheduled: ScheduledChanges
   makePlan: Planner
 }
 
-const keptSignInMs = 12 * 3600_000
-const keepsSignIn = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).some(({ plan }) => findRunbook(plan.runbook)?.keepsSignIn)
-
 export function createRunService(deps: Deps): RunService {
-  const { clock, store, executor, roots, sessions, tokens, scheduler, scheduled, makePlan } = deps
+  const { clock, store, executor, tokens, scheduler, scheduled, makePlan } = deps
+  const begin = createRunStarter(deps)
+  const { decideOnSchedule, decideOnRun } = createDecider(deps)
 
   /** Reads again if another run has changed the objects during the reading. */
   async function planNow(actor: Actor, { unknownFields, ...wanted }: ClientRequest): Promise<PreparedPlan> {
@@ -103,73 +80,6 @@ export function createRunService(deps: Deps): RunService {
     return reviewIgnoredFields(current, { input: wanted.input, unknownFields }, { actor, makePlan }).catch(
       throwUnavailable,
     )
-  }
-
-  type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined }
-  async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
-    const { plan } = recordFromPlan(made)
-    const record = newRecord(actor, made, { ...from, at: unixSeconds(clock) })
-    const requester = actor.user
-    // A child run uses the readings of its batch, and the batch's own changes since then.
-    let created = await store.create(
-      { record, plan },
-      { requester, ...(from.parent === null && { since: made.since }) },
-    )
-    const reserved = created.kind === 'busy' ? await makeRoom(actor, created.id, made) : null
-    if (reserved !== null) created = await store.create({ record, plan }, { requester, reserved })
-    if (created.kind === 'touched') throw changedSince()
-    if (created.kind === 'busy') throw busy(created.id)
-    if (created.kind === 'created') {
-      if (root) roots.put(created.id, actor.user, root)
-      const run = { ...record, id: created.id }
-      try {
-        await endReplaced(actor, created.id, made)
-        if (actor.kind === 'user' && from.parent === null && keepsSignIn(made))
-          await sessions.keepFor(created.id, [{ cluster: run.cluster, user: run.user }], clock.now() + keptSignInMs)
-      } finally {
-        // A cancel of the parent during the save did not find this child run yet.
-        if (from.parent !== null && executor.live(from.parent)?.cancelling)
-          transition(run, { kind: 'parent-cancelled' })
-        // The run holds its locks from now on, so it must start whatever happened to the replaced one.
-        executor.go(run, plan)
-      }
-    }
-    return { id: created.id }
-  }
-
-  const replaces = ({ plan }: PreparedPlan, { record }: StoredRun): boolean =>
-    findRunbook(plan.runbook)?.replaces?.includes(record.runbook) ?? false
-
-  /** A run that waits for a decision about the same problem is replaced by this one. */
-  async function endReplaced({ cluster }: Actor, by: number, made: PreparedPlan): Promise<void> {
-    for (const other of await store.waitingOn(cluster.record.id, made.plan.subject))
-      if (replaces(made, other)) await executor.overtake(other, by)
-  }
-
-  /**
-   * Forcing a guest off replaces the shutdown that hangs: that run is ended, and its task is the one to end. Returns
-   * the id for the new run.
-   */
-  async function makeRoom({ cluster }: Actor, id: number, made: PreparedPlan): Promise<number | null> {
-    const other = await store.find(cluster.record.id, id)
-    if (!other || !replaces(made, other)) return null
-    const reserved = await store.reserveId()
-    await executor.overtake(other, reserved)
-    return reserved
-  }
-
-  /**
-   * Child runs that have begun are finished, because an incomplete guest is useless. Each can still be cancelled
-   * separately.
-   */
-  async function leaveOutChildren(parent: number): Promise<void> {
-    for (const child of await store.childrenOf(parent)) {
-      const { record, plan } = executor.own(child)
-      if (hasRunEnded(record) || record.state === 'needs-attention') continue
-      transition(record, { kind: 'parent-cancelled' })
-      await store.save(record)
-      executor.go(record, plan)
-    }
   }
 
   const asItStands = (stored: StoredRun): StoredRun => ({
@@ -183,54 +93,6 @@ export function createRunService(deps: Deps): RunService {
     const stored = schedule?.cluster === cluster ? previewRunOf(schedule) : await store.find(cluster, id)
     if (!stored || !canSeeRun(viewer, stored)) throw new AppError('run-unknown', `There is no run R-${id}.`)
     return asItStands(stored)
-  }
-
-  /** Deciding about another actor's run needs the run's permissions. PVE is asked, because stored ones may be old. */
-  async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
-    if (!mayDecide(record, actor, what)) throw refusalOf(record, actor, what)
-    // The new actor would inherit the run's overrides.
-    if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
-    // A recurring schedule checks its owner's permissions itself, each time it fires.
-    const isExempt =
-      record.user === actor.user || (ownerOf(record) === actor.user && ['cancel', 'start-now'].includes(what))
-    if (!isExempt && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
-      throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
-        reason: { key: 'run-permissions' },
-      })
-  }
-
-  const logDecision = (actor: Actor, id: number, what: Decision) =>
-    store.note(id, unixSeconds(clock), actor.user, { step: null, kind: 'person', text: what })
-
-  async function decideOnSchedule(actor: Actor, schedule: Schedule, what: Decision): Promise<boolean> {
-    if (schedule.recurring?.paused) throw tooLate()
-    await assertMayDecide(actor, previewRunOf(schedule).record, what)
-    if (!(await scheduled.decide(actor, schedule, what))) return false
-    await logDecision(actor, schedule.run, what)
-    scheduler.wake()
-    return true
-  }
-
-  async function decideOnRun(actor: Actor, stored: StoredRun, what: Decision): Promise<void> {
-    const reopens = hasRunEnded(stored.record) && what === 'undo' && decisionsFor(stored.record, actor).undo
-    // A run that has ended or waits for a decision must take its locks again.
-    const needsLocks = ['undo', 'undo-anyway', 'retry'].includes(what) && !isActive(stored.record)
-    const other = needsLocks ? await store.busy(actor.cluster.record.id, locksOf(stored.plan)) : null
-    if (other !== null) throw busy(other)
-    // Simultaneous decisions and the engine share one record.
-    const { record, plan } = executor.own(stored, reopens)
-    await assertMayDecide(actor, record, what)
-    if (record.user === actor.user || what === 'take-over') await tokens.keep(actor)
-    // The run may have moved on during the two waits above.
-    const event = mayDecide(record, actor, what) ? eventForDecision(what, actor, unixSeconds(clock)) : null
-    if (!event) throw tooLate()
-    transition(record, event)
-    await store.save(record)
-    await logDecision(actor, record.id, what)
-    if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutChildren(record.id)
-    if (hasRunEnded(record)) await executor.close(record, plan)
-    else executor.go(record, plan)
-    actor.cluster.publishRun(record)
   }
 
   return {
@@ -311,21 +173,6 @@ export function createRunService(deps: Deps): RunService {
   }
 }
 
-function newRecord(
-  actor: Actor,
-  made: PreparedPlan,
-  { at, ...origin }: Pick<RunRecord, 'key' | 'parent' | 'continues'> & { at: number },
-): Omit<RunRecord, 'id'> {
-  return {
-    ...recordFromPlan(made).record,
-    cluster: actor.cluster.record.id,
-    ...initialStatus(made.runAs?.user ?? actor.user, made.runAs?.actor ?? toRunActor(actor)),
-    address: actor.address,
-    ...origin,
-    startedAt: at,
-  }
-}
-
 /** Throws if a child run that was planned from a forecast would now send other calls than the plan showed. */
 function refuseOtherForm({ plan, input }: PreparedPlan, forecast: Json): void {
   const book = findRunbook(plan.runbook)
@@ -341,18 +188,4 @@ function blockedError(made: PreparedPlan): AppError {
   if (check) return new AppError(code, inEnglish(check), { says: { check } })
   const [missing] = made.plan.missing
   return new AppError(code, missing ? `${missing.privilege} on ${missing.path} is missing` : 'A check blocks it.')
-}
-
-const busy = (id: number) =>
-  new AppError('run-busy', `R-${id} is already changing this object. Wait for it, or open it and cancel it.`)
-
-const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
-
-/** Tells a decision that only the run's owner may make from one that its state rules out. */
-function refusalOf(record: RunRecord, actor: Actor, what: Decision): AppError {
-  const owner = ownerOf(record)
-  if (!mayDecide(record, { ...actor, user: owner }, what)) return tooLate()
-  return new AppError('run-decision-late', `R-${record.id} belongs to ${owner}, so ${actor.user} cannot decide this.`, {
-    reason: { key: 'run-not-owner', params: { owner } },
-  })
 }

@@ -1,5 +1,5 @@
 import type { CallResult, ScheduleDefinition, SchedulePlan, ScheduleRow, TranslatableMessage } from '@steward/contracts'
-import { batchRunbookId, type RunActor } from '@steward/runbooks'
+import { batchRunbookId } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import {
   isRecurring,
@@ -9,11 +9,10 @@ import {
 } from '../../data/store/tables/schedules.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import { runAccountSteps, type AccountStep } from '../../pve/connections/reader-account.ts'
+import type { AccountStep } from '../../pve/connections/reader-account.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
-import { removeGrants, removeTokenStep, splitTokenId, unlessTokenIsGone } from '../limited-token.ts'
-import { toRunActor, type Actor, type Viewer } from '../../users/access/actor.ts'
+import type { Actor, Viewer } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import { waitingAfter } from '../runs/schedule/next-run.ts'
@@ -22,8 +21,9 @@ import type { ScheduleEdit } from '../runs/schedule/start-check.ts'
 import type { RunService } from '../runs/service.ts'
 import { titleOf } from './guests.ts'
 import type { ScheduleMonitor } from './monitor.ts'
-import { permissionChecks, planSchedule, type PlanDeps, type PreparedSchedule } from './plan.ts'
+import { permissionChecks, planSchedule, type PlanDeps } from './plan.ts'
 import { mayEdit, maySee, toScheduleRow } from './rows.ts'
+import { createScheduleTokens } from './schedule-tokens.ts'
 import { shortIdOf, type ScheduleRequest } from './token.ts'
 
 type Request = ScheduleDefinition & { key: string; id?: number | undefined } & Pick<ScheduleRequest, 'unknownFields'>
@@ -49,34 +49,15 @@ type Deps = PlanDeps & {
   runs: Pick<RunService, 'handOver'>
 }
 
-type ScheduleToken = Pick<RecurringSchedule, 'user' | 'actor'> & { recurring: Pick<Recurring, 'grants'> }
-
 const maxSchedules = 2000
 
 export function createScheduleService(deps: Deps): ScheduleService {
-  const { clock, scheduler, monitor, tokens, testToken, checkAccess, note } = deps
+  const { clock, scheduler, monitor, checkAccess, note } = deps
+  const { visibleTo, find, findEditable } = createScheduleFinder(scheduler)
+  const { createToken, removeToken, handOverCleanUps, tokenRemovalSteps } = createScheduleTokens(deps)
   /** Saving takes several calls to PVE, and a repeated request must find the result of the first. */
   const saves = new PQueue({ concurrency: 1 })
-  const visibleTo = (viewer: Viewer) =>
-    scheduler
-      .all()
-      .filter(isRecurring)
-      .filter((schedule) => maySee(viewer, schedule))
   const rowOf = (viewer: Viewer, id: number) => toScheduleRow(find(viewer, id), viewer, unixSeconds(clock))
-
-  function find(viewer: Viewer, id: number): RecurringSchedule {
-    const schedule = visibleTo(viewer).find((other) => other.id === id)
-    if (!schedule) throw new AppError('not-found', `There is no schedule ${id}.`, { reason: { key: 'schedule-gone' } })
-    return schedule
-  }
-
-  function findEditable(actor: Actor, id: number): RecurringSchedule {
-    const schedule = find(actor, id)
-    if (mayEdit(actor, schedule)) return schedule
-    throw new AppError('forbidden', 'Only root@pam can edit or resume a schedule that uses SSH access.', {
-      reason: { key: 'schedule-root-only' },
-    })
-  }
 
   const requestOf = (actor: Actor, { id, action, recurrence, key, unknownFields = [] }: Request): ScheduleRequest => ({
     unknownFields,
@@ -112,55 +93,6 @@ export function createScheduleService(deps: Deps): ScheduleService {
     const active = find(viewer, id).recurring.results.find(({ state }) => state === 'running')
     if (active)
       throw new AppError('run-busy', `R-${active.run} of this schedule is running. Wait for it, or cancel it.`)
-  }
-
-  /** Returns whether the token is gone in PVE too. */
-  async function removeToken({ cluster, auth }: Actor, { user, actor, recurring }: ScheduleToken) {
-    if (actor.kind === 'token' && actor.scope === 'restore-test') return true
-    await tokens.remove({ cluster: cluster.record.id, user })
-    const api = cluster.api(auth)
-    await removeGrants(api, user, recurring.grants)
-    const removal = api.call('tokenDelete', splitTokenId(user)).catch(unlessTokenIsGone)
-    return removal.then(
-      () => true,
-      () => false,
-    )
-  }
-
-  async function createToken(actor: Actor, { replaces }: ScheduleRequest, { setUp, sshNodes }: PreparedSchedule) {
-    const owner = actor.user
-    if (!setUp)
-      return {
-        user: await testToken.idOf(),
-        actor: { kind: 'token', scope: 'restore-test', owner } satisfies RunActor,
-        results: [],
-      }
-    const user = setUp.plan.token
-    const runActor = toRunActor({
-      kind: 'token',
-      scope: 'all',
-      owner,
-      ...(sshNodes && { sshNodes }),
-    })
-    const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
-    const failed = results.find(({ outcome }) => outcome === 'failed')
-    if (failed) {
-      if (user !== replaces?.user) await removeToken(actor, { user, actor: runActor, recurring: setUp })
-      const words = `${failed.call.command}: ${failed.message}`
-      throw new AppError('pve-refused', `The token could not be created. ${words}`, {
-        reason: { key: 'schedule-token', params: { words } },
-      })
-    }
-    if (token !== null) await tokens.save({ cluster: actor.cluster.record.id, user, token })
-    return { user, actor: runActor, results }
-  }
-
-  /** The clean-ups after a schedule's runs would otherwise lose their token. */
-  async function handOverCleanUps({ cluster, user }: RecurringSchedule, to: Pick<RecurringSchedule, 'user' | 'actor'>) {
-    const cleanUps = scheduler
-      .all()
-      .filter((schedule) => schedule.follows !== null && schedule.cluster === cluster && schedule.user === user)
-    for (const cleanUp of cleanUps) await scheduler.edit(cleanUp, to, () => Promise.resolve())
   }
 
   /** Resumes a schedule at its next time, or pauses it if PVE says that it may not act. */
@@ -232,14 +164,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       await monitor.check()
       return visibleTo(viewer).map((schedule) => toScheduleRow(schedule, viewer, unixSeconds(clock)))
     },
-    tokenRemovalSteps: (cluster) =>
-      scheduler
-        .all()
-        .filter(isRecurring)
-        .filter(
-          (schedule) => schedule.cluster === cluster && schedule.recurring.definition.action.kind !== 'restore-test',
-        )
-        .map(({ user, recurring }) => removeTokenStep(user, recurring.grants)),
+    tokenRemovalSteps,
     plan: async (actor, request) => (await planSchedule(actor, requestOf(actor, request), deps)).plan,
     save: (actor, request) => saves.add(() => save(actor, request)),
     async setPaused(actor, id, isPaused) {
@@ -289,3 +214,28 @@ export const placeholderPlan = (by: string, title: TranslatableMessage, key: str
   children: null,
   accepted: [],
 })
+
+/** Finds the recurring schedules that a user may see or edit. */
+function createScheduleFinder(scheduler: Scheduler) {
+  const visibleTo = (viewer: Viewer) =>
+    scheduler
+      .all()
+      .filter(isRecurring)
+      .filter((schedule) => maySee(viewer, schedule))
+
+  function find(viewer: Viewer, id: number): RecurringSchedule {
+    const schedule = visibleTo(viewer).find((other) => other.id === id)
+    if (!schedule) throw new AppError('not-found', `There is no schedule ${id}.`, { reason: { key: 'schedule-gone' } })
+    return schedule
+  }
+
+  function findEditable(actor: Actor, id: number): RecurringSchedule {
+    const schedule = find(actor, id)
+    if (mayEdit(actor, schedule)) return schedule
+    throw new AppError('forbidden', 'Only root@pam can edit or resume a schedule that uses SSH access.', {
+      reason: { key: 'schedule-root-only' },
+    })
+  }
+
+  return { visibleTo, find, findEditable }
+}

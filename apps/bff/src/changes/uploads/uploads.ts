@@ -74,20 +74,6 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
     return kept.upload
   }
 
-  /**
-   * Counts the uploaded bytes. They are not hashed here: that would be a fifth of all the work, and PVE verifies the
-   * checksum.
-   */
-  function watch(kept: Kept) {
-    let freedAt = 0
-    return (piece: Uint8Array) => {
-      kept.upload.sent += piece.length
-      if (kept.upload.sent - freedAt < freeEvery) return
-      freedAt = kept.upload.sent
-      runMinorGc()
-    }
-  }
-
   async function follow(actor: Actor, kept: Kept, upid: string) {
     const { cluster, auth } = actor
     const end = await waitForTask(cluster.api(auth), upid, {
@@ -157,7 +143,7 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
           ...request,
           via: connectionTo(actor.cluster, request.node),
           file,
-          onPiece: watch(kept),
+          onPiece: countSentBytes(kept),
           signal: ending.signal,
         })
         change(kept, { state: 'storing', upid })
@@ -278,4 +264,18 @@ async function checkNew({ cluster, auth }: Actor, { node, storage, content, name
   const { data } = await cluster.api(auth).call('storageContent', { node, storage, content })
   if (data.some(({ volid }) => volid === `${storage}:${content}/${name}`))
     throw refused('name', say('upload.there', { name }))
+}
+
+/**
+ * Counts the uploaded bytes. They are not hashed here: that would be a fifth of all the work, and PVE verifies the
+ * checksum.
+ */
+function countSentBytes(kept: Kept) {
+  let freedAt = 0
+  return (piece: Uint8Array) => {
+    kept.upload.sent += piece.length
+    if (kept.upload.sent - freedAt < freeEvery) return
+    freedAt = kept.upload.sent
+    runMinorGc()
+  }
 }

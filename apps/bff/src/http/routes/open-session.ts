@@ -1,12 +1,13 @@
 import type { Session } from '@steward/contracts'
 import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import { sessionLimits } from '../../users/sessions/live-session.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { RequestAuth } from './auth.ts'
 import type { HandlerContext } from './register-handlers.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
-import { sessionLimits, type Sessions } from '../../users/sessions/sessions.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
 import { describeUserAgent } from '../../users/sessions/user-agent.ts'
 
 type Deps = { clock: Clock; registry: ClusterRegistry; sessions: Sessions; cookies: Cookies; requestAuth: RequestAuth }

@@ -57,6 +57,7 @@ type Deps = {
 /** Clients may send one body to plan, export and start, so the fields of each are valid for all three. */
 const RunRequest = contract.startRun.body.extend(contract.exportRun.body.shape)
 
+// oxlint-disable-next-line max-lines-per-function -- a flat list of handlers
 export function runHandlers({
   requestAuth,
   clock,

@@ -1,7 +1,9 @@
 import type { ClusterStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { createApi, createTransport, type TicketAuth } from '@steward/pve-client'
+import { createApi, type TicketAuth } from '@steward/pve-client'
 import PQueue from 'p-queue'
+import { budgetFor, createClusterTransport, endpointsOf } from './cluster-transport.ts'
+import { pollerDelegates } from './poller-delegates.ts'
 import type { RenumberedGuest } from './renumbered.ts'
 import type { StoredBackups } from '../backup-history/stored-backups.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
@@ -15,27 +17,23 @@ import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { accessFilterOf, fullAccess } from '../permissions/visibility.ts'
-import { isAllowedAddress } from '../../runtime/allowed-addresses.ts'
 import { readingsToRecheck } from '../diagnosis/recheck.ts'
 import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createRunUpdatePublisher } from '../live/run-updates.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { createRequestBudget } from '../readers/scheduler/budget.ts'
-import { createHangGuard } from '../readers/scheduler/hang-guard.ts'
 import { createConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
 import type { PageMonitor } from '../web-pages/monitor.ts'
 import { guestPageId } from '../web-pages/targets.ts'
 import type { Cluster } from './cluster.ts'
 import { describeConnection, connectionState } from './connection-status.ts'
-import { pollingRequestPurpose, retryRecoveredNodes, withFailureReports, divideTransport } from './divide-requests.ts'
 import { createGuestIdentities } from './guest-identities.ts'
 import { createNewObjectTracker } from './new-objects.ts'
 import { createPollers } from './pollers.ts'
+import { createStateSaver } from './state-saver.ts'
 import { toStoredUserAccess, type UserAccess } from './user-access.ts'
 import { createClusterViews } from './views.ts'
 
-const stateSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
 
 export type ClusterDeps = {
@@ -65,31 +63,15 @@ export type ClusterDeps = {
   ticketOf(cluster: string, user: string): TicketAuth | null
 }
 
+// oxlint-disable-next-line max-lines-per-function -- wires parts that refer to each other, behind one facade
 export async function createCluster(deps: ClusterDeps, initial: StoredConnection): Promise<Cluster> {
   const { clock, hub, log } = deps
   const { id } = initial
   let record = initial
-  const budget = createRequestBudget(budgetFor(initial))
-  const transport = createTransport({
-    endpoints: endpointsOf(initial),
-    now: () => clock.now(),
-    monotonic: () => clock.monotonic(),
-    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === pollingRequestPurpose),
-    isAllowedAddress,
-    lacksQuorum: (name): boolean => pollers.any()?.clusterState().nodes.get(name)?.state === 'cut-off',
+  const { budget, transport, guard, divided, observeNodes } = await createClusterTransport(deps, initial, {
+    all: (): readonly ClusterPoller[] => pollers.all(),
+    any: (): ClusterPoller | null => pollers.any(),
   })
-  const guard = createHangGuard({
-    now: () => clock.now(),
-    known: await deps.clusterStore.hangs(id),
-    save: (hangs) =>
-      void deps.clusterStore
-        .saveHangs(id, hangs)
-        .catch((error: unknown) => log.error({ err: error }, 'hung calls could not be saved')),
-  })
-  const reporting = withFailureReports(transport, (failure) => {
-    for (const poller of pollers.all()) poller.noteFailure(failure)
-  })
-  const divided = divideTransport(reporting, guard)
   const userAccess = new Map<string, UserAccess>()
   const newObjects = createNewObjectTracker()
   const joined = () => deps.joined(record)
@@ -168,44 +150,24 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   /** Called for a new cluster state, and when only the time of reading has changed. */
   function publish(poller: ClusterPoller) {
-    const { nodes, storages, memory } = poller.clusterState()
-    budget.perMinute = budgetFor(record, nodes.size)
-    for (const { name, startedAt } of nodes.values()) {
-      const presence = memory.presence.get(name)
-      const returnedAt = presence?.online ? presence.since : null
-      const isFirstSample = memory.nodes.get(name)?.isFirst ?? false
-      const seen = { metricsChangedAt: poller.metricsChangedAt(name), isFirstSample, startedAt, returnedAt }
-      guard.observe(name, seen)
-      retryRecoveredNodes(transport, name, seen)
-    }
+    budget.perMinute = budgetFor(record, poller.clusterState().nodes.size)
+    observeNodes(poller)
     identities.unconfirmed(poller)
     poller.gathered().backups.update(poller.clusterState())
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
-    // A power cut may take Steward next, and the start of the outage cannot be read again.
-    const outages = [
-      ...[...nodes.values()].flatMap(({ downSince, stalledSince }) => downSince ?? stalledSince ?? []),
-      ...[...storages.values()].flatMap(({ id: storage, fault }) => (fault?.reason === 'hangs' ? storage : [])),
-    ].join()
-    if (poller !== pollers.shared() || outages === savedOutages) return
-    savedOutages = outages
-    saveInBackground()
+    if (poller === pollers.shared()) saver.saveIfOutagesChanged(poller.clusterState())
   }
 
-  function saveInBackground() {
-    savedAtMs = clock.monotonic()
+  const saver = createStateSaver(clock, () =>
     pollers
       .saveClusterState()
-      .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved'))
-  }
-
+      .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved')),
+  )
   let freeze = await deps.freezes.read(id)
   let news = await deps.clusterStore.news(id)
-  // Saved within the first minute, so that an early power cut does not cost the names of a dead node's guests.
-  let savedAtMs = -Infinity
-  let savedOutages = ''
   let stalledChecks = 0
   /** Restarts of the pollers run one after the other. */
   const restarts = new PQueue({ concurrency: 1 })
@@ -221,26 +183,12 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     identities,
     webPages,
     checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
-    guest: (vmid) => pollers.all().flatMap((poller) => poller.clusterState().guests.get(vmid) ?? [])[0],
     api: (auth) => createApi(divided.of(auth), auth),
-    reader: () => pollers.reader(),
-    attend: (user) => pollers.attend(user),
-    dismiss: (user) => pollers.dismiss(user),
-    sharedPoller: () => pollers.shared(),
-    anyPoller: () => pollers.any(),
-    sharedFindings() {
-      const shared = pollers.shared()
-      return shared && pollers.diagnosisOf(shared).findings()
-    },
-    async tellNow() {
-      const shared = pollers.shared()
-      if (shared) await pollers.diagnosisOf(shared).tellNow()
-    },
+    ...pollerDelegates(pollers),
     isWell() {
       const shared = pollers.shared()
       return !cluster.isStalled() && !(shared && pollers.diagnosisOf(shared).judgement().saveFailed)
     },
-    isStalled: () => pollers.all().some((poller) => poller.isStalled()),
     reportStall() {
       const before = stalledChecks
       stalledChecks = cluster.isStalled() ? before + 1 : 0
@@ -286,12 +234,6 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       const shared = pollers.shared()
       if (newObjects.release(upTo) && shared) publish(shared)
     },
-    members: () =>
-      [...(pollers.any()?.clusterState().nodes.values() ?? [])]
-        .filter(({ ghost }) => !ghost)
-        .map(({ name }) => name)
-        .toSorted(),
-    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.clusterState().guests.size)),
     connection: () =>
       describeConnection(record, {
         transport,
@@ -318,9 +260,6 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         await pollers.startShared()
       })
     },
-    wake() {
-      for (const poller of pollers.all()) poller.wake()
-    },
     async recheck() {
       const shared = pollers.shared()
       if (shared?.status().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
@@ -336,15 +275,6 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       for (const poller of pollers.all()) publish(poller)
     },
     room: () => budget.sustainedRoom(clock.monotonic()),
-    noteGuest(guest) {
-      for (const poller of pollers.all()) poller.noteGuest(guest)
-    },
-    noteWritten(vmid) {
-      for (const poller of pollers.all()) poller.noteWritten(vmid)
-    },
-    showChange() {
-      for (const poller of pollers.all()) poller.showNow()
-    },
     async reloadDamagedBackups() {
       damagedBackups = await deps.damagedBackups(id)
       for (const poller of pollers.all()) poller.gathered().backups.update(poller.clusterState())
@@ -355,9 +285,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     publishChange: (topic) => views.publish('', { type: 'changed', topic }),
     prune() {
       views.prune()
-      if (clock.monotonic() - savedAtMs > stateSaveMs) saveInBackground()
+      saver.saveIfDue()
     },
-    saveClusterState: () => pollers.saveClusterState(),
     async stop() {
       await restarts.onIdle()
       await cluster.saveClusterState()
@@ -370,19 +299,3 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   await pollers.startShared()
   return cluster
 }
-
-/**
- * The request budget grows with the number of nodes: the default allows a reading of every node and a slow sweep of the
- * guests' configurations. Nodes without a known address count too, because they are read through the others.
- */
-const budgetFor = ({ endpoints }: StoredConnection, members = 0) =>
-  120 + Math.max(0, endpoints.length - 3, members - 3) * 8
-
-const endpointsOf = (record: StoredConnection) =>
-  record.endpoints.map((endpoint) => ({
-    name: endpoint.node ?? `${endpoint.host}:${endpoint.port}`,
-    host: endpoint.host,
-    port: endpoint.port,
-    fingerprint: endpoint.fingerprint,
-    aside: endpoint.removedAt !== undefined,
-  }))

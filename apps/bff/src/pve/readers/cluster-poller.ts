@@ -2,11 +2,13 @@ import type { ClusterStatus, NodeLoadSeries } from '@steward/contracts'
 import { parseManagerVersion, type ClusterState, type ClusterReadings } from '@steward/cluster-state'
 import { idleIntervalMs, unixSeconds } from '../../runtime/clock.ts'
 import type { CatalogSources } from '../backup-catalog/catalog.ts'
-import { createClusterListReader, noteError, type ListDeps } from './cluster-lists.ts'
+import { createClusterListReader, type ListDeps } from './cluster-lists.ts'
 import { createConfirmedGuestStates } from './confirmed-guests.ts'
 import { createConnectionTracker } from './connection.ts'
 import { createFreshConfigReader, type GuestConfigs } from './fresh-configs.ts'
 import { createFreshMembersReader } from './fresh-members.ts'
+import { noteError } from './list-failures.ts'
+import { createPollingLoops } from './polling-loops.ts'
 import { forgetGuestReadings } from './reading-store.ts'
 import { respondingNodeOf, nodeReachability } from './responding-node.ts'
 import { emptyRoundResults, type RoundResults } from './round-results.ts'
@@ -95,14 +97,12 @@ export type ReadingsSource = Pick<ClusterPoller, 'clusterState' | 'readings' | '
   status(): Pick<ClusterStatus, 'parts'>
 }
 
+// oxlint-disable-next-line max-lines-per-function -- wires the readers to the one loop that drives them
 export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const { clock, transport } = deps
   const nowSec = () => unixSeconds(clock)
   const stop = new AbortController()
-  let wakeUp = new AbortController()
-  const endOfPause = () => AbortSignal.any([stop.signal, wakeUp.signal])
-  let pauseEnds = endOfPause()
-  const pause = (ms: number) => clock.sleep(ms, pauseEnds)
+  const { repeat, pause, endPauses } = createPollingLoops(deps, stop.signal)
   const gathered = emptyRoundResults({ ...deps, nowSec })
   const sections = createSectionStates([
     ...sectionReaders.map(({ section }) => section),
@@ -197,28 +197,10 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const work: Promise<void>[] = []
   let loopedAtMs = clock.monotonic()
 
-  /** Repeats a step until the poller stops. An unexpected reply must not stop polling or crash the process. */
-  async function repeat(step: () => Promise<void>, onDefect: () => void = () => {}) {
-    while (!stop.signal.aborted) {
-      try {
-        await step()
-      } catch (error) {
-        deps.log.error({ err: error, cluster: deps.cluster.id }, 'a round of reading failed unexpectedly')
-        onDefect()
-        await pause(1000)
-      }
-    }
-  }
   const afterPause = (step: () => Promise<void>) => async () => {
     const isHurried = connection.isUp() && schedule.isHurried()
     await pause(isHurried ? hurriedPauseMs : everyMs(roundPauseSec))
     await step()
-  }
-
-  function endPauses() {
-    wakeUp.abort()
-    wakeUp = new AbortController()
-    pauseEnds = endOfPause()
   }
 
   function pollNow() {

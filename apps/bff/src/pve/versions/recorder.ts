@@ -79,8 +79,8 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
       if (!last || last.readAt <= since || !isDeepStrictEqual(source.settings(last.value, target), found)) {
         const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
         const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, since }
-        if (source.isList) firsts.push(...(await keepList(seen, found)))
-        else for (const [subject, now] of found) firsts.push(...(await keep(seen, subject, now)))
+        if (source.isList) firsts.push(...(await storeListChanges(store, seen, found)))
+        else for (const [subject, now] of found) firsts.push(...(await storeChange(store, seen, subject, now)))
       }
       taken.set(target, read)
       if (tasks.length > 0) taskAt.set(target, Math.max(...tasks.map(({ startedAt }) => startedAt)))
@@ -89,50 +89,6 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     for (const [target, read] of taken) done.set(target, read)
     for (const target of done.keys()) if (!readings.has(target)) done.delete(target)
     if (news.length <= maxPerRound) parts.set(kind, version)
-  }
-
-  type Seen = Omit<VersionedObject, 'subject'> & {
-    readAt: number
-    /** The previous reading; null if this process has just started. */
-    former: { readAt: number; taskAt: number } | null
-    tasks: readonly TaskRow[]
-    /** Settings from before this time are those of a former guest with the same VMID. */
-    since: number
-  }
-
-  /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
-  async function keepList(seen: Seen, found: SettingsById): Promise<InitialSettings[]> {
-    const { cluster, kind, former } = seen
-    const stored = await store.readTimes(cluster, kind)
-    const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)
-    const firsts: InitialSettings[] = []
-    for (const subject of new Set([...found.keys(), ...stored.keys()])) {
-      if (knownAt !== null && !stored.has(subject)) await store.begin({ cluster, kind, subject }, {}, knownAt)
-      firsts.push(...(await keep(seen, subject, found.get(subject) ?? {})))
-    }
-    return firsts
-  }
-
-  /** Stores a change. The first settings of an object are returned instead, to be stored with those of others. */
-  async function keep(seen: Seen, subject: string, now: VersionSettings): Promise<InitialSettings[]> {
-    const { cluster, kind, readAt, former } = seen
-    const object = { cluster, kind, subject }
-    const before = await store.find(object)
-    const first = [{ object, settings: now, at: readAt }]
-    if (!before || before.since < seen.since) return first
-    const stored = before.lacksRawLines ? withRawLines(before.settings, now) : before.settings
-    if (before.lacksRawLines) await store.complete(before.id, stored)
-    const changes = withoutSpuriousChanges(kind, changesBetween(stored, now))
-    if (changes.length === 0) return []
-    const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
-    const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
-      former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
-    )
-    const runs = await store.runsOn(cluster, runSubjectsFor(object), { after, until: readAt })
-    const change = { at: readAt, after, changes }
-    const last = runs.length > 0 ? ((await store.versions(before.id))[0]?.by ?? null) : null
-    await store.add(before.id, now, { ...change, by: attributeChange(object, change, { tasks, runs, last }) })
-    return []
   }
 
   async function save() {
@@ -201,4 +157,53 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     },
   }
   return keeper
+}
+
+type Seen = Omit<VersionedObject, 'subject'> & {
+  readAt: number
+  /** The previous reading; null if this process has just started. */
+  former: { readAt: number; taskAt: number } | null
+  tasks: readonly TaskRow[]
+  /** Settings from before this time are those of a former guest with the same VMID. */
+  since: number
+}
+
+/** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
+async function storeListChanges(store: VersionStore, seen: Seen, found: SettingsById): Promise<InitialSettings[]> {
+  const { cluster, kind, former } = seen
+  const stored = await store.readTimes(cluster, kind)
+  const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)
+  const firsts: InitialSettings[] = []
+  for (const subject of new Set([...found.keys(), ...stored.keys()])) {
+    if (knownAt !== null && !stored.has(subject)) await store.begin({ cluster, kind, subject }, {}, knownAt)
+    firsts.push(...(await storeChange(store, seen, subject, found.get(subject) ?? {})))
+  }
+  return firsts
+}
+
+/** Stores a change. The first settings of an object are returned instead, to be stored with those of others. */
+async function storeChange(
+  store: VersionStore,
+  seen: Seen,
+  subject: string,
+  now: VersionSettings,
+): Promise<InitialSettings[]> {
+  const { cluster, kind, readAt, former } = seen
+  const object = { cluster, kind, subject }
+  const before = await store.find(object)
+  const first = [{ object, settings: now, at: readAt }]
+  if (!before || before.since < seen.since) return first
+  const stored = before.lacksRawLines ? withRawLines(before.settings, now) : before.settings
+  if (before.lacksRawLines) await store.complete(before.id, stored)
+  const changes = withoutSpuriousChanges(kind, changesBetween(stored, now))
+  if (changes.length === 0) return []
+  const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
+  const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
+    former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
+  )
+  const runs = await store.runsOn(cluster, runSubjectsFor(object), { after, until: readAt })
+  const change = { at: readAt, after, changes }
+  const last = runs.length > 0 ? ((await store.versions(before.id))[0]?.by ?? null) : null
+  await store.add(before.id, now, { ...change, by: attributeChange(object, change, { tasks, runs, last }) })
+  return []
 }

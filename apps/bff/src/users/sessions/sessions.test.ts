@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { createSessions, sessionLimits, ticketLifetimeMs } from './sessions.ts'
+import { sessionLimits, ticketLifetimeMs } from './live-session.ts'
+import { createSessions } from './sessions.ts'
 
 const place = { address: null, device: null }
 const ann = { cluster: 'lab', user: 'ann' }

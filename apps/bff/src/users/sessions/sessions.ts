@@ -1,39 +1,21 @@
-import { createHash, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
 import type { RunSignInStore } from '../../data/store/tables/run-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
 import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
-
-const minute = 60_000
-export const sessionLimits = {
-  idleMs: 12 * 60 * minute,
-  absoluteMs: 7 * 24 * 60 * minute,
-  knownMs: 24 * 60 * minute,
-  perUser: 12,
-  total: 1000,
-  /** The stored time of the last use may be this old. */
-  seenLagMs: 5 * minute,
-}
-
-export type LiveSession = {
-  idHash: string
-  createdAtMs: number
-  lastSeenAtMs: number
-  absoluteEndMs: number
-  holders: Map<string, ClusterSignIn>
-  /** Opened with the code from the terminal: may read the last known state of every cluster and change nothing. */
-  terminal: boolean
-  place: SignInOrigin
-  /** Set for a session without a browser: the id of the scheduled run that it is kept for. */
-  run: number | null
-}
-/** The origin of a sign-in, for the user's own list of sessions. */
-export type SignInOrigin = { address: string | null; device: string | null }
-
-/** The lifetime of a PVE ticket, which restarts with each renewal. */
-export const ticketLifetimeMs = 2 * 60 * minute
+import {
+  hasExpired,
+  hashSessionId,
+  loadSessions,
+  newRunSession,
+  saveBrowserSession,
+  saveRunSession,
+  sessionLimits,
+  type LiveSession,
+  type SignInOrigin,
+} from './live-session.ts'
 
 /**
  * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
@@ -94,45 +76,11 @@ export async function createSessions(deps: {
   onEnd(session: LiveSession): void
 }): Promise<Sessions> {
   const { clock, store, keptStore } = deps
-  const sessions = new Map<string, LiveSession>()
+  const sessions = new Map((await loadSessions(store, keptStore, clock)).map((session) => [session.idHash, session]))
   const replaced = new Set<string>()
   const savedSeen = new WeakMap<LiveSession, number>()
-  for (const stored of await store.list()) {
-    const holders = new Map(stored.holders.map((holder) => [holder.cluster, { ...holder, auth: null, ticketAtMs: 0 }]))
-    sessions.set(stored.idHash, {
-      idHash: stored.idHash,
-      createdAtMs: stored.createdAt * 1000,
-      lastSeenAtMs: stored.lastSeenAt * 1000,
-      absoluteEndMs: stored.absoluteEnd * 1000,
-      holders,
-      terminal: false,
-      place: { address: stored.address, device: stored.device },
-      run: null,
-    })
-  }
-  for (const { run, until, holders } of await keptStore.list())
-    putKept(
-      run,
-      until * 1000,
-      holders.map(({ cluster, user, ticket, ticketAt }) => {
-        const isOld = clock.now() - ticketAt * 1000 >= ticketLifetimeMs
-        return { cluster, user, auth: isOld ? null : ticket, ticketAtMs: ticketAt * 1000 }
-      }),
-    )
 
-  const isOver = (session: LiveSession) => {
-    const now = clock.now()
-    if (session.run !== null) return now > session.absoluteEndMs
-    // A clock that was set back must not extend a session by the size of the jump.
-    session.lastSeenAtMs = Math.min(session.lastSeenAtMs, now)
-    session.absoluteEndMs = Math.min(session.absoluteEndMs, now + sessionLimits.absoluteMs)
-    const known = ![...session.holders.values()].some((holder) => holder.auth !== null)
-    return (
-      now > session.absoluteEndMs ||
-      now - session.lastSeenAtMs >
-        (known ? Math.min(sessionLimits.knownMs, sessionLimits.idleMs) : sessionLimits.idleMs)
-    )
-  }
+  const isOver = (session: LiveSession) => hasExpired(session, clock.now())
 
   async function drop(ended: readonly LiveSession[]) {
     for (const session of ended) {
@@ -141,22 +89,6 @@ export async function createSessions(deps: {
     }
     await store.remove(ended.map((session) => session.idHash))
     for (const { run } of ended) if (run !== null) await keptStore.remove(run)
-  }
-
-  function putKept(run: number, untilMs: number, holders: readonly ClusterSignIn[]): LiveSession {
-    const now = clock.now()
-    const session: LiveSession = {
-      idHash: hash(randomBytes(32).toString('base64url')),
-      createdAtMs: now,
-      lastSeenAtMs: now,
-      absoluteEndMs: untilMs,
-      holders: new Map(holders.map((holder) => [holder.cluster, holder])),
-      terminal: false,
-      place: { address: null, device: null },
-      run,
-    }
-    sessions.set(session.idHash, session)
-    return session
   }
 
   /** The newest ticket is valid longest, and replaces one that PVE may already refuse. */
@@ -178,7 +110,7 @@ export async function createSessions(deps: {
       const id = randomBytes(32).toString('base64url')
       const now = clock.now()
       const session: LiveSession = {
-        idHash: hash(id),
+        idHash: hashSessionId(id),
         createdAtMs: now,
         lastSeenAtMs: now,
         absoluteEndMs: now + sessionLimits.absoluteMs,
@@ -191,7 +123,7 @@ export async function createSessions(deps: {
       sessions.set(session.idHash, session)
       if (previous) await drop([previous])
       if (holder) {
-        const oldest = oldestBeyondLimit(holder)
+        const oldest = oldestBeyondLimit(ofUser(holder.cluster, holder.user))
         for (const { idHash } of oldest) replaced.add(idHash)
         for (const idHash of replaced) if (replaced.size > sessionLimits.total) replaced.delete(idHash)
         await drop(oldest)
@@ -201,10 +133,10 @@ export async function createSessions(deps: {
       deps.onOpen?.()
       return { id, session }
     },
-    wasReplaced: (id) => id !== undefined && replaced.has(hash(id)),
+    wasReplaced: (id) => id !== undefined && replaced.has(hashSessionId(id)),
     find(id, used) {
       if (id === undefined) return null
-      const session = sessions.get(hash(id))
+      const session = sessions.get(hashSessionId(id))
       if (!session || isOver(session)) return null
       if (used) session.lastSeenAtMs = clock.now()
       return session
@@ -229,7 +161,9 @@ export async function createSessions(deps: {
         return { ...held }
       })
       await api.release(run)
-      await api.save(putKept(run, untilMs, holders))
+      const session = newRunSession(run, untilMs, holders, clock.now())
+      sessions.set(session.idHash, session)
+      await api.save(session)
     },
     kept(run) {
       const session = keptFor(run)
@@ -261,31 +195,12 @@ export async function createSessions(deps: {
     async save(session) {
       // A session that has just ended must not be saved again.
       if (session.terminal || !sessions.has(session.idHash)) return
-      if (session.run !== null) return saveKept(session, session.run)
+      if (session.run !== null) return saveRunSession(keptStore, session, session.run)
       savedSeen.set(session, session.lastSeenAtMs)
-      const holders = [...session.holders.values()].map(({ cluster, user }) => ({ cluster, user }))
-      await store.save({
-        idHash: session.idHash,
-        createdAt: sec(session.createdAtMs),
-        lastSeenAt: sec(session.lastSeenAtMs),
-        absoluteEnd: sec(session.absoluteEndMs),
-        holders,
-        ...session.place,
-      })
+      await saveBrowserSession(store, session)
     },
   }
 
-  const saveKept = ({ holders, absoluteEndMs }: LiveSession, run: number) =>
-    keptStore.save({
-      run,
-      until: sec(absoluteEndMs),
-      holders: [...holders.values()].map(({ cluster, user, auth, ticketAtMs }) => ({
-        cluster,
-        user,
-        ticket: auth,
-        ticketAt: sec(ticketAtMs),
-      })),
-    })
   function ofUser(cluster: string, user: string): LiveSession[] {
     return [...sessions.values()].filter((session) => session.holders.get(cluster)?.user === user)
   }
@@ -297,14 +212,10 @@ export async function createSessions(deps: {
       .filter((holder) => holder.auth !== null)
       .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
   }
-  function oldestBeyondLimit(holder: ClusterSignIn): LiveSession[] {
-    const own = ofUser(holder.cluster, holder.user)
-      .filter(({ run }) => run === null)
-      .toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)
-    return own.slice(0, Math.max(0, own.length - sessionLimits.perUser))
-  }
   return api
 }
 
-const sec = (ms: number) => Math.floor(ms / 1000)
-const hash = (id: string) => createHash('sha256').update(id).digest('hex')
+function oldestBeyondLimit(sessions: readonly LiveSession[]): LiveSession[] {
+  const own = sessions.filter(({ run }) => run === null).toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)
+  return own.slice(0, Math.max(0, own.length - sessionLimits.perUser))
+}

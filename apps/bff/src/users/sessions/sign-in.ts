@@ -8,7 +8,8 @@ import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { createAccountLockout } from './account-lockout.ts'
-import { ticketLifetimeMs, type Sessions } from './sessions.ts'
+import { ticketLifetimeMs } from './live-session.ts'
+import type { Sessions } from './sessions.ts'
 
 const challengeLifeMs = 5 * 60_000
 /**

@@ -1,61 +1,13 @@
-import {
-  advanceRun,
-  findRunbook,
-  isActive,
-  hasRunEnded,
-  RunReplaced,
-  PveUnreachable,
-  say,
-  TicketExpired,
-  transition,
-  type ExternalClient,
-  type RunRecord,
-} from '@steward/runbooks'
-import type { AuditLog } from '../../../data/store/tables/audit.ts'
+import { findRunbook, hasRunEnded, isActive, RunReplaced, say, transition, type RunRecord } from '@steward/runbooks'
 import { runsConflict } from '../../../data/store/tables/run-locks.ts'
-import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan, StoredRun } from '../../../data/store/tables/stored-run.ts'
-import { AppError } from '../../../runtime/app-error.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
-import type { Log } from '../../../runtime/log.ts'
-import type { SshAccessService } from '../../channel/service.ts'
-import { executeBatch } from '../batch/batch.ts'
-import type { StartedChild } from '../batch/batch-deps.ts'
-import { createReadOnlyFollowers } from '../batch/followers.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
 import { rootRunId } from '../batch/root-run.ts'
-import type { Credentials, RunOwner } from '../credentials.ts'
-import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
-import type { RunSecrets } from '../secrets.ts'
 import { createCorosyncRestarts } from '../corosync-restart.ts'
 import { createNetworkChanges } from '../network-change.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
-import { createPorts, type PortDeps } from './ports.ts'
 import { hasMigrationArrived } from './reached-goal.ts'
-import type { RootTickets } from './root-tickets.ts'
-import type { DirectConnections } from './target-connections.ts'
-import { createTaskWatch } from './task-watch.ts'
-import { createWireLog } from './wire-log.ts'
-
-export type ExecutorDeps = {
-  clock: Clock
-  log: Log
-  store: RunStore
-  audit: AuditLog
-  roots: RootTickets
-  secrets: RunSecrets
-  directConnections: DirectConnections
-  channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
-  outside: ExternalClient
-  saveScreenshot: PortDeps['saveScreenshot']
-  guestUpdatesOf: PortDeps['guestUpdatesOf']
-  findCluster(id: string): Cluster | null
-  authOf: Credentials['authOf']
-  /** Removes the sign-in that was kept for the run. */
-  releaseSignIn(run: number): Promise<void>
-  /** Plans and starts one child run of a batch, in the name of the user who started it. */
-  startChild(parent: RunRecord, child: StartedChild, shared: SharedGuests): Promise<{ id: number }>
-}
+import { createRunDriver, type DrivenRun, type ExecutorDeps } from './run-driver.ts'
 
 /** The active runs of this process. Each continues as far as possible, and again when the reason for its wait has ended. */
 export type RunExecutor = {
@@ -93,14 +45,10 @@ export type RunExecutor = {
   stop(): Promise<void>
 }
 
-type Held = {
-  record: RunRecord
-  plan: StoredPlan
+type Held = DrivenRun & {
   work: Promise<void> | null
   /** Why the run should be advanced again: a user's decision, or a possible end of its wait. */
   again: 'decided' | 'woken' | null
-  /** Aborted when another run has replaced this one. */
-  overtaken: AbortController
 }
 
 export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
@@ -108,96 +56,28 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   const held = new Map<number, Held>()
   const listeners: ((record: RunRecord) => void)[] = []
   const beginListeners: typeof listeners = []
-  const watch = createTaskWatch(clock)
-  const wire = createWireLog(deps)
-  const followerOf = createReadOnlyFollowers(clock)
-  /** Shared readings, by batch and user. */
-  const shared = new Map<string, SharedGuests>()
-  let stopping = false
+  const driver = createRunDriver(deps)
+  const { auditEnd, isStopping } = driver
 
   async function work(entry: Held) {
-    const { record, plan, overtaken } = entry
-    if (!deps.findCluster(record.cluster)) return rest(record)
+    const { record, plan } = entry
+    if (!deps.findCluster(record.cluster)) return driver.rest(record)
     const book = findRunbook(record.runbook)
     if (!book) throw new Error(`no runbook ${record.runbook}`)
-    if (book.batch) {
-      await executeBatch(record, book.batch(record.input, record.facts), {
-        ...deps,
-        stopping: () => stopping || overtaken.signal.aborted,
-        startChild: (parent, child) =>
-          deps
-            .startChild(parent, child, sharedOf(parent.id, parent))
-            .catch((error: unknown) => refuseOffline(parent, error)),
-      })
-      return hasRunEnded(record) ? auditEnd(record, plan) : undefined
-    }
+    if (book.batch) return driver.advanceBatch(entry, book.batch(record.input, record.facts))
     if (record.steps.every(({ state }) => state === 'waiting')) for (const listen of beginListeners) listen(record)
     const secrets = await deps.secrets.open(record.input)
     do {
       entry.again = null
-      const cluster = deps.findCluster(record.cluster)
-      const isGone = cluster !== null && !deps.authOf(record, rootRunId(record))
-      const follower = isGone ? await followerOf(record, cluster) : null
-      const ports = createPorts(
-        {
-          ...deps,
-          wire,
-          watch,
-          apiOf,
-          sharedOf,
-          isStopping: () => stopping,
-          isBusy: () => othersAtWork({ record, plan }),
-          onEnd: (run) => auditEnd(run, plan),
-        },
-        { record, plan, secrets, overtaken: overtaken.signal, follower },
-      )
-      await advanceRun(record, book, ports)
+      await driver.advance(entry, book, secrets, () => othersAtWork({ record, plan }))
     } while (goesOn(entry))
-  }
-
-  /** A child run that needs an offline node is left out: the run must not wait for a node that may never return. */
-  function refuseOffline({ cluster, user }: RunRecord, error: unknown): never {
-    const node = error instanceof PveUnreachable ? error.node : null
-    const row =
-      node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.clusterState().nodes.get(node)
-    if (row?.state === 'offline' || row?.state === 'cut-off')
-      throw new AppError('run-blocked', `${row.name} is offline.`, {
-        reason: { key: 'node-offline', params: { node: row.name } },
-      })
-    throw error
-  }
-
-  /** Pauses a run whose cluster is not connected. If the cluster returns, the run checks its state there. */
-  async function rest(record: RunRecord) {
-    if (record.state !== 'running') return
-    transition(record, { kind: 'pause', reason: 'pve' })
-    await store.save(record)
-    await store.note(record.id, unixSeconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
   }
 
   /** A run that waits for a user's decision never continues for another reason. */
   const goesOn = ({ record, again }: Held) =>
-    !stopping &&
+    !isStopping() &&
     !hasRunEnded(record) &&
     (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
-
-  /** Readings that the child runs of a batch share, for each user with their own ticket. */
-  function sharedOf(parent: number, { cluster, user, actor }: RunOwner): SharedGuests {
-    const key = `${parent} ${user}`
-    const known = shared.get(key)
-    if (known) return known
-    const made = createSharedGuests(() => apiOf({ cluster, user, actor }, parent), clock)
-    shared.set(key, made)
-    return made
-  }
-
-  function apiOf(owner: RunOwner, run: number) {
-    const cluster = deps.findCluster(owner.cluster)
-    if (!cluster) throw new PveUnreachable('this cluster is no longer connected')
-    const auth = deps.authOf(owner, run)
-    if (!auth) throw new TicketExpired(`${owner.user} is not signed in`)
-    return cluster.api(auth)
-  }
 
   function hold(record: RunRecord, plan: StoredPlan): Held {
     const known = held.get(record.id)
@@ -212,11 +92,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     // The readings are kept while the batch is active; a child run that waits for a user may end long after it.
     const together = rootRunId(record)
     if (held.has(together)) return
-    deps.roots.drop(together)
-    deps
-      .releaseSignIn(together)
-      .catch((error: unknown) => deps.log.error({ err: error }, 'a sign-in could not be ended'))
-    for (const key of shared.keys()) if (key.startsWith(`${together} `)) shared.delete(key)
+    driver.release(together)
   }
 
   function go(record: RunRecord, plan: StoredPlan, why: 'decided' | 'woken' = 'decided') {
@@ -229,7 +105,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     entry.again = null
     entry.work = work(entry)
       .catch((error: unknown) => {
-        if (!stopping && !(error instanceof RunReplaced))
+        if (!isStopping() && !(error instanceof RunReplaced))
           deps.log.error({ err: error, run: record.id }, 'a run stopped unexpectedly')
       })
       .finally(() => settled(entry))
@@ -254,14 +130,6 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   /** A run that waited for a user held no locks, so another one may have its subject now. */
   const othersAtWork = ({ record, plan }: StoredRun): boolean =>
     [...held.values()].some((other) => isActive(other.record) && runsConflict({ record, plan }, other))
-
-  /** Writes a run to the audit log and removes its secrets. */
-  async function auditEnd(run: RunRecord, plan: StoredPlan) {
-    await wire.end(run, plan)
-    // The remainder of a batch needs them. They expire like those of a plan that was never started.
-    const batch = run.parent === null ? run : (await store.find(run.cluster, run.parent))?.record
-    if (batch?.state !== 'partly') await deps.secrets.sweep(run.input)
-  }
 
   return {
     go: (record, plan) => go(record, plan),
@@ -326,8 +194,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     onBegin: (listen) => void beginListeners.push(listen),
     onSettled: (listen) => void listeners.push(listen),
     async stop() {
-      stopping = true
-      watch.stop()
+      driver.stop()
       await Promise.all([...held.values()].flatMap((entry) => entry.work ?? []))
     },
   }

@@ -1,17 +1,15 @@
 import { createHash } from 'node:crypto'
-import type { RunCheck, RunLock, RunPlan, VersionKind } from '@steward/contracts'
+import type { RunCheck, RunLock, RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
+  batchRunbookId,
   findRunbook,
   makePlan,
-  batchRunbookId,
   planFromReadings,
   say,
   type Json,
   type Permission,
-  type ExternalClient,
   type ChildRun,
-  type PveReader,
   type BuiltPlan,
   type Runbook,
   type RunRecord,
@@ -19,35 +17,17 @@ import {
 } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { RunCheckpoint } from '../../../data/store/tables/stored-run.ts'
-import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { AppError } from '../../../runtime/app-error.ts'
-import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
-import type { Clock } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
-import type { SshAccessService } from '../../channel/service.ts'
-import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
-import {
-  isGuestHidden,
-  mayUseSsh,
-  mayUseSshOn,
-  ownerAccessOf,
-  ownerOf,
-  toRunActor,
-  type Actor,
-} from '../../../users/access/actor.ts'
+import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../../../users/access/actor.ts'
 import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
-import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
-import { createPveReader } from '../reader/pve-reader.ts'
-import type { PveConnection } from '../reader/reader-context.ts'
-import { shellReads } from '../reader/shell-reads.ts'
-import type { RunSecrets } from '../secrets.ts'
-import { storedSavePoints } from '../stored-save-points.ts'
 import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
 import { parseInput } from './parse-input.ts'
+import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 import { planUnread } from './unread.ts'
 
 /**
@@ -80,34 +60,15 @@ export type PreparedPlan = {
 /** Makes plans: reads, checks and lists, but never changes anything. */
 export type Planner = (actor: Actor, wanted: PlanRequest, shared?: SharedGuests) => Promise<PreparedPlan>
 
-type Deps = {
-  clock: Clock
-  store: RunStore
-  versions: Pick<VersionStore, 'find' | 'versions'>
-  secrets: RunSecrets
-  directConnections: DirectConnections
-  channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
-  outside: ExternalClient
+type Deps = PlanReaderDeps & {
   /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
   keyOf: (cluster: string) => Promise<string>
-  trustFor: PveReader['trustFor']
   testActorFor: RestoreTestToken['actorFor']
-  guestUpdatesOf: GuestUpdateSourcesOf
 }
 
-export function createPlanner({
-  versions,
-  clock,
-  store,
-  secrets,
-  directConnections,
-  channel,
-  outside,
-  keyOf,
-  trustFor,
-  testActorFor,
-  guestUpdatesOf,
-}: Deps): Planner {
+export function createPlanner(deps: Deps): Planner {
+  const { clock, store, secrets, channel, outside, keyOf, testActorFor } = deps
+
   async function waysFor(actor: Actor): Promise<ShellModeOf> {
     const run = { user: actor.user, actor }
     if (!mayUseSsh(ownerOf(run))) return alwaysManual
@@ -120,12 +81,6 @@ export function createPlanner({
     const permissions = cluster.userAccess.get(user)?.permissions ?? {}
     if (ownKey === undefined || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
-  }
-
-  async function busyWith(cluster: string, locks: readonly RunLock[], book: Runbook): Promise<number | null> {
-    const id = await store.busy(cluster, locks)
-    const other = id === null ? null : await store.find(cluster, id)
-    return other && book.replaces?.includes(other.record.runbook) ? null : id
   }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
@@ -143,7 +98,7 @@ export function createPlanner({
       missing,
       needsRoot: shown.needsRoot && actor.user !== 'root@pam',
       blocked: shown.blocked || missing.length > 0 || lacksRoot,
-      busyWith: await busyWith(actor.cluster.record.id, locks, book),
+      busyWith: await busyWith(store, actor.cluster.record.id, locks, book),
       hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
     })
   }
@@ -167,44 +122,7 @@ export function createPlanner({
       const runAs = runner && { user: runner.user, actor: toRunActor(runner) }
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
     }
-    const opened = await secrets.open(parsed)
-    const elsewhere = new Map<string, Actor>()
-    const reach = createTargetConnector({
-      own: wayOf(actor),
-      directConnections,
-      secrets: opened,
-      address: actor.address,
-      into(id) {
-        const there = elsewhere.get(id) ?? actor.elsewhere(id)
-        elsewhere.set(id, there)
-        return wayOf(there)
-      },
-    })
-    const shell = shellReads({ channel, cluster: cluster.record.id, user, actor })
-    const promised = () => store.heldGuests(cluster.record.id)
-    const reader = { ...wayOf(actor), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
-    const savedWith = async (name: string) =>
-      (await storedSavePoints(store, cluster.record.id, actor.clusterView)).findLast(
-        ({ point }) => point.name === name,
-      ) ?? {
-        networks: {},
-        running: [],
-      }
-    const changesOf = async (kind: VersionKind, subject: string) => {
-      const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
-      return kept && belongsToCurrentObject(actor.clusterView, { kind, subject, since: kept.since })
-        ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
-        : []
-    }
-    const guestUpdates = guestUpdatesOf(cluster, { id: null, user, actor })
-    const pve = createPveReader({
-      ...reader,
-      ownerAccess: ownerAccessOf(actor),
-      shared,
-      savedWith,
-      changesOf,
-      guestUpdates,
-    })
+    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, shared)
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
@@ -303,11 +221,6 @@ function bookOf(id: string): Runbook {
   return book
 }
 
-export const wayOf = ({ cluster, user, auth, clusterView }: Actor): PveConnection => ({
-  ...userConnection(cluster, user, () => cluster.api(auth)),
-  clusterView: () => clusterView,
-})
-
 /** Checks each permission in the cluster where it is needed, with the user's own ticket there. */
 async function missingIn(
   actor: Actor,
@@ -326,4 +239,15 @@ async function missingIn(
     }),
   )
   return found.flat()
+}
+
+async function busyWith(
+  store: RunStore,
+  cluster: string,
+  locks: readonly RunLock[],
+  book: Runbook,
+): Promise<number | null> {
+  const id = await store.busy(cluster, locks)
+  const other = id === null ? null : await store.find(cluster, id)
+  return other && book.replaces?.includes(other.record.runbook) ? null : id
 }

@@ -9,7 +9,7 @@ import type { Actor } from '../../../users/access/actor.ts'
 import { throwUnavailable } from '../execute/errors.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
-import { wayOf } from './plans.ts'
+import { wayOf } from './plan-reader.ts'
 
 export type SpaceReportDeps = {
   clock: Clock

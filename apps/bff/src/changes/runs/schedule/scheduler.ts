@@ -7,6 +7,7 @@ import type { RunCheckpoint, StoredRun } from '../../../data/store/tables/stored
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { RunExecutor } from '../execute/run-executor.ts'
+import { createDueChecks } from './due-checks.ts'
 import { afterResult, previewRunOf, skippedRun, startedRun, waitingForTime, type SkipReason } from './next-run.ts'
 import type { ScheduleEdit, StartCheck, StartDecision } from './start-check.ts'
 
@@ -48,26 +49,14 @@ type Deps = {
   onChange: (record: RunRecord) => void
 }
 
-/** `wake` is called at least this often. A time that comes sooner gets a timer of its own. */
-const wakeIntervalMs = 15_000
-
-export async function createScheduler({
-  clock,
-  log,
-  store,
-  runs,
-  executor,
-  check,
-  onChange,
-}: Deps): Promise<Scheduler> {
+export async function createScheduler(deps: Deps): Promise<Scheduler> {
+  const { clock, store, runs, executor, onChange } = deps
   const schedules = new Map((await store.list()).map((schedule) => [schedule.id, schedule]))
   /** Writes are made one at a time, so that a cancel and a start cannot both succeed. */
   const writes = new PQueue({ concurrency: 1 })
-  const checks = new Map<number, Promise<void>>()
-  /** Many recurring schedules may be due at the same minute, and each plan takes several requests. */
-  const planning = new PQueue({ concurrency: 4 })
-  let timer: { at: number; end: AbortController } | null = null
-  let isStopped = false
+  const checks = createDueChecks(deps, schedules, (schedule, decision) =>
+    ifUnchanged(schedule, () => apply(schedule, decision)),
+  )
 
   const ifUnchanged = (schedule: Schedule, write: () => Promise<void>) =>
     writes.add(async () => {
@@ -99,7 +88,7 @@ export async function createScheduler({
     { since, result }: { since?: RunCheckpoint; result: ScheduleResult | undefined },
   ): Promise<boolean> {
     const { id } = schedule
-    const next = result && (await moveOn(schedule, { ...result, run: schedule.run }))
+    const next = result && (await moveOn(deps, schedule, { ...result, run: schedule.run }))
     const also = (transaction: Transaction) => (next ? store.save(next, transaction) : store.remove(id, transaction))
     const { kind } = await runs.create(run, {
       reserved: schedule.run,
@@ -111,12 +100,6 @@ export async function createScheduler({
     if (next) schedules.set(id, next)
     else schedules.delete(id)
     return true
-  }
-
-  async function moveOn(schedule: Schedule, result: ScheduleResult): Promise<Schedule | null> {
-    if (!isRecurring(schedule)) return null
-    const run = await runs.reserveId()
-    return { ...schedule, ...afterResult(schedule, result, unixSeconds(clock)), run, key: `schedule:${run}` }
   }
 
   async function skip(schedule: Schedule, why: SkipReason, result: ScheduleResult = skippedByUser(schedule)) {
@@ -148,25 +131,6 @@ export async function createScheduler({
         onChange(run.record)
       }
     }
-  }
-
-  async function checkNow(schedule: Schedule) {
-    const decide = async () => (isStopped ? null : check(schedule))
-    const decision = await (schedule.recurring ? planning.add(decide) : decide())
-    if (decision && !isStopped) await ifUnchanged(schedule, () => apply(schedule, decision))
-  }
-
-  function wakeAt(at: number) {
-    const inMs = at * 1000 - clock.now()
-    if (inMs > wakeIntervalMs || timer?.at === at) return
-    timer?.end.abort()
-    const own = { at, end: new AbortController() }
-    timer = own
-    void clock.sleep(inMs, own.end.signal).then(() => {
-      if (timer !== own) return
-      timer = null
-      scheduler.wake()
-    })
   }
 
   const scheduler: Scheduler = {
@@ -212,23 +176,7 @@ export async function createScheduler({
         for (const schedule of scheduler.all().filter(isRecurring))
           await update({ ...schedule, run: await runs.reserveId() }, {})
       }),
-    wake() {
-      if (isStopped) return
-      const now = unixSeconds(clock)
-      let soonest = Infinity
-      for (const schedule of schedules.values()) {
-        const { status, recurring, window } = schedule
-        if (status.kind === 'stopped' || recurring?.paused || checks.has(schedule.id)) continue
-        if (window.from > now) soonest = Math.min(soonest, window.from)
-        // A one-time schedule is checked before its time too, because it depends on its user's sign-in.
-        if (recurring && window.from > now) continue
-        const checking = checkNow(schedule)
-          .catch((error: unknown) => log.error({ err: error, run: schedule.run }, 'a schedule could not be checked'))
-          .finally(() => checks.delete(schedule.id))
-        checks.set(schedule.id, checking)
-      }
-      wakeAt(soonest)
-    },
+    wake: checks.wake,
     forget: (cluster) =>
       writes.add(async () => {
         for (const schedule of scheduler.all().filter((other) => other.cluster === cluster)) {
@@ -240,9 +188,7 @@ export async function createScheduler({
         await store.forget(cluster)
       }),
     async stop() {
-      isStopped = true
-      timer?.end.abort()
-      await Promise.all(checks.values())
+      await checks.stop()
       await writes.onIdle()
     },
   }
@@ -257,3 +203,9 @@ const skippedByUser = ({ window }: Schedule): ScheduleResult => ({
   lateSec: 0,
   missedBefore: 0,
 })
+
+async function moveOn({ runs, clock }: Deps, schedule: Schedule, result: ScheduleResult): Promise<Schedule | null> {
+  if (!isRecurring(schedule)) return null
+  const run = await runs.reserveId()
+  return { ...schedule, ...afterResult(schedule, result, unixSeconds(clock)), run, key: `schedule:${run}` }
+}

@@ -112,6 +112,7 @@ const Severity = z.enum(['critical', 'warning', 'notice'])
 const Params = z.record(z.string(), z.union([z.string(), z.number()]))
 const maxProblems = 500
 
+// oxlint-disable-next-line max-lines-per-function -- a flat list of queries
 export function historyStore(database: Database): HistoryStore {
   const toSubject = (row: {
     id: number

@@ -91,6 +91,7 @@ export const parseRunRecord = (row: { id: number; record: string }): RunRecord =
 const listed = 300
 const listedChildRuns = 50
 
+// oxlint-disable-next-line max-lines-per-function -- a flat list of queries
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
   const readPlan = (text: string): StoredPlan => Plan.parse(JSON.parse(text))

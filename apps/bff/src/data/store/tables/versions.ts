@@ -96,6 +96,7 @@ const insert = (database: Database, { object, settings, at }: InitialSettings) =
     .insertInto('version_subjects')
     .values({ ...object, since: at, read_at: at, settings: JSON.stringify(settings) })
 
+// oxlint-disable-next-line max-lines-per-function -- a flat list of queries
 export function versionStore(database: Database): VersionStore {
   return {
     async find({ cluster, kind, subject }) {

@@ -1,0 +1,106 @@
+import { findRunbook, hasRunEnded, isActive, transition, type RunRecord } from '@steward/runbooks'
+import { locksOf } from '../../data/store/tables/run-locks.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import type { Schedule } from '../../data/store/tables/schedules.ts'
+import type { StoredRun } from '../../data/store/tables/stored-run.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { ownerOf, type Actor } from '../../users/access/actor.ts'
+import type { ActorTokens } from './actor-tokens.ts'
+import { decisionsFor, eventForDecision, mayDecide, permissionsToContinue, type Decision } from './decisions.ts'
+import type { RunExecutor } from './execute/run-executor.ts'
+import { hasPermissionsNow } from './plan/missing-permissions.ts'
+import { assertMayOverride } from './plan/override.ts'
+import { previewRunOf } from './schedule/next-run.ts'
+import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
+import type { Scheduler } from './schedule/scheduler.ts'
+
+type Deps = {
+  clock: Clock
+  store: RunStore
+  executor: RunExecutor
+  tokens: Pick<ActorTokens, 'keep'>
+  scheduler: Pick<Scheduler, 'wake'>
+  scheduled: ScheduledChanges
+}
+
+/** Carries out a user's decision about a run, or about the next run of a schedule. */
+export function createDecider({ clock, store, executor, tokens, scheduler, scheduled }: Deps) {
+  /**
+   * Child runs that have begun are finished, because an incomplete guest is useless. Each can still be cancelled
+   * separately.
+   */
+  async function leaveOutChildren(parent: number): Promise<void> {
+    for (const child of await store.childrenOf(parent)) {
+      const { record, plan } = executor.own(child)
+      if (hasRunEnded(record) || record.state === 'needs-attention') continue
+      transition(record, { kind: 'parent-cancelled' })
+      await store.save(record)
+      executor.go(record, plan)
+    }
+  }
+
+  /** Deciding about another actor's run needs the run's permissions. PVE is asked, because stored ones may be old. */
+  async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
+    if (!mayDecide(record, actor, what)) throw refusalOf(record, actor, what)
+    // The new actor would inherit the run's overrides.
+    if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
+    // A recurring schedule checks its owner's permissions itself, each time it fires.
+    const isExempt =
+      record.user === actor.user || (ownerOf(record) === actor.user && ['cancel', 'start-now'].includes(what))
+    if (!isExempt && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
+      throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
+        reason: { key: 'run-permissions' },
+      })
+  }
+
+  const logDecision = (actor: Actor, id: number, what: Decision) =>
+    store.note(id, unixSeconds(clock), actor.user, { step: null, kind: 'person', text: what })
+
+  async function decideOnSchedule(actor: Actor, schedule: Schedule, what: Decision): Promise<boolean> {
+    if (schedule.recurring?.paused) throw tooLate()
+    await assertMayDecide(actor, previewRunOf(schedule).record, what)
+    if (!(await scheduled.decide(actor, schedule, what))) return false
+    await logDecision(actor, schedule.run, what)
+    scheduler.wake()
+    return true
+  }
+
+  async function decideOnRun(actor: Actor, stored: StoredRun, what: Decision): Promise<void> {
+    const reopens = hasRunEnded(stored.record) && what === 'undo' && decisionsFor(stored.record, actor).undo
+    // A run that has ended or waits for a decision must take its locks again.
+    const needsLocks = ['undo', 'undo-anyway', 'retry'].includes(what) && !isActive(stored.record)
+    const other = needsLocks ? await store.busy(actor.cluster.record.id, locksOf(stored.plan)) : null
+    if (other !== null) throw runBusyError(other)
+    // Simultaneous decisions and the engine share one record.
+    const { record, plan } = executor.own(stored, reopens)
+    await assertMayDecide(actor, record, what)
+    if (record.user === actor.user || what === 'take-over') await tokens.keep(actor)
+    // The run may have moved on during the two waits above.
+    const event = mayDecide(record, actor, what) ? eventForDecision(what, actor, unixSeconds(clock)) : null
+    if (!event) throw tooLate()
+    transition(record, event)
+    await store.save(record)
+    await logDecision(actor, record.id, what)
+    if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutChildren(record.id)
+    if (hasRunEnded(record)) await executor.close(record, plan)
+    else executor.go(record, plan)
+    actor.cluster.publishRun(record)
+  }
+
+  return { decideOnSchedule, decideOnRun }
+}
+
+export const runBusyError = (id: number) =>
+  new AppError('run-busy', `R-${id} is already changing this object. Wait for it, or open it and cancel it.`)
+
+const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
+
+/** Tells a decision that only the run's owner may make from one that its state rules out. */
+function refusalOf(record: RunRecord, actor: Actor, what: Decision): AppError {
+  const owner = ownerOf(record)
+  if (!mayDecide(record, { ...actor, user: owner }, what)) return tooLate()
+  return new AppError('run-decision-late', `R-${record.id} belongs to ${owner}, so ${actor.user} cannot decide this.`, {
+    reason: { key: 'run-not-owner', params: { owner } },
+  })
+}

@@ -1,0 +1,83 @@
+import type { VersionKind } from '@steward/contracts'
+import type { Json, ExternalClient, PveReader } from '@steward/runbooks'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { VersionStore } from '../../../data/store/tables/versions.ts'
+import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
+import type { Clock } from '../../../runtime/clock.ts'
+import type { SshAccessService } from '../../channel/service.ts'
+import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
+import { ownerAccessOf, type Actor } from '../../../users/access/actor.ts'
+import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
+import type { SharedGuests } from '../reader/guest/shared-guests.ts'
+import { createPveReader } from '../reader/pve-reader.ts'
+import type { PveConnection } from '../reader/reader-context.ts'
+import { shellReads } from '../reader/shell-reads.ts'
+import type { RunSecrets } from '../secrets.ts'
+import { storedSavePoints } from '../stored-save-points.ts'
+
+export type PlanReaderDeps = {
+  clock: Clock
+  store: RunStore
+  versions: Pick<VersionStore, 'find' | 'versions'>
+  secrets: RunSecrets
+  directConnections: DirectConnections
+  channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
+  outside: ExternalClient
+  trustFor: PveReader['trustFor']
+  guestUpdatesOf: GuestUpdateSourcesOf
+}
+
+/** Reads PVE for one plan. `elsewhere` collects the actor's sign-ins to the other clusters that were reached. */
+export async function createPlanReader(
+  deps: PlanReaderDeps,
+  actor: Actor,
+  input: Json,
+  shared: SharedGuests | undefined,
+) {
+  const { versions, clock, store, secrets, directConnections, channel, outside, trustFor, guestUpdatesOf } = deps
+  const { cluster, user } = actor
+  const opened = await secrets.open(input)
+  const elsewhere = new Map<string, Actor>()
+  const reach = createTargetConnector({
+    own: wayOf(actor),
+    directConnections,
+    secrets: opened,
+    address: actor.address,
+    into(id) {
+      const there = elsewhere.get(id) ?? actor.elsewhere(id)
+      elsewhere.set(id, there)
+      return wayOf(there)
+    },
+  })
+  const shell = shellReads({ channel, cluster: cluster.record.id, user, actor })
+  const promised = () => store.heldGuests(cluster.record.id)
+  const reader = { ...wayOf(actor), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
+  const savedWith = async (name: string) =>
+    (await storedSavePoints(store, cluster.record.id, actor.clusterView)).findLast(
+      ({ point }) => point.name === name,
+    ) ?? {
+      networks: {},
+      running: [],
+    }
+  const changesOf = async (kind: VersionKind, subject: string) => {
+    const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
+    return kept && belongsToCurrentObject(actor.clusterView, { kind, subject, since: kept.since })
+      ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
+      : []
+  }
+  const guestUpdates = guestUpdatesOf(cluster, { id: null, user, actor })
+  const pve = createPveReader({
+    ...reader,
+    ownerAccess: ownerAccessOf(actor),
+    shared,
+    savedWith,
+    changesOf,
+    guestUpdates,
+  })
+  return { pve, reach, elsewhere }
+}
+
+export const wayOf = ({ cluster, user, auth, clusterView }: Actor): PveConnection => ({
+  ...userConnection(cluster, user, () => cluster.api(auth)),
+  clusterView: () => clusterView,
+})

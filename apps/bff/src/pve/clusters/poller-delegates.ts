@@ -1,0 +1,41 @@
+import type { Cluster } from './cluster.ts'
+import type { createPollers } from './pollers.ts'
+
+/** The members of a cluster that only pass a question or a notice on to its pollers. */
+export const pollerDelegates = (pollers: ReturnType<typeof createPollers>) =>
+  ({
+    guest: (vmid) => pollers.all().flatMap((poller) => poller.clusterState().guests.get(vmid) ?? [])[0],
+    reader: () => pollers.reader(),
+    attend: (user) => pollers.attend(user),
+    dismiss: (user) => pollers.dismiss(user),
+    sharedPoller: () => pollers.shared(),
+    anyPoller: () => pollers.any(),
+    sharedFindings() {
+      const shared = pollers.shared()
+      return shared && pollers.diagnosisOf(shared).findings()
+    },
+    async tellNow() {
+      const shared = pollers.shared()
+      if (shared) await pollers.diagnosisOf(shared).tellNow()
+    },
+    isStalled: () => pollers.all().some((poller) => poller.isStalled()),
+    members: () =>
+      [...(pollers.any()?.clusterState().nodes.values() ?? [])]
+        .filter(({ ghost }) => !ghost)
+        .map(({ name }) => name)
+        .toSorted(),
+    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.clusterState().guests.size)),
+    wake() {
+      for (const poller of pollers.all()) poller.wake()
+    },
+    noteGuest(guest) {
+      for (const poller of pollers.all()) poller.noteGuest(guest)
+    },
+    noteWritten(vmid) {
+      for (const poller of pollers.all()) poller.noteWritten(vmid)
+    },
+    showChange() {
+      for (const poller of pollers.all()) poller.showNow()
+    },
+    saveClusterState: () => pollers.saveClusterState(),
+  }) satisfies Partial<Cluster>
