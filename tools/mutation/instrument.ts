@@ -73,7 +73,7 @@ function createFilter({ file, text, only }: Source): (mutant: Span, mutator: str
     Property(node) {
       // A mutated length for `Array.from` can exhaust the memory, which ends the process.
       if (nameOf(node.key) === 'length') skipped.push(node)
-      if (/^(?:title|explainLog|explainFailure)$/.test(nameOf(node.key))) skipped.push(node)
+      if (/^(?:title|explainFailure)$/.test(nameOf(node.key))) skipped.push(node)
     },
   }).visit(parseSync(file, text).program)
 

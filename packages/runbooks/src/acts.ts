@@ -1,4 +1,10 @@
-import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRunner } from '@steward/contracts'
+import type {
+  PlannedAction,
+  PlannedTarget,
+  TranslatableMessage,
+  ShellCommandRunner,
+  ConsoleRecoveryCommands,
+} from '@steward/contracts'
 import { commandRisk } from './channel/command-risk.ts'
 import { commandText } from './channel/command-text.ts'
 import type { ShellCommand } from './channel/commands.ts'
@@ -58,6 +64,13 @@ export type PveAct = {
   task: { types: readonly string[]; id: ActText; logs?: string } | null
   /** Where to send the call; by default, to any node of the run's own cluster. */
   at?: CallTarget
+  /** Staged changes that the call applies or discards without naming them. With others, the plan counts as changed. */
+  staged?: string | null
+  /**
+   * The write may make its own node unreachable. After `waitSec` without a response the step fails with this message,
+   * and the user reverts the change on the node's console with the commands in `back`.
+   */
+  mayDisconnect?: { says: TranslatableMessage; back: ConsoleRecoveryCommands }
 }
 
 /** A command from the allowlist, run over SSH or by the user in a shell of that node. */
@@ -65,6 +78,8 @@ export type ShellAct = {
   kind: 'shell'
   node: string
   command: ShellCommand
+  /** A warning for the plan if the user has to run the shell command, where they would not expect one. */
+  manualNotice?: TranslatableMessage
   /** Replaces the general warning that a user gets before running this command. */
   risk?: TranslatableMessage
 }
@@ -229,3 +244,6 @@ export const isRiskyAct = (act: Act | null) => act?.kind === 'shell' && commandR
 
 export const withDigest = (act: Act, digest?: string | null): Act =>
   digest && act.kind === 'pve' ? { ...act, parameters: { ...act.parameters, digest } } : act
+
+export const disconnectRiskOf = (act: Act | null): PveAct['mayDisconnect'] =>
+  act?.kind === 'pve' ? act.mayDisconnect : undefined

@@ -69,14 +69,6 @@ type Definition<Input, Id> = {
     /** Initial values for a guest that is modelled on an existing one. */
     like?: (source: SourceGuest) => Readonly<Record<string, FieldValue>>
   }
-  /** A field of `input` that Steward fills in with the key that authenticates this cluster's PVE notifications. */
-  ownKey?: keyof Input & string
-  /** The run reads and writes with the token of restore tests. Its user still needs the runbook's `permissions`. */
-  usesTestToken?: true
-  /** The run is meant for the state at its start, such as the newest backup, so a scheduled one may have other steps. */
-  adaptsToState?: true
-  /** The run must finish while its user is away, so their sign-in is kept across a restart of Steward. */
-  keepsSignIn?: true
   subject(input: Input): RunSubject
   /** What pages and the server read again when a run ends. Guests, nodes and storages are kept current anyway. */
   changes?: readonly ChangeTopic[]
@@ -128,8 +120,6 @@ type Execution<Input, Readings> = {
 type FollowUps<Input, Readings> = {
   /** Runs to suggest after success. `remarks` are the message keys of the steps' remarks. */
   next?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
-  /** What a cancel has left open. `alternatives` gets its key. */
-  afterCancel?(steps: readonly { id: string; state: string; tries: number }[]): TranslatableMessage | null
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */

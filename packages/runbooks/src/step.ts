@@ -1,4 +1,4 @@
-import type { TranslatableMessage, ConsoleRecoveryCommands } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { Act } from './acts.ts'
 import type { Effect } from './effect.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
@@ -20,26 +20,23 @@ type InPlan = {
   /** Details of the effects that `effects/calls` gives the write, such as a size. None can be left out this way. */
   effects?: readonly Effect[]
   change?: readonly { what: string; from: string | null; to: string | null }[]
-  /** A warning for the plan if the user has to run the shell command, where they would not expect one. */
-  manualNotice?: TranslatableMessage
   /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
   deletes?: readonly string[]
-  /** Staged changes that the call applies or discards without naming them. With others, the plan counts as changed. */
-  staged?: string | null
 }
 
 /** How the step relates to the other steps of its run. */
 type Flow = {
   /** If a step of a branch fails, the other branches still run, and the run stops at its end. */
   branch?: string
-  /** The step's result must not outlast the run: after a failure or a cancel it is undone without asking. */
-  temporary?: true
   /**
    * The step also runs after a failure, a cancel or a rollback, like `finally`, unless the run has sent nothing. Such
    * steps come last and have nothing to undo.
    */
   always?: true
-  /** The id of an earlier step whose result this step removes. It is skipped if that step changed nothing. */
+  /**
+   * The id of an earlier step whose result this step removes. It is skipped if that step changed nothing. Without
+   * `always`, a failure or a cancel in between undoes the earlier step without asking.
+   */
   reverts?: string
   /** A failed verification or a refused write is only a warning, and the run continues. */
   optional?: boolean
@@ -74,11 +71,6 @@ type DuringTask = {
   neverRepeat?: TranslatableMessage
   /** The call that ends the task when the run is cancelled. Without it, cancelling waits for the task. */
   stopTask?(upid: string): Act
-  /**
-   * The write may make its own node unreachable. After `waitSec` without a response the step fails with this message,
-   * and the user reverts the change on the node's console with the commands in `back`.
-   */
-  mayDisconnect?: { says: TranslatableMessage; back: ConsoleRecoveryCommands }
   /** PVE reports some failed tasks as successful. Returns the log line that shows the failure, or null. */
   failedInLog?(log: readonly string[]): string | null
 }
@@ -123,9 +115,7 @@ type OnFailure = {
   /** True if the failure changed nothing. By default the undo's `verify` decides. */
   isUnchanged?(pve: PveReader): Promise<boolean>
   /** What the failure means for this run in particular, or null. Causes belong in `@steward/causes`. */
-  explainFailure?(end: TaskEndNow): TranslatableMessage | null
-  /** The same from the log of the failed task, where its last line does not tell the cause. */
-  explainLog?(log: readonly string[]): TranslatableMessage | null
+  explainFailure?(end: TaskEndNow, taskLog?: readonly string[]): TranslatableMessage | null
   /** The state in which this failure ends a run that has nothing to undo, if `failed` (nothing changed) is untrue. */
   endsAs?(problem: TranslatableMessage): 'partly' | 'undone' | null
   /** Volumes that a failed creation left on storages; PVE does not clean up after every failure. */

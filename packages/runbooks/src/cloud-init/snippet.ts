@@ -115,8 +115,12 @@ export function writeSnippetSteps(snippet: SnippetReadings | null): Step[] {
       id: index === 0 ? 'agent-snippet' : `snippet-${node}`,
       title:
         isAgent && index === 0 ? say('template.agent-write', { storage }) : say('snippet.write', { storage, node }),
-      act: { kind: 'shell', node, command: { name: 'snippet-write', storage, file, digest: 'none', content } },
-      manualNotice: say(isAgent ? 'snippet.agent-manual' : 'snippet.manual', { node }),
+      act: {
+        kind: 'shell',
+        node,
+        command: { name: 'snippet-write', storage, file, digest: 'none', content },
+        manualNotice: say(isAgent ? 'snippet.agent-manual' : 'snippet.manual', { node }),
+      },
       isAlreadyDone: isThere,
       verify: async (pve) => ((await isThere(pve)) ? null : say('template.agent-missing', { file, storage })),
       undo: 'nothing-to-undo',

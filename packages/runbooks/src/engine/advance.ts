@@ -113,7 +113,7 @@ async function conclude(running: Running, result: Exclude<StepResult, { kind: 'g
   if (result.doubtful || isCleanUpFailed) return stopRun(run, 'needs-attention', ports)
   const toUndo = steps.filter(
     (step) =>
-      outlastsRun(step) &&
+      outlastsRun(step, steps) &&
       !isCleanedUp(step, steps) &&
       step.undo !== 'nothing-to-undo' &&
       mayHaveChanged(stepRecordOf(run, step.id)),

@@ -1,4 +1,4 @@
-import { callTargetOf } from '../acts.ts'
+import { callTargetOf, disconnectRiskOf } from '../acts.ts'
 import { PveUnreachable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -21,12 +21,12 @@ export async function stopIfOffline(
 ): Promise<boolean> {
   const step = steps.find(({ id }) => !['done', 'skipped'].includes(stepRecordOf(run, id).state))
   // These steps expect an outage, and have their own timeouts.
-  if (step?.mayDisconnect || step?.confirmation || (run.undoing && steps.some(({ mayDisconnect: cutsOff }) => cutsOff)))
+  if (step?.confirmation || steps.some((other) => (run.undoing || other === step) && disconnectRiskOf(other.act)))
     return false
   if (!(await isOffline(node, step, ports))) return false
   transition(run, { kind: 'problem', problem: say('engine.node-offline', { node }) })
   if (!(await undoTemporarySteps(run, steps, ports))) return true
-  if (steps.some((candidate) => outlastsRun(candidate) && mayHaveChanged(stepRecordOf(run, candidate.id))))
+  if (steps.some((candidate) => outlastsRun(candidate, steps) && mayHaveChanged(stepRecordOf(run, candidate.id))))
     await stopRun(run, 'needs-attention', ports)
   else await stopRun(run, 'failed', ports)
   return true

@@ -24,7 +24,7 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
     if (deleted !== undefined) return say('planned.deletes-more', { what: deleted })
     const edited = editedSince(step, next)
     if (edited) return edited
-    if (callOf(step) !== callOf(next) || step.staged !== next.staged) return say('planned.step-differs', { number })
+    if (callOf(step) !== callOf(next)) return say('planned.step-differs', { number })
   }
   return null
 }
@@ -33,7 +33,8 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
 function callOf({ act }: Step): string {
   if (act?.kind !== 'pve') return serializePlanIdentity([act])
   const { digest: _, ...parameters } = act.parameters
-  return serializePlanIdentity([{ ...act, parameters }])
+  // The advice for a lost connection does not change what the call does.
+  return serializePlanIdentity([{ ...act, parameters, mayDisconnect: null }])
 }
 
 function editedSince(confirmed: Step, now: Step): TranslatableMessage | null {

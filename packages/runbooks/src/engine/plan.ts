@@ -145,16 +145,16 @@ export function planFromReadings(
       settled,
       lasting.map(({ id, act }) => [id, act]),
       deletedBy(steps),
-      ...steps.flatMap(({ staged }) => staged ?? []),
+      ...steps.flatMap(({ act }) => (act?.kind === 'pve' ? (act.staged ?? []) : [])),
       ...(rollback ? [rollback] : []),
     ]),
   }
 }
 
 const manualNotices = (steps: readonly Step[], wayOf: ShellModeOf): RunCheck[] =>
-  steps.flatMap(({ id, act, manualNotice }) =>
-    manualNotice && act?.kind === 'shell' && wayOf(act.node) === 'hand'
-      ? [{ ...warn(`manual-${id}`, manualNotice), advisory: true }]
+  steps.flatMap(({ id, act }) =>
+    act?.kind === 'shell' && act.manualNotice && wayOf(act.node) === 'hand'
+      ? [{ ...warn(`manual-${id}`, act.manualNotice), advisory: true }]
       : [],
   )
 
@@ -275,7 +275,7 @@ export function toPlannedSteps(
     undo: undoOf(step, stays),
     ...(step.always && { always: true }),
     ...(step.isNeeded && { conditional: true }),
-    ...(step.mayDisconnect && { wayBack: step.mayDisconnect.back }),
+    ...(step.act?.kind === 'pve' && step.act.mayDisconnect && { wayBack: step.act.mayDisconnect.back }),
     ...(step.confirmation && { confirmWithinSec: step.confirmation.withinSec }),
     ...(step.act === null && !step.isNeeded && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),
   }))

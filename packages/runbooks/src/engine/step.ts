@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { callTargetOf, isRiskyAct, withDigest, type Act } from '../acts.ts'
+import { callTargetOf, disconnectRiskOf, isRiskyAct, withDigest, type Act } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
@@ -61,8 +61,9 @@ async function unlessCutOff<Result>(doing: StepContext, work: Promise<Result>): 
   } catch (error) {
     const sentAt = record.intent?.at
     const isOver = sentAt !== undefined && ports.now() - sentAt >= (step.waitSec ?? verifySec)
-    if (!step.mayDisconnect || !isOver || !(error instanceof PveUnreachable)) throw error
-    return failStep(doing, { says: step.mayDisconnect.says, words: error.message, doubtful: true })
+    const risk = disconnectRiskOf(step.act)
+    if (!risk || !isOver || !(error instanceof PveUnreachable)) throw error
+    return failStep(doing, { says: risk.says, words: error.message, doubtful: true })
   }
 }
 
@@ -369,8 +370,7 @@ async function afterFailure(doing: StepContext, end: TaskEndNow): Promise<StepRe
   record.untouched = !lost && (step.atomic === true || (await isAsBefore(doing)))
   const says = lost
     ? say('engine.task-lost')
-    : ((upid === null ? null : step.explainLog?.(log)) ??
-      step.explainFailure?.({ ...end, words }) ??
+    : (step.explainFailure?.({ ...end, words }, upid === null ? undefined : log) ??
       step.explainFailure?.(end) ??
       explained)
   return failStep(doing, { says, words, doubtful: lost })

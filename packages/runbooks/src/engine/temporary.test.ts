@@ -9,7 +9,7 @@ function openHeld(work: Partial<Step>, hold: Partial<Step> = {}): Toy {
   const own = () => toy
   const isZero = async () => (toy.value === 0 ? null : toySays('not-back'))
   const toy: Toy = openToy([
-    toyStep(own, 1, { ...toyUndo(own), temporary: true, ...hold }),
+    toyStep(own, 1, { ...toyUndo(own), ...hold }),
     toyStep(own, 1, { id: 'work', act: null, undo: 'nothing-to-undo', ...work }),
     toyStep(own, 0, { act: setTo(0), verify: isZero, reverts: 'to-1', undo: 'nothing-to-undo' }),
   ])

@@ -5,8 +5,13 @@ import { stepRecordOf } from './states.ts'
 import { undoDefinitionOf } from './step-end.ts'
 import { undoStep } from './undo.ts'
 
+/** Whether a later step removes this step's result, but would not run after a failure or a cancel. */
+const isTemporary = ({ id }: Step, steps: readonly Step[]): boolean =>
+  steps.some(({ always, reverts }) => !always && reverts === id)
+
 /** Whether a step's result outlasts the run. Temporary steps, and those that revert them, leave nothing to decide. */
-export const outlastsRun = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
+export const outlastsRun = (step: Step, steps: readonly Step[]): boolean =>
+  !isTemporary(step, steps) && step.reverts === undefined
 
 /**
  * Undoes the temporary steps of a run that stops early, before it ends or waits for a decision. Returns false if that
@@ -15,7 +20,7 @@ export const outlastsRun = ({ temporary, reverts }: Step): boolean => !temporary
 export async function undoTemporarySteps(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<boolean> {
   for (const step of steps.toReversed()) {
     const [record, undo] = [stepRecordOf(run, step.id), undoDefinitionOf(step)]
-    if (!step.temporary || !undo || !mayHaveChanged(record) || record.state === 'undone') continue
+    if (!isTemporary(step, steps) || !undo || !mayHaveChanged(record) || record.state === 'undone') continue
     if (steps.some(({ id, reverts }) => reverts === step.id && stepRecordOf(run, id).state === 'done')) continue
     // The run's problem is saved first: after a crash it shows that the run was stopping.
     await ports.save(run)
@@ -28,4 +33,4 @@ export async function undoTemporarySteps(run: RunRecord, steps: readonly Step[],
 export const wasStopping = (run: RunRecord, steps: readonly Step[]): boolean =>
   run.problem !== null &&
   !run.undoing &&
-  steps.some(({ id, temporary }) => temporary && mayHaveChanged(stepRecordOf(run, id)))
+  steps.some((step) => isTemporary(step, steps) && mayHaveChanged(stepRecordOf(run, step.id)))

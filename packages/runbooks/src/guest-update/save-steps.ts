@@ -71,8 +71,8 @@ function backupStep(update: Update, storage: string, mode = 'snapshot'): Step {
     ...newBackupVerification({ vmid, node, storage }),
     isAlreadyDone: async (pve) => (await find(pve)) !== null,
     // The task's own error is only the command line of tar.
-    explainLog: (log) =>
-      log.some((line) => /No space left on device|Disk quota exceeded/.test(line))
+    explainFailure: (_, log) =>
+      log?.some((line) => /No space left on device|Disk quota exceeded/.test(line))
         ? say('storage.ran-full', { storage })
         : null,
     stopTask: (upid) => stopTaskAct(node, upid),

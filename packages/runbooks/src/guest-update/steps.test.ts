@@ -66,7 +66,11 @@ test('a full storage is named with its free space before the backup, and as the 
     params: { context: 'little', size: expect.stringMatching(/^8(?:\.0)?\sMiB$/) },
   })
   const step = await plannedStep('guest-update', 'backup', situation)
-  expect(step.explainLog?.(['zstd: error 70 : Write error : No space left on device'])).toMatchObject({
+  expect(
+    step.explainFailure?.({ outcome: 'failed', words: 'job errors', warnings: 0 }, [
+      'zstd: error 70 : Write error : No space left on device',
+    ]),
+  ).toMatchObject({
     key: 'storage.ran-full',
   })
 })

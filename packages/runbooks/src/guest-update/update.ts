@@ -23,7 +23,6 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'guest-update',
   input: UpdateInput,
   subject: guestSubject,
-  keepsSignIn: true,
   read: readForUpdate,
   stored: upgradeWithDefaults(2, { canResume: false }),
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
@@ -87,10 +86,6 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       : []),
     ...(remarks.has('guest-update.result-unchecked') ? [wayBack(readings)] : []),
   ],
-  afterCancel(steps) {
-    const hasBegun = steps.some(({ id, tries }) => id === 'install' && tries > 0)
-    return hasBegun ? say('guest-update.cancelled-unchecked') : null
-  },
   alternatives({ vmid }, readings, remarks) {
     const has = (...names: string[]) => names.some((name) => remarks.has(`guest-update.${name}`))
     if (has('review-removals', 'review-release', 'result-changed', 'result-locked', 'pacman-by-hand'))

@@ -102,7 +102,16 @@ function reloadStep(
       .join()
   return {
     ...named,
-    act: reloadNetwork(node),
+    act: {
+      ...reloadNetwork(node),
+      mayDisconnect: {
+        says: say('network.cut-off', { node }),
+        back: {
+          says: say('network.way-back', { node }),
+          commands: [from, to].map(({ cidr }) => `ip address replace ${cidr} dev ${name}`),
+        },
+      },
+    },
     provenByTask: true,
     async guard(pve) {
       const now = await pve.node.network(node)
@@ -120,13 +129,6 @@ function reloadStep(
         : say('network.not-applied', { node })
     },
     waitSec: 60,
-    mayDisconnect: {
-      says: say('network.cut-off', { node }),
-      back: {
-        says: say('network.way-back', { node }),
-        commands: [from, to].map(({ cidr }) => `ip address replace ${cidr} dev ${name}`),
-      },
-    },
     undo: noUndo(),
   }
 }

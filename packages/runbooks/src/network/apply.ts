@@ -223,9 +223,18 @@ function applyStep(node: string, readings: Readings): Step {
   return {
     id: 'apply',
     title: say('network.apply-step'),
-    act: reloadNetwork(node),
+    act: {
+      ...reloadNetwork(node),
+      staged: readings.changes,
+      mayDisconnect: {
+        says: say('network.cut-off', { node }),
+        back: {
+          says: say(formerOf(readings) === null ? 'network.way-back' : 'network.way-back-held', { node }),
+          commands: revertCommands(node, readings),
+        },
+      },
+    },
     change: shown(readings),
-    staged: readings.changes,
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
     provenByTask: true,
     guard: async (pve) => {
@@ -235,13 +244,6 @@ function applyStep(node: string, readings: Readings): Step {
     verify: async (pve) =>
       (await isApplied(node, readings, pve)) ? checkActive(node, readings, pve) : say('network.not-applied', { node }),
     waitSec: 60,
-    mayDisconnect: {
-      says: say('network.cut-off', { node }),
-      back: {
-        says: say(formerOf(readings) === null ? 'network.way-back' : 'network.way-back-held', { node }),
-        commands: revertCommands(node, readings),
-      },
-    },
     undo: { notPossible: say('network.apply-undo') },
   }
 }
@@ -261,9 +263,8 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
     {
       id: 'discard',
       title: say('network.discard-step'),
-      act: pveshAct('DELETE /nodes/{node}/network', { node }, { node }),
+      act: { ...pveshAct('DELETE /nodes/{node}/network', { node }, { node }), staged: readings.changes },
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
-      staged: readings.changes,
       isAlreadyDone: (pve) => nothingWaits(node, pve),
       guard: async (pve) =>
         (await pve.node.network(node)).changes === readings.changes ? null : say('network.changed-since', { node }),

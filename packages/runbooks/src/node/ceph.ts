@@ -86,7 +86,6 @@ export function cephSteps(
     id: 'noout',
     title: say('ceph.noout'),
     act: nooutAct(ceph, true),
-    temporary: true,
     isAlreadyDone: async (pve) => !(await reboots(pve)) || (await noout(pve)) === true,
     // An unread flag may be the administrator's own, which the run must not clear.
     guard: async (pve) => ((await noout(pve)) === null ? say('ceph.unread') : null),

@@ -57,7 +57,6 @@ export const pveNotifications = defineRunbook<Input, Readings>({
   id: 'pve-notifications',
   input: Input,
   form: { title: 'notify.title' },
-  ownKey: 'key',
   subject: () => ({ kind: 'cluster', id: 'notifications' }),
   async read({ url }, pve) {
     const [quorate, hook, targets] = await Promise.all([pve.cluster.quorate(), hookIn(pve), targetsIn(pve)])

@@ -62,8 +62,8 @@ export const guestSecureBootCertificates = defineRunbook<z.infer<typeof Input>, 
         isAlreadyDone: isEnrolled,
         isFinalFailure: isEnrollmentError,
         // PVE reports this as an invalid parameter.
-        explainLog: (log) => (log.some(isEnrollmentError) ? say('secure-boot.pending') : null),
-        explainFailure: ({ words }) => (isEnrollmentError(words) ? say('secure-boot.pending') : null),
+        explainFailure: ({ words }, log = []) =>
+          [words, ...log].some(isEnrollmentError) ? say('secure-boot.pending') : null,
         undo: { notPossible: say('secure-boot.undo') },
       },
       ...rebootSteps(guest),

@@ -30,8 +30,6 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
   id: 'restore-test',
   input: Input,
   form: { title: 'restore-test.form' },
-  usesTestToken: true,
-  adaptsToState: true,
   subject: () => restoreTestLock,
   read: readForTest,
   title: ({ vmid }, { guest }) => say('restore-test.title', guestTitleParams(vmid, guest)),

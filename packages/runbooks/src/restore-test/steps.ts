@@ -152,7 +152,7 @@ function restoreStep(test: Test): Step {
     guard: async (pve) =>
       (await pve.guest.ownerOf(known(copyVmid))) ? say('template.vmid-taken', { vmid: known(copyVmid) }) : null,
     verify: unlessOurs(test),
-    explainLog: (log) => explainRestoreLog(log, plan),
+    explainFailure: (_, log) => (log ? explainRestoreLog(log, plan) : null),
     undo: 'nothing-to-undo',
   }
 }

@@ -90,7 +90,6 @@ const flags = new Set([
   'optional',
   'continuesAfterFailure',
   'always',
-  'temporary',
   'reverts',
   'branch',
   'harmless',

@@ -69,7 +69,7 @@ testFailureHandling('node-update', shutdown, [
       refresh: 'provenByTask',
       upgrade: 'neverRepeat',
       'off-101': 'undo',
-      noout: 'undo harmless temporary',
+      noout: 'undo harmless',
       reboot: 'neverRepeat',
       'noout-end': 'reverts',
     },

@@ -23,6 +23,7 @@ import {
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
+import { cancelledUpdateNotice } from '../guest-updates/cancel-notice.ts'
 import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
@@ -102,10 +103,8 @@ function nodeByHand({ steps }: RunRecord): string | null {
 }
 
 /** The reason for the run's state. An undo that asks first comes before an earlier problem of the run. */
-const problemOf = ({ since, problem, state, runbook, steps }: RunRecord): RunReply['problem'] => {
-  if (since) return say('engine.changed-since')
-  return problem ?? (state === 'cancelled' ? (findRunbook(runbook)?.afterCancel?.(steps) ?? null) : null)
-}
+const problemOf = (record: RunRecord): RunReply['problem'] =>
+  record.since ? say('engine.changed-since') : (record.problem ?? cancelledUpdateNotice(record))
 
 /** A run as shown on its own page: the planned steps, each with its state. */
 export async function toRunReply(
@@ -200,7 +199,7 @@ function nextOf(record: RunRecord) {
   const book = findRunbook(record.runbook)
   const remarks = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
   if (record.state === 'needs-attention') return leftIn(record)
-  const leftOpen = record.state === 'cancelled' && book?.afterCancel?.(record.steps)
+  const leftOpen = cancelledUpdateNotice(record)
   if (leftOpen) return book?.alternatives?.(record.input, record.facts, new Set([leftOpen.key]))
   if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, remarks)
   const hasFailed =

@@ -27,8 +27,8 @@ export const nodeBoundDeviceChecks = (parts: readonly string[], target: string):
 /** Adds an explanation to a start step, because PVE gives no reason when a container cannot mount a directory. */
 export const withNodeBoundDevices = (start: Step, parts: readonly string[], target: string): Step => ({
   ...start,
-  explainFailure: (end) =>
+  explainFailure: (end, log) =>
     parts.length > 0 && /startup for container|QEMU exited/.test(end.words)
       ? say('restore.node-parts-failed', { parts: parts.join(', '), target })
-      : (start.explainFailure?.(end) ?? null),
+      : (start.explainFailure?.(end, log) ?? null),
 })

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { runbooks } from '@steward/runbooks'
 import { fakeActor } from '../testing/fake-actor.ts'
 import { createPlanner } from './plans.ts'
 
@@ -15,7 +14,7 @@ test('the owner of stored secrets is checked before they are opened', async () =
 })
 
 test('only an administrator’s plan gets the key for notifications', async () => {
-  const request = { runbook: runbooks.find((book) => 'ownKey' in book)!.id, input: {} }
+  const request = { runbook: 'pve-notifications', input: {} }
   await expect(makePlan(fakeActor({}), request)).rejects.toThrow('the key was read')
   await expect(makePlan(fakeActor({ lacks: 'Sys.Modify' }), request)).rejects.toMatchObject({ code: 'bad-input' })
 })

@@ -77,10 +77,10 @@ export function createPlanner(deps: Deps): Planner {
   }
 
   /** Users who may not change the cluster do not get the key, not even encrypted. */
-  async function withOwnKey({ cluster, user }: Actor, { ownKey }: Runbook, input: unknown): Promise<unknown> {
+  async function withNotificationKey({ cluster, user }: Actor, book: Runbook, input: unknown): Promise<unknown> {
     const permissions = cluster.userAccess.get(user)?.permissions ?? {}
-    if (ownKey === undefined || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
-    return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
+    if (book.id !== 'pve-notifications' || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
+    return { key: await keyOf(cluster.record.id), ...Object(input) }
   }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
@@ -111,9 +111,9 @@ export function createPlanner(deps: Deps): Planner {
     const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
-    const parsed = await secrets.seal(owner, parseInput(book, await withOwnKey(actor, book, input)))
+    const parsed = await secrets.seal(owner, parseInput(book, await withNotificationKey(actor, book, input)))
     await secrets.check(owner, parsed)
-    if (book.usesTestToken) {
+    if (book.id === 'restore-test') {
       const { made, runner } = await planRestoreTest(
         { actor, book, input: parsed, overrides },
         { clock, outside, testActorFor },

@@ -7,8 +7,8 @@ export const isInProgress = ({ state }: Pick<RunRecord, 'state'>): boolean => st
 /** The steps that create a new guest to keep: not a test's copy, nor a guest that the run itself had removed. */
 const creatingSteps = (steps: readonly Step[]): Step[] =>
   steps.filter(
-    ({ id, createsGuest, restoresGuest, temporary }) =>
-      createsGuest && !restoresGuest && !temporary && !steps.some(({ reverts }) => reverts === id),
+    ({ id, createsGuest, restoresGuest }) =>
+      createsGuest && !restoresGuest && !steps.some(({ reverts }) => reverts === id),
   )
 
 /** The guests of a single run. One whose VMID has not been chosen yet is left out. */

@@ -97,8 +97,9 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
   }
 }
 
+/** A restore test is meant for the newest backup at its start, so its steps may differ from the confirmed ones. */
 const adaptsToState = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).every(({ plan }) => findRunbook(plan.runbook)?.adaptsToState)
+  (made.children ?? [made]).every(({ plan }) => plan.runbook === 'restore-test')
 
 function childrenOf({ plan, children = [] }: PreparedPlan): ConfirmedPlan['children'] {
   if (plan.runbook !== batchRunbookId) return null
