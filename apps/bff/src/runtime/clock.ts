@@ -59,3 +59,8 @@ export function ageMs(clock: Pick<Clock, 'now'>, atMs: number): number {
   const age = clock.now() - atMs
   return age < 0 ? Infinity : age
 }
+
+export const hourSec = 3600
+export const daySec = 24 * hourSec
+export const hourMs = hourSec * 1000
+export const dayMs = daySec * 1000

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { readerWith } from '../reader/testing.ts'
+import { gib } from '../testing/samples.ts'
 import { checkEffects } from './check.ts'
 import { takesSpace, type SpaceUse } from '../effect.ts'
 
-const gib = 1024 ** 3
 const place = { node: 'pve', storage: 'store' }
 type Given = { kind: string; filled: number | null; metadata?: number | null; sizes?: (number | null)[] }
 

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { formOf, updateSuggestions } from '../form/form.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../pve-reader.ts'
+import { gib } from '../testing/samples.ts'
 import { guestDiskAdd } from './add-disk.ts'
 import { guestCd } from './cd.ts'
 import { guestDiskMove } from './move-disk.ts'
 import { guestNetwork } from './network.ts'
 import { guestDiskAttach, guestDiskDelete, guestDiskDetach } from './remove-disk.ts'
 
-const gib = 1024 ** 3
 const storages = ['local-lvm', 'nas'].map((storage) => ({
   storage,
   active: true,

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
+import { gib } from '../testing/samples.ts'
 import { nodesByFreeMemory } from './moves.ts'
-
-const gib = 1024 ** 3
 
 test('nodes with nearly the same free memory keep their order between readings', () => {
   expect(

@@ -1,9 +1,8 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
+import { hourSec } from '../../runtime/clock.ts'
 import { nextTime } from '../runs/schedule/recurrence.ts'
 import { isSelected } from './guests.ts'
-
-const hourSec = 3600
 
 /** How late each action is still carried out. An outage at an unexpected time is worse than one that is left out. */
 export const catchUpSec: Readonly<Record<ScheduleAction['kind'], number>> = {

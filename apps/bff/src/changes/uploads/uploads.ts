@@ -5,6 +5,7 @@ import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
 import { isValidUploadName, normalizeUploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
 import { hasStorageFailed } from '@steward/verdicts'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import { readUsage } from '../runs/reader/storages-now.ts'
@@ -58,6 +59,7 @@ const freeEvery = 2 * 1024 * 1024
 const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || state === 'cancelled'
 
 export function createUploadService({ clock, audit }: { clock: Clock; audit: AuditLog }): UploadService {
+  const auditor = createSettingsAuditor({ clock, audit })
   const all = new Map<string, Kept>()
 
   function keptFor({ cluster, user }: Pick<Actor, 'cluster' | 'user'>, id: string): Kept {
@@ -87,18 +89,14 @@ export function createUploadService({ clock, audit }: { clock: Clock; audit: Aud
 
   async function note(actor: Actor, { upload }: Kept) {
     const { volid, state, sha256, words, upid } = upload
-    await audit.append({
-      at: unixSeconds(clock),
-      cluster: actor.cluster.record.id,
-      user: actor.user,
-      address: actor.address,
-      action: 'upload',
-      calls: [],
-      outcome: state === 'done' ? 'done' : 'failed',
-      detail: [volid, sha256 && `sha256 ${sha256}`, upid, state === 'done' ? null : (words ?? state)]
+    await auditor(
+      'upload',
+      actor,
+      [volid, sha256 && `sha256 ${sha256}`, upid, state === 'done' ? null : (words ?? state)]
         .filter(Boolean)
         .join(', '),
-    })
+      { cluster: actor.cluster.record.id, outcome: state === 'done' ? 'done' : 'failed' },
+    )
   }
 
   return {

@@ -1,5 +1,5 @@
-const hourMs = 3_600_000
-const dayMs = 24 * hourMs
+import { dayMs } from '../../runtime/clock.ts'
+
 /** A night's backup is due at this hour of the server's local time. */
 const dueHour = 3
 /** The wall clock and the monotonic clock drift apart by less than this in a day, unless the wall clock was set. */

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readConfig } from '../../config.ts'
-import { systemClock } from '../../runtime/clock.ts'
+import { hourMs, systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { restoreBackup } from '../store/backup/restore.ts'
 import { openDatabase } from '../store/database.ts'
@@ -12,7 +12,6 @@ import { isBackupDue } from './backup-schedule.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
 
-const hourMs = 3_600_000
 const password = 'correct horse'
 const localTime = (day: number, hour: number) => new Date(2027, 0, day, hour).getTime()
 

@@ -23,8 +23,8 @@ import {
   X509Certificate,
   X509CertificateGenerator,
 } from '@peculiar/x509'
+import { dayMs } from '../../runtime/clock.ts'
 
-const dayMs = 86_400_000
 const rootDays = 3650
 /** Browsers and Apple's systems reject certificates that are valid for longer. */
 const leafDays = 397

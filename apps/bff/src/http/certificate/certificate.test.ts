@@ -3,11 +3,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { dayMs } from '../../runtime/clock.ts'
 import { startTimeMs } from '../../testing/clock.ts'
 import { createRootCertificate } from './authority.ts'
 import { openOwnCertificate, serve, connectTrustingRoot } from './testing/helpers.ts'
-
-const dayMs = 86_400_000
 
 /** Creates a data directory as a release without a certificate authority left it. */
 async function withoutRoot(dataDir: string): Promise<string> {

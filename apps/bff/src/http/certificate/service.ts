@@ -5,7 +5,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import PQueue from 'p-queue'
 import { ConfigError, type Config } from '../../config.ts'
-import type { Clock } from '../../runtime/clock.ts'
+import { dayMs, type Clock } from '../../runtime/clock.ts'
 import type { CertificateWithKey } from './authority.ts'
 import { toCertificateName, listOwnHostNames, permitsName, nameConstraintsFor } from './names.ts'
 import { readSuppliedCertificate } from './supplied-files.ts'
@@ -82,7 +82,6 @@ function givenFiles({ certFile, keyFile }: { certFile: string; keyFile: string }
   }
 }
 
-const dayMs = 86_400_000
 const renewMs = 30 * dayMs
 /**
  * A renewed certificate keeps up to this many earlier names, because behind NAT they can only be learnt from visitors.

@@ -1,6 +1,7 @@
 import type { FindingRow, RulesReply } from '@steward/contracts'
 import { queryLockHolders } from '../../changes/channel/lock-holders.ts'
 import type { SshAccessService } from '../../changes/channel/service.ts'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { mayUseSsh } from '../../users/access/actor.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
@@ -26,6 +27,7 @@ type Names =
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<SshAccessService, 'ask'> }
 
 export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): Pick<Handlers, Names> {
+  const auditor = createSettingsAuditor({ clock, audit })
   /**
    * Snoozes, ignores or reopens a problem. That affects all users, so it requires the permission to change settings.
    */
@@ -42,16 +44,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     const { action, detail, ...values } = change(held, actor.user)
     await clusterView.diagnosis.change(id, values)
     clusterView.refresh()
-    await audit.append({
-      at: unixSeconds(clock),
-      cluster,
-      user: actor.user,
-      address: actor.address,
-      action,
-      calls: [],
-      outcome: 'done',
-      detail: `${id} ${detail}`.trim(),
-    })
+    await auditor(action, actor, `${id} ${detail}`.trim(), { cluster })
     return { ok: true as const }
   }
 
@@ -99,16 +92,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       await clusterView.diagnosis.changeSettings(body)
       clusterView.refresh()
-      await audit.append({
-        at: unixSeconds(clock),
-        cluster: params.cluster,
-        user: actor.user,
-        address: actor.address,
-        action: 'rules-changed',
-        calls: [],
-        outcome: 'done',
-        detail: JSON.stringify(body).slice(0, 500),
-      })
+      await auditor('rules-changed', actor, JSON.stringify(body).slice(0, 500), { cluster: params.cluster })
       return forAccess(clusterView)
     },
     snoozeFinding: ({ params, body }, { request }) => {

@@ -8,6 +8,7 @@ import {
   guestsWrittenBy,
   type ExternalClient,
 } from '@steward/runbooks'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Actor } from '../../users/access/actor.ts'
 import { rootRunId } from '../../changes/runs/batch/root-run.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
@@ -69,19 +70,11 @@ export function runHandlers({
   outside,
   wake,
 }: Deps): Pick<Handlers, Names> {
+  const auditor = createSettingsAuditor({ clock, audit })
   /** Signs in as root@pam for a run, and records the attempt in the audit log. */
   async function signInAsRoot({ cluster, user, address }: Actor, given: RootSignIn, detail: string) {
     const note = (outcome: 'done' | 'refused') =>
-      audit.append({
-        at: unixSeconds(clock),
-        cluster: cluster.record.id,
-        user,
-        address,
-        action: 'run-root-sign-in',
-        calls: [],
-        outcome,
-        detail,
-      })
+      auditor('run-root-sign-in', { user, address }, detail, { cluster: cluster.record.id, outcome })
     try {
       const auth = await roots.signIn(cluster, given, address)
       await note('done')
@@ -192,16 +185,7 @@ export function runHandlers({
     decideRun: async ({ params, body }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)
       await runs.decide(actor, Number(params.run), body.what)
-      await audit.append({
-        at: unixSeconds(clock),
-        cluster: params.cluster,
-        user: actor.user,
-        address: actor.address,
-        action: `run-decided-${body.what}`,
-        calls: [],
-        outcome: 'done',
-        detail: `R-${params.run}`,
-      })
+      await auditor(`run-decided-${body.what}`, actor, `R-${params.run}`, { cluster: params.cluster })
       return { ok: true }
     },
     signInForRun: async ({ params, body }, { request }) => {
@@ -231,15 +215,9 @@ export function runHandlers({
         })
       const freeze = body.frozen ? { by: user, at: now, until: body.until ?? null, reason: body.reason ?? '' } : null
       await cluster.changeFreeze(freeze)
-      await audit.append({
-        at: now,
+      await auditor(body.frozen ? 'freeze' : 'thaw', { user, address }, body.reason ?? '', {
         cluster: params.cluster,
-        user,
-        address,
-        action: body.frozen ? 'freeze' : 'thaw',
-        calls: [],
-        outcome: 'done',
-        detail: body.reason ?? '',
+        at: now,
       })
       if (!body.frozen) wake()
       return { ok: true }

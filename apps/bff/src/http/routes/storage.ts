@@ -6,11 +6,12 @@ import type { FastifyInstance } from 'fastify'
 import { readSpaceReport, type SpaceReportDeps } from '../../changes/runs/plan/space-report.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { connectionTo } from '../../changes/uploads/uploads.ts'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { attachmentHeader, downloadName, listBackupFiles, storageOfVolume } from '../../pve/storage/backup-files.ts'
 import { createBackupKey } from '../../pve/storage/backup-key.ts'
 import { onlyIfComplete } from '../../pve/storage/complete-download.ts'
 import { scanServer } from '../../pve/storage/scan.ts'
-import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Clock } from '../../runtime/clock.ts'
 import { TooManyAttempts } from '../../runtime/app-error.ts'
 import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
@@ -50,6 +51,7 @@ const maxDownloads = { perUser: 2, inAll: 4 }
 
 /** Registers the download of a file from a backup, which is streamed and never stored here. */
 export function installBackupFileRoute(app: FastifyInstance, { requestAuth, clock, audit }: Deps) {
+  const auditor = createSettingsAuditor({ clock, audit })
   type Args = HandlerArgs<'downloadBackupFile'>
   const { params, query: querystring } = contract.downloadBackupFile
   const active = new Set<{ user: string }>()
@@ -83,16 +85,12 @@ export function installBackupFileRoute(app: FastifyInstance, { requestAuth, cloc
       const chunks = onlyIfComplete(source, bytes)
       // Until the first bytes are sent, a failure can still be an ordinary error response.
       const first = await chunks.next()
-      await audit.append({
-        at: unixSeconds(clock),
-        cluster: cluster.record.id,
-        user,
-        address: request.ip,
-        action: 'backup-file-download',
-        calls: [],
-        outcome: 'done',
-        detail: `${volume} ${JSON.stringify(Buffer.from(path, 'base64').toString('utf8').slice(0, 400))}`,
-      })
+      await auditor(
+        'backup-file-download',
+        { user, address: request.ip },
+        `${volume} ${JSON.stringify(Buffer.from(path, 'base64').toString('utf8').slice(0, 400))}`,
+        { cluster: cluster.record.id },
+      )
       async function* all() {
         if (!first.done) yield first.value
         yield* chunks

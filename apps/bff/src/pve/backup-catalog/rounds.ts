@@ -1,10 +1,10 @@
 import type { GuestBackup } from '@steward/contracts'
 import { parseGuestConfigFile, type ConfigValues } from '@steward/pve-format'
+import { daySec } from '../../runtime/clock.ts'
 import { forbiddenRetryMs } from '../readers/scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../readers/scheduler/round.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
 
-const daySec = 86_400
 const maxCreations = 500
 /** Turns can be many seconds apart, and until the last one a guest's backups are split between two owners. */
 const archivesPerTurn = 10

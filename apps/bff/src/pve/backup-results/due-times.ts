@@ -1,6 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestsOfBackupJob, type BackupJob } from '@steward/pve-format'
 import type { ObservedJob } from '../../data/store/tables/backup-history.ts'
+import { daySec, hourSec } from '../../runtime/clock.ts'
 
 /** How late a job may begin, such as after a reboot at its time. */
 export const jobGraceSec = 3600
@@ -43,8 +44,6 @@ export function observeJob(
 
 /** PVE's scheduler looks for due jobs once a minute. */
 export const startsWithinSec = 300
-const hourSec = 3600
-const daySec = 24 * hourSec
 
 /** After how long a schedule certainly repeats; null if it names dates. */
 function periodOf(schedule: string): number | null {

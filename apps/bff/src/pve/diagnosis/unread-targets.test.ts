@@ -1,5 +1,6 @@
 import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
+import { noReadings } from '../../testing/no-readings.ts'
 import type { ReadingName } from '../readers/reading-definitions.ts'
 import { emptyRoundResults, type RoundResults } from '../readers/round-results.ts'
 import { emptyObservations } from './observations.ts'
@@ -24,22 +25,7 @@ const node = (name: string, status = 'online') => ({
 })
 
 const clusterStateOf = (...resources: Parameters<typeof buildClusterState>[0]['resources'] & object[]): ClusterState =>
-  buildClusterState(
-    {
-      now: 1000,
-      resources,
-      status: null,
-      tasks: null,
-      ha: null,
-      configNodes: null,
-      qdevice: null,
-      answers: [],
-      nodeDetails: new Map(),
-      guestConfigs: new Map(),
-      reportedAddresses: new Map(),
-    },
-    emptyClusterState,
-  )
+  buildClusterState({ ...noReadings, now: 1000, resources }, emptyClusterState)
 const lab = clusterStateOf(
   node('alder'),
   node('birch', 'offline'),
@@ -72,19 +58,7 @@ const inputOf = (name: ReadingName, gathered: RoundResults, clusterState = lab) 
     emptyObservations,
     newInputCache(),
   )[name]
-const readings = {
-  now: 1000,
-  resources: null,
-  status: null,
-  tasks: null,
-  ha: null,
-  configNodes: null,
-  qdevice: null,
-  answers: [],
-  nodeDetails: new Map(),
-  guestConfigs: new Map(),
-  reportedAddresses: new Map(),
-}
+const readings = noReadings
 
 test('guests whose configuration was not read are named with the reason, templates too', () => {
   const unread = findUnreadTargets('guestConfigs', gatheredWith({ 100: config() }), lab)

@@ -1,6 +1,6 @@
 import type { RecentEvents, HistoryEvent, HistoryProblem } from '@steward/contracts'
 import { historyKeyOf, type StoredHistorySubject, type StateChange } from '../../data/store/tables/history.ts'
-import { unixSeconds } from '../../runtime/clock.ts'
+import { daySec, unixSeconds } from '../../runtime/clock.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import type { HistoryDeps } from './read-history.ts'
@@ -10,7 +10,6 @@ const most = 200
 const maxStorages = 5
 /** Objects of a new cluster that appear within this time existed before. */
 const arrivingSec = 600
-const daySec = 86_400
 
 /** Changes of guests, nodes and storages in the last days, as far as this user may see them. */
 export async function listEvents(

@@ -2,7 +2,7 @@ import type { HistoryKind, ObjectHistory, HistorySeries } from '@steward/contrac
 import { forecastDaysUntilFull } from '@steward/diagnostics'
 import type { HistoryStore, StoredSeries, PollingPeriod } from '../../data/store/tables/history.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { daySec, unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { availabilityOf, maxReadingGapSec } from './availability.ts'
@@ -18,7 +18,6 @@ export type VisibleHistory = {
 export type HistoryDeps = { clock: Clock; store: HistoryStore; cluster: string; clusterView: VisibleHistory }
 type Question = { kind: HistoryKind; id: string; days: number }
 
-const daySec = 86_400
 /** The most points per series: a chart has no room for more. */
 const maxPoints = 400
 const maxStates = 100

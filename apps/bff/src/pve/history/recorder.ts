@@ -9,7 +9,7 @@ import {
   type TrackedObject,
   type ObjectChange,
 } from '../../data/store/tables/history.ts'
-import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { hourSec, unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { createClockJumpDetector } from '../../runtime/clock-jump-detector.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -66,7 +66,6 @@ const freshSec = 90
 const saveMs = 60_000
 const keptSec = 366 * 86_400
 const sweepEveryMs = 24 * 3600 * 1000
-const hourSec = 3600
 const quarterSec = 6 * hourSec
 
 export function createHistoryRecorder({ clock, log, store, clusters, temperatures }: Deps): HistoryRecorder {

@@ -2,6 +2,7 @@ import { applyPatch, type FindingRow, type CollectionReply, type GuestRow, type 
 import type { PveResource } from '@steward/pve-format'
 import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
+import { noReadings } from '../../testing/no-readings.ts'
 import { accessFilterOf, fullAccess } from '../permissions/visibility.ts'
 import { createFilteredCollections } from './views.ts'
 
@@ -20,22 +21,7 @@ const guest = (vmid: number, cpu: number): PveResource => ({
 })
 const node: PveResource = { id: 'node/a', type: 'node', node: 'a', status: 'online', uptime: 500, cpu: 0.1 }
 const clusterState = (now: number, guests: PveResource[], before = emptyClusterState) =>
-  buildClusterState(
-    {
-      now,
-      resources: [node, ...guests],
-      status: null,
-      tasks: null,
-      ha: null,
-      configNodes: null,
-      qdevice: null,
-      answers: [],
-      nodeDetails: new Map(),
-      guestConfigs: new Map(),
-      reportedAddresses: new Map(),
-    },
-    before,
-  )
+  buildClusterState({ ...noReadings, now, resources: [node, ...guests] }, before)
 
 const shown = (clusterState: ClusterState) => ({ ...clusterState, findings: new Map<string, FindingRow>() })
 

@@ -3,8 +3,7 @@ import type { Recurrence } from '@steward/contracts'
 import { suggestCron } from '@steward/pve-format'
 import { Cron } from 'croner'
 import { AppError } from '../../../runtime/app-error.ts'
-
-const daySec = 86_400
+import { daySec } from '../../../runtime/clock.ts'
 
 /** The cron expression is evaluated on local times written as UTC, where every day has the same 24 hours. */
 const patternOf = (cron: string): Cron => new Cron(cron, { utcOffset: 0, mode: '5-part' })

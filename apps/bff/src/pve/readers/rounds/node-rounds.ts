@@ -1,6 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { latestTasksAfterFailures, lastFailureActivityByNode } from '@steward/cluster-state'
 import { nodeVerdict } from '@steward/verdicts'
+import { daySec } from '../../../runtime/clock.ts'
 import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
 import { recordMissingReading, recordReading } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
@@ -91,7 +92,6 @@ async function readDetails({ id: node }: PollTarget, context: RoundContext) {
   }
 }
 
-const daySec = 24 * 3600
 const maxTasks = 500
 
 async function readFailures({ id: node }: PollTarget, { api, signal, nowSec, gathered }: RoundContext) {

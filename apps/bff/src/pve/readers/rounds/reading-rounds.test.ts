@@ -1,6 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
+import { noReadings } from '../../../testing/no-readings.ts'
 import { RetrySoonError } from '../reading-store.ts'
 import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
@@ -8,6 +9,7 @@ import { readingRounds } from './reading-rounds.ts'
 
 const clusterState = buildClusterState(
   {
+    ...noReadings,
     now: 10_000,
     resources: [
       { id: 'node/alder', type: 'node', node: 'alder', status: 'online', uptime: 9000 },
@@ -20,15 +22,6 @@ const clusterState = buildClusterState(
         uptime: 9000,
       })),
     ],
-    status: null,
-    tasks: null,
-    ha: null,
-    configNodes: null,
-    qdevice: null,
-    answers: [],
-    nodeDetails: new Map(),
-    guestConfigs: new Map(),
-    reportedAddresses: new Map(),
   },
   emptyClusterState,
 )

@@ -10,8 +10,6 @@ import { AppError } from '../../../runtime/app-error.ts'
  */
 export type HangGuard = {
   run<T>(call: GuardedCall<T>): Promise<T>
-  /** Since when slow calls to the node are paused; null when they are not. */
-  restingSince(node: string): number | null
   /** Records when the node's metrics last changed, when it started, and when it rejoined the cluster (Unix seconds). */
   observe(node: string, seen: NodeLifeSigns): void
   /** Clears a node's hangs after a user has confirmed that nothing hangs there. */
@@ -172,7 +170,6 @@ export function createHangGuard(deps: Deps): HangGuard {
   }
 
   return {
-    restingSince: (node) => blockerOf({ node, about: 'node', slow: true })?.at ?? null,
     async run(call) {
       if (!call.slow) return attempt(call)
       const hang = blockerOf(call)

@@ -1,5 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { diskMaySpinDown, type NodeDisk } from '@steward/pve-format'
+import { daySec } from '../../../runtime/clock.ts'
 import { toPollTargets, type RoundContext, type PollTarget } from '../scheduler/round.ts'
 import { readableNodes } from './pvestatd.ts'
 
@@ -7,8 +8,6 @@ type Smart = {
   text?: string | undefined
   attributes?: readonly { id?: string | undefined; raw?: string | undefined; value?: number | undefined }[] | undefined
 }
-
-const daySec = 86_400
 
 /**
  * PVE can only ask all disks of a node at once, which wakes those that sleep. So a node with hard disks is asked once a
