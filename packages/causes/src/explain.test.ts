@@ -53,7 +53,7 @@ test.each(['a; reboot', '$(id)', '-rf', '../etc', 'a\nb', ''])('the value %j nev
   expect(fillCommand('ls {{path}}', { path })).toBe('ls PATH')
 })
 
-test('a value stays text', () => {
+test('placeholders in a value are not expanded, and direction marks are removed', () => {
   expect(localize(['{{a}} {{b}}', ''], { a: '{{b}}$&\u202E', b: 1 }).en).toBe('{{b}}$& 1')
 })
 

@@ -50,7 +50,7 @@ test('the permanent URL is used if the vendor is in the middle of publishing, or
   await expect(findNewestBuild(noble, vendor({}))).rejects.toThrow('404')
 })
 
-test('10 is newer than 9', () => {
+test('versions are compared as numbers, so 10 is newer than 9', () => {
   const builds = ['3.24.10-x86_64-cloudinit-r0', '3.24.9-x86_64-cloudinit-r1'].map(
     (version) => `href="alpine-${version}.qcow2"`,
   )

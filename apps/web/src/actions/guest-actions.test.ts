@@ -13,7 +13,7 @@ const ids = (...given: Parameters<typeof list>) => list(...given).map(({ id }) =
 const head = (...given: Parameters<typeof list>) => headerActionsOf(list(...given)).map(({ id }) => id)
 const offOf = (id: string, ...given: Parameters<typeof list>) => list(...given).find((action) => action.id === id)?.off
 
-test('the header follows the state', () => {
+test('the actions in the header depend on the guest’s state', () => {
   expect(head({})).toEqual(['console', 'reboot', 'shutdown'])
   expect(head({ state: 'stopped' })).toEqual(['start'])
   expect(head({ state: 'paused' })).toEqual(['resume'])

@@ -58,7 +58,7 @@ test('a gap makes the list be read again', () => {
   expect(isStale()).toBe(true)
 })
 
-test('an old patch is left aside', () => {
+test('a patch for an older version of a list is ignored', () => {
   const { client, held } = holding(5)
   applyLiveMessage(client, 'home', patch(1, 2))
   expect(held()?.version).toBe(5)

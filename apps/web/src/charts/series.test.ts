@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { gapsOf, downsampleTable, endWithValue, maxPoints, toChartTable, peakNear } from './series.ts'
 
-test('absent keys are gaps', () => {
+test('a value that a reading lacks becomes a gap', () => {
   const table = toChartTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
   expect(table).toEqual({ times: [60, 120, 180], values: [[0.1, null, 0.3]] })
   expect(gapsOf(table)).toEqual([{ from: 60, to: 180 }])
@@ -15,7 +15,7 @@ test('missing readings are never bridged', () => {
   expect(gapsOf(table)).toEqual([{ from: 180, to: 600 }])
 })
 
-test('readings come in any order, and nothing read is one gap', () => {
+test('readings are sorted by time, and a series without readings is a single gap', () => {
   expect(
     toChartTable(
       [

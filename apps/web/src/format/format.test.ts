@@ -22,7 +22,7 @@ test('per cent never rounds something to nothing or not full to full', () => {
   expect(plain(formatPercent(1))).toBe('100 %')
 })
 
-test('thousands are set with a comma', () => {
+test('thousands are separated by a comma', () => {
   expect(formatCount(5003)).toBe('5,003')
 })
 

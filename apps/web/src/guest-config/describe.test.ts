@@ -114,7 +114,7 @@ test('the old boot order is shown as devices', () => {
   expect(lineOf({ ...old, boot: 'nc' }, 'Boot order', en)).toBe('net0, then scsi0')
 })
 
-test('disks with storage, size and options', () => {
+test('a disk is described by its storage, size and options', () => {
   const disks = readDisks(windows, 'qemu')
   expect(disks.map(({ slot, role }) => `${slot} ${role}`)).toEqual([
     'efidisk0 efi',
@@ -134,7 +134,7 @@ test('disks with storage, size and options', () => {
   expect(readDisks({ ide2: 'local:102/vm-102-cloudinit.qcow2,media=cdrom' }, 'qemu')[0]?.role).toBe('cloudinit')
 })
 
-test('networks of both kinds', () => {
+test('network cards of both VMs and containers are described', () => {
   expect(readNetworks(windows, 'qemu')[0]).toMatchObject({
     model: 'virtio',
     mac: 'BC:24:11:9C:97:85',
@@ -153,7 +153,7 @@ test('describes a container', () => {
   expect(lineOf(config, 'Features', en, 'lxc')).toBe('nesting, mount nfs/cifs')
 })
 
-test('values are taken apart', () => {
+test('property strings and sizes are parsed into their parts and bytes', () => {
   expect(parseProperty('local:iso/a=b.iso,media=cdrom')).toEqual({
     first: 'local:iso/a=b.iso',
     options: { media: 'cdrom' },

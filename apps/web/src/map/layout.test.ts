@@ -94,7 +94,7 @@ test('a split is a gap in the ground, and a node that is gone breaks it', () => 
   expect(dead.grounds.map(({ gone }) => gone)).toEqual([false, true, false])
 })
 
-test('templates are not cells', () => {
+test('a template gets no cell in the layout', () => {
   const input = world(1, 3, 800)
   const { frames } = layOutMap({
     ...input,

@@ -15,7 +15,7 @@ test('data that a rule has used is labelled in Chinese wherever its label is mor
   expect(labels.filter((label) => evidenceInChinese(label) === label)).toEqual([])
 })
 
-test('names stay as they are', () => {
+test('names of nodes and settings in evidence are not translated', () => {
   expect(evidenceInChinese('quorate as left sees it')).toBe('left 是否有仲裁')
   expect(evidenceInChinese('answer of birch')).toBe('birch 的响应')
   expect(evidenceInChinese('onboot')).toBe('onboot')

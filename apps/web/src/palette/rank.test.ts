@@ -16,7 +16,7 @@ const items: Searchable[] = [
 ]
 const names = (typed: string) => rankSearchResults(items, typed).map(({ name }) => name)
 
-test('beginning beats word beats middle', () => {
+test('a match at the start ranks above one at a word, and that above one inside a word', () => {
   expect(names('office')).toEqual(['office-printer', 'win11-office'])
 })
 test('an id typed in full finds its guest first', () => {
@@ -29,6 +29,6 @@ test('all words must be found, in the name or beside it', () => {
 test('a node is ranked before its guests', () => {
   expect(names('alder')[0]).toBe('alder')
 })
-test('nothing typed offers pages and nodes', () => {
+test('an empty search offers pages and nodes', () => {
   expect(names('')).toEqual(['Guests', 'alder'])
 })

@@ -38,7 +38,7 @@ test('child runs are listed only while they need attention', () => {
   expect(ids).toEqual({ needsYou: [3], underWay: [1], waiting: [6], finished: [5, 4] })
 })
 
-test('only a proved success is drawn as one', () => {
+test('only a run that has succeeded gets the OK flag', () => {
   expect(runStateAppearance({ state: 'succeeded', pausedFor: null }).flag).toBe('ok')
   for (const state of ['failed', 'partly', 'cancelled', 'undone', 'given-up', 'paused', 'needs-attention'] as const)
     expect(runStateAppearance({ state, pausedFor: null }).flag, state).not.toBe('ok')
@@ -83,7 +83,7 @@ test('nothing is under way or waits in a run that is over', () => {
   expect(stepDisplayState({ state: 'done', endedAt: 5, unanswered: true }, { state: 'succeeded' })).toBe('unanswered')
 })
 
-test('the node stands in the path', () => {
+test('a step’s node is taken from the path of its call', () => {
   expect(stepNodeOf(step('waiting'))).toBe('cellar')
   expect(stepNodeOf({ act: { kind: 'look' } })).toBeNull()
 })

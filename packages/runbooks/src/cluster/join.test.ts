@@ -198,7 +198,7 @@ test('the impact names the node by its address if its name is not known', () => 
   expect(says?.params).toEqual({ node: '10.0.0.2' })
 })
 
-test('two other members are called both', () => {
+test('with two other members, the step’s title says "both"', () => {
   const titleWith = (count: number) => {
     const members = Array.from({ length: count }, (_, at) => member(`old${at}`, { 0: `10.0.0.${10 + at}` }))
     const steps = clusterJoin.steps(input, readings({ members, peer: 'old0' }), () => {

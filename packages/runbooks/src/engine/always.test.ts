@@ -35,7 +35,7 @@ test('it runs after a failure, and the run still fails with the first problem', 
   expect(run.steps.map(({ state }) => state)).toEqual(['undone', 'failed', 'done'])
 })
 
-test('it runs after a cancel', async () => {
+test('an "always" step runs after a cancel', async () => {
   open().answers = [
     (act) => {
       transition(toy.run, { kind: 'cancel' })

@@ -23,7 +23,7 @@ test('a failure undoes a temporary step and remains a failure', async () => {
   expect(toy.value).toBe(0)
 })
 
-test('cancelling undoes it', async () => {
+test('a cancel undoes a temporary step', async () => {
   const toy = openHeld(fails)
   toy.onSleep = () => transition(toy.run, { kind: 'cancel' })
   expect((await toy.go()).state).toBe('cancelled')

@@ -73,7 +73,7 @@ test('a container with a hook script is restored, but not started', async () => 
   expect((await world.read(run)).steps.map(({ id }) => id)).not.toContain('start')
 })
 
-test('a container with tags is proven', async () => {
+test('the restore test of a container with tags succeeds', async () => {
   await openWithToken()
   await world.simulator.event('guest-set', { vmid: 102, config: { tags: 'community-script' } })
   expect(await resultOf(await press(102))).toMatchObject({ result: 'proven' })

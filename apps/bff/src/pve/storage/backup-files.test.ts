@@ -75,7 +75,7 @@ test('a file is listed and downloaded, and the audit log has the download', asyn
   expect((await download('good', '/root.pxar.didx/etc/motd', 0)).status).toBe(200)
 })
 
-test('a directory is a zip archive', async () => {
+test('a directory is downloaded as a zip archive', async () => {
   const response = await download('good', '/root.pxar.didx/var')
   expect(response.headers.get('content-disposition')).toContain('filename="var.zip"')
   expect(await response.text()).toContain('var/log/syslog')

@@ -12,7 +12,7 @@ test('with one cluster, the page of all clusters leads to the start page', async
   await expect.poll(() => router.state.location.pathname).toBe('/')
 })
 
-test('with two clusters, it stays open', async () => {
+test('with two clusters, the page of all clusters does not redirect', async () => {
   const { router } = await open('home', 'office')
   await screen.findByRole('heading', { name: 'All clusters' })
   expect(router.state.location.pathname).toBe('/clusters')

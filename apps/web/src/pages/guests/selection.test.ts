@@ -17,7 +17,7 @@ test('a range whose start is filtered away ticks only its end', () => {
   expect(ids(toggleSelection(first, ['c', 'd', 'e'], { id: 'e', range: true }))).toEqual(['a', 'e'])
 })
 
-test('all means all that are shown', () => {
+test('"select all" selects only the rows that are shown', () => {
   const some = toggleSelection(emptySelection, order, { id: 'e', range: false })
   const all = toggleAll(some, ['a', 'b'])
   expect(ids(all)).toEqual(['a', 'b', 'e'])

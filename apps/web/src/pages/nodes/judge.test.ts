@@ -31,7 +31,7 @@ test('a stopped service is coloured only if the rule reports it', () => {
   ])
 })
 
-test('certificates count their days', () => {
+test('a certificate’s state follows from the days until it expires', () => {
   const now = 1_000_000
   expect(certificateState(now + 86_400 * 400, now)).toEqual({ state: 'fine', days: 400 })
   expect(certificateState(now + 86_400 * 3, now).state).toBe('soon')

@@ -14,6 +14,6 @@ test('a missing reading is a gap that is not bridged', () => {
   expect(shape.gaps).toEqual([{ x: 25, width: 50 }])
 })
 
-test('nothing read is one gap', () => {
+test('a series without values is drawn as one gap over the whole width', () => {
   expect(sparkShape([null, null, null], 104, 24)).toMatchObject({ lines: '', tip: null, gaps: [{ x: 0, width: 100 }] })
 })

@@ -17,6 +17,6 @@ test('reports a cluster of which only the nodes are visible', () => {
   expect(paramsOf(readingAccountSeesNothing, facts(0, 0, 2))).toMatchObject({ nodes: 2 })
 })
 
-test('handles an empty list of nodes', () => {
+test('reports nothing for an empty list of nodes', () => {
   expect(subjectsOf(readingAccountSeesNothing, facts(0, 0, 0))).toEqual([])
 })

@@ -18,7 +18,7 @@ test('reports a user from the second of expiry', () => {
   expect(userEnabledButExpired.offIn).toEqual(['home'])
 })
 
-test('handles missing values', () => {
+test('reports nothing for missing values', () => {
   expect(subjectsOf(userEnabledButExpired, facts(undefined, undefined))).toEqual([])
   expect(subjectsOf(userEnabledButExpired, facts(undefined, now - 9))).toEqual([])
 })

@@ -10,6 +10,6 @@ test('accepts an enabled job, for which PVE leaves the key out', () => {
 test('reports a disabled job', () => {
   expect(subjectsOf(backupJobDisabled, { backupJobs: testReading([job({ enabled: 0 })]) })).toEqual(['job/backup-1'])
 })
-test('handles an empty list of jobs', () => {
+test('reports nothing for an empty list of jobs', () => {
   expect(subjectsOf(backupJobDisabled, { backupJobs: testReading([]) })).toEqual([])
 })

@@ -16,7 +16,7 @@ test('reports a cluster without jobs', () => {
     guests: 1,
   })
 })
-test('handles a cluster with templates only', () => {
+test('reports nothing for a cluster with templates only', () => {
   expect(
     subjectsOf(backupJobMissing, {
       backupJobs: testReading([]),

@@ -22,7 +22,7 @@ test('ignores backup servers, which prune themselves, and missing storages, whic
   expect(subjectsOf(backupRetentionMissing, facts({}, { type: 'pbs' }))).toEqual([])
   expect(subjectsOf(backupRetentionMissing, facts({ storage: 'gone' }))).toEqual([])
 })
-test('handles a number and null', () => {
+test('reports a retention that is a number or null', () => {
   for (const odd of [5, null])
     expect(subjectsOf(backupRetentionMissing, facts({ 'prune-backups': odd }))).toHaveLength(1)
 })

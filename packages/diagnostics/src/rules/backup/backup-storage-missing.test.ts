@@ -16,7 +16,7 @@ test('reports a removed or disabled storage', () => {
   expect(paramsOf(backupStorageMissing, facts(job({ storage: 'gone' })))).toMatchObject({ storage: 'gone' })
   expect(subjectsOf(backupStorageMissing, facts(job(), { disable: 1 }))).toEqual(['job/backup-1'])
 })
-test('handles a job with a dump directory instead of a storage', () => {
+test('reports nothing for a job with a dump directory instead of a storage', () => {
   expect(subjectsOf(backupStorageMissing, facts(job({ storage: undefined })))).toEqual([])
 })
 test('accepts a disabled storage that the script of the job enables, until a backup fails', () => {

@@ -21,6 +21,6 @@ test('reports one problem for a shared storage, with the names of its guests', (
   expect(subjectsOf(backupVerificationFailed, found)).toEqual(['storage/pbs'])
   expect(paramsOf(backupVerificationFailed, found)).toMatchObject({ storage: 'pbs', count: 3, guests: '250, web' })
 })
-test('handles a backup without an owner', () => {
+test('shows "?" for the guest of a backup without an owner', () => {
   expect(paramsOf(backupVerificationFailed, facts(broken(null)))).toMatchObject({ guests: '?' })
 })

@@ -29,6 +29,6 @@ test('has a lower severity at home, where it is usually a choice', () => {
   ])
 })
 
-test('handles a VMID that no longer exists', () => {
+test('counts a VMID that no longer exists', () => {
   expect(paramsOf(guestsNotBackedUp, facts([555]))).toMatchObject({ count: 1 })
 })

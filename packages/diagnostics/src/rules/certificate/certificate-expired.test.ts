@@ -24,7 +24,7 @@ test('has a lower severity for browser certificates, and checks the authority on
   ])
 })
 
-test('handles missing dates and files', () => {
+test('reports nothing for missing dates and files', () => {
   expect(subjectsOf(certificateExpired, certificateInputs([file('pve-ssl.pem', undefined)]))).toEqual([])
   expect(subjectsOf(certificateExpired, certificateInputs([]))).toEqual([])
 })

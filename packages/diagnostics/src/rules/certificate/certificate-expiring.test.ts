@@ -29,7 +29,7 @@ test('accepts self-signed certificates', () => {
   expect(subjectsOf(certificateExpiring, own)).toEqual([])
 })
 
-test('handles a missing date', () => {
+test('reports nothing for a missing date', () => {
   expect(subjectsOf(certificateExpiring, of(undefined))).toEqual([])
 })
 

@@ -36,7 +36,7 @@ test('ignores templates, other bridges and VLANs, and settings without effect', 
   expect(subjectsOf(rule, twoGuestInputs(same, { ...cloudInitDrive, ipconfig0: 'ip=192.0.2.7/24' }))).toEqual([])
 })
 
-test('reports one problem for a guest with several addresses, and handles odd input', () => {
+test('reports one problem for a guest with several addresses, and none for malformed ones', () => {
   const two = { ...same, net1: 'virtio=BC:24:11:00:00:05,bridge=vmbr1', ipconfig1: 'ip=198.51.100.7/24' }
   expect(subjectsOf(rule, twoGuestInputs(two, two))).toEqual(['guest/101'])
   for (const ip of malformedValues) expect(subjectsOf(rule, twoGuestInputs(of(ip), of(ip)))).toEqual([])

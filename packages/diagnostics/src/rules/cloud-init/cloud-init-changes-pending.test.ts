@@ -50,7 +50,7 @@ test('ignores stopped guests, guests without the drive, and readings from before
   expect(subjectsOf(cloudInitChangesPending, facts(rows, {}, false))).toEqual([])
 })
 
-test('handles an empty and a missing reading', () => {
+test('reports nothing for an empty and a missing reading', () => {
   expect(subjectsOf(cloudInitChangesPending, facts([]))).toEqual([])
   expect(subjectsOf(cloudInitChangesPending, { ...facts([]), cloudInit: keyedTestReadings({}) })).toEqual([])
 })

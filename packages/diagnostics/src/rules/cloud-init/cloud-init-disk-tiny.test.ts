@@ -33,7 +33,7 @@ test('ignores templates, and guests without a cloud-init drive', () => {
   expect(subjectsOf(rule, vmInputs({ scsi0: disk('3G') }))).toEqual([])
 })
 
-test('handles a missing size and garbage', () => {
+test('reports nothing for a missing size and malformed values', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ scsi0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
   for (const size of [...malformedValues, '0'])
     expect(subjectsOf(rule, cloudInitVmInputs({ scsi0: disk(size) }))).toEqual([])

@@ -35,7 +35,7 @@ test('ignores pending drives, templates and containers', () => {
   expect(subjectsOf(rule, containerInputs({ ciuser: 'home' }))).toEqual([])
 })
 
-test('handles empty settings, and those that containers also have', () => {
+test('reports nothing for empty settings, and those that containers also have', () => {
   expect(subjectsOf(rule, vmInputs({ ciuser: '', ipconfig0: '' }))).toEqual([])
   for (const nameserver of malformedValues)
     expect(subjectsOf(rule, vmInputs({ nameserver, searchdomain: nameserver }))).toEqual([])

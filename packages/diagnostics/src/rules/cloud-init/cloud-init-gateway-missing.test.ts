@@ -27,7 +27,7 @@ test('ignores custom network data, guests without a drive, and templates', () =>
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0: fixed }, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const ipconfig0 of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toEqual([])
   for (const ip of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0: `ip=${ip}` }))).toEqual([])
 })

@@ -30,7 +30,7 @@ test('ignores custom network data, guests without a drive, and templates', () =>
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const value of malformedValues) expect(subjectsOf(rule, of(value, '192.0.2.1'))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of('192.0.2.7/24', value))).toEqual([])
 })

@@ -23,7 +23,7 @@ test('has a lower severity without a drive, and ignores custom network data', ()
   expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const ipconfig0 of [...malformedValues, 'ip=dhcp,gw='])
     expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toEqual([])
 })

@@ -25,6 +25,6 @@ test('ignores guests without a drive, and templates, whose clones get their own'
   expect(subjectsOf(rule, cloudInitVmInputs({}, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('still reports a guest whose cicustom is malformed', () => {
   for (const cicustom of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ cicustom }))).toHaveLength(1)
 })

@@ -18,7 +18,7 @@ test('ignores guests without a cloud-init drive and Windows', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ ostype: 'win11' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const ostype of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ostype }))).toEqual([])
   for (const ide2 of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ide2 }))).toEqual([])
 })

@@ -26,7 +26,7 @@ test('ignores single nodes and templates', () => {
   expect(subjectsOf(rule, of(local, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const value of [...malformedValues, 'user=:', 'user=gone:snippets/u.yaml'])
     expect(subjectsOf(rule, of(value))).toEqual([])
 })

@@ -21,6 +21,6 @@ test('ignores guests without a drive, custom user data, Windows and templates, a
   expect(rule.offIn).toEqual(['home'])
 })
 
-test('handles an unknown system', () => {
+test('reports nothing for an unknown system', () => {
   expect(subjectsOf(rule, cloudInitVmInputs({ ostype: '' }))).toEqual([])
 })

@@ -22,7 +22,7 @@ test('ignores containers', () => {
   expect(subjectsOf(rule, containerInputs({ balloon: '9999' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const balloon of malformedValues) expect(subjectsOf(rule, vmInputs({ balloon }))).toEqual([])
   for (const memory of malformedValues) expect(subjectsOf(rule, vmInputs({ balloon: '9999', memory }))).toEqual([])
 })

@@ -40,7 +40,7 @@ test('ignores running guests, pending changes, templates, and nodes whose networ
   expect(subjectsOf(rule, of(on('vmbr7'), template))).toEqual([])
 })
 
-test('handles an empty list, a missing bridge and garbage', () => {
+test('reports nothing for an empty list, a missing bridge and malformed values', () => {
   expect(subjectsOf(rule, { ...of(on('vmbr7')), ...networkInputs([]) })).toEqual([])
   expect(subjectsOf(rule, of('virtio=BC:24:11:00:00:01'))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of(value))).toEqual([])

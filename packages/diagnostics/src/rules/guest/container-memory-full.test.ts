@@ -21,7 +21,7 @@ test('ignores VMs, whose number has another meaning, and stopped containers', ()
   expect(subjectsOf(containerMemoryFull, facts(99, 100, { state: 'stopped' }))).toEqual([])
 })
 
-test('handles unknown, zero and negative values', () => {
+test('reports nothing for unknown, zero and negative values', () => {
   for (const [used, max] of [
     [null, 100],
     [5, null],

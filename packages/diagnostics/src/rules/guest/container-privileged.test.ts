@@ -17,7 +17,7 @@ test('ignores VMs and templates', () => {
   expect(subjectsOf(rule, containerInputs({}, template))).toEqual([])
 })
 
-test('does not read odd input as "yes"', () => {
+test('does not read a malformed value as "yes"', () => {
   for (const unprivileged of malformedValues)
     expect(subjectsOf(rule, containerInputs({ unprivileged }))).toHaveLength(1)
 })

@@ -35,7 +35,7 @@ test('ignores guests that cannot migrate anyway and containers', () => {
   expect(subjectsOf(rule, { ...containerInputs({ cpu: 'host' }), ...mixed })).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const cpu of malformedValues) expect(subjectsOf(rule, { ...vmInputs({ cpu }), ...mixed })).toEqual([])
 })
 

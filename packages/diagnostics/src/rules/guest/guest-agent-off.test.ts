@@ -29,7 +29,7 @@ test('ignores a pending setting', () => {
   expect(subjectsOf(rule, { ...vmInputs({}), guestConfigs: waiting })).toEqual([])
 })
 
-test('handles odd input', () => {
+test('treats a malformed agent as off, and ignores a malformed ostype', () => {
   for (const agent of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype: 'l26', agent }))).toHaveLength(1)
   for (const ostype of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype }))).toEqual([])
 })

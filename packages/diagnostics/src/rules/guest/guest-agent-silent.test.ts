@@ -52,7 +52,7 @@ test('ignores an agent that fell silent after a shutdown was requested', () => {
   expect(subjectsOf(rule, checkedAgo(30))).toHaveLength(1)
 })
 
-test('handles a missing start or ping, and a ping while the guest was shutting down', () => {
+test('reports nothing for a missing start or ping, and a ping while the guest was shutting down', () => {
   expect(subjectsOf(rule, facts(silent, { startedAt: null }))).toEqual([])
   expect(subjectsOf(rule, { ...facts(silent), agents: keyedTestReadings({ 999: silent }) })).toEqual([])
   expect(subjectsOf(rule, facts({ ...silent, message: 'VM 100 is not running' }))).toEqual([])

@@ -33,7 +33,7 @@ test('never shows a password', () => {
   expect(JSON.stringify(finding?.evidence)).not.toMatch(/old|new/)
 })
 
-test('handles the same value, an empty row, and delete 0', () => {
+test('reports nothing for the same value, an empty row, and delete 0', () => {
   const rows = [{ key: 'cores', value: '2', pending: '2' }, { key: 'name' }, { key: 'ide2', value: 'x', delete: 0 }]
   expect(subjectsOf(rule, facts(rows))).toEqual([])
 })

@@ -28,7 +28,7 @@ test('ignores templates, other bridges and VLANs, and two cards of one guest', (
   expect(subjectsOf(rule, vmInputs({ ...net(), net1: net().net0 }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const net0 of malformedValues) expect(subjectsOf(rule, twoGuestInputs({ net0 }, { net0 }))).toEqual([])
   expect(subjectsOf(rule, twoGuestInputs({ net0: 'name=eth0,hwaddr=x' }, { net0: 'name=eth0,hwaddr=x' }))).toEqual([])
 })

@@ -25,6 +25,6 @@ test('ignores containers, templates and unknown nodes', () => {
   expect(subjectsOf(rule, { ...vmInputs({ memory: '99999' }, { node: 'gone' }), ...nodes })).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const memory of malformedValues) expect(subjectsOf(rule, { ...vmInputs({ memory }), ...nodes })).toEqual([])
 })

@@ -23,7 +23,7 @@ test('ignores custom user data, templates and containers', () => {
   expect(subjectsOf(rule, containerInputs({ hostname: 'web.01' }))).toEqual([])
 })
 
-test('handles a missing name, a leading dot and garbage', () => {
+test('reports nothing for a missing name, a leading dot and malformed values', () => {
   expect(
     subjectsOf(rule, { ...vmInputs({}), guestConfigs: keyedTestReadings({ 100: { values: drive, pending: [] } }) }),
   ).toEqual([])

@@ -29,7 +29,7 @@ test('ignores HA guests, guests that are off, templates and outdated states', ()
   expect(subjectsOf(rule, vmInputs({}, { ...long, unknown: 'node-offline' }))).toEqual([])
 })
 
-test('handles a start time that is unknown or in the future, and garbage in the key', () => {
+test('reports nothing for a start time that is unknown or in the future, and malformed values in the key', () => {
   expect(subjectsOf(rule, vmInputs({}, { startedAt: now + day }))).toEqual([])
   expect(subjectsOf(rule, vmInputs({}, { startedAt: null }))).toEqual([])
   for (const onboot of malformedValues) expect(subjectsOf(rule, vmInputs({ onboot }, long))).toEqual([])

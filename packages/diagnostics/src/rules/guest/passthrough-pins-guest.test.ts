@@ -35,7 +35,7 @@ test('ignores single nodes, also next to a removed one, templates and containers
   expect(subjectsOf(rule, { ...containerInputs({ usb0: 'host=1-2' }), ...twoNodeInputs })).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const value of ['', ',', '=', 'host='])
     expect(subjectsOf(rule, of({ usb0: value, hostpci0: value }))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of({ usb: value }))).toEqual([])

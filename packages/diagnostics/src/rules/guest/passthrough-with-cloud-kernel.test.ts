@@ -26,7 +26,7 @@ test('reports the kernel of a cloud image with a device of the node, mapped or n
     expect(subjectsOf(passthroughWithCloudKernel, facts(kernel, { usb1: 'mapping=zigbee' }))).toEqual(['guest/100'])
 })
 
-test('handles unknown and empty kernels, and guests that are off', () => {
+test('reports nothing for unknown and empty kernels, and guests that are off', () => {
   for (const kernel of [null, undefined, '']) expect(subjectsOf(passthroughWithCloudKernel, facts(kernel))).toEqual([])
   const off = { ...facts('5.15.0-1068-kvm'), guests: testReading([guest(100, { state: 'stopped' })]) }
   expect(subjectsOf(passthroughWithCloudKernel, off)).toEqual([])

@@ -17,7 +17,7 @@ test('ignores guests with NUMA, for which sockets matter', () => {
   expect(subjectsOf(rule, vmInputs({ sockets: '2', numa: '1' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const sockets of malformedValues) expect(subjectsOf(rule, vmInputs({ sockets }))).toEqual([])
 })
 

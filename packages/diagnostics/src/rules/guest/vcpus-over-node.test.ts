@@ -26,7 +26,7 @@ test('ignores containers, templates, and nodes without usage data', () => {
   expect(subjectsOf(rule, { ...vmInputs({ cores: '64' }, { node: 'gone' }), ...singleNodeInputs })).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const cores of malformedValues)
     expect(subjectsOf(rule, { ...vmInputs({ cores }), ...singleNodeInputs })).toEqual([])
   for (const sockets of malformedValues)

@@ -34,7 +34,7 @@ test('ignores running guests, templates and missing bridges', () => {
   expect(subjectsOf(rule, of(on('vmbr9')))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const tag of malformedValues) expect(subjectsOf(rule, of(on('vmbr1', `,tag=${tag}`)))).toEqual([])
 })
 

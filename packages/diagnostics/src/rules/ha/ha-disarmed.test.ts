@@ -18,7 +18,7 @@ test('reports a disarmed HA, also while it is being disarmed', () => {
     })
 })
 
-test('handles PVE 8, which has no such row, and a row without the value', () => {
+test('reports nothing for PVE 8, which has no such row, and a row without the value', () => {
   expect(subjectsOf(haDisarmed, { ha: testReading([haServiceRow(510)]) })).toEqual([])
   expect(subjectsOf(haDisarmed, { ha: testReading([{ id: 'fencing', type: 'fencing' }]) })).toEqual([])
 })

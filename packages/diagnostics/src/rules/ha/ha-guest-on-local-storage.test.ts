@@ -39,7 +39,7 @@ test('ignores CD drives, cloud-init drives and unused disks', () => {
   expect(subjectsOf(haGuestOnLocalStorage, facts(values))).toEqual([])
 })
 
-test('handles unlisted storages, single nodes and missing configurations', () => {
+test('reports nothing for unlisted storages, single nodes and missing configurations', () => {
   expect(subjectsOf(haGuestOnLocalStorage, facts({ scsi0: 'gone:vm-510-disk-0' }))).toEqual([])
   expect(subjectsOf(haGuestOnLocalStorage, facts(local, [], ['alder']))).toEqual([])
   expect(subjectsOf(haGuestOnLocalStorage, { ...facts(local), guestConfigs: keyedTestReadings({}) })).toEqual([])

@@ -37,6 +37,6 @@ test('gives a node time after a boot', () => {
   expect(subjectsOf(haManagerOfNodeDead, booted({ startedAt: now - 600 }))).toHaveLength(1)
 })
 
-test('handles missing values', () => {
+test('reports nothing for missing values', () => {
   expect(subjectsOf(haManagerOfNodeDead, facts([haServiceRow(510), { id: 'lrm:alder', type: 'lrm' }]))).toEqual([])
 })

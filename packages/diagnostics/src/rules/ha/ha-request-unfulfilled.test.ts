@@ -32,7 +32,7 @@ test('ignores paused guests, which HA counts as running, and states that have th
     expect(subjectsOf(haRequestUnfulfilled, facts({ state }, { state: 'stopped' }))).toEqual([])
 })
 
-test('handles outdated states and unlisted guests', () => {
+test('reports nothing for outdated states and unlisted guests', () => {
   const stale = facts({}, { state: 'stopped', unknown: 'statistics-stalled' })
   expect(subjectsOf(haRequestUnfulfilled, stale)).toEqual([])
   expect(subjectsOf(haRequestUnfulfilled, { ha: testReading([haServiceRow(510)]), guests: testReading([]) })).toEqual(

@@ -25,7 +25,7 @@ test('ignores services that are being removed or cleared', () => {
     )
 })
 
-test('handles missing rows and values, and services that are not guests', () => {
+test('reports nothing for missing rows and values, and services that are not guests', () => {
   expect(subjectsOf(haServiceError, { ha: testReading([]) })).toEqual([])
   expect(
     subjectsOf(haServiceError, { ha: testReading([{ id: 'service:x', type: 'service', state: 'error' }]) }),

@@ -26,6 +26,6 @@ test('accepts a long migration while its task is running', () => {
   expect(subjectsOf(haServiceStuck, facts('migrate', [{ ...running, unconfirmed: true }]))).toHaveLength(1)
 })
 
-test('handles a missing state', () => {
+test('reports nothing for a missing state', () => {
   expect(subjectsOf(haServiceStuck, facts(undefined))).toEqual([])
 })

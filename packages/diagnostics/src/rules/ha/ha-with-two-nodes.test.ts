@@ -31,6 +31,6 @@ test('ignores guests in the state ignored, and a disarmed HA, because neither ca
   expect(subjectsOf(haWithTwoNodes, facts(['a', 'b'], [haServiceRow(510), haFencingRow('disarmed')]))).toEqual([])
 })
 
-test('handles a missing number of votes', () => {
+test('reports nothing for a missing number of votes', () => {
   expect(subjectsOf(haWithTwoNodes, facts([], [haServiceRow(510)]))).toEqual([])
 })

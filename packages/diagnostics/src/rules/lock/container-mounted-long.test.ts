@@ -12,7 +12,7 @@ test('ignores other locks', () => {
   expect(subjectsOf(containerMountedLong, lockInputs('backup', 9e5))).toEqual([])
 })
 
-test('handles a lock without a start time', () => {
+test('reports nothing for a lock without a start time', () => {
   expect(subjectsOf(containerMountedLong, { ...lockInputs('mounted', 9e5), observed: observedLock(0, 'x') })).toEqual(
     [],
   )

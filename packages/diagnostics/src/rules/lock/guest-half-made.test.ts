@@ -20,6 +20,6 @@ test('reports a create or clone lock without a task after ten minutes', () => {
   }
 })
 
-test('handles an empty lock', () => {
+test('reports nothing for an empty lock', () => {
   expect(subjectsOf(guestHalfMade, lockInputs('', 9999))).toEqual([])
 })

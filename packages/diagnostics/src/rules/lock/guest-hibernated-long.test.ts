@@ -14,6 +14,6 @@ test('reports a guest after two weeks', () => {
   expect(paramsOf(guestHibernatedLong, lockInputs('suspended', 14 * day))).toMatchObject({ days: 14 })
 })
 
-test('handles a clock that was set back', () => {
+test('reports nothing for a clock that was set back', () => {
   expect(subjectsOf(guestHibernatedLong, lockInputs('suspended', -5))).toEqual([])
 })

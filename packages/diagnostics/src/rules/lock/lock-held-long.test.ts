@@ -20,7 +20,7 @@ test('reports a lock after six hours', () => {
   })
 })
 
-test('handles an unknown start time', () => {
+test('reports nothing for an unknown start time', () => {
   expect(
     subjectsOf(lockHeldLong, { ...lockInputs('backup', 9e5, [job]), observed: observedLock(9e5, 'other') }),
   ).toEqual([])

@@ -38,7 +38,7 @@ test('ignores interfaces that are not physical cards', () => {
   expect(subjectsOf(bondMemberMissing, networkInputs([of('bond1 eno1.100 vxlan7 tap100i0')]))).toEqual([])
 })
 
-test('handles empty and missing lists', () => {
+test('reports nothing for empty and missing lists', () => {
   for (const ports of ['none', '', undefined])
     expect(subjectsOf(bondMemberMissing, networkInputs([of(ports)]))).toEqual([])
 })

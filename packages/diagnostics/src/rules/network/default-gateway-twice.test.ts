@@ -18,7 +18,7 @@ test('reports two gateways', () => {
   })
 })
 
-test('handles an empty gateway and missing interfaces', () => {
+test('reports nothing for an empty gateway and missing interfaces', () => {
   expect(subjectsOf(defaultGatewayTwice, networkInputs([gate('vmbr0', '192.0.2.254'), gate('vmbr1', '')]))).toEqual([])
   expect(subjectsOf(defaultGatewayTwice, networkInputs([]))).toEqual([])
 })

@@ -35,7 +35,7 @@ test('ignores interfaces with pending changes, which have their own rule', () =>
   expect(subjectsOf(interfaceInactive, networkInputs([down()], '+auto vmbr10\n'))).toHaveLength(1)
 })
 
-test('handles missing interfaces and offline nodes', () => {
+test('reports nothing for missing interfaces and offline nodes', () => {
   expect(subjectsOf(interfaceInactive, networkInputs([]))).toEqual([])
   expect(subjectsOf(interfaceInactive, networkInputs([down()], null, { state: 'offline' }))).toEqual([])
 })

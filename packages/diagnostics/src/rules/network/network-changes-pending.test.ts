@@ -14,7 +14,7 @@ test('reports the number of added and removed lines, without the header', () => 
   expect(paramsOf(networkChangesPending, networkInputs([], changes))).toMatchObject({ node: 'alder', lines: 2 })
 })
 
-test('handles an empty text, a header without changes, and an offline node', () => {
+test('reports nothing for an empty text, a header without changes, and an offline node', () => {
   expect(subjectsOf(networkChangesPending, networkInputs([], ''))).toEqual([])
   expect(subjectsOf(networkChangesPending, networkInputs([], head))).toEqual([])
   expect(subjectsOf(networkChangesPending, networkInputs([], `${head}+a`, { state: 'offline' }))).toEqual([])

@@ -24,7 +24,7 @@ test('ignores DHCP on other interfaces than the one with the static address', ()
   expect(subjectsOf(nodeAddressByDhcp, networkInputs([own, leased], null, { address: null }))).toEqual([])
 })
 
-test('handles missing interfaces and values', () => {
+test('reports nothing for missing interfaces and values', () => {
   expect(subjectsOf(nodeAddressByDhcp, networkInputs([]))).toEqual([])
   expect(subjectsOf(nodeAddressByDhcp, networkInputs([{ iface: 'vmbr0', type: 'bridge' }]))).toEqual([])
 })

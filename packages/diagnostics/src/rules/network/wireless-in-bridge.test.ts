@@ -16,7 +16,7 @@ test('reports a wireless card as a port', () => {
   })
 })
 
-test('handles missing ports, "none", and a bond with such a name', () => {
+test('reports nothing for missing ports, "none", and a bond with such a name', () => {
   expect(subjectsOf(wirelessInBridge, networkInputs([bridgeRow('vmbr0', 'none'), bridgeRow('vmbr1', '')]))).toEqual([])
   expect(subjectsOf(wirelessInBridge, networkInputs([{ iface: 'vmbr0', type: 'bridge' }]))).toEqual([])
 })

@@ -14,7 +14,7 @@ test('waits for five minutes', () => {
   expect(nodeCpuHigh.confirmSec).toBe(300)
 })
 
-test('handles unknown values and offline nodes', () => {
+test('ignores unknown usage and offline nodes, but not an unknown number of cores', () => {
   expect(subjectsOf(nodeCpuHigh, facts(null))).toEqual([])
   expect(subjectsOf(nodeCpuHigh, facts(1, { state: 'offline' }))).toEqual([])
   expect(findingsOf(nodeCpuHigh, facts(1, { cpuMax: null }))[0]?.params).toMatchObject({ cores: 0 })

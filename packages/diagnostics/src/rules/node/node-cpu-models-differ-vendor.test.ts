@@ -17,7 +17,7 @@ test('reports two vendors', () => {
   expect(paramsOf(nodeCpuModelsDifferVendor, facts(intel, amd))).toMatchObject({ vendors: 'node0: Intel, node1: AMD' })
 })
 
-test('handles unknown CPUs', () => {
+test('reports nothing for unknown CPUs', () => {
   expect(subjectsOf(nodeCpuModelsDifferVendor, facts(intel, 'QEMU Virtual CPU version 2.5+'))).toEqual([])
   expect(subjectsOf(nodeCpuModelsDifferVendor, facts(intel, null))).toEqual([])
 })

@@ -15,7 +15,7 @@ test('reports a removed node, and explains its guests', () => {
   ])
 })
 
-test('handles a removed node without guests', () => {
+test('reports a removed node without guests', () => {
   const nodes = testReading([node('former', { ghost: true })])
   expect(findingsOf(nodeGhost, { nodes, guests: testReading([]) })[0]?.params).toEqual({ node: 'former', guests: 0 })
 })

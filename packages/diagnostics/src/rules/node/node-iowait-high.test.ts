@@ -10,7 +10,7 @@ test('reports values from the threshold on in both profiles', () => {
   expect(subjectsOf(nodeIowaitHigh, facts(0.2), { profile: 'production' })).toEqual(['node/alder/iowait'])
 })
 
-test('handles unknown values and offline nodes', () => {
+test('reports nothing for unknown values and offline nodes', () => {
   expect(subjectsOf(nodeIowaitHigh, facts(null))).toEqual([])
   expect(subjectsOf(nodeIowaitHigh, facts(1, { state: 'offline' }))).toEqual([])
 })

@@ -26,7 +26,7 @@ test('uses the value of PVE 8, which has no available memory but excludes the ca
   expect(subjectsOf(nodeMemoryHigh, facts({ total: 32 * gib, used: 31 * gib }))).toEqual(['node/alder/memory'])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   expect(subjectsOf(nodeMemoryHigh, facts(undefined))).toEqual([])
   expect(subjectsOf(nodeMemoryHigh, facts({ total: 0, available: 0, used: 5 }))).toEqual([])
   expect(subjectsOf(nodeMemoryHigh, facts({ total: 10, available: 20 }))).toEqual([])

@@ -32,7 +32,7 @@ test('ignores a node whose task list does not reach back far enough', () => {
   expect(subjectsOf(nodeRebootedLately, facts([{ ...older, node: 'birch' }]))).toEqual([])
 })
 
-test('handles a missing value and one in the future', () => {
+test('reports nothing for a missing value and one in the future', () => {
   expect(subjectsOf(nodeRebootedLately, facts([older], null))).toEqual([])
   expect(subjectsOf(nodeRebootedLately, facts([older], now + 900))).toEqual([])
 })

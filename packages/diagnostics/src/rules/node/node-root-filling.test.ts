@@ -17,7 +17,7 @@ test('reports usage from the threshold on', () => {
   expect(findingsOf(nodeRootFilling, facts(95 * gib))[0]?.severity).toBe('critical')
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   expect(subjectsOf(nodeRootFilling, facts(null))).toEqual([])
   expect(subjectsOf(nodeRootFilling, facts(5, 0))).toEqual([])
   expect(subjectsOf(nodeRootFilling, facts(5, null))).toEqual([])

@@ -48,7 +48,7 @@ test('ignores corosync on a node without a cluster', () => {
   expect(subjectsOf(nodeServiceDown, facts([service('corosync', 'dead')]))).toEqual(['node/alder/corosync'])
 })
 
-test('handles starting services and missing values', () => {
+test('ignores a starting service, and one without details unless it has failed', () => {
   const starting = { ...service('pveproxy', 'start-pre'), 'active-state': 'activating' }
   expect(subjectsOf(nodeServiceDown, facts([starting]))).toEqual([])
   const bare = { service: 'chrony', name: 'chrony', state: 'dead' }

@@ -38,7 +38,7 @@ test('stays until the next rule has confirmed that PVE dropped the data', () => 
   expect(subjectsOf(nodeStatisticsStalled, facts(dropped))).toEqual([])
 })
 
-test('handles an offline node and a time in the future', () => {
+test('reports nothing for an offline node and a time in the future', () => {
   expect(subjectsOf(nodeStatisticsStalled, facts({ state: 'offline', stalledSince: now - 999 }))).toEqual([])
   expect(subjectsOf(nodeStatisticsStalled, facts({ stalledSince: now + 999 }))).toEqual([])
 })

@@ -17,7 +17,7 @@ test('reports usage from the threshold on', () => {
   expect(paramsOf(nodeSwapHeavy, facts(6 * gib, 85))).toMatchObject({ node: 'alder', swap: 60, memory: 85, size: 10 })
 })
 
-test('handles missing swap, unknown values and offline nodes', () => {
+test('reports nothing for missing swap, unknown values and offline nodes', () => {
   expect(subjectsOf(nodeSwapHeavy, facts(0, 100, { swapMax: 0 }))).toEqual([])
   expect(subjectsOf(nodeSwapHeavy, facts(null, 100))).toEqual([])
   expect(subjectsOf(nodeSwapHeavy, facts(6 * gib, null))).toEqual([])

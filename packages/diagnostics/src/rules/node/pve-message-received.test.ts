@@ -31,6 +31,6 @@ test('ignores successful backups, and reports new packages as a notice and fenci
   expect(found({ severity: 'error', kind: 'fencing' })[0]).toMatch(/^critical/)
 })
 
-test('handles a message without a node', () => {
+test('reports a message without a node for the cluster', () => {
   expect(found({ node: null, topic: '/other' })).toEqual(['warning pve-message-received:cluster//other'])
 })

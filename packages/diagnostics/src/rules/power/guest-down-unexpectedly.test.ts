@@ -87,7 +87,7 @@ test('ignores HA guests and locked guests, which have their own rules, and unrea
   expect(subjectsOf(guestDownUnexpectedly, { ...facts(), guestConfigs: keyedTestReadings({}) })).toEqual([])
 })
 
-test('handles garbage in onboot', () => {
+test('reports nothing for malformed values in onboot', () => {
   expect(found({}, { onboot: 'maybe' })).toEqual([])
 })
 

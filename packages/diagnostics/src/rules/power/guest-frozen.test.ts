@@ -16,6 +16,6 @@ test('ignores guests that answer or are off', () => {
   expect(subjectsOf(guestFrozen, facts(false, { state: 'stopped' }))).toEqual([])
 })
 
-test('handles a guest that was never checked', () => {
+test('reports nothing for a guest that was never checked', () => {
   expect(subjectsOf(guestFrozen, { ...facts(true), qemuAnswers: keyedTestReadings({}) })).toEqual([])
 })

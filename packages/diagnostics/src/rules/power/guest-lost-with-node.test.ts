@@ -18,6 +18,6 @@ test('ignores guests that were off, are running, start at boot, or are managed b
   expect(subjectsOf(guestLostWithNode, facts({ ha: 'started' }))).toEqual([])
 })
 
-test('handles a configuration that was never read', () => {
+test('reports nothing for a configuration that was never read', () => {
   expect(subjectsOf(guestLostWithNode, { ...facts({}), guestConfigs: keyedTestReadings({}) })).toEqual([])
 })

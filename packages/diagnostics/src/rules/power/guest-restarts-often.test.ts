@@ -41,6 +41,6 @@ test('ignores starts by HA on another node after its own has failed', () => {
   expect(subjectsOf(guestRestartsOften, { tasks: testReading(tasks), guests })).toEqual([])
 })
 
-test('handles tasks without a guest', () => {
+test('reports nothing for tasks without a guest', () => {
   expect(subjectsOf(guestRestartsOften, { tasks: testReading(starts(9, { subject: '' })), guests })).toEqual([])
 })

@@ -51,7 +51,7 @@ test('ignores running guests, templates, old failures and cancelled starts', () 
   ).toEqual([])
 })
 
-test('handles a task without a final message', () => {
+test('shows a dash for a task without a final message', () => {
   expect(paramsOf(guestStartFailed, { tasks: testReading([{ ...failed, exit: null }]), guests: off })).toMatchObject({
     error: '–',
   })

@@ -85,7 +85,7 @@ test('ignores tasks of offline nodes, other types of tasks, and guests that are 
   expect(subjectsOf(shutdownStuck, facts(waiting(300), 'stopped'))).toEqual([])
 })
 
-test('handles a task of an unknown guest', () => {
+test('reports nothing for a task of an unknown guest', () => {
   expect(subjectsOf(shutdownStuck, facts(waiting(300, { subject: '999' })))).toEqual([])
 })
 

@@ -23,7 +23,7 @@ test('does not depend on the order of PVE’s list, which changes each time', ()
   expect(paramsOf(clusterLinkSingle, { clusterNodes: testReading(nodes) })).toMatchObject({ nodes: 'alder, birch' })
 })
 
-test('handles missing addresses and an empty list', () => {
+test('reports nothing for missing addresses and an empty list', () => {
   expect(subjectsOf(clusterLinkSingle, { clusterNodes: testReading([member('alder'), member('birch', 7)]) })).toEqual(
     [],
   )

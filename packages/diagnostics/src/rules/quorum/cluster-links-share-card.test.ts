@@ -57,7 +57,7 @@ test('ignores a single link, and addresses that no interface has', () => {
   ).toEqual([])
 })
 
-test('handles a bridge that contains itself', () => {
+test('reports nothing for a bridge that contains itself', () => {
   const circle = [bridgeRow('vmbr0', 'vmbr1'), bridgeRow('vmbr1', 'vmbr0', { address: '198.51.100.1' })]
   expect(subjectsOf(clusterLinksShareCard, facts(circle))).toEqual([])
 })

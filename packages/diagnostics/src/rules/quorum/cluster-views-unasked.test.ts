@@ -29,6 +29,6 @@ test('reports nodes without a known address', () => {
   })
 })
 
-test('handles an empty list', () => {
+test('reports nothing for an empty list', () => {
   expect(subjectsOf(clusterViewsUnasked, facts())).toEqual([])
 })

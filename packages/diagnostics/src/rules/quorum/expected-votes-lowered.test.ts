@@ -14,7 +14,7 @@ test('reports a lower number, and explains why the next failure stops changes', 
   ).toMatchObject([{ params: { expected: 2, present: 1 }, explains: [{ kind: 'cluster', id: 'votes' }] }])
 })
 
-test('handles an unknown number of votes', () => {
+test('still reports when the number of votes is unknown', () => {
   const facts = { quorum: testReading(quorum({ expectedLowered: true, expected: null, present: null })) }
   expect(findingsOf(expectedVotesLowered, facts)[0]?.params).toEqual({ expected: 0, present: 0 })
 })

@@ -17,6 +17,6 @@ test('reports a QDevice whose server cannot be reached', () => {
   ])
 })
 
-test('handles a missing host and an unknown state', () => {
+test('still reports when host and state are unknown', () => {
   expect(findingsOf(qdeviceDisconnected, withState('', null))[0]?.params).toEqual({ state: '', host: '–' })
 })

@@ -21,7 +21,7 @@ test('reports three nodes with a QDevice', () => {
   expect(paramsOf(qdeviceWithOddNodes, facts(3))).toMatchObject({ nodes: 3, votes: 2 })
 })
 
-test('handles an unknown number of nodes, and a single node', () => {
+test('reports nothing for an unknown number of nodes, and a single node', () => {
   expect(subjectsOf(qdeviceWithOddNodes, facts(0))).toEqual([])
   expect(subjectsOf(qdeviceWithOddNodes, facts(1))).toEqual([])
 })

@@ -28,7 +28,7 @@ test('waits while a missing node is being asked, because it may have quorum', ()
   expect(unsure('offline')).toBeUndefined()
 })
 
-test('handles an unknown number of votes', () => {
+test('shows "?" for an unknown number of votes', () => {
   expect(
     findingsOf(quorumLost, {
       quorum: testReading(quorum({ state: 'lost', present: null, needed: null, expected: null, votes: [] })),

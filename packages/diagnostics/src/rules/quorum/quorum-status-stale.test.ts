@@ -13,7 +13,7 @@ test('reports a difference in either direction', () => {
   expect(reported('lost')).toEqual({ context: 'lost' })
 })
 
-test('handles a missing second answer', () => {
+test('still reports when the second answer is missing', () => {
   const facts = { quorum: testReading(quorum({ statusIsStale: true, votes: [], expected: null, present: null })) }
   expect(subjectsOf(quorumStatusStale, facts)).toEqual(['cluster/status'])
 })

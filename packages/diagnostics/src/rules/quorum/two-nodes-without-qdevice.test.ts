@@ -26,7 +26,7 @@ test('accepts a QDevice as the third vote, even while it is disconnected', () =>
   expect(subjectsOf(twoNodesWithoutQdevice, { quorum: testReading(quorum({ votes: two, qdevice })) })).toEqual([])
 })
 
-test('handles missing votes and a single node', () => {
+test('reports nothing for missing votes and a single node', () => {
   expect(subjectsOf(twoNodesWithoutQdevice, { quorum: testReading(quorum({ votes: [] })) })).toEqual([])
   expect(
     subjectsOf(twoNodesWithoutQdevice, { quorum: testReading(quorum({ state: 'single-node', votes: two })) }),

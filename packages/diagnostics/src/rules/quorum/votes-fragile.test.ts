@@ -30,7 +30,7 @@ test('reports two nodes whose QDevice is disconnected', () => {
   expect(paramsOf(votesFragile, { quorum: testReading(two) })).toMatchObject({ context: 'whole' })
 })
 
-test('handles unknown values', () => {
+test('reports nothing for unknown values', () => {
   expect(subjectsOf(votesFragile, { quorum: testReading(quorum({ mayFail: null })) })).toEqual([])
   expect(subjectsOf(votesFragile, { quorum: testReading(quorum({ mayFail: 0, present: null })) })).toEqual([])
 })

@@ -17,7 +17,7 @@ test('reports a disabled job', () => {
   })
 })
 
-test('handles a missing target, and a job that another node lists', () => {
+test('shows a dash for a missing target, and ignores a job that another node lists', () => {
   expect(paramsOf(replicationDisabled, replicationInputs([{ id: '9-0', disable: 1 }]))).toMatchObject({
     guest: '9',
     target: '–',

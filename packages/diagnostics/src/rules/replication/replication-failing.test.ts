@@ -25,7 +25,7 @@ test('ignores jobs whose target is offline, and disabled jobs', () => {
   expect(subjectsOf(replicationFailing, replicationInputs([replicationJob({ fail_count: 9, disable: 1 })]))).toEqual([])
 })
 
-test('handles a job with only an id and a count, and an empty list', () => {
+test('reports a job with only an id and a count of failures, and nothing without a count', () => {
   expect(paramsOf(replicationFailing, replicationInputs([{ id: '115-1', fail_count: 3 }]))).toMatchObject({
     guest: '115',
     target: '–',

@@ -26,7 +26,7 @@ test('ignores failing, disabled and waiting jobs, which have their own rules', (
   ).toEqual([])
 })
 
-test('handles a job without a schedule', () => {
+test('reports nothing for a job without a schedule', () => {
   expect(subjectsOf(replicationOverdue, replicationInputs([replicationJob({ next_sync: 0 }), { id: '7-0' }]))).toEqual(
     [],
   )

@@ -18,6 +18,6 @@ test('reports an unknown node, and one that only guests still refer to', () => {
   expect(subjectsOf(replicationTargetGone, replicationInputs([replicationJob()], 'offline', true))).toHaveLength(1)
 })
 
-test('handles a missing target', () => {
+test('reports nothing for a missing target', () => {
   expect(subjectsOf(replicationTargetGone, replicationInputs([{ id: '7-0' }]))).toEqual([])
 })

@@ -26,7 +26,7 @@ test('includes the repository of Ceph', () => {
   })
 })
 
-test('handles unread subscriptions, unknown states and missing lists', () => {
+test('reports nothing for unread subscriptions, unknown states and missing lists', () => {
   expect(subjectsOf(rule, repositoryInputs(on))).toEqual([])
   expect(subjectsOf(rule, repositoryInputs(on, { status: 'new' }))).toEqual([])
   expect(

@@ -19,7 +19,7 @@ test('reports two files that cannot be parsed', () => {
   })
 })
 
-test('handles an error without a message, and ignores notes', () => {
+test('reports an error without a message, and ignores notes', () => {
   const errors = [{ path: '', error: '' }]
   expect(subjectsOf(repositoryFileBroken, repositoryInputs(repositories([], {}, { errors })))).toHaveLength(1)
   const infos = [{ path: '/etc/apt/a.list', index: 0, kind: 'warning', message: 'old suite' }]

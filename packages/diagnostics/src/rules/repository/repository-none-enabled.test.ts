@@ -22,7 +22,7 @@ test('reports a node without one, with only Ceph’s, or with a disabled one', (
   ).toEqual({ node: 'alder', enabled: 1 })
 })
 
-test('handles files that could not be parsed, and an empty list', () => {
+test('reports nothing for files that could not be parsed, and an empty list', () => {
   const broken = repositories([debian], {}, { errors: [{ path: '/etc/apt/x', error: 'bad' }] })
   expect(subjectsOf(repositoryNoneEnabled, repositoryInputs(broken))).toEqual([])
   expect(subjectsOf(repositoryNoneEnabled, repositoryInputs(repositories([], {}, { files: [] })))).toEqual([])

@@ -26,7 +26,7 @@ test('ignores disabled repositories, and those of other vendors', () => {
   expect(subjectsOf(repositorySuitesMixed, repositoryInputs(sources))).toEqual([])
 })
 
-test('handles suites that are not releases, and an empty list', () => {
+test('reports nothing for suites that are not releases, and an empty list', () => {
   const sources = repositories([debian('stable'), pve('trixie')])
   expect(subjectsOf(repositorySuitesMixed, repositoryInputs(sources))).toEqual([])
   const empty = repositories([], {}, { files: [{ path: '/x', repositories: [{ Enabled: 1 }] }] })

@@ -24,6 +24,6 @@ test('includes mirrors, and the test repository of Ceph', () => {
   })
 })
 
-test('handles an empty list', () => {
+test('reports nothing for an empty list', () => {
   expect(subjectsOf(repositoryTestEnabled, repositoryInputs(repositories([], {}, { files: [] })))).toEqual([])
 })

@@ -22,6 +22,6 @@ test('accepts a node without a subscription', () => {
   for (const status of ['notfound', 'new', '']) expect(subjectsOf(subscriptionExpired, facts({ status }))).toEqual([])
 })
 
-test('handles a missing date', () => {
+test('shows a dash for a missing date', () => {
   expect(findingsOf(subscriptionExpired, facts({ status: 'invalid' }))[0]?.params).toMatchObject({ due: '–' })
 })

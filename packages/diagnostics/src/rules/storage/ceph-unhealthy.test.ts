@@ -30,7 +30,7 @@ test('reports errors and full pools as critical', () => {
   ])
 })
 
-test('handles missing numbers of OSDs', () => {
+test('shows "?" for a missing number of OSDs', () => {
   expect(found(status({ health: 'HEALTH_WARN', osds: null, osdsUp: null }))).toMatchObject([{ params: { osds: '?' } }])
 })
 

@@ -25,7 +25,7 @@ test('ignores disks behind a RAID controller, whose state is not known', () => {
     expect(subjectsOf(diskHealthFailed, diskInputs([disk(health)]))).toEqual([])
 })
 
-test('handles a missing model and an offline node', () => {
+test('shows a dash for a missing model, and ignores an offline node', () => {
   expect(paramsOf(diskHealthFailed, diskInputs([{ devpath: '/dev/sdb', health: 'FAILED' }]))).toMatchObject({
     model: '–',
   })

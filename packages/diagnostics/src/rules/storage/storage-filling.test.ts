@@ -21,7 +21,7 @@ test('reports a shared storage once', () => {
   expect(subjectsOf(storageFilling, facts(...shared.map((row) => ({ ...row, shared: false }))))).toHaveLength(2)
 })
 
-test('handles unknown, zero and negative values', () => {
+test('reports nothing for unknown, zero and negative values', () => {
   expect(subjectsOf(storageFilling, facts(at(99, { state: 'unknown' })))).toEqual([])
   expect(subjectsOf(storageFilling, facts(at(99, { max: 0 }), at(-1), at(99, { max: null })))).toEqual([])
 })

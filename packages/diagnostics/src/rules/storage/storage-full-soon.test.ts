@@ -36,7 +36,7 @@ test('ignores two days of history, and daily ups and downs', () => {
   expect(subjectsOf(storageFullSoon, facts(saw))).toEqual([])
 })
 
-test('handles a missing history, and a single reading', () => {
+test('reports nothing for a missing history, and a single reading', () => {
   expect(subjectsOf(storageFullSoon, facts([]))).toEqual([])
   expect(subjectsOf(storageFullSoon, facts(Array.from({ length: 9 }, () => ({ at: now, used: 5 }))))).toEqual([])
 })

@@ -19,7 +19,7 @@ test('reports a CD as well as a disk, because both prevent a start', () => {
   expect(paramsOf(storageGoneInUse, found)).toMatchObject({ storage: 'old-nas', drive: 'ide2' })
 })
 
-test('handles an empty drive and a path on the node', () => {
+test('reports nothing for an empty drive and a path on the node', () => {
   expect(subjectsOf(storageGoneInUse, facts(true, 'none,media=cdrom'))).toEqual([])
   expect(subjectsOf(storageGoneInUse, facts(true, '/dev/sr0,media=cdrom'))).toEqual([])
 })

@@ -17,6 +17,6 @@ test('reports an unknown or removed node', () => {
   expect(subjectsOf(storageNodeUnknown, facts('ghost'))).toEqual(['storage/tank'])
 })
 
-test('handles a list of commas', () => {
+test('reports nothing for a list of commas', () => {
   expect(subjectsOf(storageNodeUnknown, facts(',,'))).toEqual([])
 })

@@ -21,6 +21,6 @@ test('reports a Btrfs pool that is marked as shared', () => {
   expect(subjectsOf(storageSharedButLocal, facts('btrfs', 1))).toEqual(['storage/tank'])
 })
 
-test('handles a missing type', () => {
+test('reports nothing for a missing type', () => {
   expect(subjectsOf(storageSharedButLocal, facts('', 1))).toEqual([])
 })

@@ -43,7 +43,7 @@ test('ignores offline nodes and missing permissions, but not a node whose usage 
   expect(subjectsOf(storageUnavailable, facts({ ...dead, unknown: 'no-right' }))).toEqual([])
 })
 
-test('handles a storage of an unlisted node', () => {
+test('reports nothing for a storage of an unlisted node', () => {
   expect(subjectsOf(storageUnavailable, facts({ ...dead, node: 'gone' }))).toEqual([])
 })
 

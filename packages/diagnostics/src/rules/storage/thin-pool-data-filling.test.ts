@@ -30,7 +30,7 @@ test('explains the storage on the pool if the node has only one', () => {
   expect(findingsOf(thinPoolDataFilling, thinPoolInputs([pool(950), pool(1, 1000, 'fast')]))[0]?.explains).toEqual([])
 })
 
-test('handles missing and zero sizes', () => {
+test('reports nothing for missing and zero sizes', () => {
   expect(
     subjectsOf(thinPoolDataFilling, thinPoolInputs([pool(undefined), pool(5, 0), { lv: 'data', vg: 'pve' }])),
   ).toEqual([])

@@ -32,7 +32,7 @@ test('explains the storage on the pool if the node has only one', () => {
   )
 })
 
-test('handles missing and zero sizes', () => {
+test('reports nothing for missing and zero sizes', () => {
   expect(
     subjectsOf(thinPoolMetadataFilling, thinPoolInputs([pool(undefined), pool(5, 0), { lv: 'data', vg: 'pve' }])),
   ).toEqual([])

@@ -17,7 +17,7 @@ test('reports every bad state', () => {
     })
 })
 
-test('handles unknown and missing states, and offline nodes', () => {
+test('reports nothing for unknown and missing states, and offline nodes', () => {
   expect(
     subjectsOf(
       zfsPoolDegraded,

@@ -16,7 +16,7 @@ test('reports usage from the threshold on', () => {
   expect(findingsOf(zfsPoolFilling, pool(90 * gib))[0]?.severity).toBe('critical')
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   expect(subjectsOf(zfsPoolFilling, pool(undefined))).toEqual([])
   expect(subjectsOf(zfsPoolFilling, pool(5, 0))).toEqual([])
   expect(subjectsOf(zfsPoolFilling, zfsPoolInputs([{ name: 'tank', health: 'FAULTED' }]))).toEqual([])

@@ -10,6 +10,6 @@ test('reports a pool from the threshold on', () => {
   expect(paramsOf(zfsPoolFragmented, pool(60))).toMatchObject({ node: 'alder', pool: 'tank', percent: 60 })
 })
 
-test('handles missing and invalid values, and those above 100', () => {
+test('reports nothing for missing and invalid values, and those above 100', () => {
   for (const frag of [undefined, Number.NaN, 4096]) expect(subjectsOf(zfsPoolFragmented, pool(frag))).toEqual([])
 })

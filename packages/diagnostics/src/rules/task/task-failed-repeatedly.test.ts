@@ -45,7 +45,7 @@ test('assigns tasks without a guest to their node', () => {
   expect(found(failed(1, update), failed(2, update), failed(3, { ...update, node: 'birch' }))).toEqual([])
 })
 
-test('handles missing and unknown results', () => {
+test('counts failures without a message, but not unknown results', () => {
   expect(found(...[1, 2, 3].map((hours) => failed(hours, { exit: null })))).toHaveLength(1)
   expect(found(...[1, 2, 3].map((hours) => failed(hours, { state: 'unknown' })))).toEqual([])
 })

@@ -20,7 +20,7 @@ test('ignores open consoles, and unconfirmed tasks, which may have ended', () =>
   expect(subjectsOf(taskRunningLong, { tasks: testReading([running(99, { unconfirmed: true })]) })).toEqual([])
 })
 
-test('handles a missing subject, and a start in the future', () => {
+test('names the node for a task without a subject, and ignores a start in the future', () => {
   expect(paramsOf(taskRunningLong, { tasks: testReading([running(9, { subject: '' })]) })).toMatchObject({
     about: 'alder',
   })

@@ -30,7 +30,7 @@ test('is grouped below the offline node', () => {
   expect(folded).toMatchObject([{ cause: { rule: 'node-offline' }, folded: [{ rule: 'task-unconfirmed' }] }])
 })
 
-test('handles missing values', () => {
+test('names the node for a task without a subject', () => {
   expect(paramsOf(taskUnconfirmed, { tasks: testReading([{ ...lost, subject: '' }]) })).toMatchObject({
     about: 'alder',
   })

@@ -36,7 +36,7 @@ test('ignores nodes that are all wrong by the same amount', () => {
   expect(subjectsOf(nodeClockDrift, facts({ alder: 900, birch: 900 }))).toEqual([])
 })
 
-test('handles single nodes, missing values and offline nodes', () => {
+test('reports nothing for single nodes, missing values and offline nodes', () => {
   expect(subjectsOf(nodeClockDrift, facts({ alder: 900 }))).toEqual([])
   expect(subjectsOf(nodeClockDrift, facts({ alder: 0, birch: Number.NaN }))).toEqual([])
   expect(subjectsOf(nodeClockDrift, facts({ alder: 0, birch: 90 }, {}, ['birch']))).toEqual([])

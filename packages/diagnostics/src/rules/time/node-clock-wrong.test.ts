@@ -38,7 +38,7 @@ test('does not say which clock is wrong if there is only one node', () => {
   expect(findingsOf(nodeClockWrong, facts({ alder: 900, birch: 0 }))[0]?.params).not.toHaveProperty('context')
 })
 
-test('handles a missing value', () => {
+test('reports nothing for a missing value', () => {
   expect(subjectsOf(nodeClockWrong, facts({ alder: Number.NaN }))).toEqual([])
   expect(subjectsOf(nodeClockWrong, facts({}))).toEqual([])
 })

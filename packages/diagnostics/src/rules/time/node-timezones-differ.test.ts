@@ -23,7 +23,7 @@ test('reports two time zones', () => {
   expect(nodeTimezonesDiffer.offIn).toEqual(['home'])
 })
 
-test('handles an empty value and an empty list', () => {
+test('reports nothing for an empty value and an empty list', () => {
   expect(subjectsOf(nodeTimezonesDiffer, facts({ alder: 'UTC', birch: '' }))).toEqual([])
   expect(subjectsOf(nodeTimezonesDiffer, facts({}))).toEqual([])
 })

@@ -41,7 +41,7 @@ test('ignores removed kernels, and packages that only name a series', () => {
   expect(subjectsOf(nodeKernelNotRunning, facts('6.8.12-4-pve', kernels))).toEqual([])
 })
 
-test('handles missing values, newer running kernels and offline nodes', () => {
+test('reports nothing for missing values, newer running kernels and offline nodes', () => {
   const kernels = { 'proxmox-kernel-6.8.12-4-pve': 'Installed' }
   expect(subjectsOf(nodeKernelNotRunning, facts(undefined, kernels))).toEqual([])
   expect(subjectsOf(nodeKernelNotRunning, facts('6.8.12-4-pve', {}))).toEqual([])

@@ -17,7 +17,7 @@ test('reports different kernels', () => {
   })
 })
 
-test('handles unknown kernels and offline nodes', () => {
+test('reports nothing for unknown kernels and offline nodes', () => {
   expect(subjectsOf(nodeKernelsDiffer, facts('7.0.14-1-pve', null))).toEqual([])
   const away = node('birch', { kernel: '6.8.12-4-pve', state: 'offline' })
   expect(subjectsOf(nodeKernelsDiffer, { nodes: testReading([node('alder'), away]) })).toEqual([])

@@ -32,6 +32,6 @@ test('is a notice in the last two months, and not reported earlier', () => {
   expect(at(end)).toMatchObject({ findings: [{ severity: 'warning' }] })
 })
 
-test('handles unknown versions', () => {
+test('reports nothing for unknown versions', () => {
   expect(subjectsOf(nodeVersionEndOfLife, { nodes: nodes(null, '', 'x') })).toEqual([])
 })

@@ -20,7 +20,7 @@ test('is a notice for a different last number, and a warning for others', () => 
   expect(findingsOf(nodeVersionsDiffer, facts('9.2.11', '8.4.1'))[0]?.severity).toBe('warning')
 })
 
-test('handles unknown versions and offline nodes', () => {
+test('reports nothing for unknown versions and offline nodes', () => {
   expect(subjectsOf(nodeVersionsDiffer, facts('9.2.11', null))).toEqual([])
   const away = node('birch', { version: '8.4.1', state: 'offline' })
   expect(subjectsOf(nodeVersionsDiffer, { nodes: testReading([node('alder'), away]) })).toEqual([])

@@ -23,6 +23,6 @@ test('a user who may not change the cluster sees which permission is missing, an
   expect(await openAsAdministratorOf('office')).toEqual({ namesPermission: true, readsNodes: false })
 })
 
-test('its administrator gets the nodes', async () => {
+test('the page loads the nodes for an administrator of the cluster', async () => {
   expect(await openAsAdministratorOf('home')).toEqual({ namesPermission: false, readsNodes: true })
 })

@@ -29,7 +29,7 @@ test('ignores guests without disks, passed-through disks, missing devices and co
   expect(subjectsOf(rule, containerInputs({ ...base, boot: 'order=net0' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const boot of malformedValues) expect(subjectsOf(rule, vmInputs({ ...base, boot }))).toEqual([])
 })
 

@@ -19,7 +19,7 @@ test('ignores drives without the guest’s data and containers', () => {
   expect(subjectsOf(rule, containerInputs({ rootfs: 'a:vm-100-disk-0,cache=unsafe' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0 }))).toEqual([])
 })
 

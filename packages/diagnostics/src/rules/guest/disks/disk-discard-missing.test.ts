@@ -41,7 +41,7 @@ test('ignores TPM, EFI and cloud-init drives, unused disks and containers', () =
   expect(subjectsOf(rule, { ...containerInputs({ rootfs: 'local-lvm:vm-100-disk-0' }), ...storages })).toEqual([])
 })
 
-test('handles unknown storages, unknown types and garbage', () => {
+test('reports nothing for unknown storages, unknown types and malformed values', () => {
   expect(subjectsOf(rule, of('other:vm-100-disk-0'))).toEqual([])
   const unknown = { storages: testReading([storage('alder', 'local-lvm', { kind: null })]) }
   expect(subjectsOf(rule, { ...of('local-lvm:vm-100-disk-0'), ...unknown })).toEqual([])

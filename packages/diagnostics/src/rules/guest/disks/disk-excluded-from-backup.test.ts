@@ -30,7 +30,7 @@ test('ignores root disks, directories of the node, cloud-init and CD drives, and
   expect(subjectsOf(rule, vmInputs({ scsi1: 'a:vm-100-disk-1,backup=0' }, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const value of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0: value }))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, containerInputs({ mp0: value }))).toEqual([])
 })

@@ -23,7 +23,7 @@ test('ignores VirtIO disks, which need no controller', () => {
   expect(subjectsOf(rule, vmInputs({ virtio0: scsi0, scsihw: 'lsi' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const value of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0: value }))).toEqual([])
   for (const value of malformedValues)
     expect(subjectsOf(rule, vmInputs({ scsi0: `a:vm-100-disk-0,iothread=${value}` }))).toEqual([])

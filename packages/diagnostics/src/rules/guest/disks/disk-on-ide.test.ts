@@ -31,6 +31,6 @@ test('ignores CD and cloud-init drives, systems that may need IDE, and templates
   expect(subjectsOf(rule, vmInputs({ ostype: 'l26', ide0: disk }, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const ide0 of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype: 'l26', ide0 }))).toEqual([])
 })

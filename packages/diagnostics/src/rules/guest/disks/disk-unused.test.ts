@@ -29,6 +29,6 @@ test('ignores TPM, EFI and cloud-init drives, and templates', () => {
   expect(subjectsOf(rule, vmInputs({ unused0: 'local-lvm:vm-100-disk-1' }, template))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const unused0 of malformedValues) expect(subjectsOf(rule, vmInputs({ unused0 }))).toEqual([])
 })

@@ -19,6 +19,6 @@ test('ignores templates and containers', () => {
   expect(subjectsOf(rule, containerInputs({ bios: 'ovmf' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const bios of malformedValues) expect(subjectsOf(rule, vmInputs({ bios }))).toEqual([])
 })

@@ -21,7 +21,7 @@ test('ignores cloud-init drives and single nodes', () => {
   expect(subjectsOf(rule, { ...of(iso), ...singleNodeInputs })).toEqual([])
 })
 
-test('handles unknown storages and garbage', () => {
+test('reports nothing for unknown storages and malformed values', () => {
   expect(subjectsOf(rule, of('gone:iso/debian.iso,media=cdrom'))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of(value))).toEqual([])
 })

@@ -38,7 +38,7 @@ test('ignores single nodes and the template itself', () => {
   expect(subjectsOf(rule, of('zfs:base-100-disk-0'))).toEqual([])
 })
 
-test('handles unknown storages and garbage', () => {
+test('reports nothing for unknown storages and malformed values', () => {
   expect(subjectsOf(rule, of('gone:base-900-disk-0/vm-100-disk-0'))).toEqual([])
   for (const value of malformedValues) expect(subjectsOf(rule, of(value))).toEqual([])
 })

@@ -26,7 +26,7 @@ test('ignores controllers without disks and unknown systems', () => {
   expect(subjectsOf(rule, vmInputs({ ...base, ostype: 'other' }))).toEqual([])
 })
 
-test('handles odd input', () => {
+test('reports nothing for malformed values', () => {
   for (const scsihw of malformedValues) expect(subjectsOf(rule, vmInputs({ ...base, scsihw }))).toEqual([])
   for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype: 'l26', scsi0 }))).toEqual([])
 })

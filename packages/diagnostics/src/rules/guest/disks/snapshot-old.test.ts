@@ -24,7 +24,7 @@ test('reports all old snapshots of a guest in one problem', () => {
   expect(subjectsOf(rule, of(...many), { thresholds: { age: 100 } })).toEqual([])
 })
 
-test('handles a missing time, 0, a time in the future, and unlisted guests', () => {
+test('reports nothing for a missing time, 0, a time in the future, and unlisted guests', () => {
   expect(subjectsOf(rule, of({ name: 'a' }, { name: 'b', snaptime: 0 }, { name: 'c', snaptime: now + day }))).toEqual(
     [],
   )

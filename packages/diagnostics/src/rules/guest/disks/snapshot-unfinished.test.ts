@@ -36,6 +36,6 @@ test('waits for a second reading', () => {
   expect(snapshotUnfinished.confirmSec).toBeGreaterThan(7200)
 })
 
-test('handles an empty state', () => {
+test('reports nothing for an empty state', () => {
   expect(subjectsOf(snapshotUnfinished, facts([begun('')]))).toEqual([])
 })
