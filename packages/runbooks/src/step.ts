@@ -160,16 +160,16 @@ export type Undo =
   | 'nothing-to-undo'
 
 /** Settings by their displayed names; null or absent means not set. */
-export type DisplayedSettings = { readonly [what: string]: string | null }
+export type SettingsByLabel = { readonly [what: string]: string | null }
 
 /** Lets an undo detect that someone else has edited the same settings since the step. */
 export type OverwrittenSettings = {
   /** The current settings. Read after the step and again before its undo. */
-  now(pve: PveReader): Promise<DisplayedSettings>
+  now(pve: PveReader): Promise<SettingsByLabel>
   /** The settings that the step should have written. Used for runs that did not save the result. */
-  wrote: DisplayedSettings
+  wrote: SettingsByLabel
   /** The settings after the undo. */
-  back(before: Json): DisplayedSettings
+  back(before: Json): SettingsByLabel
   /** One sentence instead of the list of settings, for an undo that removes the whole object. */
   says?: TranslatableMessage
   /** Sent with the undo, so that PVE refuses it after a concurrent edit. */

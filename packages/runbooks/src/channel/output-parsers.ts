@@ -103,10 +103,10 @@ export function parseNetworkRollbackState(output: string): NetworkRollbackState 
 }
 
 const pathTypes = ['directory', 'device', 'other', 'missing'] as const
-export type PathType = (typeof pathTypes)[number]
+export type HostFileKind = (typeof pathTypes)[number]
 
 /** Parses `path-types`. The list ends before the first path that did not answer, such as a mount that hangs. */
-export function parsePathTypes(output: string): PathType[] {
+export function parsePathTypes(output: string): HostFileKind[] {
   const found = output.split('\n').map((line) => pathTypes.find((type) => type === line))
   return found.slice(0, [...found, undefined].indexOf(undefined)).filter((type) => type !== undefined)
 }

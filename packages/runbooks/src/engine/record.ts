@@ -9,7 +9,7 @@ import type {
 } from '@steward/contracts'
 import { resolveActRefs, callTargetOf, type Act } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import type { DisplayedSettings } from '../step.ts'
+import type { SettingsByLabel } from '../step.ts'
 import { isSecret, type Json, type OutputLookup, type OutputName, type StepOutputs } from '../text.ts'
 
 /** A write that is about to be sent. It is saved first, so that after a crash its task is found and not repeated. */
@@ -32,7 +32,7 @@ export type StepRecord = {
   upid: string | null
   outputs: StepOutputs
   /** The settings right after the step, to detect later edits before an undo. Only for an undo with `overwrites`. */
-  left?: DisplayedSettings
+  left?: SettingsByLabel
   end: TaskEndNow | null
   /** The write certainly changed nothing: PVE refused it, or its failed task left nothing behind. */
   untouched: boolean

@@ -23,7 +23,7 @@ export const retryWhileLocked: NonNullable<Step['retry']> = async ({ words }) =>
     : null
 
 /** The snapshot or backup outlasts every failure: it is the way back. */
-export function saveStep(update: Update): Step {
+export function snapshotOrBackupStep(update: Update): Step {
   const { save } = update.readings
   const step = save.kind === 'snapshot' ? snapshotStep(update) : backupStep(update, save.storage ?? '', save.mode)
   return {

@@ -15,7 +15,7 @@ import { countStep, recountStep, resumeSteps, startStep, waitStep } from './inst
 import { readForUpdate, rollsBackByItself, UpdateInput, type UpdateReadings } from './readings.ts'
 import { automaticRollbackSteps, rebootStep, restartSteps } from './recovery-steps.ts'
 import { hasInstallEnded, isUpdateFailure, resultOfUpdate } from './report.ts'
-import { discardSnapshotStep, saveStep, snapshotNameOf } from './save-steps.ts'
+import { discardSnapshotStep, snapshotOrBackupStep, snapshotNameOf } from './save-steps.ts'
 import { reportOf, type Update } from './update-context.ts'
 
 /** Updates the packages in a guest, checks that it still works, and rolls it back if not. */
@@ -51,7 +51,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     return [
       countStep(update),
       recordStep(update),
-      saveStep(update),
+      snapshotOrBackupStep(update),
       startStep(update),
       waitStep(update),
       ...(readings.canResume ? resumeSteps(interrupted) : []),

@@ -6,7 +6,16 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { expectEventually } from '../../testing/expect-eventually.ts'
 import { callAsRoot, guestsOf, passTime, testClock } from '../../testing/steward.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing/world.ts'
-import { fire, hourly, nowOf, passToNextTime, readSchedule, resultFrom, saveHourly, scheduleParams } from './testing.ts'
+import {
+  fire,
+  hourly,
+  nowOf,
+  passToNextTime,
+  readSchedule,
+  waitForScheduleResult,
+  saveHourly,
+  scheduleParams,
+} from './testing.ts'
 
 let world: RunWorld
 beforeEach(async () => {
@@ -89,7 +98,8 @@ test('two schedules of the same minute both reach every guest, and a locked one 
   await passToNextTime(world, second.id)
   await expectEventually(() => passTime(world, 2).then(() => snapshotsOf(102))).toHaveLength(2)
   await world.simulator.event('guest-set', { vmid: 101, lock: null })
-  for (const { id } of [first, second]) expect(await resultFrom(world, id, 0)).toMatchObject({ state: 'succeeded' })
+  for (const { id } of [first, second])
+    expect(await waitForScheduleResult(world, id, 0)).toMatchObject({ state: 'succeeded' })
   expect(await snapshotsOf(101)).toHaveLength(2)
 })
 
@@ -128,20 +138,23 @@ test('after downtime a snapshot is caught up once, but not a shutdown whose star
   const { hash } = await world.root.call('planSchedule', { params, body: daily })
   const reboot = await world.root.call('saveSchedule', { params, body: { ...daily, hash } })
   await restartAfter(2 * 3600 + 45 * 60)
-  expect(await resultFrom(world, snapshot.id, 0)).toMatchObject({ state: 'succeeded', missedBefore: 2 })
+  expect(await waitForScheduleResult(world, snapshot.id, 0)).toMatchObject({ state: 'succeeded', missedBefore: 2 })
   expect(await snapshotsOf(102)).toHaveLength(1)
-  expect(await resultFrom(world, shutdown.id, 0)).toMatchObject({
+  expect(await waitForScheduleResult(world, shutdown.id, 0)).toMatchObject({
     state: 'missed',
     says: { key: 'schedule.overtaken' },
   })
-  expect(await resultFrom(world, reboot.id, 0)).toMatchObject({ state: 'missed', says: { key: 'schedule.missed' } })
+  expect(await waitForScheduleResult(world, reboot.id, 0)).toMatchObject({
+    state: 'missed',
+    says: { key: 'schedule.missed' },
+  })
   expect(await guest(101)).toMatchObject({ state: 'running' })
 })
 
 test('the next time can be skipped or started now, and a paused schedule does not fire', async () => {
   const { id, next } = await saveHourly(world, snapshots(single))
   await decide(next?.run, 'start-now')
-  expect(await resultFrom(world, id, 0)).toMatchObject({ state: 'succeeded', run: next?.run })
+  expect(await waitForScheduleResult(world, id, 0)).toMatchObject({ state: 'succeeded', run: next?.run })
   const waiting = await readSchedule(world, id)
   expect(waiting.next?.at).toBe(next?.at)
   await decide(waiting.next?.run, 'cancel')

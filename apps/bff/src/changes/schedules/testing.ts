@@ -31,7 +31,7 @@ export async function readSchedule({ root }: RunWorld, id: number): Promise<Sche
 export const scheduleParams = (id: number) => ({ cluster, schedule: String(id) })
 
 /** Waits until the schedule has a final result for a time at or after `dueAt`. */
-export const resultFrom = (world: RunWorld, id: number, dueAt: number): Promise<ScheduleResult> =>
+export const waitForScheduleResult = (world: RunWorld, id: number, dueAt: number): Promise<ScheduleResult> =>
   eventually(
     async () => {
       await passTime(world, 2)
@@ -54,4 +54,4 @@ export async function passToNextTime(world: RunWorld, id: number): Promise<numbe
 }
 
 export const fire = async (world: RunWorld, id: number): Promise<ScheduleResult> =>
-  resultFrom(world, id, await passToNextTime(world, id))
+  waitForScheduleResult(world, id, await passToNextTime(world, id))

@@ -2,7 +2,7 @@ import os from 'node:os'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { cluster, openWorld, params } from '../../changes/runs/testing/world.ts'
-import { nowOf, resultFrom, saveHourly } from '../../changes/schedules/testing.ts'
+import { nowOf, waitForScheduleResult, saveHourly } from '../../changes/schedules/testing.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
 import { seenTasksSettingKey } from '../store/backup/rollback-record.ts'
 import { databasePath } from '../store/files.ts'
@@ -42,7 +42,7 @@ test('after PVE has rolled back its guest, Steward uses new run numbers, and say
   // As after a real rollback, the schedule is due before Steward has noticed anything.
   const dueAt = nowOf(world)
   await world.root.call('decideRun', { params: { cluster, run: String(next?.run) }, body: { what: 'start-now' } })
-  expect((await resultFrom(world, id, dueAt)).run).toBeGreaterThan(1000)
+  expect((await waitForScheduleResult(world, id, dueAt)).run).toBeGreaterThan(1000)
 
   await later(async () => {
     const { rows } = await world.root.call('listFindings', { params })

@@ -41,7 +41,7 @@ export function createLiveState({ clock, transport, sections, gathered, main, be
   let resourcesReadAt: number | null = before?.readAt ?? null
   /** The endpoint that is asked first until all nodes are connected again; null: the one that worked last. */
   let preferred: string | null = null
-  /** Since when it is unclear which side is right (milliseconds). */
+  /** Since when a new state is held back, while other nodes are asked about an outage or a split (monotonic ms). */
   let undecidedSince: number | null = null
 
   const endpoints = () => new Set(transport.endpoints().map(({ name }) => name))

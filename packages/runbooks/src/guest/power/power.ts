@@ -50,7 +50,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
     const guest = requireGuest(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
     if (readings.webPage) return [step, awaitPageStep(guest.vmid, readings.webPage)]
-    // Steward cannot see itself paused.
+    // While its own guest is paused, Steward cannot read that state, so only the task proves the pause.
     return [readings.self && action === 'pause' ? { ...step, provenByTask: true, verify: async () => null } : step]
   },
   effects: (_, { guest, state }) =>

@@ -1,6 +1,6 @@
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { isPathList, type ShellCommand } from '../../channel/commands.ts'
-import { parsePathTypes, type PathType } from '../../channel/output-parsers.ts'
+import { parsePathTypes, type HostFileKind } from '../../channel/output-parsers.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { DeviceProblem } from './network-devices.ts'
@@ -87,7 +87,7 @@ export async function readPathExistence(
   return Object.fromEntries(paths.slice(0, types.length).map((path, at) => [path, types[at] !== 'missing']))
 }
 
-async function readTypes(paths: readonly string[], shell: Shell): Promise<PathType[] | null> {
+async function readTypes(paths: readonly string[], shell: Shell): Promise<HostFileKind[] | null> {
   const content = paths.map((path) => `${path}\n`).join('')
   const printed = isPathList(content) ? await shell({ name: 'path-types', content }) : null
   return printed?.status === 0 ? parsePathTypes(printed.output) : null

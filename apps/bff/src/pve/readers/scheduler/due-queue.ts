@@ -51,7 +51,7 @@ export function createDueQueue<Turn>({
     const ageMs = clock.monotonic() - listedAtMs
     const isOld = ageMs >= recheckMs[watched() ? 'watched' : 'idle']
     const isEmpty = waiting.length === 0
-    // While no page is open, a new cluster state matters only when there is nothing left to do.
+    // Listing the due targets is costly, so without an open page a new cluster state waits until the queue is empty.
     const isOutdated = listedFor !== clusterState() && (isEmpty || watched())
     if (isOld || isOutdated || (isEmpty && !isComplete)) lookUp()
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) if (isDue(next)) return next
