@@ -1,4 +1,3 @@
-import type { TranslatableMessage } from '@steward/contracts'
 import type { ReadPath, ReadArgs, ReadReply } from '@steward/pve-format/api'
 import type { UnconnectedPve, CallTarget } from './acts.ts'
 import type { ExternalClient } from './external-client.ts'
@@ -61,6 +60,3 @@ export type PveReader = {
   /** The current time in Unix seconds. */
   now(): number
 }
-
-/** Why a read or a write failed: Steward's message and PVE's. */
-export type FailureReason = { says: TranslatableMessage; words: string | null }

@@ -9,7 +9,7 @@ import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore
 import { createStorageChecks, type StorageChecks } from './storages/checks.ts'
 
 /** Lists that are read only for the settings history, by call name. */
-export type VersionedLists = {
+export type SettingsHistoryLists = {
   readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: ReadingSet<CallReply<Name>>
 }
 
@@ -32,7 +32,7 @@ export type RoundResults = {
   inputs: ReadingStore
   /** How often each reading that others depend on has changed, by `name/target`. */
   readingChanges: Map<string, number>
-  versioned: VersionedLists
+  versioned: SettingsHistoryLists
   /** The same for editable lists, by their kind. */
   entries: Record<string, ReadingSet<readonly { id: string; settings: StoredSettings }[]>>
   /** The VMIDs of restore tests' copies, which the cluster state leaves out. */
