@@ -13,20 +13,13 @@ import {
   Users,
   Version,
 } from '../schemas/access.ts'
-import { defineCall } from './define.ts'
+import { get, post, put, remove } from './define.ts'
 
 export const accessCalls = {
-  version: defineCall({ method: 'GET', path: '/version', reply: Version }),
-  accessDomains: defineCall({ method: 'GET', path: '/access/domains', reply: Domains }),
-  accessPermissions: defineCall({
-    method: 'GET',
-    path: '/access/permissions',
-    params: { userid: 'string?', path: 'string?' },
-    reply: Permissions,
-  }),
-  accessTicket: defineCall({
-    method: 'POST',
-    path: '/access/ticket',
+  version: get('/version', Version),
+  accessDomains: get('/access/domains', Domains),
+  accessPermissions: get('/access/permissions', Permissions, { params: { userid: 'string?', path: 'string?' } }),
+  accessTicket: post('/access/ticket', TicketReply, {
     params: {
       username: 'string',
       password: 'secret',
@@ -35,47 +28,23 @@ export const accessCalls = {
       'tfa-challenge': 'secret?',
       'new-format': 'boolean?',
     },
-    reply: TicketReply,
   }),
-  openIdAuthUrl: defineCall({
-    method: 'POST',
-    path: '/access/openid/auth-url',
-    params: { realm: 'string', 'redirect-url': 'string' },
-    reply: AuthUrl,
-  }),
-  openIdLogin: defineCall({
-    method: 'POST',
-    path: '/access/openid/login',
+  openIdAuthUrl: post('/access/openid/auth-url', AuthUrl, { params: { realm: 'string', 'redirect-url': 'string' } }),
+  openIdLogin: post('/access/openid/login', TicketReply, {
     params: { code: 'secret', state: 'secret', 'redirect-url': 'string' },
-    reply: TicketReply,
   }),
-  users: defineCall({ method: 'GET', path: '/access/users', params: { enabled: 'boolean?' }, reply: Users }),
-  userCreate: defineCall({
-    method: 'POST',
-    path: '/access/users',
+  users: get('/access/users', Users, { params: { enabled: 'boolean?' } }),
+  userCreate: post('/access/users', ignoredReply, {
     params: { userid: 'string', comment: 'string?', enable: 'boolean?', expire: 'integer?', password: 'secret?' },
-    reply: ignoredReply,
   }),
-  userDelete: defineCall({ method: 'DELETE', path: '/access/users/{userid}', reply: ignoredReply }),
-  roles: defineCall({ method: 'GET', path: '/access/roles', reply: Roles }),
-  roleCreate: defineCall({
-    method: 'POST',
-    path: '/access/roles',
-    params: { roleid: 'string', privs: 'list?' },
-    reply: ignoredReply,
-  }),
-  roleUpdate: defineCall({
-    method: 'PUT',
-    path: '/access/roles/{roleid}',
-    params: { privs: 'list', append: 'boolean?' },
-    reply: ignoredReply,
-  }),
-  roleDelete: defineCall({ method: 'DELETE', path: '/access/roles/{roleid}', reply: ignoredReply }),
-  groups: defineCall({ method: 'GET', path: '/access/groups', reply: Groups }),
-  acl: defineCall({ method: 'GET', path: '/access/acl', reply: Acl }),
-  aclUpdate: defineCall({
-    method: 'PUT',
-    path: '/access/acl',
+  userDelete: remove('/access/users/{userid}', ignoredReply),
+  roles: get('/access/roles', Roles),
+  roleCreate: post('/access/roles', ignoredReply, { params: { roleid: 'string', privs: 'list?' } }),
+  roleUpdate: put('/access/roles/{roleid}', ignoredReply, { params: { privs: 'list', append: 'boolean?' } }),
+  roleDelete: remove('/access/roles/{roleid}', ignoredReply),
+  groups: get('/access/groups', Groups),
+  acl: get('/access/acl', Acl),
+  aclUpdate: put('/access/acl', ignoredReply, {
     params: {
       path: 'string',
       roles: 'list',
@@ -85,15 +54,11 @@ export const accessCalls = {
       propagate: 'boolean?',
       delete: 'boolean?',
     },
-    reply: ignoredReply,
   }),
-  tokens: defineCall({ method: 'GET', path: '/access/users/{userid}/token', reply: Tokens }),
-  tokenCreate: defineCall({
-    method: 'POST',
-    path: '/access/users/{userid}/token/{tokenid}',
+  tokens: get('/access/users/{userid}/token', Tokens),
+  tokenCreate: post('/access/users/{userid}/token/{tokenid}', NewToken, {
     params: { comment: 'string?', expire: 'integer?', privsep: 'boolean?' },
-    reply: NewToken,
   }),
-  tokenDelete: defineCall({ method: 'DELETE', path: '/access/users/{userid}/token/{tokenid}', reply: ignoredReply }),
-  pools: defineCall({ method: 'GET', path: '/pools', params: { poolid: 'string?' }, reply: Pools }),
+  tokenDelete: remove('/access/users/{userid}/token/{tokenid}', ignoredReply),
+  pools: get('/pools', Pools, { params: { poolid: 'string?' } }),
 }

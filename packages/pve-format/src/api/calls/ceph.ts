@@ -1,33 +1,21 @@
 import { flag, tolerantList, ignoredReply } from '../reply-schemas.ts'
 import * as ceph from '../schemas/ceph.ts'
-import { defineCall } from './define.ts'
+import { get, put } from './define.ts'
 
 /**
  * Ceph calls fail with "binary not installed" on a node without Ceph. For those under /cluster, that is the node that
  * receives the request.
  */
 export const cephCalls = {
-  clusterCephStatus: defineCall({ method: 'GET', path: '/cluster/ceph/status', reply: ceph.CephStatus }),
-  cephStatus: defineCall({ method: 'GET', path: '/nodes/{node}/ceph/status', reply: ceph.CephStatus }),
-  cephOsds: defineCall({ method: 'GET', path: '/nodes/{node}/ceph/osd', reply: ceph.CephOsds }),
-  cephMonitors: defineCall({ method: 'GET', path: '/nodes/{node}/ceph/mon', reply: tolerantList(ceph.CephMonitor) }),
-  cephMetadataServers: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/ceph/mds',
-    reply: tolerantList(ceph.CephMetadataServer),
-  }),
+  clusterCephStatus: get('/cluster/ceph/status', ceph.CephStatus),
+  cephStatus: get('/nodes/{node}/ceph/status', ceph.CephStatus),
+  cephOsds: get('/nodes/{node}/ceph/osd', ceph.CephOsds),
+  cephMonitors: get('/nodes/{node}/ceph/mon', tolerantList(ceph.CephMonitor)),
+  cephMetadataServers: get('/nodes/{node}/ceph/mds', tolerantList(ceph.CephMetadataServer)),
   /** Asks whether an action on one daemon is safe. `id` is the number of an OSD, or the name of any other daemon. */
-  cephSafety: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/ceph/cmd-safety',
+  cephSafety: get('/nodes/{node}/ceph/cmd-safety', ceph.CephSafety, {
     params: { service: ['osd', 'mon', 'mds'], id: 'string', action: ['stop', 'destroy'] },
-    reply: ceph.CephSafety,
   }),
-  cephFlag: defineCall({ method: 'GET', path: '/cluster/ceph/flags/{flag}', reply: flag }),
-  cephSetFlag: defineCall({
-    method: 'PUT',
-    path: '/cluster/ceph/flags/{flag}',
-    params: { value: 'boolean' },
-    reply: ignoredReply,
-  }),
+  cephFlag: get('/cluster/ceph/flags/{flag}', flag),
+  cephSetFlag: put('/cluster/ceph/flags/{flag}', ignoredReply, { params: { value: 'boolean' } }),
 }

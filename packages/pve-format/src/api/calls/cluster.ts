@@ -1,99 +1,51 @@
 import { tolerantList, numeric } from '../reply-schemas.ts'
 import * as cluster from '../schemas/cluster.ts'
-import { defineCall } from './define.ts'
+import { get } from './define.ts'
 
 export const clusterCalls = {
-  clusterResources: defineCall({
-    method: 'GET',
-    path: '/cluster/resources',
+  clusterResources: get('/cluster/resources', cluster.Resources, {
     params: { type: { maybe: ['vm', 'storage', 'node', 'sdn'] } },
-    reply: cluster.Resources,
     // About 600 bytes for each guest, and some clusters have thousands.
     maxBytes: 24 * 1024 * 1024,
   }),
-  clusterStatus: defineCall({ method: 'GET', path: '/cluster/status', reply: cluster.ClusterStatus }),
-  clusterTasks: defineCall({ method: 'GET', path: '/cluster/tasks', reply: tolerantList(cluster.TaskRow) }),
-  clusterHaStatus: defineCall({
-    method: 'GET',
-    path: '/cluster/ha/status/current',
-    reply: tolerantList(cluster.HaStatusRow),
-  }),
-  clusterHaManager: defineCall({
-    method: 'GET',
-    path: '/cluster/ha/status/manager_status',
-    reply: cluster.HaManagerStatus,
-  }),
-  clusterConfigNodes: defineCall({ method: 'GET', path: '/cluster/config/nodes', reply: cluster.ConfigNodes }),
-  clusterConfigTotem: defineCall({ method: 'GET', path: '/cluster/config/totem', reply: cluster.Totem }),
-  clusterConfigJoin: defineCall({
-    method: 'GET',
-    path: '/cluster/config/join',
-    params: { node: 'string?' },
-    reply: cluster.JoinInfo,
-  }),
-  clusterConfigQdevice: defineCall({ method: 'GET', path: '/cluster/config/qdevice', reply: cluster.Qdevice }),
-  clusterOptions: defineCall({ method: 'GET', path: '/cluster/options', reply: cluster.ClusterOptions }),
-  clusterBackup: defineCall({ method: 'GET', path: '/cluster/backup', reply: tolerantList(cluster.BackupJob) }),
+  clusterStatus: get('/cluster/status', cluster.ClusterStatus),
+  clusterTasks: get('/cluster/tasks', tolerantList(cluster.TaskRow)),
+  clusterHaStatus: get('/cluster/ha/status/current', tolerantList(cluster.HaStatusRow)),
+  clusterHaManager: get('/cluster/ha/status/manager_status', cluster.HaManagerStatus),
+  clusterConfigNodes: get('/cluster/config/nodes', cluster.ConfigNodes),
+  clusterConfigTotem: get('/cluster/config/totem', cluster.Totem),
+  clusterConfigJoin: get('/cluster/config/join', cluster.JoinInfo, { params: { node: 'string?' } }),
+  clusterConfigQdevice: get('/cluster/config/qdevice', cluster.Qdevice),
+  clusterOptions: get('/cluster/options', cluster.ClusterOptions),
+  clusterBackup: get('/cluster/backup', tolerantList(cluster.BackupJob)),
   /** Lists the next times at which a calendar event fires. */
-  scheduleAnalyze: defineCall({
-    method: 'GET',
-    path: '/cluster/jobs/schedule-analyze',
+  scheduleAnalyze: get('/cluster/jobs/schedule-analyze', tolerantList(cluster.ScheduledRun), {
     params: { schedule: 'string', starttime: 'integer?', iterations: 'integer?' },
-    reply: tolerantList(cluster.ScheduledRun),
   }),
-  clusterNotBackedUp: defineCall({
-    method: 'GET',
-    path: '/cluster/backup-info/not-backed-up',
-    reply: tolerantList(cluster.NotBackedUp),
-  }),
+  clusterNotBackedUp: get('/cluster/backup-info/not-backed-up', tolerantList(cluster.NotBackedUp)),
   /**
    * Lists the disks that a backup job covers. PVE reads them from the cluster file system, so unreachable nodes are
    * included.
    */
-  clusterBackupVolumes: defineCall({
-    method: 'GET',
-    path: '/cluster/backup/{id}/included_volumes',
-    reply: cluster.BackupVolumes,
-  }),
-  notificationWebhooks: defineCall({
-    method: 'GET',
-    path: '/cluster/notifications/endpoints/webhook',
-    reply: tolerantList(cluster.NotificationWebhook),
+  clusterBackupVolumes: get('/cluster/backup/{id}/included_volumes', cluster.BackupVolumes),
+  notificationWebhooks: get('/cluster/notifications/endpoints/webhook', tolerantList(cluster.NotificationWebhook), {
     since: '8.3',
   }),
-  notificationMatchers: defineCall({
-    method: 'GET',
-    path: '/cluster/notifications/matchers',
-    reply: tolerantList(cluster.NotificationMatcher),
+  notificationMatchers: get('/cluster/notifications/matchers', tolerantList(cluster.NotificationMatcher), {
     since: '8.1',
   }),
-  clusterReplication: defineCall({
-    method: 'GET',
-    path: '/cluster/replication',
-    reply: tolerantList(cluster.Replication),
-  }),
-  clusterLog: defineCall({
-    method: 'GET',
-    path: '/cluster/log',
-    params: { max: 'integer?' },
-    reply: tolerantList(cluster.LogRow),
-  }),
-  clusterNextId: defineCall({ method: 'GET', path: '/cluster/nextid', params: { vmid: 'integer?' }, reply: numeric }),
-  haResources: defineCall({
-    method: 'GET',
-    path: '/cluster/ha/resources',
+  clusterReplication: get('/cluster/replication', tolerantList(cluster.Replication)),
+  clusterLog: get('/cluster/log', tolerantList(cluster.LogRow), { params: { max: 'integer?' } }),
+  clusterNextId: get('/cluster/nextid', numeric, { params: { vmid: 'integer?' } }),
+  haResources: get('/cluster/ha/resources', tolerantList(cluster.HaResource), {
     params: { type: { maybe: ['ct', 'vm'] } },
-    reply: tolerantList(cluster.HaResource),
   }),
-  haRules: defineCall({
-    method: 'GET',
-    path: '/cluster/ha/rules',
+  haRules: get('/cluster/ha/rules', tolerantList(cluster.HaRule), {
     params: { type: { maybe: ['node-affinity', 'resource-affinity'] } },
-    reply: tolerantList(cluster.HaRule),
     since: '9.0',
   }),
-  haGroups: defineCall({ method: 'GET', path: '/cluster/ha/groups', reply: tolerantList(cluster.HaGroup) }),
+  haGroups: get('/cluster/ha/groups', tolerantList(cluster.HaGroup)),
   /** PVE only lists the VNets that the user may see. */
-  sdnVnets: defineCall({ method: 'GET', path: '/cluster/sdn/vnets', reply: tolerantList(cluster.Vnet) }),
-  nodes: defineCall({ method: 'GET', path: '/nodes', reply: tolerantList(cluster.NodeRow) }),
+  sdnVnets: get('/cluster/sdn/vnets', tolerantList(cluster.Vnet)),
+  nodes: get('/nodes', tolerantList(cluster.NodeRow)),
 }

@@ -34,16 +34,20 @@ export type CallDefinition<
 }
 
 /** Infers the types of an entry of the call table. Parameters default to none. */
-export function defineCall<
-  const P extends string,
-  const Q extends Params = Record<never, never>,
-  R extends z.ZodType = z.ZodType,
-  const M extends HttpMethod = HttpMethod,
->(definition: Omit<CallDefinition<P, Q, R, M>, 'params'> & { readonly params?: Q }): CallDefinition<P, Q, R, M> {
-  // Without `params`, the type parameter is the empty table, which the type checker cannot see.
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return { ...definition, params: definition.params ?? ({} as Q) }
-}
+const callOf =
+  <M extends HttpMethod>(method: M) =>
+  <const P extends string, R extends z.ZodType, const Q extends Params = Record<never, never>>(
+    path: P,
+    reply: R,
+    options: Pick<CallDefinition, 'slow' | 'maxBytes' | 'since'> & { readonly params?: Q } = {},
+  ): CallDefinition<P, Q, R, M> =>
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- without `params`, Q is the empty table
+    ({ method, path, reply, ...options, params: options.params ?? ({} as Q) })
+
+export const get = callOf('GET')
+export const post = callOf('POST')
+export const put = callOf('PUT')
+export const remove = callOf('DELETE')
 
 type PathNames<P extends string> = P extends `${string}{${infer Name}}${infer Rest}` ? Name | PathNames<Rest> : never
 

@@ -3,7 +3,7 @@ import { Version } from '../schemas/access.ts'
 import { TaskRow } from '../schemas/cluster.ts'
 import { ConsoleTicket, TerminalTicket } from '../schemas/guest.ts'
 import * as node from '../schemas/node.ts'
-import { defineCall } from './define.ts'
+import { get, post, remove } from './define.ts'
 
 const cf = { maybe: ['AVERAGE', 'MAX'] } as const
 
@@ -13,137 +13,51 @@ const onNode = { 'check-node': 'string?' } as const
 const logBytes = 8 * 1024 * 1024
 
 export const nodeCalls = {
-  nodeStatus: defineCall({ method: 'GET', path: '/nodes/{node}/status', reply: node.NodeStatus }),
-  nodeVersion: defineCall({ method: 'GET', path: '/nodes/{node}/version', reply: Version }),
-  nodeTime: defineCall({ method: 'GET', path: '/nodes/{node}/time', reply: node.NodeTime }),
+  nodeStatus: get('/nodes/{node}/status', node.NodeStatus),
+  nodeVersion: get('/nodes/{node}/version', Version),
+  nodeTime: get('/nodes/{node}/time', node.NodeTime),
   /** Makes the node fetch the HTTP headers of a URL. */
-  nodeQueryUrl: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/query-url-metadata',
+  nodeQueryUrl: get('/nodes/{node}/query-url-metadata', node.UrlMetadata, {
     params: { url: 'string', 'verify-certificates': 'boolean?' },
-    reply: node.UrlMetadata,
   }),
-  nodeConfig: defineCall({ method: 'GET', path: '/nodes/{node}/config', reply: node.NodeConfig }),
-  nodeDns: defineCall({ method: 'GET', path: '/nodes/{node}/dns', reply: node.NodeDns }),
-  nodeHosts: defineCall({ method: 'GET', path: '/nodes/{node}/hosts', reply: node.NodeHosts }),
-  nodeServices: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/services',
-    reply: tolerantList(node.Service),
-    slow: true,
-  }),
-  nodeServiceState: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/services/{service}/state',
-    reply: node.Service,
-  }),
-  nodeDisks: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/disks/list',
+  nodeConfig: get('/nodes/{node}/config', node.NodeConfig),
+  nodeDns: get('/nodes/{node}/dns', node.NodeDns),
+  nodeHosts: get('/nodes/{node}/hosts', node.NodeHosts),
+  nodeServices: get('/nodes/{node}/services', tolerantList(node.Service), { slow: true }),
+  nodeServiceState: get('/nodes/{node}/services/{service}/state', node.Service),
+  nodeDisks: get('/nodes/{node}/disks/list', tolerantList(node.Disk), {
     // Without skipsmart every disk is queried, which wakes sleeping ones.
     params: { skipsmart: 'boolean?' },
-    reply: tolerantList(node.Disk),
     slow: true,
   }),
-  nodeDiskSmart: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/disks/smart',
-    params: { disk: 'string' },
-    reply: node.DiskSmart,
-    slow: true,
-  }),
-  nodeZfs: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/disks/zfs',
-    reply: tolerantList(node.ZfsPool),
-    slow: true,
-  }),
-  nodeZfsPool: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/disks/zfs/{name}',
-    reply: node.ZfsPoolStatus,
-    slow: true,
-  }),
-  nodeLvm: defineCall({ method: 'GET', path: '/nodes/{node}/disks/lvm', reply: node.VolumeGroups, slow: true }),
-  nodeLvmThin: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/disks/lvmthin',
-    reply: tolerantList(node.ThinPool),
-    slow: true,
-  }),
-  nodeTemplates: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/aplinfo',
-    reply: tolerantList(node.DownloadableTemplate),
-  }),
+  nodeDiskSmart: get('/nodes/{node}/disks/smart', node.DiskSmart, { params: { disk: 'string' }, slow: true }),
+  nodeZfs: get('/nodes/{node}/disks/zfs', tolerantList(node.ZfsPool), { slow: true }),
+  nodeZfsPool: get('/nodes/{node}/disks/zfs/{name}', node.ZfsPoolStatus, { slow: true }),
+  nodeLvm: get('/nodes/{node}/disks/lvm', node.VolumeGroups, { slow: true }),
+  nodeLvmThin: get('/nodes/{node}/disks/lvmthin', tolerantList(node.ThinPool), { slow: true }),
+  nodeTemplates: get('/nodes/{node}/aplinfo', tolerantList(node.DownloadableTemplate)),
   /** PVE only lists VNets if `type` is given. `any_bridge` returns everything that a guest can be connected to. */
-  nodeNetwork: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/network',
+  nodeNetwork: get('/nodes/{node}/network', tolerantList(node.NetworkInterface), {
     params: { type: { maybe: ['any_bridge'] } },
-    reply: tolerantList(node.NetworkInterface),
   }),
-  nodeCertificates: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/certificates/info',
-    reply: tolerantList(node.Certificate),
-  }),
-  nodeAptVersions: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/apt/versions',
-    reply: tolerantList(node.PackageVersion),
-    slow: true,
-  }),
-  nodeAptRepositories: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/apt/repositories',
-    reply: node.Repositories,
-    slow: true,
-  }),
-  nodeAptUpdates: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/apt/update',
-    reply: tolerantList(node.PackageUpdate),
-    slow: true,
-  }),
+  nodeCertificates: get('/nodes/{node}/certificates/info', tolerantList(node.Certificate)),
+  nodeAptVersions: get('/nodes/{node}/apt/versions', tolerantList(node.PackageVersion), { slow: true }),
+  nodeAptRepositories: get('/nodes/{node}/apt/repositories', node.Repositories, { slow: true }),
+  nodeAptUpdates: get('/nodes/{node}/apt/update', tolerantList(node.PackageUpdate), { slow: true }),
   /** The node downloads the changelog from the package's vendor. */
-  nodeAptChangelog: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/apt/changelog',
+  nodeAptChangelog: get('/nodes/{node}/apt/changelog', text, {
     params: { name: 'string', version: 'string?' },
-    reply: text,
     slow: true,
   }),
-  nodeUsb: defineCall({ method: 'GET', path: '/nodes/{node}/hardware/usb', reply: tolerantList(node.UsbDevice) }),
-  nodePci: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/hardware/pci',
-    /** By default PVE leaves out bridges, processors and memory controllers. */
+  nodeUsb: get('/nodes/{node}/hardware/usb', tolerantList(node.UsbDevice)),
+  nodePci: get('/nodes/{node}/hardware/pci', tolerantList(node.PciDevice), {
     params: { 'pci-class-blacklist': 'string?' },
-    reply: tolerantList(node.PciDevice),
   }),
-  usbMappings: defineCall({
-    method: 'GET',
-    path: '/cluster/mapping/usb',
-    params: onNode,
-    reply: tolerantList(node.Mapping),
-  }),
-  dirMappings: defineCall({
-    method: 'GET',
-    path: '/cluster/mapping/dir',
-    params: onNode,
-    reply: tolerantList(node.Mapping),
-  }),
-  pciMappings: defineCall({
-    method: 'GET',
-    path: '/cluster/mapping/pci',
-    params: onNode,
-    reply: tolerantList(node.Mapping),
-  }),
-  nodeSubscription: defineCall({ method: 'GET', path: '/nodes/{node}/subscription', reply: node.Subscription }),
-  nodeJournal: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/journal',
+  usbMappings: get('/cluster/mapping/usb', tolerantList(node.Mapping), { params: onNode }),
+  dirMappings: get('/cluster/mapping/dir', tolerantList(node.Mapping), { params: onNode }),
+  pciMappings: get('/cluster/mapping/pci', tolerantList(node.Mapping), { params: onNode }),
+  nodeSubscription: get('/nodes/{node}/subscription', node.Subscription),
+  nodeJournal: get('/nodes/{node}/journal', tolerantList(text), {
     params: {
       since: 'integer?',
       until: 'integer?',
@@ -151,36 +65,23 @@ export const nodeCalls = {
       startcursor: 'string?',
       endcursor: 'string?',
     },
-    /** Log lines; the first and the last are cursors. */
-    reply: tolerantList(text),
     slow: true,
     maxBytes: logBytes,
   }),
   /** The only call that filters by unit in all versions. `since` and `until` are in the node's time zone. */
-  nodeSyslog: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/syslog',
+  nodeSyslog: get('/nodes/{node}/syslog', tolerantList(node.SyslogLine), {
     params: { service: 'string?', since: 'string?', until: 'string?', start: 'integer?', limit: 'integer?' },
-    reply: tolerantList(node.SyslogLine),
     slow: true,
     maxBytes: logBytes,
   }),
-  nodeReplication: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/replication',
+  nodeReplication: get('/nodes/{node}/replication', tolerantList(node.ReplicationJob), {
     params: { guest: 'integer?' },
-    reply: tolerantList(node.ReplicationJob),
   }),
-  nodeRrd: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/rrddata',
+  nodeRrd: get('/nodes/{node}/rrddata', tolerantList(node.RrdPoint), {
     // `decade` since 9.0
     params: { timeframe: ['hour', 'day', 'week', 'month', 'year', 'decade'], cf },
-    reply: tolerantList(node.RrdPoint),
   }),
-  nodeTasks: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/tasks',
+  nodeTasks: get('/nodes/{node}/tasks', tolerantList(TaskRow), {
     params: {
       source: { maybe: ['archive', 'active', 'all'] },
       start: 'integer?',
@@ -193,89 +94,42 @@ export const nodeCalls = {
       statusfilter: 'list?',
       errors: 'boolean?',
     },
-    reply: tolerantList(TaskRow),
   }),
-  taskStatus: defineCall({ method: 'GET', path: '/nodes/{node}/tasks/{upid}/status', reply: node.TaskStatus }),
-  taskLog: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/tasks/{upid}/log',
-    params: { start: 'integer?', limit: 'integer?' },
-    reply: node.TaskLog,
-  }),
-  taskStop: defineCall({ method: 'DELETE', path: '/nodes/{node}/tasks/{upid}', reply: ignoredReply }),
-  nodeStorage: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage',
+  taskStatus: get('/nodes/{node}/tasks/{upid}/status', node.TaskStatus),
+  taskLog: get('/nodes/{node}/tasks/{upid}/log', node.TaskLog, { params: { start: 'integer?', limit: 'integer?' } }),
+  taskStop: remove('/nodes/{node}/tasks/{upid}', ignoredReply),
+  nodeStorage: get('/nodes/{node}/storage', tolerantList(node.NodeStorage), {
     params: { enabled: 'boolean?', storage: 'string?', content: 'list?' },
-    reply: tolerantList(node.NodeStorage),
     slow: true,
   }),
-  storageConfig: defineCall({ method: 'GET', path: '/storage', reply: tolerantList(node.StorageConfig) }),
-  storageStatus: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/status',
-    reply: node.StorageStatus,
-    slow: true,
-  }),
-  storageContent: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/content',
+  storageConfig: get('/storage', tolerantList(node.StorageConfig)),
+  storageStatus: get('/nodes/{node}/storage/{storage}/status', node.StorageStatus, { slow: true }),
+  storageContent: get('/nodes/{node}/storage/{storage}/content', tolerantList(node.StorageVolume), {
     params: { content: 'string?', vmid: 'integer?' },
-    reply: tolerantList(node.StorageVolume),
     slow: true,
     // Up to 450 bytes for each volume; a large backup storage has hundreds of thousands.
     maxBytes: 'by-heap',
   }),
   /** Says which backups a prune would keep, without deleting any. */
-  prunePreview: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/prunebackups',
+  prunePreview: get('/nodes/{node}/storage/{storage}/prunebackups', tolerantList(node.PruneMark), {
     params: { 'prune-backups': 'string?', vmid: 'integer?' },
-    reply: tolerantList(node.PruneMark),
     slow: true,
     maxBytes: 'by-heap',
   }),
   /** Returns the options in a node's vzdump.conf, with the retention rules that it would apply to a storage. */
-  backupDefaults: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/vzdump/defaults',
-    params: { storage: 'string?' },
-    reply: node.BackupDefaults,
-  }),
+  backupDefaults: get('/nodes/{node}/vzdump/defaults', node.BackupDefaults, { params: { storage: 'string?' } }),
   /** Returns the guest configuration in a backup. PVE has to open the archive for this. */
-  backupConfig: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/vzdump/extractconfig',
-    params: { volume: 'string' },
-    reply: text,
-    slow: true,
-  }),
+  backupConfig: get('/nodes/{node}/vzdump/extractconfig', text, { params: { volume: 'string' }, slow: true }),
   /** Describes the virtual disk inside an image, not the image file. */
-  storageVolume: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/content/{volume}',
-    reply: node.VolumeInfo,
-    slow: true,
-  }),
-  storageImportMetadata: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/import-metadata',
+  storageVolume: get('/nodes/{node}/storage/{storage}/content/{volume}', node.VolumeInfo, { slow: true }),
+  storageImportMetadata: get('/nodes/{node}/storage/{storage}/import-metadata', node.ImportMetadata, {
     params: { volume: 'string' },
-    reply: node.ImportMetadata,
     slow: true,
     since: '8.2',
   }),
-  storageRrd: defineCall({
-    method: 'GET',
-    path: '/nodes/{node}/storage/{storage}/rrddata',
+  storageRrd: get('/nodes/{node}/storage/{storage}/rrddata', tolerantList(node.RrdPoint), {
     params: { timeframe: ['hour', 'day', 'week', 'month', 'year'], cf },
-    reply: tolerantList(node.RrdPoint),
   }),
-  nodeTerminal: defineCall({ method: 'POST', path: '/nodes/{node}/termproxy', reply: TerminalTicket }),
-  nodeShell: defineCall({
-    method: 'POST',
-    path: '/nodes/{node}/vncshell',
-    params: { websocket: 'boolean' },
-    reply: ConsoleTicket,
-  }),
+  nodeTerminal: post('/nodes/{node}/termproxy', TerminalTicket),
+  nodeShell: post('/nodes/{node}/vncshell', ConsoleTicket, { params: { websocket: 'boolean' } }),
 }

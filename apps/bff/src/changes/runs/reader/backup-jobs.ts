@@ -3,17 +3,15 @@ import type { BackupReader } from '@steward/runbooks'
 import { backupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, translateErrors, clusterView }: ReaderContext): BackupReader => ({
-  guests: () =>
-    translateErrors(async () =>
-      (await api().call('clusterResources', { type: 'vm' })).data
-        .flatMap(({ vmid, name, node, pool = null, status }) =>
-          vmid === undefined || node === undefined
-            ? []
-            : [{ vmid, name: name ?? String(vmid), node, pool, isRunning: status === 'running' }],
-        )
-        .toSorted((a, b) => a.vmid - b.vmid),
-    ),
+export const backupReader = ({ api, translateErrors, clusterView, fetchData }: ReaderContext): BackupReader => ({
+  guests: async () =>
+    (await fetchData('clusterResources', { type: 'vm' }))
+      .flatMap(({ vmid, name, node, pool = null, status }) =>
+        vmid === undefined || node === undefined
+          ? []
+          : [{ vmid, name: name ?? String(vmid), node, pool, isRunning: status === 'running' }],
+      )
+      .toSorted((a, b) => a.vmid - b.vmid),
   defaults: (place) =>
     translateErrors(async () => {
       const { data } = await api().call('backupDefaults', place)
@@ -31,23 +29,18 @@ export const backupReader = ({ api, translateErrors, clusterView }: ReaderContex
         throw error
       }
     }),
-  files: (place) =>
-    translateErrors(async () =>
-      (await api().call('storageContent', { ...place, content: 'backup' })).data
-        .flatMap((file) => {
-          const { volid, vmid, ctime: takenAt, size: bytes = null } = file
-          if (vmid === undefined || takenAt === undefined) return []
-          return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...backupFlags(file, clusterView()) }]
-        })
-        .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
-    ),
-  notes: ({ volid: volume, ...place }) =>
-    translateErrors(async () => (await api().call('storageVolume', { ...place, volume })).data.notes ?? ''),
-  toPrune: (place, rules) =>
-    translateErrors(async () =>
-      (await api().call('prunePreview', { ...place, 'prune-backups': rules })).data.flatMap(({ volid, mark }) =>
-        mark === 'remove' ? [volid] : [],
-      ),
+  files: async (place) =>
+    (await fetchData('storageContent', { ...place, content: 'backup' }))
+      .flatMap((file) => {
+        const { volid, vmid, ctime: takenAt, size: bytes = null } = file
+        if (vmid === undefined || takenAt === undefined) return []
+        return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...backupFlags(file, clusterView()) }]
+      })
+      .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
+  notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',
+  toPrune: async (place, rules) =>
+    (await fetchData('prunePreview', { ...place, 'prune-backups': rules })).flatMap(({ volid, mark }) =>
+      mark === 'remove' ? [volid] : [],
     ),
 })
 

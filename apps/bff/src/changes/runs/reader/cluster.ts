@@ -1,5 +1,4 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
-import { accessReads } from './access.ts'
 import {
   readCorosyncFileVersion,
   readMembership,
@@ -23,10 +22,12 @@ type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterRea
 const nullIfForbiddenOrStopped = (error: unknown): null => (brokenServiceOf(error) ? null : nullIfForbidden(error))
 
 export const clusterReader = (
-  { api, translateErrors, cluster, clusterView, may, clusterState, unread }: ReaderContext,
+  { api, translateErrors, cluster, clusterView, may, clusterState, unread, fetchData }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
-  ...accessReads({ api, translateErrors, cluster }),
+  readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
+  privilegesOf: async (userid, path) =>
+    Object.keys((await fetchData('accessPermissions', { userid, path }))[path] ?? {}),
   async nodes(options) {
     const polled = [...((await unread()) ?? clusterState()).nodes.values()]
     const lost =
@@ -56,11 +57,10 @@ export const clusterReader = (
   },
   votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
   membership: () => translateErrors(() => readMembership(api())),
-  ownName: () =>
-    translateErrors(async () => {
-      const { data } = await api().call('clusterStatus', {})
-      return data.find((row) => row.type === 'node' && row.local)?.name ?? null
-    }),
+  async ownName() {
+    const data = await fetchData('clusterStatus')
+    return data.find((row) => row.type === 'node' && row.local)?.name ?? null
+  },
   sharedVersion: () => translateErrors(() => readCorosyncFileVersion(api())),
   qdevice: () => translateErrors(() => readQdevice(api())),
 
@@ -77,7 +77,7 @@ export const clusterReader = (
     )
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
-  pools: () => translateErrors(async () => (await api().call('pools', {})).data.map(({ poolid }) => poolid)),
+  pools: async () => (await fetchData('pools')).map(({ poolid }) => poolid),
   usedAddresses: () => translateErrors(() => readUsedAddresses({ api, view: clusterView(), entry })),
 
   notifications: () => translateErrors(() => readNotifications(api())),

@@ -22,7 +22,7 @@ import { readActiveTasks } from './tasks.ts'
 type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
 export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
-  const { api, translateErrors, clock, clusterState } = context
+  const { api, translateErrors, clock, clusterState, fetchData } = context
   return {
     ...guestsOfNode(context, onGuest),
     ...networkReads(context),
@@ -30,7 +30,7 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
-    version: (node) => translateErrors(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
+    version: async (node) => (await fetchData('nodeVersion', { node })).version ?? null,
     life: (node) =>
       translateErrors(() =>
         readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
@@ -42,17 +42,14 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
         nullIfUnreadable,
       ),
     devices: (node) => translateErrors(() => readDevices(api(), node)),
-    notes: (node) =>
-      translateErrors(async () => {
-        const { description = '', digest = '' } = (await api().call('nodeConfig', { node })).data
-        return { notes: description, digest }
-      }),
+    async notes(node) {
+      const { description = '', digest = '' } = await fetchData('nodeConfig', { node })
+      return { notes: description, digest }
+    },
     side: (node) => translateErrors(() => readClusterPartition(api(), node)),
-    inMaintenance: (node) =>
-      translateErrors(async () =>
-        (await api().call('clusterHaStatus', {})).data.some(
-          (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
-        ),
+    inMaintenance: async (node) =>
+      (await fetchData('clusterHaStatus')).some(
+        (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
       ),
     awayForMaintenance: (node) => translateErrors(() => readAwayForMaintenance(api(), node)),
     mentions: (node) => translateErrors(() => readNodeReferences(api(), node)),
@@ -62,8 +59,7 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     printed: shell,
     repositories: (node) => translateErrors(() => readRepositories(api(), node)),
     updates: (node) => translateErrors(() => readUpdates(api(), node)),
-    rebootNeeded: (node) =>
-      translateErrors(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
+    rebootNeeded: async (node) => compareKernels(await fetchData('nodeAptVersions', { node })).rebootNeeded,
   }
 }
 
@@ -121,19 +117,14 @@ const networkReads = ({
   reaches: (node, address, service) => translateErrors(() => canNodeConnect(api(), node, { address, service })),
 })
 
-function addressReads({
-  api,
-  translateErrors,
-  cluster,
-}: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
+function addressReads({ cluster, fetchData }: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
   const endpointsOf = (node: string) =>
     cluster.record?.endpoints.filter((endpoint) => (endpoint.node ?? node) === node) ?? []
   return {
-    hosts: (node) =>
-      translateErrors(async () => {
-        const { data: text, digest = '' } = (await api().call('nodeHosts', { node })).data
-        return { text, digest }
-      }),
+    async hosts(node) {
+      const { data: text, digest = '' } = await fetchData('nodeHosts', { node })
+      return { text, digest }
+    },
     endpoints: async (node) => endpointsOf(node).map(({ host }) => host),
     async answersAt(node, host) {
       for (const { port, fingerprint } of endpointsOf(node)) {

@@ -56,6 +56,7 @@ export function createPveReader({
   const context: ReaderContext = {
     api,
     translateErrors,
+    fetchData: (name, args, options) => translateErrors(async () => (await api().call(name, args, options)).data),
     clock,
     cluster,
     clusterView,

@@ -1,4 +1,5 @@
-import { PveError, type PveApi } from '@steward/pve-client'
+import type { CallArgs } from '@steward/contracts/schemas'
+import { PveError, type PveApi, type CallName, type CallReply } from '@steward/pve-client'
 import type { GuestNow, ExternalClient, PveReader, CallTarget } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
@@ -53,6 +54,12 @@ export type ReaderDeps = {
 export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
   /** Runs a read, and turns PVE's errors into those that the engine knows. */
   translateErrors: <T>(read: () => Promise<T>) => Promise<T>
+  /** One call's data, with its errors translated. */
+  fetchData: <Name extends CallName>(
+    name: Name,
+    args?: CallArgs<Name>,
+    options?: CallOptions,
+  ) => Promise<CallReply<Name>>
   clusterState: () => ReturnType<ClusterPoller['clusterState']>
   /** The cluster state as read with the user's own ticket, while Steward has not polled any node yet. */
   unread: () => Promise<ReturnType<ClusterPoller['clusterState']> | null>

@@ -14,23 +14,23 @@ export const spaceReader = ({
   clock,
   clusterView,
   clusterState,
+  fetchData,
 }: ReaderContext): SpaceReader => ({
-  usage: ({ node, storage }) =>
-    translateErrors(async () => {
-      if (storage === undefined) {
-        // The node's services run as root, and can use the reserved blocks too.
-        const { used, total } = (await api().call('nodeStatus', { node })).data.rootfs ?? {}
-        return used === undefined || !total ? null : { used, total, free: total - used }
-      }
-      const { storages } = clusterState()
-      // PVE's status call waits for every storage of the node.
-      if ([...storages.values()].some((row) => row.node === node && row.fault?.reason === 'hangs')) {
-        const { used = null, max = null, free = null } = storages.get(`${node}/${storage}`) ?? {}
-        return used === null || !max ? null : { used, total: max, free: free ?? max - used }
-      }
-      const { active, used, total, avail } = (await api().call('storageStatus', { node, storage })).data
-      return active && used !== undefined && total ? { used, total, free: avail ?? total - used } : null
-    }),
+  async usage({ node, storage }) {
+    if (storage === undefined) {
+      // The node's services run as root, and can use the reserved blocks too.
+      const { used, total } = (await fetchData('nodeStatus', { node })).rootfs ?? {}
+      return used === undefined || !total ? null : { used, total, free: total - used }
+    }
+    const { storages } = clusterState()
+    // PVE's status call waits for every storage of the node.
+    if ([...storages.values()].some((row) => row.node === node && row.fault?.reason === 'hangs')) {
+      const { used = null, max = null, free = null } = storages.get(`${node}/${storage}`) ?? {}
+      return used === null || !max ? null : { used, total: max, free: free ?? max - used }
+    }
+    const { active, used, total, avail } = await fetchData('storageStatus', { node, storage })
+    return active && used !== undefined && total ? { used, total, free: avail ?? total - used } : null
+  },
   async polledShare({ node, storage }) {
     await clusterView().poller.listsNow?.()
     const { nodes, storages } = clusterState()
@@ -61,21 +61,19 @@ export const spaceReader = ({
     )
     return rootUsed !== null && rootMax ? [{ used: rootUsed, total: rootMax }, ...ofStorages] : ofStorages
   },
-  volumes: (place) =>
-    translateErrors(async () =>
-      (await api().call('storageContent', place)).data
-        .filter(({ vmid }) => {
-          const owner = clusterState().guests.get(String(vmid))
-          return !owner || clusterView().view.access.row.guests(owner)
-        })
-        .map((file) => ({
-          ...toFile(file, clusterView()),
-          content: file.content,
-          // PVE reports 0 for subvolumes, which it does not measure.
-          used: file.format === 'subvol' ? null : (file.used ?? null),
-          notes: file.notes ?? '',
-        })),
-    ),
+  volumes: async (place) =>
+    (await fetchData('storageContent', place))
+      .filter(({ vmid }) => {
+        const owner = clusterState().guests.get(String(vmid))
+        return !owner || clusterView().view.access.row.guests(owner)
+      })
+      .map((file) => ({
+        ...toFile(file, clusterView()),
+        content: file.content,
+        // PVE reports 0 for subvolumes, which it does not measure.
+        used: file.format === 'subvol' ? null : (file.used ?? null),
+        notes: file.notes ?? '',
+      })),
   async guests() {
     const view = clusterView()
     const configs = await readCurrentConfigs(view)
@@ -91,28 +89,24 @@ export const spaceReader = ({
       }))
   },
   configLines: () => readConfigLines(clusterView()),
-  thinPools: (node) =>
-    translateErrors(async () => {
-      const pools = (await api().call('nodeLvmThin', { node })).data
-      const groups = (await api().call('nodeLvm', { node })).data.children
-      return pools.map((pool) => ({
-        name: `${pool.vg}/${pool.lv}`,
-        isActive: pool.lv_state !== '-' && !hasThinPoolFailed(pool),
-        data: { size: pool.lv_size ?? 0, used: pool.used ?? 0 },
-        metadata: { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 },
-        groupFree: groups.find(({ name }) => name === pool.vg)?.free ?? null,
-      }))
-    }),
-  oldKernels: (node) =>
-    translateErrors(async () => findOldKernels((await api().call('nodeAptVersions', { node })).data)),
-  containerRoot: ({ node, vmid }) =>
-    translateErrors(async () => {
-      const { status, disk, maxdisk } = (await api().call('lxcStatus', { node, vmid })).data
-      return status === 'running' && disk && maxdisk ? { used: disk, bytes: maxdisk } : null
-    }),
-  lastUnitLine: (node, unit) =>
-    translateErrors(async () => {
-      const { data } = await api().call('nodeSyslog', { node, service: unit, limit: 5000 })
-      return data.findLast(({ t }) => t.includes(`Started ${unit}.service`))?.t ?? null
-    }),
+  async thinPools(node) {
+    const pools = await fetchData('nodeLvmThin', { node })
+    const groups = (await fetchData('nodeLvm', { node })).children
+    return pools.map((pool) => ({
+      name: `${pool.vg}/${pool.lv}`,
+      isActive: pool.lv_state !== '-' && !hasThinPoolFailed(pool),
+      data: { size: pool.lv_size ?? 0, used: pool.used ?? 0 },
+      metadata: { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 },
+      groupFree: groups.find(({ name }) => name === pool.vg)?.free ?? null,
+    }))
+  },
+  oldKernels: async (node) => findOldKernels(await fetchData('nodeAptVersions', { node })),
+  async containerRoot({ node, vmid }) {
+    const { status, disk, maxdisk } = await fetchData('lxcStatus', { node, vmid })
+    return status === 'running' && disk && maxdisk ? { used: disk, bytes: maxdisk } : null
+  },
+  async lastUnitLine(node, unit) {
+    const data = await fetchData('nodeSyslog', { node, service: unit, limit: 5000 })
+    return data.findLast(({ t }) => t.includes(`Started ${unit}.service`))?.t ?? null
+  },
 })

@@ -18,7 +18,7 @@ import { readVolumeUsers } from './volume-users.ts'
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
-  { api, translateErrors, clusterView, clusterState }: ReaderContext,
+  { api, translateErrors, clusterView, clusterState, fetchData }: ReaderContext,
   { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => translateErrors(() => readStorageSettings(api())),
@@ -45,19 +45,13 @@ export const storageReader = (
   on: (node) => readStoragesNow(clusterView(), node, api()),
   kind: (node, storage) =>
     [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
-  content: (storage) =>
-    translateErrors(async () => {
-      const found = (await api().call('storageConfig', {})).data.find((config) => config.storage === storage)
-      return found ? (found.content ?? '').split(',').filter(Boolean) : null
-    }),
-  files: (place) =>
-    translateErrors(async () =>
-      (await api().call('storageContent', place)).data.map((file) => toFile(file, clusterView())),
-    ),
-  keepRules: ({ node, storage }) =>
-    translateErrors(async () =>
-      parseRetentionRules((await api().call('backupDefaults', { node, storage })).data['prune-backups']),
-    ),
+  async content(storage) {
+    const found = (await fetchData('storageConfig')).find((config) => config.storage === storage)
+    return found ? (found.content ?? '').split(',').filter(Boolean) : null
+  },
+  files: async (place) => (await fetchData('storageContent', place)).map((file) => toFile(file, clusterView())),
+  keepRules: async ({ node, storage }) =>
+    parseRetentionRules((await fetchData('backupDefaults', { node, storage }))['prune-backups']),
   backupConfig: backups.config,
   findVolume: starts.findVolume,
   volume: ({ node, storage, volid }) =>
@@ -66,12 +60,10 @@ export const storageReader = (
       return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
     }).catch(nullIfUnreadable),
   usersOf: (volid) => readVolumeUsers(clusterView(), volid),
-  appliance: ({ node, storage, volid }) =>
-    translateErrors(async () =>
-      parseAppliance(
-        volid,
-        (await api().call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(volid) })).data,
-      ),
+  appliance: async ({ node, storage, volid }) =>
+    parseAppliance(
+      volid,
+      await fetchData('storageImportMetadata', { node, storage, volume: stripStoragePrefix(volid) }),
     ),
 })
 

@@ -11,7 +11,7 @@ type AgentReads = Pick<
 type At = { node: string; vmid: number }
 
 export const agentReads = (context: ReaderContext): AgentReads => {
-  const { api, translateErrors, shared } = context
+  const { api, translateErrors, shared, fetchData } = context
   return {
     // Hundreds of agents are not asked at once: each may keep a worker of the node busy for seconds.
     agent: (guest) =>
@@ -19,8 +19,7 @@ export const agentReads = (context: ReaderContext): AgentReads => {
     agentRuns: (guest) => translateErrors(() => readAgentRuns(api(), at(guest))),
     fileInside: (guest, file) => translateErrors(() => readFileInside(api(), at(guest), file)),
     addresses: (guest) => translateErrors(() => readAddresses(api(), at(guest))),
-    containerAddresses: (guest) =>
-      translateErrors(async () => reachableAgentAddresses((await api().call('lxcInterfaces', at(guest))).data ?? [])),
+    containerAddresses: async (guest) => reachableAgentAddresses((await fetchData('lxcInterfaces', at(guest))) ?? []),
     fileSystems: (guest) => translateErrors(() => readFileSystems(api(), at(guest))),
   }
 }

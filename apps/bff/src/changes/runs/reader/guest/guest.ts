@@ -24,7 +24,7 @@ type Sources = {
 }
 
 export function guestReader(context: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
-  const { api, translateErrors, clock, cluster, clusterView, shared, user } = context
+  const { api, translateErrors, clock, cluster, clusterView, shared, user, fetchData } = context
   return {
     ...snapshotReads(context),
     ...agentReads(context),
@@ -44,16 +44,13 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
       const read = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
       return read ? vcpusOf(read.value) : null
     },
-    pool: (vmid) =>
-      translateErrors(async () => {
-        const { data } = await api().call('clusterResources', { type: 'vm' })
-        return data.find((row) => row.vmid === vmid)?.pool ?? null
-      }),
-    cloudInitWaiting: ({ node, vmid }) =>
-      translateErrors(async () =>
-        (await api().call('qemuCloudinit', { node, vmid })).data.flatMap((row) =>
-          row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
-        ),
+    async pool(vmid) {
+      const data = await fetchData('clusterResources', { type: 'vm' })
+      return data.find((row) => row.vmid === vmid)?.pool ?? null
+    },
+    cloudInitWaiting: async ({ node, vmid }) =>
+      (await fetchData('qemuCloudinit', { node, vmid })).flatMap((row) =>
+        row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
       ),
     lastBackup: (vmid, node) => translateErrors(() => backups.newestOf(vmid, node)),
     tasks: ({ node, vmid }) =>
@@ -77,11 +74,9 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
         return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
       }),
     migration: (guest, target) => translateErrors(() => readMigration(api(), guest, target)),
-    replicatedTo: ({ node, vmid }) =>
-      translateErrors(async () =>
-        (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap((job) =>
-          job.guest === vmid && job.target !== undefined ? [job.target] : [],
-        ),
+    replicatedTo: async ({ node, vmid }) =>
+      (await fetchData('nodeReplication', { node, guest: vmid })).flatMap((job) =>
+        job.guest === vmid && job.target !== undefined ? [job.target] : [],
       ),
     replication: ({ node, vmid }) =>
       translateErrors(async () =>
@@ -97,34 +92,27 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
 }
 
 const snapshotReads = ({
-  api,
-  translateErrors,
+  fetchData,
 }: ReaderContext): Pick<GuestReader, 'snapshots' | 'snapshotConfig' | 'canSnapshot'> => ({
-  snapshots: ({ kind, node, vmid }) =>
-    translateErrors(async () => {
-      const { data } = await api().call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid })
-      return data
-        .filter((row) => row.name !== 'current')
-        .map((row): SnapshotNow => ({
-          name: row.name,
-          parent: row.parent ?? null,
-          takenAt: row.snaptime ?? null,
-          memory: row.vmstate === 1,
-          state: row.snapstate ?? null,
-          ...(row.description && { description: row.description }),
-        }))
-    }),
-  snapshotConfig: ({ kind, node, vmid }, snapshot) =>
-    translateErrors(async () =>
-      stringifyConfigValues(
-        (await api().call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })).data,
-      ),
-    ),
-  canSnapshot: ({ kind, node, vmid }) =>
-    translateErrors(async () => {
-      const call = kind === 'qemu' ? 'qemuFeature' : 'lxcFeature'
-      return (await api().call(call, { node, vmid, feature: 'snapshot' })).data.hasFeature === 1
-    }),
+  async snapshots({ kind, node, vmid }) {
+    const data = await fetchData(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid })
+    return data
+      .filter((row) => row.name !== 'current')
+      .map((row): SnapshotNow => ({
+        name: row.name,
+        parent: row.parent ?? null,
+        takenAt: row.snaptime ?? null,
+        memory: row.vmstate === 1,
+        state: row.snapstate ?? null,
+        ...(row.description && { description: row.description }),
+      }))
+  },
+  snapshotConfig: async ({ kind, node, vmid }, snapshot) =>
+    stringifyConfigValues(await fetchData(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })),
+  async canSnapshot({ kind, node, vmid }) {
+    const call = kind === 'qemu' ? 'qemuFeature' : 'lxcFeature'
+    return (await fetchData(call, { node, vmid, feature: 'snapshot' })).hasFeature === 1
+  },
 })
 
 /** Longer than the interval at which guests are polled while a client is asking. */
