@@ -1,6 +1,7 @@
+import { expect, test } from 'vitest'
 import { guestRows, isProtected } from '../testing/rows.ts'
 import { disk } from '../testing/samples.ts'
-import { testChecks, testGuard } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard } from '../testing/tables.ts'
 
 testChecks('guest-wanted', { input: { vmid: 101, memory: 2048 } }, [
   ...guestRows,
@@ -10,7 +11,16 @@ testChecks('guest-wanted', { input: { vmid: 101, memory: 2048 } }, [
   ['a disk would shrink', { input: { disks: { scsi0: { size: '4G' } } } }, 'wanted.shrink'],
 ])
 
-testChecks('guest-wanted', { input: { vmid: 101, disks: {} } }, [isProtected])
+testChecks('guest-wanted', { input: { vmid: 101, disks: {} } }, [
+  isProtected,
+  ['only the confirmed disk is detached', { input: { mayDetach: ['scsi0'] } }, null],
+  ['a disk was added since the confirmation', { input: { mayDetach: [] } }, 'wanted.old'],
+])
+
+test('the child runs of a document may only detach what its plan shows', async () => {
+  const { book, input, plan } = await planIn('guests-wanted', { input: { guests: { 101: { disks: {} } } } })
+  expect(book.batch?.(input, plan.readings).runs).toMatchObject([{ input: { mayDetach: ['scsi0'] } }])
+})
 
 testChecks('guests-wanted', { input: { guests: { 101: { memory: 2048 } } } }, [
   ['nothing differs', { config: { memory: '2048' } }, 'wanted.same-many'],

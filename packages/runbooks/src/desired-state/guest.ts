@@ -8,6 +8,7 @@ import { cachedReader } from './cached-reader.ts'
 import { creationChecks, creationPermissions, creationSteps, readCreation, type Creation } from './creation.ts'
 import { DesiredGuestInput, type DesiredGuestRequest } from './schema.ts'
 import {
+  detachedDisksOf,
   differsFromDesiredState,
   placesNeeded,
   readDesiredState,
@@ -60,8 +61,10 @@ export async function readDesiredGuest(input: DesiredGuestRequest, pve: PveReade
 }
 
 function checksOf(input: DesiredGuestRequest, readings: DesiredGuestReadings): RunCheck[] {
-  const { vmid, clone } = input
+  const { vmid, clone, mayDetach } = input
   const { guest, creation, wanted } = readings
+  if (guest && mayDetach && detachedDisksOf(readings).some((disk) => !mayDetach.includes(disk)))
+    return [block('detached', say('wanted.old', { name: guest.name }))]
   if (creation) return creationChecks(input, creation, readings)
   if (clone && !guest) return [block('clone.template', say('wanted.no-template', { vmid: clone.template }))]
   // Otherwise a document for a new guest would rename and change whichever guest has got its VMID.

@@ -10,7 +10,7 @@ import { say } from '../say.ts'
 import { cachedReader } from './cached-reader.ts'
 import type { Creation } from './creation.ts'
 import { readDesiredGuest, type DesiredGuestReadings } from './guest.ts'
-import { differsFromDesiredState, upgradeDesiredState } from './settings.ts'
+import { detachedDisksOf, differsFromDesiredState, upgradeDesiredState } from './settings.ts'
 import { DesiredGuestsInput } from './schema.ts'
 
 type Input = z.output<typeof DesiredGuestsInput>
@@ -67,10 +67,11 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
   },
   steps: () => [],
   batch: ({ guests }, readings) => ({
-    runs: readings.different.map(({ vmid, found: { creation } }) => ({
+    runs: readings.different.map(({ vmid, found }) => ({
       runbook: 'guest-wanted',
-      input: { ...guests[String(vmid)], vmid },
-      ...(creation && { lanes: [`source/${creation.template.vmid}`] }),
+      // A child run is planned again at its start, when the guest may have a disk that nobody agreed to detach.
+      input: { ...guests[String(vmid)], vmid, mayDetach: detachedDisksOf(found).toSorted() },
+      ...(found.creation && { lanes: [`source/${found.creation.template.vmid}`] }),
     })),
     // PVE locks a container while it is cloned.
     atOnce: creationsIn(readings).some(({ template }) => template.kind === 'lxc') ? 1 : 2,

@@ -189,7 +189,13 @@ export type DesiredGuest = z.output<typeof DesiredGuest>
 const hasNameIfNew = ({ clone, name }: DesiredGuest): boolean => clone === undefined || name !== undefined
 const needsName = refinementError(say('wanted.needs-name'), 'clone')
 
-export const DesiredGuestInput = DesiredGuest.extend({ vmid: Vmid }).refine(hasNameIfNew, needsName)
+export const DesiredGuestInput = DesiredGuest.extend({
+  vmid: Vmid,
+  mayDetach: z
+    .array(z.string().max(20))
+    .optional()
+    .describe('If given, a plan that detaches any other disk is blocked'),
+}).refine(hasNameIfNew, needsName)
 export type DesiredGuestRequest = z.output<typeof DesiredGuestInput>
 export const maxDocumentGuests = 50
 /** A document with the desired state of several guests, by VMID. */

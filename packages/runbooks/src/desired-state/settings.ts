@@ -98,11 +98,12 @@ export const settingsChecks = (readings: DesiredStateReadings): RunCheck[] => [
   ...differenceChecks(readings),
 ]
 
+export const detachedDisksOf = ({ wanted, before }: DesiredStateReadings): string[] =>
+  Object.keys(wanted).filter((key) => wanted[key] === null && isDrive(key) && !isCdrom(before[key] ?? ''))
+
 function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
   if (!readings.guest) return []
-  const detached = Object.keys(readings.wanted).filter(
-    (key) => readings.wanted[key] === null && isDrive(key) && !isCdrom(readings.before[key] ?? ''),
-  )
+  const detached = detachedDisksOf(readings)
   return listChecks(
     readings.isOld && block('digest', say('wanted.old', { name: readings.guest.name })),
     readings.refused.map(({ at, says }) => block(at, says)),
