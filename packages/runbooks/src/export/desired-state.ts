@@ -1,4 +1,4 @@
-import { decodeSshKeys } from '@steward/pve-format'
+import { decodeSshKeys, isDiskKey } from '@steward/pve-format'
 import type { PlannedStep, PlannedText } from '@steward/contracts'
 import { isPveAct, placeholderVariable, formatPlannedText } from './common.ts'
 
@@ -92,11 +92,15 @@ const effects: readonly [RegExp, (draft: Draft, sent: Sent) => boolean][] = [
   [
     /^(?:POST|PUT) \/nodes\/[^/]+\/qemu\/([^/]+)\/config$/,
     (draft, { found: [vmid = ''], parameters }) =>
-      !('delete' in parameters) && change(draft, vmid, (vm) => ({ options: { ...vm.options, ...parameters } })),
+      !('delete' in parameters) &&
+      // The exports cannot express the options of a clone's disks.
+      !(draft.vms.get(vmid)?.source && Object.keys(parameters).some(isDiskKey)) &&
+      change(draft, vmid, (vm) => ({ options: { ...vm.options, ...parameters } })),
   ],
   [
     /^PUT \/nodes\/[^/]+\/qemu\/([^/]+)\/resize$/,
     (draft, { found: [vmid = ''], parameters }) =>
+      !draft.vms.get(vmid)?.grown &&
       change(draft, vmid, () => ({ grown: { disk: plain(parameters['disk']), size: plain(parameters['size']) } })),
   ],
   [
