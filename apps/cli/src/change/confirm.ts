@@ -11,13 +11,16 @@ export type ConfirmFlags = { yes?: boolean; confirm?: string; dryRun?: boolean }
  * `--confirm` stops working when a later plan affects others.
  */
 export function nameToConfirm(plan: RunPlan, cluster: string): string | null {
-  if (plan.confirm !== null) return plan.confirm
+  // The server confirms a batch by its size, which would also fit other guests.
+  const isCount = plan.subject.kind === 'bulk' && /^\d+$/.test(plan.confirm ?? '')
+  if (plan.confirm !== null && !isCount) return plan.confirm
   const detached = detachedDisks(plan)
-  if (detached.length === 0 && !mayDestroyData(plan)) return null
+  if (detached.length === 0 && !mayDestroyData(plan)) return plan.confirm
   const { subject } = plan
   const vmids = new Set([...detached.map(({ vmid }) => vmid), ...destroyingEffects(plan).flatMap(({ id }) => id ?? [])])
   if (subject.kind === 'guest') vmids.add(subject.id)
-  if (vmids.size === 0) return subject.kind === 'node' || subject.kind === 'storage' ? subject.id : cluster
+  if (vmids.size === 0)
+    return plan.confirm ?? (subject.kind === 'node' || subject.kind === 'storage' ? subject.id : cluster)
   // The list of guests can lag behind a new name.
   const titles = [plan, ...plan.steps].map(({ title }) => title.params ?? {})
   return [...vmids].map((vmid) => titles.find((params) => String(params['vmid']) === vmid)?.['name'] ?? vmid).join(',')
