@@ -121,7 +121,9 @@ export const GuestRow = z
       .string()
       .nullable()
       .describe("A URL derived from the guest's notes or name. It is untrusted, and shown only for confirmation."),
-    lastBackup: LastBackup.nullable().describe('null means unknown, not that the guest has no backup.'),
+    lastBackup: LastBackup.nullable().describe(
+      'null means unknown, not that the guest has no backup: after a start, Steward needs a few minutes to list all storages. `readBackupHistory` with `fresh=1` does not wait for that.',
+    ),
     lock: z.string().nullable().describe('PVE\'s config lock ("backup", "migrate", "suspended" …).'),
     tags: z.array(z.string()),
     pool: z.string().nullable(),

@@ -34,6 +34,7 @@ export const clusters = {
   },
   listTasks: {
     summary: 'List running and recent tasks',
+    description: 'PVE only keeps about 25 per node in this list. For failed backups, use `readBackupHistory`.',
     access: 'token',
     params: cluster,
     response: (r) => r.TaskList,
@@ -60,7 +61,12 @@ export const clusters = {
     summary: 'Read backup jobs, the backups of all guests and the results of the last 15 days',
     access: 'token',
     params: cluster,
-    query: z.object({ fresh: z.literal('1').optional().describe('`1` reads jobs and storages from PVE first.') }),
+    query: z.object({
+      fresh: z
+        .literal('1')
+        .optional()
+        .describe('`1` reads jobs and storages from PVE first. It does not affect other endpoints.'),
+    }),
     response: (r) => r.BackupHistory,
   },
   readSummary: {

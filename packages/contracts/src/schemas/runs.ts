@@ -75,7 +75,7 @@ export const runs = {
       key: idempotencyKey.describe(
         'An idempotency key, such as a UUID. A second request with the same key returns the same run.',
       ),
-      confirm: z.string().max(200).optional().describe('The plan’s `confirm`, if it has one.'),
+      confirm: z.string().max(200).optional().describe('The plan’s `confirm`. Leave it out if that is null.'),
       override,
       continues: z.int().positive().optional().describe('The ID of the run whose `result.remainder` this is.'),
       root: rootSignIn

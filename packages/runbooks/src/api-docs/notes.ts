@@ -153,13 +153,15 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'guest-clones': [
     'Make one or several clones of a template or guest, each with its own name, VMID and address. ' +
-      'A template from a cloud image needs `keys` or `password`, unless it has its own',
+      'A template from a cloud image needs `keys` or `password`, unless it has its own; the plan says so. ' +
+      'The “current value” of a field is that of the source',
     {
       copy: 'Default: `linked` if the source is a template that allows it, otherwise `full`',
       nodes: 'With `spread`: the node of each clone. Default: chosen by the plan',
       storage: 'Choosing one makes full clones',
       spread: 'Default: false',
       auto6: 'Default: false',
+      ip6: 'For IPv6, such as `fd00::10/64`',
       fix: 'Default: false',
     },
   ],

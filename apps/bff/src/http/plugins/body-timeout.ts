@@ -1,7 +1,10 @@
+import { Socket } from 'node:net'
 import { routes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 
 const limitMs = 60_000
+/** The plan of a large batch reads each of its guests, and the connection is silent meanwhile. */
+const planLimitMs = 600_000
 
 /** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */
 export function installBodyTimeout(app: FastifyInstance) {
@@ -11,5 +14,9 @@ export function installBodyTimeout(app: FastifyInstance) {
     const timer = setTimeout(() => raw.destroy(), limitMs)
     const end = () => clearTimeout(timer)
     raw.once('end', end).once('close', end)
+  })
+  app.addHook('preHandler', async ({ socket, method, routeOptions: { url } }) => {
+    const isPlanned = method === 'POST' && (url === routes.planRun.path || url === routes.startRun.path)
+    if (isPlanned && socket instanceof Socket) socket.setTimeout(planLimitMs)
   })
 }

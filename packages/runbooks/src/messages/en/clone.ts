@@ -87,7 +87,7 @@ export const clone = {
     'The source is running: the guest agent freezes its file systems briefly, but programs may still have unsaved data',
   'clone.other-vmids': 'There are not enough free VMIDs in a row from {{first}}: {{vmids}} are used',
   'clone.runs': 'The source is running: the copy will be in the same state as after a power failure',
-  'clone.room': 'Storage {{storage}} has room for {{gib}} GiB',
+  'clone.room': 'Storage {{storage}} has enough room (up to {{gib}} GiB needed)',
   'clone.storage-full': 'Storage {{storage}} is full',
   'clone.room-tight': 'Storage {{storage}} has less than {{gib}} GiB free',
   'clone.room-unknown': 'Free space of storage {{storage}} is unknown ({{gib}} GiB needed)',
