@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
+import { describeList } from '../resource/rows.ts'
 import { noGuest, noQuorum } from '../testing/rows.ts'
-import { disk } from '../testing/samples.ts'
-import type { Situation } from '../testing/situation.ts'
+import { disk, now } from '../testing/samples.ts'
+import { readerFor, type Situation } from '../testing/situation.ts'
 import { testCalls } from '../testing/step-tables.ts'
-import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { replicationResource } from './resource.ts'
 
 const job = (changes = {}): Situation => ({
   'GET /cluster/replication': [{ id: '101-0', guest: 101, target: 'beech', ...changes }],
@@ -81,3 +83,21 @@ test.each([{ beech: null }, { guest: null }])(
     expect((await planIn('replication-remove', { ...existing, ...change })).plan.impact.data).toBe('settings')
   },
 )
+
+test('an edit takes the digest from the job itself, because the list has none', async () => {
+  const situation = { ...job(), input: { id: '101-0', rate: 5 }, 'GET /cluster/replication/{id}': { digest: 'd7' } }
+  expect(await (await plannedStep('replication-edit', 'write', situation)).digest?.(readerFor(situation))).toBe('d7')
+})
+
+test.each([
+  ['has succeeded', {}, { last_sync: now }, 'ok', 'resource.verb-edit'],
+  ['has failed', {}, { last_sync: now, fail_count: 1 }, 'critical', 'resource.verb-run'],
+  ['is paused', { disable: 1 }, { fail_count: 1 }, 'off', 'resource.verb-resume'],
+  ['waits for its removal', { remove_job: 'full' }, {}, 'busy', 'replication.verb-keep'],
+  ['has no status', {}, { id: '102-0', last_sync: now }, 'unknown', 'resource.verb-edit'],
+])('the row of a job that %s has its mark and its verb', async (_, settings, status, mark, verb) => {
+  const pve = readerFor({ ...job(settings), 'GET /nodes/{node}/replication': [{ id: '101-0', ...status }] })
+  const polled = { guests: [{ vmid: 101, node: 'alder' }], nodes: [{ name: 'alder', state: 'online' }], storages: [] }
+  const [row] = (await describeList(replicationResource, { ...pve, ...polled } as never))?.rows ?? []
+  expect([row?.state?.mark, row?.actions[0]?.title.key]).toEqual([mark, verb])
+})

@@ -14,7 +14,14 @@ export const jobId = text({ label: 'replication.id', max: 20, pattern, rule: say
 
 export const jobFields = {
   schedule: calendarEvent({ label: 'replication.schedule' }).default('*/15'),
-  rate: number({ label: 'replication.rate', min: 1, max: 100_000, unit: 'MB/s', advanced: true }).optional(),
+  rate: number({
+    label: 'replication.rate',
+    help: 'replication.rate-help',
+    min: 1,
+    max: 100_000,
+    unit: 'MB/s',
+    advanced: true,
+  }).optional(),
   comment: comment({ advanced: true }).optional(),
 }
 

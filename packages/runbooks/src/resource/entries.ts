@@ -73,5 +73,7 @@ export const withEdits = (settings: StoredSettings | null, edits: SettingEdits):
 export function changedKeys({ defaults }: PveList, { from, to }: Omit<EntryChange, 'id'>): string[] {
   const valueIn = (settings: StoredSettings | null, key: string) =>
     settings && inOneSpelling(key, settings[key] ?? defaults?.[key] ?? '')
-  return Object.keys({ ...from, ...to }).filter((key) => valueIn(from, key) !== valueIn(to, key))
+  const keys = Object.keys({ ...from, ...to }).filter((key) => valueIn(from, key) !== valueIn(to, key))
+  // Stored settings may be in any order, and a scheduled change compares its calls.
+  return from ? keys.toSorted() : keys
 }

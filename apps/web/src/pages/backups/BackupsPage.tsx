@@ -28,7 +28,11 @@ export function BackupsPage() {
   )
   return (
     <>
-      {tab === 'replication' ? <ResourceHead kind={tab} /> : <BackupsHead history={history} />}
+      {tab === 'replication' ? (
+        <ResourceHead kind={tab} page={t('shell:backups')} />
+      ) : (
+        <BackupsHead history={history} />
+      )}
       <PageTabs tabs={tabs} current={tab} />
       <Content />
     </>

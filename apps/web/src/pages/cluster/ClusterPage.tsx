@@ -29,7 +29,11 @@ function Page({ tab }: { tab: ClusterTab }) {
     )
   return (
     <WithLazyStrings load={loadQuorumStrings} fallback={<Loading rows={6} />}>
-      {firstList ? <ResourceHead kind={firstList} /> : <QuorumHead clusterStatus={clusterStatus} />}
+      {firstList ? (
+        <ResourceHead kind={firstList} page={t('cluster:title')} />
+      ) : (
+        <QuorumHead clusterStatus={clusterStatus} />
+      )}
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
       <Tab tab={tab} clusterStatus={clusterStatus} />
       {firstList && <ResourceLists page={`cluster/${tab}`} />}

@@ -1,23 +1,33 @@
-import type { ResourceKind, TranslatableMessage } from '@steward/contracts'
+import { resourceCatalog, type ResourceKind, type TranslatableMessage } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { resourceLabel, resourceNoun, resourceQuery, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { PageHead, WithRunStrings } from '../../ui/index.ts'
 
-export function ResourceHead({ kind }: { kind: ResourceKind }) {
+export function ResourceHead({ kind, page }: { kind: ResourceKind; page: string }) {
   const t = useT()
   const { data } = useQuery(resourceQuery(useClusterId(), kind))
   const total = data?.rows.length ?? 0
   const failed = data?.rows.filter(({ state }) => state?.mark === 'critical').length ?? 0
   const counts = { total, failed, noun: resourceNoun(t, kind, total) }
   const key = total === 0 ? 'none' : failed > 0 ? 'failed' : 'total'
-  // The line keeps its place while it loads, so that the tabs do not move.
-  const blank = '\u00A0'
+  const lead = (
+    <p className="min-h-lh">
+      <WithRunStrings>{data && <Message says={data.purpose} />}</WithRunStrings>
+    </p>
+  )
   return (
-    <PageHead title={data ? t(`resources:${key}`, counts) : resourceLabel(t, kind, 0)}>
-      <WithRunStrings fallback={blank}>{data ? <Message says={data.purpose} /> : blank}</WithRunStrings>
-    </PageHead>
+    <>
+      <p className="text-sm text-ink-3">{page}</p>
+      <PageHead
+        title={resourceLabel(t, kind, 0)}
+        lead={lead}
+        size={resourceCatalog[kind].list?.page.startsWith('cluster/') ? 'headline' : 'title'}
+      >
+        {data ? t(`resources:${key}`, counts) : resourceLabel(t, kind, 0)}
+      </PageHead>
+    </>
   )
 }
 

@@ -1,5 +1,5 @@
 import { resourceCatalog, uncheckedRequest, type ResourceKind, type ResourceRow } from '@steward/contracts'
-import { useNavigate } from '@tanstack/react-router'
+import { Link, useNavigate } from '@tanstack/react-router'
 import { useIsClusterAdmin, useNow } from '../../api/index.ts'
 import { GuestLinks, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
@@ -19,6 +19,8 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
   const offered = useOfferedRunbooks()
   const isAdmin = useIsClusterAdmin(cluster)
   const guests = useGuests().rows.filter(({ vmid }) => row.guests.includes(vmid))
+  // A row that is named after its only guest does not name it twice.
+  const owner = guests.find((guest) => guests.length === 1 && row.name.startsWith(`${guest.name} `))
   const key = `${kind} ${row.id}`
   const name = sanitizeInlineName(row.name, 130)
   const named = (verb: string) => t('guestSettings:verbOf', { verb, label: name })
@@ -54,7 +56,15 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
   return (
     <li className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-1 border-b border-line py-1.5 wrap-anywhere last:border-b-0 md:grid-cols-[minmax(0,3fr)_minmax(0,4fr)_minmax(0,3fr)_7rem]">
       <div>
-        <b className="font-medium">{name}</b>
+        <b className="font-medium">
+          {owner ? (
+            <Link {...paths.guest(cluster, owner.id)} className="link-quiet tap">
+              {name}
+            </Link>
+          ) : (
+            name
+          )}
+        </b>
         {row.note !== null && (
           <p className="text-xs text-ink-3">
             <UntrustedText text={row.note} max={200} />
@@ -68,7 +78,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
         )}
       >
         {row.meaning.map((part) => translateRunMessage(t, part)).join(' · ')}
-        {guests.length > 0 && <GuestLinks guests={guests} />}
+        {guests.length > 0 && !owner && <GuestLinks guests={guests} />}
       </div>
       {row.state && (
         <div className="max-md:col-span-2">

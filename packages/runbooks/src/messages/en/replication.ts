@@ -54,4 +54,5 @@ export const replication = {
   'replication.limited': 'up to {{rate}} MB/s',
   'replication.verb-remove': 'Remove with replica',
   'replication.verb-keep': 'Remove, keep replica',
+  'replication.rate-help': 'Leave empty for no limit',
 } as const

@@ -53,4 +53,5 @@ export const replication = translationOf<typeof english>()({
   'replication.limited': '最高 {{rate}} MB/s',
   'replication.verb-remove': '删除作业和副本',
   'replication.verb-keep': '删除作业，保留副本',
+  'replication.rate-help': '留空表示不限速',
 })
