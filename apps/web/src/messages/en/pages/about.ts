@@ -161,4 +161,9 @@ export const about = {
   newLessIdleCpu: 'Steward uses less CPU time with large clusters while no page is open.',
   newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile. If you have one, install SSH access again.',
   newPausedAgent: 'A VM that was paused is no longer reported as having no guest agent.',
+  newApply:
+    'The commands steward apply and steward run plan and start changes from a terminal. A YAML document can create guests from a template.',
+  newApiSentences:
+    'The API describes every field and answers in sentences. Tokens can read backups and templates, and metrics include backups and restore tests.',
+  newEditableLists: 'Pools can be added, edited and removed. Pools and replication jobs are in Versions and in search.',
 } as const

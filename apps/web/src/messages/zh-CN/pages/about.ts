@@ -145,4 +145,7 @@ export const about = translationOf<typeof english>()({
   newLessIdleCpu: '没有页面打开时，Steward 在大型集群上占用的 CPU 时间更少。',
   newOwnKeyFiles: 'SSH 访问会保留 root 自定义的 AuthorizedKeysFile。如有此设置，请重新安装 SSH 访问。',
   newPausedAgent: '曾被暂停的虚拟机不再被误报为 Guest Agent 未运行。',
+  newApply: 'steward apply 和 steward run 命令可在终端中生成计划并启动变更。YAML 文档可以从模板创建客户机。',
+  newApiSentences: 'API 为每个字段提供说明，并以完整的句子作答。令牌可以读取备份和模板，指标中包含备份和恢复测试。',
+  newEditableLists: '可以添加、编辑和移除资源池。资源池和复制作业已纳入“版本”和搜索。',
 })
