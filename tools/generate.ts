@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
+import { resourceSources } from '@steward/runbooks'
 import { causesPage } from './generate/causes-page.ts'
 import { resourceCatalog } from './generate/resource-catalog.ts'
 import { joinShellSources } from './generate/shell-sources.ts'
@@ -73,7 +74,7 @@ const pages: Record<string, string> = {
       ]),
     )}\n\n## What plans send\n\nPVE checks these inside its methods too. The simulator does as they do.\n\n${markdownTable(
       ['Method', 'Path', 'Inner checks'],
-      Object.entries(pveValidationMethods).map(([key, place]) => {
+      Object.entries({ ...pveValidationMethods, ...resourceSources }).map(([key, place]) => {
         const [method = '', path = ''] = key.split(' ')
         return [method, inlineCode(path), place]
       }),

@@ -1,14 +1,11 @@
 /**
  * For each call that plans send, the PVE method that validates it beyond its parameter schema: permissions for
  * storages, bridges and devices, formats, locks, stored values and omissions. The simulator mirrors these methods, and
- * a test checks that the list is complete.
+ * a test checks that the list is complete. Resources name their own `source`.
  */
 export const pveValidationMethods: Readonly<Record<string, string>> = {
   'DELETE /access/roles/{roleid}': 'pve-access-control: src/PVE/API2/Role.pm, delete_role',
-  'DELETE /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, delete_job',
-  'DELETE /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, delete',
   'DELETE /cluster/config/nodes/{node}': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, delnode',
-  'DELETE /cluster/replication/{id}': 'pve-manager: PVE/API2/ReplicationConfig.pm, delete',
   'DELETE /nodes/{node}/lxc/{vmid}': 'pve-container: src/PVE/API2/LXC.pm, destroy_vm',
   'DELETE /nodes/{node}/lxc/{vmid}/snapshot/{snapname}': 'pve-guest-common: src/PVE/AbstractConfig.pm, snapshot_delete',
   'DELETE /nodes/{node}/network': 'pve-manager: PVE/API2/Network.pm, revert_network_changes',
@@ -17,13 +14,8 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'DELETE /nodes/{node}/qemu/{vmid}/snapshot/{snapname}': 'qemu-server: src/PVE/API2/Qemu.pm, delsnapshot',
   'DELETE /nodes/{node}/storage/{storage}/content/{volume}': 'pve-storage: src/PVE/API2/Storage/Content.pm, delete',
   'DELETE /nodes/{node}/tasks/{upid}': 'pve-manager: PVE/API2/Tasks.pm, stop_task',
-  'DELETE /pools': 'pve-manager: PVE/API2/Pool.pm, delete_pool',
-  'DELETE /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, delete',
   'POST /access/roles': 'pve-access-control: src/PVE/API2/Role.pm, create_role',
   'POST /access/ticket': 'pve-access-control: src/PVE/API2/AccessControl.pm, create_ticket',
-  'POST /cluster/backup': 'pve-manager: PVE/API2/Backup.pm, create_job',
-  'POST /cluster/ha/resources': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, create',
-  'POST /cluster/replication': 'pve-manager: PVE/API2/ReplicationConfig.pm, create',
   'POST /cluster/config': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, create',
   'POST /cluster/config/join': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, join',
   'POST /cluster/notifications/endpoints/webhook':
@@ -73,16 +65,12 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/status': 'pve-manager: PVE/API2/Nodes.pm, node_cmd',
   'POST /nodes/{node}/storage/{storage}/download-url': 'pve-storage: src/PVE/API2/Storage/Status.pm, download_url',
   'POST /nodes/{node}/storage/{storage}/upload': 'pve-storage: src/PVE/API2/Storage/Status.pm, upload',
-  'POST /pools': 'pve-manager: PVE/API2/Pool.pm, create_pool',
-  'POST /storage': 'pve-storage: src/PVE/API2/Storage/Config.pm, create, with on_add_hook of each plugin',
   'POST /nodes/{node}/vzdump': 'pve-manager: PVE/API2/VZDump.pm, vzdump, with assert_param_permission_common',
   'POST /nodes/{node}/wakeonlan': 'pve-manager: PVE/API2/Nodes.pm, wakeonlan',
   'PUT /access/acl': 'pve-access-control: src/PVE/API2/ACL.pm, update_acl',
-  'PUT /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, update_job',
   'PUT /nodes/{node}/storage/{storage}/content/{volume}':
     'pve-storage: src/PVE/API2/Storage/Content.pm, updateattributes',
   'PUT /cluster/ceph/flags/{flag}': 'pve-manager: PVE/API2/Cluster/Ceph.pm, update_flag',
-  'PUT /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, update',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',
   'PUT /nodes/{node}/apt/repositories': 'pve-manager: PVE/API2/APT.pm, add_repository',
   'PUT /nodes/{node}/certificates/acme/certificate': 'pve-manager: PVE/API2/ACME.pm, renew_certificate',
@@ -99,6 +87,4 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'PUT /nodes/{node}/qemu/{vmid}/config': 'qemu-server: src/PVE/API2/Qemu.pm, update_vm_api',
   'PUT /nodes/{node}/qemu/{vmid}/resize': 'qemu-server: src/PVE/API2/Qemu.pm, resize_vm',
   'PUT /pools': 'pve-manager: PVE/API2/Pool.pm, update_pool',
-  'PUT /cluster/replication/{id}': 'pve-manager: PVE/API2/ReplicationConfig.pm, update',
-  'PUT /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, update',
 }

@@ -52,9 +52,12 @@ export const withoutSecretSettings = (settings: StoredSettings): StoredSettings 
 /** PVE keeps these lists as hashes, and prints them in another order each time (pve-storage: src/PVE/Storage/Plugin.pm). */
 const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs', 'prune-backups', 'resources'])
 
+/** Users write these, and may well write JSON. */
+const freeText = new Set(['comment', 'comments', 'description', 'notes-template'])
+
 /** Normalizes a value, so that equivalent values compare equal. Earlier releases stored structured values as JSON. */
 export function inOneSpelling(key: string, value: unknown): string {
-  const parts = typeof value === 'string' && key !== 'comment' ? partsInJson(value) : value
+  const parts = typeof value === 'string' && !freeText.has(key) ? partsInJson(value) : value
   if (typeof parts === 'object' && parts !== null && !Array.isArray(parts))
     return Object.entries(parts)
       .map(([name, part]) => `${name}=${inOneSpelling(name, part)}`)

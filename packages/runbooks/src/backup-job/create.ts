@@ -125,7 +125,7 @@ export const backupJobCreate = defineOperation(jobResource, 'create', {
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: (input, readings) => checksOf(input, readings),
   edits: settingsOf,
-  steps: (_, __, write) => [write({ title: say('job.step') })],
+  steps: (_, __, write) => [write({ title: say('job.step'), undoSays: say('job.undo') })],
   impact: () => ({ downtime: 'none', data: 'none', says: say('job.costs') }),
 })
 

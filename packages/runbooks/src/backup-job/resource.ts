@@ -10,6 +10,7 @@ import { aclStorageOf, fleecingPermissions, isRootOnlyOption, jobName, needsStor
 
 export const jobResource = defineResource({
   kind: 'job',
+  source: 'pve-manager: PVE/API2/Backup.pm',
   noun: { en: 'backup job', plural: 'backup jobs', 'zh-CN': '备份作业' },
   path: '/cluster/backup',
   entryPath: '/cluster/backup/{id}',

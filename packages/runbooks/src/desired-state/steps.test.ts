@@ -49,7 +49,7 @@ testChildRuns('guests-wanted', { other: {} }, [
   [
     'only the second guest differs',
     { input: { guests: { 101: { memory: 1024 }, 102: { digest, memory: 2048 } } } },
-    [`guest-wanted digest=${digest} memory=2048 vmid=102`],
+    [`guest-wanted digest=${digest} memory=2048 vmid=102 mayDetach=`],
   ],
 ])
 test.each([

@@ -1,4 +1,5 @@
 import type { ChangedSince } from '@steward/contracts'
+import { inOneSpelling } from '@steward/pve-format'
 import { ReadRefused } from '../reader/errors.ts'
 import type { Step, Undo } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
@@ -60,7 +61,8 @@ async function settingsChanged(
     const values = { left: left[what] ?? null, now: now[what] ?? null, back: back[what] ?? null }
     const then = ahead.has(what) ? (ahead.get(what) ?? null) : values.now
     ahead.set(what, values.back)
-    return then === values.left || then === values.back ? [] : [{ step: step.id, what, says: null, ...values }]
+    const isThen = (value: string | null) => value === then || (value !== null && inOneSpelling(what, value) === then)
+    return isThen(values.left) || isThen(values.back) ? [] : [{ step: step.id, what, says: null, ...values }]
   })
   if (!over.says || changed.length === 0) return changed
   // The confirmation is for this state, not for a later one.

@@ -9,5 +9,5 @@ test('a write carries the digest from before its guard, so that PVE refuses it a
   }
   const toy: Toy = openToy([toyStep(() => toy, 1, { digest: async () => digest, guard })])
   await toy.go()
-  expect(toy.sent).toMatchObject([{ parameters: { value: 1, digest: 'before' } }])
+  expect(toy.sent).toMatchObject([{ parameters: { value: '1', digest: 'before' } }])
 })

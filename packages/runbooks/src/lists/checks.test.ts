@@ -20,5 +20,4 @@ testChecks('pool-remove', only('lab'), [
 testWarnings('pool-remove', only('lab'), [
   ['it has permissions', shared('lab'), 'pool.loses-access'],
   ['it is nested and has permissions', shared('lab/web'), 'pool.keeps-access'],
-  ['its name starts with a digit', only('2024'), 'pool.old-name'],
 ])

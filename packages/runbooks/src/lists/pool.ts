@@ -14,9 +14,9 @@ async function readContents(poolid: string, pve: Pick<PveReader, 'get'>) {
   }
 }
 
-/** pve-manager: PVE/API2/Pool.pm */
 export const poolResource = defineResource({
   kind: 'pool',
+  source: 'pve-manager: PVE/API2/Pool.pm',
   noun: { en: 'pool', plural: 'pools', 'zh-CN': '资源池' },
   path: '/pools',
   // `/pools/{poolid}` cannot name a nested pool.
@@ -51,7 +51,6 @@ export const poolResource = defineResource({
     return listChecks(
       !from && to && isOldName && block('name', say('pool.first-letter')),
       !from && to && lacksParent && block('parent', say('pool.no-parent', { parent })),
-      !to && isOldName && warn('name', say('pool.old-name')),
       !to && holders.length > 0 && warn('access', permissions),
       !to && !seesJobs && { ...warn('jobs', say('pool.jobs-unchecked')), unchecked: true },
     )

@@ -16,3 +16,10 @@ export const resources: readonly Resource[] = [
 
 export const findResource = (kind: string): Resource | null =>
   resources.find((resource) => resource.kind === kind) ?? null
+
+/** PVE's code for each call that a resource sends. */
+export const resourceSources: Readonly<Record<string, string>> = Object.fromEntries(
+  resources.flatMap(({ path, entryPath, source }) =>
+    [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`].map((call) => [call, source]),
+  ),
+)

@@ -82,7 +82,7 @@ export const replicationCreate = defineOperation(replicationResource, 'create', 
       offline.includes(target) && warn('offline', say('replication.offline', { node: target })),
     )
   },
-  edits: ({ vmid: _, ...fields }) => toEdits({ type: 'local', ...fields }),
+  edits: ({ vmid: _vmid, ...fields }) => toEdits({ type: 'local', ...fields }),
   // By then the replica may be all that is left of the guest.
   steps: (_, __, write) => [write({ undo: { notPossible: say('replication.create-undo') } })],
   impact: ({ target }) => ({ downtime: 'none', data: 'none', says: say('replication.create-impact', { target }) }),

@@ -13,8 +13,11 @@ function actionsOf(id: string, state: JobState, removal?: string): ResourceActio
   const keep = rowAction('replication.verb-keep', 'replication-remove', { id, keep: true })
   // A removal waits for the target node. Keeping the replica ends it without that node.
   if (removal) return removal === 'full' ? [keep] : []
-  const remove = rowAction('replication.verb-remove', 'replication-remove', { id })
-  return [...jobActions('replication', id, state), keep, remove]
+  return [
+    ...jobActions('replication', id, state),
+    keep,
+    rowAction('replication.verb-remove', 'replication-remove', { id }),
+  ]
 }
 
 export const replicationList: ListView = {

@@ -25,9 +25,9 @@ export const jobFields = {
   comment: comment({ advanced: true }).optional(),
 }
 
-export async function readJobContext(id: string, pve: PveReader) {
+export async function readJobContext(vmid: number, pve: PveReader) {
   // From the cluster's files, so that the jobs of an offline node can be edited too.
-  const [guest, nodes] = await Promise.all([pve.guest.filed(vmidOf(id)), pve.cluster.nodes()])
+  const [guest, nodes] = await Promise.all([pve.guest.filed(vmid), pve.cluster.nodes()])
   const version = nodes.find(({ name }) => name === guest?.node)?.version ?? nodes.find((node) => node.version)?.version
   return {
     guest: guest && { name: guest.name, node: guest.node },
@@ -38,7 +38,7 @@ export async function readJobContext(id: string, pve: PveReader) {
 }
 export type JobReadings = EntryReadings & Awaited<ReturnType<typeof readJobContext>>
 
-/** PVE 8 has no privilege for replication (pve-manager: PVE/API2/ReplicationConfig.pm). */
+/** PVE 8 has no privilege for replication. */
 export const replicationPermission = (vmid: number, isPve8: boolean): Permission =>
   isPve8 ? { path: '/storage', privilege: 'Datastore.Allocate' } : { path: `/vms/${vmid}`, privilege: 'VM.Replicate' }
 
@@ -48,6 +48,7 @@ export const stored = { version: 2, added: ({ job }: { job: Entry | null }) => (
 
 export const replicationResource = defineResource({
   kind: 'replication',
+  source: 'pve-manager: PVE/API2/ReplicationConfig.pm',
   noun: { en: 'replication job', plural: 'replication jobs', 'zh-CN': '复制作业' },
   path: '/cluster/replication',
   entryPath: '/cluster/replication/{id}',
@@ -68,13 +69,13 @@ export const replicationResource = defineResource({
     },
   },
   subject: (id) => ({ kind: 'guest', id: String(vmidOf(id)) }),
-  read: readJobContext,
+  read: (id, pve) => readJobContext(vmidOf(id), pve),
   missingCheck: (id) => block('job', say('replication.missing', { id })),
   permissions: ({ id }, { isPve8 }) => [replicationPermission(vmidOf(id), isPve8)],
-  checks: ({ id, to }, { isHaManaged }) =>
+  checks: ({ id, from, to }, { isHaManaged }) =>
     listChecks(
       to?.['remove_job'] && block('removing', say('replication.removing', { id })),
-      to?.['disable'] === '1' && isHaManaged && warn('ha', say('replication.pause-ha')),
+      to?.['disable'] === '1' && from?.['disable'] !== '1' && isHaManaged && warn('ha', say('replication.pause-ha')),
     ),
 })
 
@@ -90,6 +91,6 @@ export const replicationEdit = defineOperation(replicationResource, 'edit', {
     const onlyToggles = enabled !== undefined && Object.keys(others).length === 0
     return say(`replication.${onlyToggles ? (enabled ? 'resume' : 'pause') : 'edit'}`, titleParams(id, readings))
   },
-  edits: ({ id: _, enabled, ...fields }) =>
+  edits: ({ id: _id, enabled, ...fields }) =>
     toEdits({ ...fields, disable: enabled === undefined ? enabled : !enabled || null }),
 })

@@ -10,8 +10,8 @@ export const replicationRun = defineOperation(replicationResource, 'edit', {
   id: 'replication-run',
   input: z.object({ id: jobId }),
   async read({ id }, pve, { guest, offline }) {
-    const isOnline = guest && !offline.includes(guest.node)
-    const jobs = isOnline ? await pve.get('/nodes/{node}/replication', { node: guest.node }) : []
+    if (!guest || offline.includes(guest.node)) return { isTransferring: false }
+    const jobs = await pve.get('/nodes/{node}/replication', { node: guest.node })
     // A transfer holds the guest's migration lock, which `schedule_now` needs too.
     return { isTransferring: jobs.some((job) => vmidOf(job.id) === vmidOf(id) && job.pid) }
   },

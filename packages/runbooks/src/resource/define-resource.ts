@@ -21,6 +21,8 @@ export type JsonObject = { readonly [key: string]: Json }
 export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = PveList<Path> & {
   /** Kebab case. Stored with versions and runs, so it never changes. */
   kind: string
+  /** PVE's code for the calls. Read it for checks beyond their schema, which the simulator must make too. */
+  source: string
   /** As in the middle of a sentence. */
   noun: { en: string; plural: string; 'zh-CN': string }
   /** The privilege for every change. `{id}` in `on` stands for the entry; without `on`, `permissions` has the paths. */

@@ -15,7 +15,7 @@ export type PveList<Path extends EntryPath = EntryPath> = {
   idKey: string
   /** PVE's values for settings that are not set. */
   defaults?: StoredSettings
-  /** Keys that PVE lists with an entry, but that are no settings. */
+  /** Keys that PVE lists with an entry, but that are not settings. */
   computed?: readonly string[]
   /** The GET call whose reply has the `digest` that PUT accepts. */
   digestFrom?: 'list' | 'entry'
@@ -35,8 +35,8 @@ type Row = Readonly<Record<string, unknown>>
 type Reader = Pick<PveReader, 'get'>
 
 /** The paths of a list are checked where it is defined. */
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const getRows = async (pve: Reader, path: string, args = {}): Promise<Row[]> =>
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   [await pve.get(path as '/storage', args)].flat()
 
 /** PVE's order changes with every call, and a plan must not. */

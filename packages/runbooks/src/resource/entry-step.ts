@@ -8,8 +8,9 @@ import type { ActText } from '../text.ts'
 import { changedKeys, readDigest, readEntry, withEdits, type EntryChange, type PveList } from './entries.ts'
 
 export type EntryStepOptions = Partial<Step> & {
-  /** The settings that guard and verification compare; by default those that change. */
+  /** The settings that identify the state before and after; by default those that change. */
   compared?: readonly string[]
+  undoSays?: TranslatableMessage
   /** Parameters that cannot be read back, such as a password. */
   parameters?: Readonly<Record<string, ActText>>
 }
@@ -41,7 +42,7 @@ function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['pa
 export function entryStep(
   list: PveList,
   change: EntryChange,
-  { compared, parameters, ...overrides }: EntryStepOptions & { title: TranslatableMessage },
+  { compared, parameters, undoSays, ...overrides }: EntryStepOptions & { title: TranslatableMessage },
 ): Step {
   const { id, from, to } = change
   const keys = changedKeys(list, change)
@@ -49,12 +50,16 @@ export function entryStep(
   // A removal also loses settings that were added since the plan.
   const matters = (key: string) => compared?.includes(key) ?? (to === null || keys.includes(key))
   const read = (pve: PveReader) => readEntry(list, id, pve)
-  const isIn = (expected: StoredSettings | null) => async (pve: PveReader) => {
-    const found = await read(pve)
-    return found && expected ? !changedKeys(list, { from: found, to: expected }).some(matters) : found === expected
-  }
+  const isIn =
+    (expected: StoredSettings | null, counts = matters) =>
+    async (pve: PveReader) => {
+      const found = await read(pve)
+      return found && expected ? !changedKeys(list, { from: found, to: expected }).some(counts) : found === expected
+    }
   const verify = (expected: StoredSettings | null) => async (pve: PveReader) =>
-    (await isIn(expected)(pve)) ? null : say(expected ? 'put-back.not-saved' : 'resource.still', { id })
+    (await isIn(expected, isEdit ? (key) => keys.includes(key) : matters)(pve))
+      ? null
+      : say(expected ? 'put-back.not-saved' : 'resource.still', { id })
   const overwritten = (settings: StoredSettings | null) =>
     isEdit ? Object.fromEntries(keys.map((key) => [key, settings?.[key] ?? null])) : { ...settings }
   const digest = isEdit && { digest: (pve: PveReader) => readDigest(list, id, pve) }
@@ -70,7 +75,7 @@ export function entryStep(
     verify: verify(to),
     atomic: true,
     undo: {
-      says: isEdit ? say('config.undo') : say(to ? 'resource.undo-create' : 'resource.undo-remove', { id }),
+      says: undoSays ?? say(isEdit ? 'config.undo' : `resource.undo-${to ? 'create' : 'remove'}`, { id }),
       act: (_, current) => back && withDigest(back, current),
       verify: verify(from),
       overwrites: {

@@ -1,9 +1,12 @@
 import { assert, expect, test } from 'vitest'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import { outputLookupFor } from '../engine/record.ts'
 import { text, toggle } from '../form/fields.ts'
 import { callEffects } from '../effects/calls/pve-calls.ts'
 import { resources } from '../lists/resources.ts'
+import { say } from '../say.ts'
+import { entryStep } from './entry-step.ts'
 import { comment } from './fields.ts'
 import { findRunbook } from '../registry.ts'
 import { upgradeReadings } from '../stored-readings.ts'
@@ -12,10 +15,12 @@ import { readerFor, type Situation } from '../testing/situation.ts'
 import { formatCall } from '../testing/tables.ts'
 import { defineResource } from './define-resource.ts'
 import { formRunbooksOf } from './form-runbooks.ts'
+import { changeStep } from './operations.ts'
 
 const users = defineResource({
   kind: 'user',
   noun: { en: 'user', plural: 'users', 'zh-CN': '用户' },
+  source: 'pve-access-control: src/PVE/API2/User.pm',
   path: '/access/users',
   entryPath: '/access/users/{userid}',
   idKey: 'userid',
@@ -27,6 +32,12 @@ const users = defineResource({
     id: text(),
     fields: { comment: comment().optional(), enable: toggle().default(true) },
   },
+  read: async (_, pve) => ({ jobs: (await pve.get('/cluster/backup')).length }),
+  checks: ({ from, to }, { jobs }) =>
+    listChecks(
+      jobs > 0 && !to && warn('jobs', say('job.undo')),
+      !from && to?.['comment'] === 'legacy' && block('old', say('rule.wrong')),
+    ),
   usedBy: async (_, pve) => (await pve.get('/access/acl')).map(({ path }) => path),
 })
 
@@ -97,6 +108,26 @@ test('undo does not remove a new entry that has come into use', async () => {
     [await undo.guard?.(readerFor(used))].flatMap((reason) => reason ?? []),
     'resource.in-use',
   )
+})
+
+test('undo does not remove a new entry if that would need a warning', async () => {
+  const { undo } = await plan('create', {}, nobody)
+  const reason = await undo.guard?.(readerFor({ ...mia(), jobs: { nightly: {} } }))
+  expectReason(reason ? [reason] : [], 'resource.remove-instead')
+})
+
+test('a removal has no undo if the entry could not be added again', () => {
+  const step = changeStep(users, { id: 'mia', from: { comment: 'legacy' }, to: null }, {} as never, {
+    title: say('job.step'),
+  })
+  expect(step.undo).toEqual({ notPossible: { key: 'rule.wrong' } })
+})
+
+test('the undo of an edit is verified by its own settings, whatever else was compared before the edit', async () => {
+  const change = { id: 'mia', from: { comment: 'old' }, to: { comment: 'new' } }
+  const { undo } = entryStep(users, change, { title: say('job.step'), compared: ['comment', 'enable'] })
+  assert(typeof undo === 'object' && 'act' in undo)
+  expect(await undo.verify(readerFor(mia({ enable: 0 })), null)).toBeNull()
 })
 
 test.each(resources)('the calls of $kind have effects, or a reason for none', ({ path, entryPath, noEffects }) => {

@@ -79,15 +79,35 @@ export function changePermissions(resource: Resource, change: EntryChange, readi
   return [...own, ...(resource.permissions?.(change, readings) ?? [])]
 }
 
-/** `entryStep`, which also refuses to remove an entry that has come into use. */
-export function changeStep(resource: Resource, change: EntryChange, options: Parameters<typeof entryStep>[2]): Step {
+/** `entryStep`, with the resource's checks for an entry that is removed, or that an undo removes or adds. */
+export function changeStep(
+  resource: Resource,
+  change: EntryChange,
+  readings: EntryReadings,
+  options: Parameters<typeof entryStep>[2],
+): Step {
+  const { id, from, to } = change
   const step = entryStep(resource, change, options)
-  const whyNeeded = async (pve: PveReader) => inUse(change.id, await resource.usedBy?.(change.id, pve))
-  if (!resource.usedBy || (change.from && change.to)) return step
-  if (change.from) return { ...step, guard: async (pve) => (await step.guard?.(pve)) ?? whyNeeded(pve) }
-  return typeof step.undo === 'object' && 'act' in step.undo
-    ? { ...step, undo: { ...step.undo, guard: whyNeeded } }
-    : step
+  const { undo } = step
+  const whyNeeded = async (pve: PveReader) => inUse(id, await resource.usedBy?.(id, pve))
+  const undoChecks = (context: unknown) => resource.checks?.({ id, from: to, to: from }, context) ?? []
+  if (!to) {
+    const obstacle = undoChecks(readings).find(({ level }) => level === 'block')
+    return {
+      ...step,
+      guard: async (pve) => (await step.guard?.(pve)) ?? whyNeeded(pve),
+      undo: obstacle && !options.undo ? { notPossible: obstacle.says } : undo,
+    }
+  }
+  if (from || options.undo || typeof undo !== 'object' || !('act' in undo)) return step
+  // An undo shows no plan, so nobody would see a warning.
+  async function guard(pve: PveReader) {
+    const hasWarning = undoChecks(await resource.read?.(id, pve)).some(
+      ({ level, unchecked }) => level !== 'ok' && !unchecked,
+    )
+    return (await whyNeeded(pve)) ?? (hasWarning ? say('resource.remove-instead', { id }) : null)
+  }
+  return { ...step, undo: { ...undo, guard } }
 }
 
 /** Form values as PVE takes them. */
@@ -157,7 +177,7 @@ export function defineOperation<Context, Input extends object, Own = unknown>(
     },
     steps(input, readings) {
       const write = (options?: EntryStepOptions) =>
-        changeStep(resource, changeOf(input, readings), { title: title(input, readings), ...options })
+        changeStep(resource, changeOf(input, readings), readings, { title: title(input, readings), ...options })
       return operation.steps?.(input, readings, write) ?? [write()]
     },
     permissions: [

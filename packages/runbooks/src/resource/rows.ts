@@ -43,6 +43,10 @@ export function jobActions(kind: string, id: string, state: JobState): ResourceA
   return state === 'failed' ? [run, edit, pause] : [edit, run, pause]
 }
 
+const unreadRow = (): Pick<ResourceRow, 'state'> => ({
+  state: { mark: 'unknown', says: say('resource.state-unread'), succeededAt: null, error: null },
+})
+
 /** A list in words; null for a resource that has no list of its own. */
 export async function describeList(resource: Resource, context: ListContext): Promise<ResourceRows | null> {
   const { kind, idKey, list, form } = resource
@@ -63,7 +67,7 @@ export async function describeList(resource: Resource, context: ListContext): Pr
           rowAction('resource.verb-remove', `${kind}-remove`, { [idKey]: id }),
         ]
       : [],
-    ...(await list.describe({ id, settings }, context)),
+    ...(await (async () => list.describe({ id, settings }, context))().catch(unreadRow)),
   }))
   return {
     purpose: say(list.purpose),

@@ -108,7 +108,7 @@ export const settingsRevert = defineRunbook<Input, Readings>({
     const { id, from, to } = change
     const losesId = input.kind === 'job' && to === null && acceptedJobId(id) !== id
     return [
-      changeStep(resourceOf(input), change, {
+      changeStep(resourceOf(input), change, readings, {
         id: 'write',
         title: say(from === null ? 'put-back.step-add' : to === null ? 'put-back.step-remove' : 'put-back.step', {
           id,

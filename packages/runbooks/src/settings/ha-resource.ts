@@ -3,6 +3,7 @@ import { defineResource } from '../resource/define-resource.ts'
 
 export const haResource = defineResource({
   kind: 'ha',
+  source: 'pve-ha-manager: src/PVE/API2/HA/Resources.pm',
   noun: { en: 'HA resource', plural: 'HA resources', 'zh-CN': 'HA 资源' },
   path: '/cluster/ha/resources',
   entryPath: '/cluster/ha/resources/{sid}',

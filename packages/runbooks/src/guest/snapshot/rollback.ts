@@ -49,7 +49,7 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
   if (!guest) return { ...rollbackReadingDefaults, ...readings }
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
-  const isPve8 = jobs.length > 0 && (await readJobContext(String(vmid), pve)).isPve8
+  const isPve8 = jobs.length > 0 && (await readJobContext(vmid, pve)).isPve8
   const { path, privilege } = replicationPermission(vmid, isPve8)
   return {
     ...readings,

@@ -15,7 +15,7 @@ export const wanted = {
   'wanted.template': 'Use the VMID of a template, such as 9000',
   'wanted.no-template': 'No template with VMID {{vmid}} was found',
   'wanted.needs-name': 'A guest with clone needs a name',
-  'wanted.other-guest': 'VMID {{vmid}} belongs to {{name}}. Choose a free VMID, or remove clone to rename this guest.',
+  'wanted.other-guest': 'VMID {{vmid}} is taken by {{name}}. Choose a free VMID, or remove clone to rename this guest.',
   'wanted.no-cloud-init': 'SSH keys need a template with a Cloud-Init drive',
   'wanted.address-twice': 'Several new guests would get the address {{address}}',
   'wanted.template-changes': 'The document both changes and clones {{name}}. Change the template first.',

@@ -73,6 +73,6 @@ test('a backup job that was edited later is not removed without a question', asy
   expect(steps[0]?.act).toMatchObject({ parameters: { id: 'backup-nas' } })
   await callAsRoot(world.simulator, { method: 'PUT', path: '/cluster/backup/backup-nas', args: { schedule: '05:00' } })
   const waiting = await decide(id, 'undo', asks)
-  expect(waiting.changedSince).toMatchObject([{ what: null, says: { key: 'job.changed-since' } }])
+  expect(waiting.changedSince).toMatchObject([{ what: null, says: { key: 'resource.changed-since' } }])
   await decide(id, 'undo-anyway', (run) => run.state === 'undone')
 })

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { pveValidationMethods } from '@steward/pve-client'
+import { resourceSources } from '@steward/runbooks'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { cases } from './harness-cases.ts'
 import type { HarnessCase } from './harness-rig.ts'
@@ -22,7 +23,7 @@ export function useHarnessSimulator(): () => Simulator {
     await simulator.stop()
     const writes = Object.keys(byCall).filter((call) => !call.startsWith('GET '))
     // PVE's code was read for each of these calls to find checks beyond its schema (docs/generated/pve-calls.md).
-    expect(writes.filter((call) => !(call in pveValidationMethods))).toEqual([])
+    expect(writes.filter((call) => !(call in pveValidationMethods || call in resourceSources))).toEqual([])
   })
   return () => simulator
 }
