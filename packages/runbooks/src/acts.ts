@@ -100,6 +100,9 @@ export type Act = PveAct | ShellAct | ManualAct
 
 type PveActOptions = Partial<Pick<PveAct, 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
+const nodeInPath = (call: string, { node }: Readonly<Record<string, unknown>>): string | null =>
+  call.includes(' /nodes/{node}') && typeof node === 'string' ? node : null
+
 /** A write to PVE. Its method, path and parameters are checked against PVE's schema at compile time. */
 export const pveAct = <Call extends KnownWrite, const Given extends PveAct['parameters']>(
   call: Call,
@@ -110,7 +113,7 @@ export const pveAct = <Call extends KnownWrite, const Given extends PveAct['para
   ...methodAndPath(call, values),
   parameters: options.parameters ?? {},
   ...(options.lists && { lists: options.lists }),
-  node: options.node ?? null,
+  node: options.node === undefined ? nodeInPath(call, values) : options.node,
   shell: options.shell ?? null,
   asRoot: options.asRoot ?? false,
   task: options.task ?? null,
@@ -123,7 +126,7 @@ export const pveshVerbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as co
 export function pveshAct<Call extends KnownWrite, const Given extends Readonly<Record<string, ActText>>>(
   call: Call,
   values: PathValues<Call>,
-  options: Omit<PveActOptions, 'shell' | 'at'> & { node: string | null; parameters?: CheckedParameters<Call, Given> },
+  options: Omit<PveActOptions, 'shell' | 'at'> & { parameters?: CheckedParameters<Call, Given> } = {},
 ): PveAct {
   const act = pveAct<Call, Given>(call, values, options)
   const parameters: Readonly<Record<string, ActText>> = options.parameters ?? {}

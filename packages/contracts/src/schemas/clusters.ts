@@ -33,8 +33,7 @@ export const clusters = {
     response: (r) => r.StorageList,
   },
   listTasks: {
-    summary: 'List running and recent tasks',
-    description: 'PVE only keeps about 25 per node in this list. For failed backups, use `readBackupHistory`.',
+    summary: 'List running and recent tasks, at most 25 per node; `readBackupHistory` has all backups',
     access: 'token',
     params: cluster,
     response: (r) => r.TaskList,

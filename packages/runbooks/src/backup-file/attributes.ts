@@ -81,10 +81,7 @@ export function attributeStep(place: BackupPlace, what: Attribute, from: string 
     pveshAct(
       'PUT /nodes/{node}/storage/{storage}/content/{volume}',
       { node, storage, volume: place.volid },
-      {
-        node,
-        parameters: { [what]: to },
-      },
+      { parameters: { [what]: to } },
     )
   const verify = async (pve: PveReader, wanted: string) =>
     (await now(pve)) === wanted ? null : say('backup-file.differs')

@@ -206,7 +206,6 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
       'POST /nodes/{node}/vzdump',
       { node },
       {
-        node,
         parameters: { vmid: vmids.join(), ...toJobCall(sentOptions(backup, readings)).values },
         lists: toJobCall(optionsOf(readings)).lists ?? [],
         asRoot: Object.keys(optionsOf(readings)).some(isRootOnlyOption),

@@ -104,7 +104,7 @@ function stopStep(node: string, restart: CorosyncRestartReadings): Step {
     act: pveshAct(
       'POST /nodes/{node}/services/{service}/stop',
       { node, service },
-      { node, task: { types: ['srvstop'], id: service } },
+      { task: { types: ['srvstop'], id: service } },
     ),
     isAlreadyDone: async (pve) => (await isStopped(pve)) || runsCorosyncVersion(pve, node, restart),
     verify: async (pve) => ((await isStopped(pve)) ? null : say('service.runs', { node, service })),

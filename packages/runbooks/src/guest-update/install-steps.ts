@@ -67,7 +67,6 @@ function startAct({ guest: { kind, node, vmid }, label }: Update, isResumed = fa
     'POST /nodes/{node}/qemu/{vmid}/agent/exec',
     { node, vmid },
     {
-      node,
       parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
       lists: ['command'],
     },

@@ -171,7 +171,6 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
       'DELETE /nodes/{node}/{kind}/{vmid}',
       { node, kind, vmid },
       {
-        node,
         parameters: { purge: true },
         shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
         task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },

@@ -155,7 +155,7 @@ function hostsStep({ oldAddress, newAddress }: AddressMove, { node, text, digest
   return {
     id: `hosts-${node}`,
     title: say('address.hosts-step', { node }),
-    act: pveshAct('POST /nodes/{node}/hosts', { node }, { node, parameters: { data, digest } }),
+    act: pveshAct('POST /nodes/{node}/hosts', { node }, { parameters: { data, digest } }),
     change: [{ what: '/etc/hosts', from: oldAddress, to: newAddress }],
     isAlreadyDone: isWritten,
     verify: async (pve) =>
@@ -188,7 +188,7 @@ function firewallStep({ node }: AddressMove): Step {
     act: pveshAct(
       'POST /nodes/{node}/services/{service}/restart',
       { node, service },
-      { node, task: { types: ['srvrestart'], id: service } },
+      { task: { types: ['srvrestart'], id: service } },
     ),
     provenByTask: true,
     verify: async (pve) =>

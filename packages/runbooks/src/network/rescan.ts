@@ -33,7 +33,7 @@ const reloadStep = (node: string, service: string): Step => ({
   act: pveAct(
     'POST /nodes/{node}/services/{service}/reload',
     { node, service },
-    { node, shell: ['systemctl', 'reload', service], task: { types: ['srvreload'], id: service } },
+    { shell: ['systemctl', 'reload', service], task: { types: ['srvreload'], id: service } },
   ),
   provenByTask: true,
   verify: async (pve) =>

@@ -247,11 +247,7 @@ function fetchTemplate(input: Input): Step {
     act: pveshAct(
       'POST /nodes/{node}/aplinfo',
       { node },
-      {
-        node,
-        parameters: { storage, template: file },
-        task: { types: ['download'], id: file },
-      },
+      { parameters: { storage, template: file }, task: { types: ['download'], id: file } },
     ),
     isAlreadyDone: has,
     provenByTask: true,

@@ -40,7 +40,6 @@ export const nodeNotes = defineRunbook<Input, Readings>({
         'PUT /nodes/{node}/config',
         { node },
         {
-          node,
           parameters: {
             ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),
             ...(of !== null && { digest: of }),

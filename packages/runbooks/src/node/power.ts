@@ -142,11 +142,7 @@ export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<
     act: pveAct(
       'POST /nodes/{node}/status',
       { node },
-      {
-        node,
-        parameters: { command },
-        shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
-      },
+      { parameters: { command }, shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'] },
     ),
     effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
     neverRepeat: say('node-power.once'),

@@ -79,10 +79,7 @@ function disable(node: string, entry: RepositoryNow): Step {
     pveshAct(
       'POST /nodes/{node}/apt/repositories',
       { node },
-      {
-        node,
-        parameters: { path: file, index: String(at), enabled },
-      },
+      { parameters: { path: file, index: String(at), enabled } },
     )
   /** PVE identifies an entry by its position, which changes if the file is edited meanwhile. */
   let place: number | null = index
@@ -121,7 +118,7 @@ function enableFree(node: string): Step {
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),
-    act: pveshAct('PUT /nodes/{node}/apt/repositories', { node }, { node, parameters: { handle: 'no-subscription' } }),
+    act: pveshAct('PUT /nodes/{node}/apt/repositories', { node }, { parameters: { handle: 'no-subscription' } }),
     isAlreadyDone: isOn,
     verify: async (pve) => ((await isOn(pve)) ? null : say('sources.not-on', { name: 'pve-no-subscription' })),
     undo: 'nothing-to-undo',
@@ -132,7 +129,7 @@ function enableFree(node: string): Step {
 export const refreshPackagesStep = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),
-  act: pveshAct('POST /nodes/{node}/apt/update', { node }, { node, task: { types: ['aptupdate'], id: '' } }),
+  act: pveshAct('POST /nodes/{node}/apt/update', { node }, { task: { types: ['aptupdate'], id: '' } }),
   provenByTask: true,
   verify: async () => null,
   failedInLog(log) {

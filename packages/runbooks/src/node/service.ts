@@ -85,11 +85,7 @@ const byApi = ({ node, service }: Input): Act =>
   pveAct(
     'POST /nodes/{node}/services/{service}/start',
     { node, service },
-    {
-      node,
-      shell: ['systemctl', 'start', service],
-      task: { types: ['srvstart'], id: service },
-    },
+    { shell: ['systemctl', 'start', service], task: { types: ['srvstart'], id: service } },
   )
 
 async function stillMember(pve: PveReader, name: string): Promise<TranslatableMessage | null> {

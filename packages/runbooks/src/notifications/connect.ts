@@ -98,13 +98,9 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
         ? pveshAct(
             'POST /cluster/notifications/endpoints/webhook',
             {},
-            { node: null, parameters: { name: target, ...settings, comment: 'Steward' } },
+            { parameters: { name: target, ...settings, comment: 'Steward' } },
           )
-        : pveshAct(
-            'PUT /cluster/notifications/endpoints/webhook/{name}',
-            { name: target },
-            { node: null, parameters: settings },
-          ),
+        : pveshAct('PUT /cluster/notifications/endpoints/webhook/{name}', { name: target }, { parameters: settings }),
     // A key cannot be read back, so an existing one is always replaced.
     isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
@@ -115,8 +111,7 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
       before === null
         ? {
             says: say('notify.undo'),
-            act: () =>
-              pveshAct('DELETE /cluster/notifications/endpoints/webhook/{name}', { name: target }, { node: null }),
+            act: () => pveshAct('DELETE /cluster/notifications/endpoints/webhook/{name}', { name: target }),
             verify: async (pve) => ((await hookIn(pve)) ? say('notify.still') : null),
           }
         : { notPossible: say('notify.undo-not') },
@@ -130,7 +125,7 @@ function matcherStep({ matcher: before }: Readings): Step {
     act: pveshAct(
       'POST /cluster/notifications/matchers',
       {},
-      { node: null, parameters: { name: matcher, target, comment: 'Steward' } },
+      { parameters: { name: matcher, target, comment: 'Steward' } },
     ),
     isAlreadyDone: async (pve) => (await targetsIn(pve)) !== null,
     verify: async (pve) => ((await targetsIn(pve))?.includes(target) ? null : say('notify.matcher-missing')),
@@ -138,7 +133,7 @@ function matcherStep({ matcher: before }: Readings): Step {
       before === null
         ? {
             says: say('notify.undo-matcher'),
-            act: () => pveshAct('DELETE /cluster/notifications/matchers/{name}', { name: matcher }, { node: null }),
+            act: () => pveshAct('DELETE /cluster/notifications/matchers/{name}', { name: matcher }),
             verify: async (pve) => ((await targetsIn(pve)) ? say('notify.still') : null),
           }
         : 'nothing-to-undo',
@@ -149,7 +144,7 @@ function matcherStep({ matcher: before }: Readings): Step {
 const testStep: Step = {
   id: 'test',
   title: say('notify.test'),
-  act: pveshAct('POST /cluster/notifications/targets/{name}/test', { name: target }, { node: null }),
+  act: pveshAct('POST /cluster/notifications/targets/{name}/test', { name: target }),
   // Only PVE's response verifies the test; a second test does no harm.
   provenByTask: true,
   verify: async () => null,

@@ -60,7 +60,7 @@ function renewal({ node, file }: Input, usesAcme: boolean): Step['act'] {
   return pveAct(
     'PUT /nodes/{node}/certificates/acme/certificate',
     { node },
-    { node, shell: ['pvenode', 'acme', 'cert', 'renew'], task: { types: ['acmerenew'], id: '' } },
+    { shell: ['pvenode', 'acme', 'cert', 'renew'], task: { types: ['acmerenew'], id: '' } },
   )
 }
 

@@ -63,7 +63,7 @@ function delayStep(node: string, before: number): Step {
     pveshAct(
       'PUT /nodes/{node}/config',
       { node },
-      { node, parameters: { ...(delay === 0 && { delete: key }), ...(delay > 0 && { [key]: String(delay) }) } },
+      { parameters: { ...(delay === 0 && { delete: key }), ...(delay > 0 && { [key]: String(delay) }) } },
     )
   const verifyIs = (delay: number) => async (pve: PveReader) =>
     (await readDelay(node, pve)) === delay ? null : say('config.not-so', { keys: key })

@@ -11,13 +11,10 @@ function stateOf({ remove_job: removal, disable }: StoredSettings, status?: Repl
 
 function actionsOf(id: string, state: JobState, removal?: string): ResourceAction[] {
   const keep = rowAction('replication.verb-keep', 'replication-remove', { id, keep: true })
+  const remove = rowAction('replication.verb-remove', 'replication-remove', { id })
   // A removal waits for the target node. Keeping the replica ends it without that node.
   if (removal) return removal === 'full' ? [keep] : []
-  return [
-    ...jobActions('replication', id, state),
-    keep,
-    rowAction('replication.verb-remove', 'replication-remove', { id }),
-  ]
+  return [...jobActions('replication', id, state), keep, remove]
 }
 
 export const replicationList: ListView = {

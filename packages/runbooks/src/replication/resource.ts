@@ -72,11 +72,11 @@ export const replicationResource = defineResource({
   read: (id, pve) => readJobContext(vmidOf(id), pve),
   missingCheck: (id) => block('job', say('replication.missing', { id })),
   permissions: ({ id }, { isPve8 }) => [replicationPermission(vmidOf(id), isPve8)],
-  checks: ({ id, from, to }, { isHaManaged }) =>
-    listChecks(
-      to?.['remove_job'] && block('removing', say('replication.removing', { id })),
-      to?.['disable'] === '1' && from?.['disable'] !== '1' && isHaManaged && warn('ha', say('replication.pause-ha')),
-    ),
+  checks({ id, from, to }, { isHaManaged }) {
+    if (to?.['remove_job']) return [block('removing', say('replication.removing', { id }))]
+    const pauses = to?.['disable'] === '1' && from?.['disable'] !== '1'
+    return listChecks(pauses && isHaManaged && warn('ha', say('replication.pause-ha')))
+  },
 })
 
 export const replicationEdit = defineOperation(replicationResource, 'edit', {

@@ -94,7 +94,7 @@ function protection({ original: { node }, backup: { volid } }: Test, isProtected
     act: pveshAct(
       'PUT /nodes/{node}/storage/{storage}/content/{volume}',
       { node, storage, volume: volid },
-      { node, parameters },
+      { parameters },
     ),
     isAlreadyDone: isDone,
     verify: async (pve) =>
@@ -131,7 +131,6 @@ function restoreStep(test: Test): Step {
       'POST /nodes/{node}/{kind}',
       { node, kind },
       {
-        node,
         parameters: {
           vmid: text`${copyVmid}`,
           ...(kind === 'qemu'

@@ -4,8 +4,5 @@ export const stopTaskAct = (node: string, upid: string): PveAct =>
   pveAct(
     'DELETE /nodes/{node}/tasks/{upid}',
     { node, upid },
-    {
-      node,
-      shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
-    },
+    { shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`] },
   )

@@ -46,7 +46,7 @@ export function trimStep({ guest: { vmid, kind, node, name } }: Action<'trim'>):
     act: pveAct(
       'POST /nodes/{node}/qemu/{vmid}/agent/fstrim',
       { node, vmid },
-      { node, shell: ['qm', 'guest', 'cmd', String(vmid), 'fstrim'] },
+      { shell: ['qm', 'guest', 'cmd', String(vmid), 'fstrim'] },
     ),
     // The agent answers nothing else until it has finished. What it has freed shows in the storage's usage.
     provenByTask: true,

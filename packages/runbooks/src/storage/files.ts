@@ -33,10 +33,7 @@ export const removeVolumeAct = ({ node, storage, volid, vmid }: Volume): PveAct 
   pveshAct(
     'DELETE /nodes/{node}/storage/{storage}/content/{volume}',
     { node, storage, volume: volid },
-    {
-      node,
-      task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` },
-    },
+    { task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` } },
   )
 
 const step = 'download'
@@ -76,7 +73,6 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
       'POST /nodes/{node}/storage/{storage}/download-url',
       { node, storage },
       {
-        node,
         parameters: {
           content,
           filename: text`${name}`,

@@ -161,7 +161,6 @@ function setPassword({ node, password }: TemplateInput, known: OutputLookup): St
       'POST /nodes/{node}/qemu/{vmid}/config',
       { node, vmid: allocatedVmid },
       {
-        node,
         parameters: { cipassword: password ? text`${password}` : '' },
         task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
       },
@@ -179,10 +178,7 @@ function convert({ node, name }: TemplateInput, known: OutputLookup): Step {
     act: pveshAct(
       'POST /nodes/{node}/{kind}/{vmid}/template',
       { node, kind: 'qemu', vmid: allocatedVmid },
-      {
-        node,
-        task: { types: ['qmtemplate'], id: text`${allocatedVmid}` },
-      },
+      { task: { types: ['qmtemplate'], id: text`${allocatedVmid}` } },
     ),
     isAlreadyDone: isTemplate,
     verify: async (pve): Promise<TranslatableMessage | null> =>

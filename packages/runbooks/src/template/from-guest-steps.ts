@@ -111,7 +111,6 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, read
       'POST /nodes/{node}/{kind}/{vmid}/clone',
       { node, kind: 'qemu', vmid: source.vmid },
       {
-        node,
         asRoot: needsRootToCopy(config),
         parameters: { newid: id, name, full: '1', ...(cloneNotes !== null && { description: cloneNotes }) },
         task: { types: ['qmclone'], id: String(source.vmid) },

@@ -144,19 +144,12 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
   const remove = pveshAct(
     'DELETE /nodes/{node}/{kind}/{vmid}',
     { node, kind: 'qemu', vmid: allocatedVmid },
-    {
-      node,
-      parameters: { purge: '1' },
-      task: { types: ['qmdestroy'], id: text`${allocatedVmid}` },
-    },
+    { parameters: { purge: '1' }, task: { types: ['qmdestroy'], id: text`${allocatedVmid}` } },
   )
   const stop = pveshAct(
     'POST /nodes/{node}/{kind}/{vmid}/status/stop',
     { node, kind: 'qemu', vmid: allocatedVmid },
-    {
-      node,
-      task: { types: ['qmstop'], id: text`${allocatedVmid}` },
-    },
+    { task: { types: ['qmstop'], id: text`${allocatedVmid}` } },
   )
   // The clone inherits the protection, and could not be removed again.
   const isProtected = isSettingEnabled(readings.config, 'protection')
@@ -178,7 +171,6 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
         'POST /nodes/{node}/{kind}/{vmid}/clone',
         { node, kind: 'qemu', vmid },
         {
-          node,
           parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
           asRoot: needsRootToCopy(readings.config),
           task: { types: ['qmclone'], id: String(vmid) },
@@ -207,7 +199,6 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
         'POST /nodes/{node}/qemu/{vmid}/config',
         { node, vmid: allocatedVmid },
         {
-          node,
           parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
           task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
         },
@@ -227,10 +218,7 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
       act: pveshAct(
         'POST /nodes/{node}/{kind}/{vmid}/status/start',
         { node, kind: 'qemu', vmid: allocatedVmid },
-        {
-          node,
-          task: { types: ['qmstart'], id: text`${allocatedVmid}` },
-        },
+        { task: { types: ['qmstart'], id: text`${allocatedVmid}` } },
       ),
       isAlreadyDone: async (pve) => !(await isOff(pve)),
       verify: async (pve) => ((await isOff(pve)) ? say('template.test-off') : null),

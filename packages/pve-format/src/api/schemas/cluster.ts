@@ -45,54 +45,14 @@ export const Resource = z.object({
 })
 
 /** The types that PVE 8 and 9 send; `template` and `shared` are 0 or 1. */
-const plainResource = {
-  ...kinds('string', [
-    'id',
-    'type',
-    'status',
-    'node',
-    'name',
-    'lock',
-    'tags',
-    'pool',
-    'hastate',
-    'level',
-    'host-arch',
-    'storage',
-    'plugintype',
-    'content',
-    'sdn',
-    'network',
-    'network-type',
-    'protocol',
-    'zone-type',
-  ]),
-  ...kinds('number', [
-    'vmid',
-    'template',
-    'cpu',
-    'maxcpu',
-    'mem',
-    'maxmem',
-    'memhost',
-    'disk',
-    'maxdisk',
-    'netin',
-    'netout',
-    'diskread',
-    'diskwrite',
-    'uptime',
-    'cgroup-mode',
-    'shared',
-  ]),
-}
+const plainResource = Object.fromEntries(
+  Object.entries(Resource.shape).map(
+    ([key, schema]) => [key, schema.safeParse('a').success ? 'string' : 'number'] as const,
+  ),
+)
 
 /** All rows of /cluster/resources: thousands of them in a large cluster, every few seconds. */
 export const Resources = fastTolerantList(plainResource, Resource)
-
-function kinds<K extends 'string' | 'number'>(kind: K, keys: readonly string[]): Record<string, K> {
-  return Object.fromEntries(keys.map((key) => [key, kind]))
-}
 
 /** One row of /cluster/status: the cluster (absent on a standalone node) or a node. */
 const ClusterStatusRow = z.object({

@@ -275,7 +275,6 @@ export const backupAct = (
     'POST /nodes/{node}/vzdump',
     { node },
     {
-      node,
       parameters: { vmid, ...options },
       shell: ['vzdump', String(vmid), ...optionWords(options)],
       task: { types: ['vzdump'], id: String(vmid) },

@@ -321,7 +321,6 @@ export function restoreStep(
       'POST /nodes/{node}/{kind}',
       { node: at, kind },
       {
-        node: at,
         parameters:
           kind === 'qemu' ? { vmid, archive, ...place } : { vmid, ostemplate: archive, restore: true, ...place },
         shell:
@@ -364,7 +363,6 @@ export function restoreStep(
           'DELETE /nodes/{node}/{kind}/{vmid}',
           { node: at, kind, vmid },
           {
-            node: at,
             parameters: { purge: true },
             shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
             task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },

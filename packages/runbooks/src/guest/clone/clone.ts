@@ -227,7 +227,6 @@ function copyStep(
       'POST /nodes/{node}/{kind}/{vmid}/clone',
       { node, kind, vmid },
       {
-        node,
         parameters: { newid: made.vmid, ...options },
         shell: [
           tool(kind),
@@ -262,7 +261,6 @@ function copyStep(
           'DELETE /nodes/{node}/{kind}/{vmid}',
           { node: made.node, kind, vmid: made.vmid },
           {
-            node: made.node,
             parameters: { purge: true },
             shell: [tool(kind), 'destroy', String(made.vmid), '--purge', '1'],
             task: { types: ['qmdestroy', 'vzdestroy'], id: String(made.vmid) },
@@ -369,11 +367,7 @@ const startStep = ({ node, kind, vmid }: GuestNow, remark: TranslatableMessage |
   act: pveAct(
     'POST /nodes/{node}/{kind}/{vmid}/status/start',
     { node, kind, vmid },
-    {
-      node,
-      shell: [tool(kind), 'start', String(vmid)],
-      task: { types: ['qmstart', 'vzstart'], id: String(vmid) },
-    },
+    { shell: [tool(kind), 'start', String(vmid)], task: { types: ['qmstart', 'vzstart'], id: String(vmid) } },
   ),
   effects: [{ kind: 'starts-guest', node, guest: null }],
   isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.status === 'running',

@@ -46,7 +46,6 @@ export function createGuestStep(making: Making): Step {
       'POST /nodes/{node}/{kind}',
       { node, kind },
       {
-        node,
         parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
         asRoot,
         task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
@@ -74,7 +73,6 @@ export function createGuestStep(making: Making): Step {
           'DELETE /nodes/{node}/{kind}/{vmid}',
           { node, kind, vmid: allocatedVmid },
           {
-            node,
             parameters: { purge: '1' },
             task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
           },
@@ -100,10 +98,7 @@ export const startNewGuestStep = ({
   act: pveshAct(
     'POST /nodes/{node}/{kind}/{vmid}/status/start',
     { node, kind, vmid: allocatedVmid },
-    {
-      node,
-      task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` },
-    },
+    { task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` } },
   ),
   effects: [{ kind: 'starts-guest', node, guest: null }],
   isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.status === 'running',
@@ -129,11 +124,7 @@ export function growNewDiskStep({
     act: pveshAct(
       'PUT /nodes/{node}/{kind}/{vmid}/resize',
       { node, kind: 'qemu', vmid: allocatedVmid },
-      {
-        node,
-        parameters: { disk: place, size: `${wanted}G` },
-        task: { types: ['resize'], id: text`${allocatedVmid}` },
-      },
+      { parameters: { disk: place, size: `${wanted}G` }, task: { types: ['resize'], id: text`${allocatedVmid}` } },
     ),
     isAlreadyDone: async (pve) => (await size(pve)) >= wanted * gib,
     verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),

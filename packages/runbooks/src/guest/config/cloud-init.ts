@@ -60,10 +60,7 @@ export const regenerateCloudInitStep = (guest: GuestNow): Step => ({
   act: pveAct(
     'PUT /nodes/{node}/qemu/{vmid}/cloudinit',
     { node: guest.node, vmid: guest.vmid },
-    {
-      node: guest.node,
-      shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
-    },
+    { shell: ['qm', 'cloudinit', 'update', String(guest.vmid)] },
   ),
   retry: retryAfterCleanUp(guest),
   async verify(pve) {

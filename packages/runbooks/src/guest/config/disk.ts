@@ -191,7 +191,6 @@ export const growAct = (
     'PUT /nodes/{node}/{kind}/{vmid}/resize',
     { node, kind, vmid },
     {
-      node,
       parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
       shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
       task: { types: ['resize'], id: String(vmid) },

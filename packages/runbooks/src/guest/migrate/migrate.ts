@@ -236,7 +236,6 @@ export function migrateStep(
       'POST /nodes/{node}/{kind}/{vmid}/migrate',
       { node, kind, vmid },
       {
-        node,
         parameters,
         shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
         task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },

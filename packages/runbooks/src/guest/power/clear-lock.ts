@@ -210,12 +210,7 @@ function clearAct({ digest }: LockReadings, { kind, node, vmid, lock }: GuestNow
   return pveAct(
     'PUT /nodes/{node}/{kind}/{vmid}/config',
     { node, kind: 'qemu', vmid },
-    {
-      node,
-      parameters: { delete: 'lock', skiplock: true, digest },
-      shell: ['qm', 'unlock', String(vmid)],
-      asRoot: true,
-    },
+    { parameters: { delete: 'lock', skiplock: true, digest }, shell: ['qm', 'unlock', String(vmid)], asRoot: true },
   )
 }
 

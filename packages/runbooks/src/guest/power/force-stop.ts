@@ -179,7 +179,6 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
       'POST /nodes/{node}/{kind}/{vmid}/status/stop',
       { node, kind, vmid },
       {
-        node,
         parameters: { 'overrule-shutdown': true },
         shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
         task: { types: ['qmstop', 'vzstop'], id: String(vmid) },

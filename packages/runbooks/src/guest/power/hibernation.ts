@@ -73,11 +73,7 @@ function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNo
     act: pveAct(
       'PUT /nodes/{node}/{kind}/{vmid}/config',
       { node, kind, vmid },
-      {
-        node,
-        parameters: { delete: 'vmstate', digest },
-        shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'],
-      },
+      { parameters: { delete: 'vmstate', digest }, shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'] },
     ),
     change: [
       { what: 'vmstate', from: volume, to: null },

@@ -131,7 +131,6 @@ const withDebugLog = (start: Step, { node, vmid }: GuestNow): Step => ({
     'POST /nodes/{node}/{kind}/{vmid}/status/start',
     { node, kind: 'lxc', vmid },
     {
-      node,
       parameters: { debug: 1 },
       shell: ['pct', 'start', String(vmid), '--debug'],
       task: { types: ['vzstart'], id: String(vmid) },

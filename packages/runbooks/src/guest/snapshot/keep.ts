@@ -44,10 +44,7 @@ export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotRe
         act: pveshAct(
           'PUT /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/config',
           { node, kind, vmid, snapname: name },
-          {
-            node,
-            parameters: { description },
-          },
+          { parameters: { description } },
         ),
         change: [{ what: 'description', from, to: description }],
         isAlreadyDone: isKept,

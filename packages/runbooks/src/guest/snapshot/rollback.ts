@@ -171,7 +171,6 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
       'POST /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/rollback',
       { ...guest, snapname: name },
       {
-        node: guest.node,
         parameters: start ? { start: true } : {},
         shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
         task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
@@ -206,10 +205,7 @@ function replicateStep(guest: GuestNow, { id, target }: Pick<ReplicationNow, 'id
     act: pveAct(
       'POST /nodes/{node}/replication/{id}/schedule_now',
       { node: guest.node, id },
-      {
-        node: guest.node,
-        shell: ['pvesr', 'schedule-now', id],
-      },
+      { shell: ['pvesr', 'schedule-now', id] },
     ),
     isAlreadyDone: async () => false,
     capture: syncedAt,

@@ -161,7 +161,6 @@ export function takeStep(guest: GuestNow, { name, description, memory, within = 
     id: 'take',
     title: say('snapshot.step-take'),
     act: pveAct('POST /nodes/{node}/{kind}/{vmid}/snapshot', guest, {
-      node: guest.node,
       parameters: {
         snapname: name,
         ...(description !== '' && { description }),
@@ -209,7 +208,6 @@ const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
     'DELETE /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}',
     { ...guest, snapname: name },
     {
-      node: guest.node,
       parameters: force ? { force: true } : {},
       shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
       task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),

@@ -19,7 +19,7 @@ export function unprotectStep({ kind, node, vmid, plannedVmid }: Subject, title:
     act: pveshAct(
       'PUT /nodes/{node}/{kind}/{vmid}/config',
       { node, kind, vmid: plannedVmid },
-      { node, parameters: { delete: 'protection' } },
+      { parameters: { delete: 'protection' } },
     ),
     isAlreadyDone: isFree,
     verify: async (pve) => ((await isFree(pve)) ? null : say('template.changed', { option: 'protection' })),

@@ -95,10 +95,10 @@ export function writeInterface({ node, name, type, from, to }: InterfaceWrite): 
 }
 
 export const removeInterface = (node: string, name: string): PveAct =>
-  pveshAct('DELETE /nodes/{node}/network/{iface}', { node, iface: name }, { node })
+  pveshAct('DELETE /nodes/{node}/network/{iface}', { node, iface: name })
 
 export const reloadNetwork = (node: string): PveAct =>
-  pveshAct('PUT /nodes/{node}/network', { node }, { node, task: { types: ['srvreload'], id: 'networking' } })
+  pveshAct('PUT /nodes/{node}/network', { node }, { task: { types: ['srvreload'], id: 'networking' } })
 
 /** PVE sorts lists of ports. */
 const sameText = (a: string | undefined, b: string | undefined) =>

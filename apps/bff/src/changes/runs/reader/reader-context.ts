@@ -1,5 +1,11 @@
-import type { CallArgs } from '@steward/contracts/schemas'
-import { PveError, type PveApi, type CallName, type CallReply } from '@steward/pve-client'
+import {
+  PveError,
+  type CallArgs,
+  type CallOptions,
+  type PveApi,
+  type CallName,
+  type CallReply,
+} from '@steward/pve-client'
 import type { GuestNow, ExternalClient, PveReader, CallTarget } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'

@@ -61,7 +61,6 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
           'POST /nodes/{node}/{kind}/{vmid}/clone',
           { node, kind: 'qemu', vmid },
           {
-            node,
             parameters: { newid: text`${made}`, full: true },
             shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
             task: { types: ['qmclone'], id: String(vmid) },
@@ -77,10 +76,7 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
             pveAct(
               'DELETE /nodes/{node}/{kind}/{vmid}',
               { node, kind: 'qemu', vmid: made },
-              {
-                node,
-                task: { types: ['qmdestroy'], id: text`${made}` },
-              },
+              { task: { types: ['qmdestroy'], id: text`${made}` } },
             ),
           verify: async (pve) => ((await pve.guest.find(known(made))) === null ? null : says('still-there')),
         },
@@ -92,7 +88,6 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
           'POST /nodes/{node}/qemu/{vmid}/config',
           { node, vmid: made },
           {
-            node,
             parameters: { cipassword: text`${password}` },
             shell: ['qm', 'set', text`${made}`, '--cipassword', text`${password}`],
             task: { types: ['qmconfig'], id: text`${made}` },
@@ -108,12 +103,7 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
         act: pveAct(
           'POST /nodes/{node}/qemu/{vmid}/config',
           { node: nodeThere, vmid: note },
-          {
-            at,
-            node: nodeThere,
-            parameters: { description: text`copied to ${made}` },
-            task: { types: ['qmconfig'], id: String(note) },
-          },
+          { at, parameters: { description: text`copied to ${made}` }, task: { types: ['qmconfig'], id: String(note) } },
         ),
         verify: async (pve) => ((await notes(pve)) === `copied to ${known(made)}` ? null : says('no-note')),
         undo: {
@@ -124,7 +114,6 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
               { node: nodeThere, vmid: note },
               {
                 at,
-                node: nodeThere,
                 parameters: notesThere === null ? { delete: 'description' } : { description: notesThere },
                 task: { types: ['qmconfig'], id: String(note) },
               },

@@ -16,11 +16,7 @@ const clone = (node: string, source: Parameters<typeof text>[1], newid: Paramete
   pveAct(
     'POST /nodes/{node}/{kind}/{vmid}/clone',
     { node, kind: 'qemu', vmid: source ?? 0 },
-    {
-      node,
-      parameters: { newid: text`${newid ?? 0}`, full: true },
-      task: { types: ['qmclone'], id: text`${source ?? 0}` },
-    },
+    { parameters: { newid: text`${newid ?? 0}`, full: true }, task: { types: ['qmclone'], id: text`${source ?? 0}` } },
   )
 const nodeOf = async (pve: PveReader, vmid: number) => ({ node: (await pve.guest.find(vmid))?.node ?? '' })
 
