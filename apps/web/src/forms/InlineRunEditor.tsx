@@ -2,6 +2,7 @@ import { type RunbookId, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { useT } from '../messages/index.ts'
 import { EditorFrame, RowPlan } from '../row-editor/index.ts'
+import { cx } from '../ui/index.ts'
 import type { FormValues } from './form-context.ts'
 import { RowForm, type RowFormState } from './RowForm.tsx'
 
@@ -73,7 +74,7 @@ function BeforeAndAfter({ changes }: Pick<RowFormState, 'changes'>) {
       </thead>
       <tbody>
         {changes.map(({ label, before, after }) => (
-          <tr key={label} className="border-t border-line">
+          <tr key={label} className={cx('border-t border-line', before === after && 'max-lg:hidden')}>
             <th scope="row">{label}</th>
             <td className="text-ink-3">{before}</td>
             <td className={before === after ? 'text-ink-3' : 'font-semibold'}>{after}</td>

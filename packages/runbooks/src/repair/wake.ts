@@ -24,7 +24,8 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
     {
       id: 'wake',
       title: say('wake.step', { node }),
-      act: pveAct('POST /nodes/{node}/wakeonlan', { node }),
+      // Another node sends the packet.
+      act: pveAct('POST /nodes/{node}/wakeonlan', { node }, { node: null }),
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
       isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
       explainFailure: ({ words }) => (/no wake on LAN MAC/i.test(words) ? say('wake.no-address', { node }) : null),

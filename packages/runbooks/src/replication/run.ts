@@ -1,8 +1,7 @@
 import type { ReplicationJob } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineOperation, listChecks, say, type PveReader } from '../resource/index.ts'
-import type { Step } from '../step.ts'
+import { block, defineOperation, listChecks, say, type PveReader, type Step } from '../resource/index.ts'
 import { jobId, replicationResource, stored, titleParams, vmidOf } from './resource.ts'
 
 /** Runs a job now. A long transfer is not waited for, because that would block other changes of the guest. */

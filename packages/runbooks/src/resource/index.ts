@@ -3,6 +3,7 @@ export { block, listChecks, ok, warn, type Permission } from '../define-runbook.
 export type { PveReader } from '../pve-reader.ts'
 export { say } from '../say.ts'
 export { listNames } from '../shared/list-names.ts'
+export type { Step } from '../step.ts'
 export { defineResource, type ListView } from './define-resource.ts'
 export { readEntry, type Entry } from './entries.ts'
 export { calendarEvent, comment, describeCalendarEvent } from './fields.ts'

@@ -328,7 +328,7 @@ export const run = {
   'downtime-maybe': 'Possible downtime',
   'data-none': 'No data is changed',
   'data-identity': 'SSH host keys, machine-id and Cloud-Init state are deleted',
-  'data-settings': 'Settings of the node are replaced',
+  'data-settings': 'Settings are removed or replaced',
   'data-unsaved-work': 'Unsaved data in the guest is lost',
   'data-old-backups': 'Older backups are deleted',
   'data-if-rolled-back': 'After a rollback, data written during the update is lost',

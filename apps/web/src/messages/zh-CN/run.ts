@@ -306,7 +306,7 @@ export const run = translationOf<typeof english>()({
   'downtime-maybe': '可能中断',
   'data-none': '不更改任何数据',
   'data-identity': '将删除 SSH 主机密钥、machine-id 和 Cloud-Init 状态',
-  'data-settings': '节点的设置会被替换',
+  'data-settings': '设置将被移除或替换',
   'data-unsaved-work': '客户机内未保存的数据会丢失',
   'data-old-backups': '会删除较旧的备份',
   'data-if-rolled-back': '如发生回滚，更新期间写入的数据会丢失',

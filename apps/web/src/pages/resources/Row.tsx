@@ -71,12 +71,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
           </p>
         )}
       </div>
-      <div
-        className={cx(
-          'flex flex-wrap items-baseline gap-x-3.5 text-ink-2 max-md:col-span-2',
-          !row.state && 'md:col-span-2',
-        )}
-      >
+      <div className={cx('text-ink-2 max-md:col-span-2', !row.state && 'md:col-span-2')}>
         {row.meaning.map((part) => translateRunMessage(t, part)).join(' · ')}
         {guests.length > 0 && !owner && <GuestLinks guests={guests} />}
       </div>
