@@ -22,8 +22,9 @@ export function EditorFrame({ fields, comparison, children, onClose }: Props) {
     frame.current?.scrollIntoView({ block: 'nearest' })
   }, [])
   const press = (event: KeyboardEvent) => {
+    if (event.nativeEvent.isComposing) return
     if (event.key === 'Escape') onClose()
-    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.nativeEvent.isComposing) return
+    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return
     event.preventDefault()
     document.forms.namedItem(formId)?.requestSubmit()
   }

@@ -30,7 +30,8 @@ export const poolResource = defineResource({
   form: {
     titles: { create: 'pool.add', edit: 'pool.edit' },
     id: text({ label: 'pool.name', max: 100, pattern: /^[\w.-]+(\/[\w.-]+){0,2}$/, rule: say('pool.name-rule') }),
-    fields: { comment: comment().optional() },
+    // PVE drops the comment "0", which is false in Perl.
+    fields: { comment: comment({ pattern: /^(?!0$)\P{Cc}+$/u, rule: say('pool.comment-rule') }).optional() },
   },
   async read(id, pve) {
     const [pools, acl] = await Promise.all([pve.get('/pools'), pve.get('/access/acl')])

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import type { StoredSettings } from '@steward/pve-format'
+import { maskedValue, type StoredSettings } from '@steward/pve-format'
 import { pveshAct, withDigest, type PveAct } from '../acts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -47,8 +47,9 @@ export function entryStep(
   const { id, from, to } = change
   const keys = changedKeys(list, change)
   const isEdit = from !== null && to !== null
-  // A removal also loses settings that were added since the plan.
-  const matters = (key: string) => compared?.includes(key) ?? (to === null || keys.includes(key))
+  // A removal also loses settings that were added since the plan, and an empty new entry must not be somebody else's.
+  const matters = (key: string) =>
+    compared?.includes(key) ?? (to === null || keys.includes(key) || (from === null && keys.length === 0))
   const read = (pve: PveReader) => readEntry(list, id, pve)
   const isIn =
     (expected: StoredSettings | null, counts = matters) =>
@@ -86,6 +87,9 @@ export function entryStep(
         ...digest,
       },
     },
+    ...(keys.some((key) => from?.[key] === maskedValue) && {
+      undo: { notPossible: say('storage-edit.undo-password') },
+    }),
     ...overrides,
   }
 }

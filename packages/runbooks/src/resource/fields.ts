@@ -3,7 +3,7 @@ import { suggestCalendarEvent } from '@steward/pve-format'
 import { text, type FieldOptions } from '../form/fields.ts'
 import { say } from '../say.ts'
 
-export const comment = (options: FieldOptions = {}) =>
+export const comment = (options: Parameters<typeof text>[0] = {}) =>
   text({ label: 'resource.comment', min: 1, max: 200, pattern: /^\P{Cc}+$/u, ...options })
 
 const day = '(mon|tue|wed|thu|fri|sat|sun)'

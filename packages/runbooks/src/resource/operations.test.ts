@@ -1,3 +1,4 @@
+import { maskedValue } from '@steward/pve-format'
 import { assert, expect, test } from 'vitest'
 import { block, listChecks, warn } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
@@ -36,7 +37,7 @@ const users = defineResource({
   checks: ({ from, to }, { jobs }) =>
     listChecks(
       jobs > 0 && !to && warn('jobs', say('job.undo')),
-      !from && to?.['comment'] === 'legacy' && block('old', say('rule.wrong')),
+      !from && (jobs > 0 || to?.['comment'] === 'legacy') && block('old', say('rule.wrong')),
     ),
   usedBy: async (_, pve) => (await pve.get('/access/acl')).map(({ path }) => path),
 })
@@ -93,6 +94,7 @@ test.each([
   ['edit', 'another setting is edited', mia({ enable: 0 }), null],
   ['create', 'another entry takes the ID', mia(), 'put-back.changed'],
   ['remove', 'a setting is added', mia({ email: 'mia@example.org' }), 'put-back.changed'],
+  ['remove', 'a warning applies', { ...mia(), jobs: { nightly: {} } }, 'put-back.changed'],
   ['remove', 'the entry comes into use', used, 'resource.in-use'],
 ] as const)('the guard of %s if %s after the plan', async (verb, _, later, key) => {
   const { step } = await plan(verb, { comment: 'mine' }, verb === 'create' ? nobody : mia())
@@ -128,6 +130,17 @@ test('the undo of an edit is verified by its own settings, whatever else was com
   const { undo } = entryStep(users, change, { title: say('job.step'), compared: ['comment', 'enable'] })
   assert(typeof undo === 'object' && 'act' in undo)
   expect(await undo.verify(readerFor(mia({ enable: 0 })), null)).toBeNull()
+})
+
+test('a setting whose password was masked is not written back', () => {
+  const step = entryStep(users, { id: 'mia', from: { options: maskedValue }, to: {} }, { title: say('job.step') })
+  expect(step.undo).toEqual({ notPossible: { key: 'storage-edit.undo-password' } })
+})
+
+test('undo does not add an entry that a check has come to block', async () => {
+  const { undo } = await plan('remove', {}, mia())
+  const reason = await undo.guard?.(readerFor({ ...nobody, jobs: { nightly: {} } }))
+  expectReason(reason ? [reason] : [], 'rule.wrong')
 })
 
 test.each(resources)('the calls of $kind have effects, or a reason for none', ({ path, entryPath, noEffects }) => {

@@ -79,7 +79,7 @@ export function changePermissions(resource: Resource, change: EntryChange, readi
   return [...own, ...(resource.permissions?.(change, readings) ?? [])]
 }
 
-/** `entryStep`, with the resource's checks for an entry that is removed, or that an undo removes or adds. */
+/** `entryStep`, which repeats the resource's checks before a removal and before an undo. */
 export function changeStep(
   resource: Resource,
   change: EntryChange,
@@ -88,26 +88,33 @@ export function changeStep(
 ): Step {
   const { id, from, to } = change
   const step = entryStep(resource, change, options)
-  const { undo } = step
+  const reverse = { id, from: to, to: from }
+  const concernsIn = (context: unknown, checked = change) =>
+    resource.checks?.(checked, context).filter(({ level }) => level !== 'ok') ?? []
+  const undoObstacleIn = (context: unknown) =>
+    concernsIn(context, reverse).find(({ level }) => level === 'block')?.says ?? null
   const whyNeeded = async (pve: PveReader) => inUse(id, await resource.usedBy?.(id, pve))
-  const undoChecks = (context: unknown) => resource.checks?.({ id, from: to, to: from }, context) ?? []
-  if (!to) {
-    const obstacle = undoChecks(readings).find(({ level }) => level === 'block')
-    return {
-      ...step,
-      guard: async (pve) => (await step.guard?.(pve)) ?? whyNeeded(pve),
-      undo: obstacle && !options.undo ? { notPossible: obstacle.says } : undo,
-    }
+
+  async function beforeRemoval(pve: PveReader) {
+    const confirmed = concernsIn(readings).map((check) => JSON.stringify(check))
+    const isNew = concernsIn(await resource.read?.(id, pve)).some((check) => !confirmed.includes(JSON.stringify(check)))
+    return (await step.guard?.(pve)) ?? (isNew ? say('put-back.changed', { id }) : whyNeeded(pve))
   }
-  if (from || options.undo || typeof undo !== 'object' || !('act' in undo)) return step
-  // An undo shows no plan, so nobody would see a warning.
-  async function guard(pve: PveReader) {
-    const hasWarning = undoChecks(await resource.read?.(id, pve)).some(
-      ({ level, unchecked }) => level !== 'ok' && !unchecked,
+
+  async function beforeUndo(pve: PveReader) {
+    const context = await resource.read?.(id, pve)
+    if (from) return undoObstacleIn(context)
+    // An undo shows no plan, so nobody would see a warning.
+    return (
+      (await whyNeeded(pve)) ??
+      (concernsIn(context, reverse).length > 0 ? say('resource.remove-instead', { id }) : null)
     )
-    return (await whyNeeded(pve)) ?? (hasWarning ? say('resource.remove-instead', { id }) : null)
   }
-  return { ...step, undo: { ...undo, guard } }
+
+  const guarded = to ? step : { ...step, guard: beforeRemoval }
+  if (options.undo || typeof step.undo !== 'object' || !('act' in step.undo)) return guarded
+  const notPossible = undoObstacleIn(readings)
+  return { ...guarded, undo: notPossible ? { notPossible } : { ...step.undo, guard: beforeUndo } }
 }
 
 /** Form values as PVE takes them. */

@@ -13,7 +13,7 @@ export const resources = {
   'resource.still': 'PVE still lists {{id}}',
   'resource.undo-create': 'Removes {{id}}',
   'resource.remove-instead':
-    'Removing {{id}} would now affect more than was added. Remove it from its list to see the plan.',
+    'Removing {{id}} may now affect more than was added. Remove it from its list to see the plan.',
   'resource.state-unread': 'PVE did not give the details',
   'resource.undo-remove': 'Adds {{id}} again with the same settings',
   'resource.changed-since': '{{id}} was changed in the meantime. Undo removes it, with these changes.',
@@ -49,4 +49,5 @@ export const resources = {
   'pool.loses-access': 'Permissions on this pool are deleted, and undo does not restore them: {{names}}',
   'pool.keeps-access': 'Permissions on this pool stay, and would apply to a new one of the same name: {{names}}',
   'pool.jobs-unchecked': 'Backup jobs cannot be checked without Sys.Audit on /. A job for this pool would fail.',
+  'pool.comment-rule': 'One line of up to 200 characters, other than 0',
 } as const

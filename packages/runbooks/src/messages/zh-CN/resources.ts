@@ -15,7 +15,7 @@ export const resources = translationOf<typeof english>()({
   'resource.in-use': '{{id}} 仍在使用中：{{names}}',
   'resource.still': 'PVE 仍列出 {{id}}',
   'resource.undo-create': '移除 {{id}}',
-  'resource.remove-instead': '现在移除 {{id}} 会影响添加之外的内容。请在列表中移除它，以查看计划。',
+  'resource.remove-instead': '现在移除 {{id}} 可能影响添加之外的内容。请在列表中移除它，以查看计划。',
   'resource.state-unread': 'PVE 未提供详细信息',
   'resource.undo-remove': '以相同的设置重新添加 {{id}}',
   'resource.changed-since': '{{id}} 在此期间已被更改。撤销会将其连同这些更改一并移除。',
@@ -49,4 +49,5 @@ export const resources = translationOf<typeof english>()({
   'pool.loses-access': '此资源池上的权限将被删除，撤销也不会恢复：{{names}}',
   'pool.keeps-access': '此资源池上的权限会保留，并将适用于同名的新资源池：{{names}}',
   'pool.jobs-unchecked': '没有 / 上的 Sys.Audit 权限，无法检查备份作业。备份此资源池的作业将会失败。',
+  'pool.comment-rule': '一行文字，最多 200 个字符，不能是 0',
 })
