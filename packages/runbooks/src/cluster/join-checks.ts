@@ -16,11 +16,11 @@ export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, m
   if (margin <= 0) return [block('cluster', say('join.no-majority', { names: silent.join(', ') }))]
   return listChecks(
     ok('cluster', say('join.cluster', { cluster, count: members.length })),
-    password === null
-      ? warn('password', say('join.password-unread', { node: peer }))
-      : password === 'fits'
-        ? ok('password', say('join.password-fits', { node: peer }))
-        : block('password', say('join.password-refused', { node: peer, words: password.words })),
+    password === null && warn('password', say('join.password-unread', { node: peer })),
+    password === 'fits' && ok('password', say('join.password-fits', { node: peer })),
+    password &&
+      password !== 'fits' &&
+      block('password', say('join.password-refused', { node: peer, words: password.words })),
     silent.length > 0 && warn('silent', say('join.silent', { names: silent.join(', ') })),
     qdevice !== null && {
       ...block('qdevice', say('join.qdevice', { host: qdevice })),
@@ -94,11 +94,9 @@ function nodeChecks(joining: JoiningNodeReadings, { peer, versions }: JoinReadin
       : ok('member', say('cluster.alone', { node })),
     guestChecks(joining),
     versionCheck(joining, { peer, versions }),
-    seconds > clockBlocksSec
-      ? block('clock', say('join.clock', { node, seconds }))
-      : seconds > clockWarnsSec
-        ? warn('clock', say('join.clock', { node, seconds }))
-        : ok('clock', say('join.clock-fits', { node })),
+    seconds > clockWarnsSec
+      ? (seconds > clockBlocksSec ? block : warn)('clock', say('join.clock', { node, seconds }))
+      : ok('clock', say('join.clock-fits', { node })),
     reachChecks(joining, peer ?? ''),
     storages.length > 0 && warn('storages', say('join.storages', { node, names: storages.join(', ') })),
     restricted.length > 0 && warn('restricted', say('join.restricted', { node, names: restricted.join(', ') })),

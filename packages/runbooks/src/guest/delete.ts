@@ -88,11 +88,8 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
 function checksFor(readings: Readings, guest: GuestNow, stop = false): RunCheck[] {
   const { protectedNow, tasks, neededBy, strayDisks, uncertainDisks } = readings
   return listChecks(
-    guest.status === 'stopped'
-      ? ok('off', say('delete.off'))
-      : stop
-        ? warn('off', say('delete.stops'))
-        : block('off', say('delete.runs')),
+    guest.status === 'stopped' && ok('off', say('delete.off')),
+    guest.status !== 'stopped' && (stop ? warn('off', say('delete.stops')) : block('off', say('delete.runs'))),
     protectedNow && block('protection', say('delete.protected')),
     tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
     lockChecks(readings, guest),

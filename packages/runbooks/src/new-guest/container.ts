@@ -227,11 +227,9 @@ export const containerCreate = defineRunbook<Input, Readings>({
 function templateChecks(input: Input, { there }: Readings): RunCheck[] {
   const { file, storage } = templateOf(input)
   return listChecks(
-    there
-      ? ok('template', say('new.ct-there', { file, storage }))
-      : input.from === 'list'
-        ? ok('template', say('new.ct-will-load', { file, storage }))
-        : block('template', say('import.not-read', { file })),
+    there || input.from === 'list'
+      ? ok('template', say(there ? 'new.ct-there' : 'new.ct-will-load', { file, storage }))
+      : block('template', say('import.not-read', { file })),
     input.privileged && warn('privileged', say('new.ct-privileged-risk')),
   )
 }

@@ -10,6 +10,7 @@ import { powerStep } from '../guest/power/step.ts'
 import { displayName } from '../shared/guest/read-guest.ts'
 import type { ConfiguredDisk, ConfiguredGuest, GuestNow, NodeLiveness, NodeNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { quorateCheck } from '../shared/quorum.ts'
 import type { Step, Undo } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { ageWithUnit } from '../shared/age.ts'
@@ -193,11 +194,7 @@ function checksFor({ target: name, start }: Input, readings: Readings, guest: Co
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   return listChecks(
     nodeOffCheck(guest.node, life),
-    quorate === null
-      ? warn('quorum', say('check.quorum-unknown'))
-      : quorate
-        ? ok('quorum', say('check.quorum-ok'))
-        : block('quorum', say('check.quorum-lost')),
+    quorateCheck({ quorate }),
     guest.template && start && block('template', say('check.template', { name: guest.name })),
     haCheck(guest),
     diskChecks(readings, guest, name),

@@ -74,13 +74,11 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
       if (apiTokenOf(request) !== null) return listForToken(request, query.cluster)
       requestAuth.require(request)
       return Promise.all(
-        registry
-          .all()
-          .map(async ({ record: { id, name } }) => ({
-            id,
-            name,
-            state: stateFor(await viewerIfSignedIn(request, id)),
-          })),
+        registry.all().map(async ({ record: { id, name } }) => ({
+          id,
+          name,
+          state: stateFor(await viewerIfSignedIn(request, id)),
+        })),
       )
     },
   }

@@ -150,16 +150,7 @@ function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
       warn('after', say('lock.after-migrate')),
     ]
   return listChecks(
-    verdict === 'held-by-task'
-      ? block(
-          'owner',
-          say('lock.held', { lock, type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }),
-        )
-      : verdict === 'left-over-lock' || verdict === 'half-made'
-        ? ok('owner', say('lock.proven', { lock }))
-        : missing.length === 0
-          ? block('owner', say('lock.not-proven', { lock }))
-          : missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : [])),
+    ownerChecks(lock, { verdict, params, missing }),
     readings.elsewhere && block('elsewhere', say('lock.elsewhere', { upid: readings.elsewhere })),
     readings.unasked.length > 0 && block('unasked', say('lock.unasked', { nodes: readings.unasked.join(', ') })),
     quorateCheck(readings),
@@ -280,4 +271,15 @@ function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockRe
         ]
       : []),
   ]
+}
+
+function ownerChecks(
+  lock: string,
+  { verdict, params, missing }: Pick<NonNullable<GuestReadings['stuck']>, 'verdict' | 'params' | 'missing'>,
+): RunCheck[] {
+  const task = { type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }
+  if (verdict === 'held-by-task') return [block('owner', say('lock.held', { lock, ...task }))]
+  if (verdict === 'left-over-lock' || verdict === 'half-made') return [ok('owner', say('lock.proven', { lock }))]
+  if (missing.length === 0) return [block('owner', say('lock.not-proven', { lock }))]
+  return missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : []))
 }
