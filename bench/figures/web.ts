@@ -56,7 +56,7 @@ const pressAndWait = `new Promise((done) => {
     observer.disconnect()
     requestAnimationFrame(() => done(performance.now() - begin))
   }).observe(document.body, { childList: true, subtree: true })
-  ;[...document.querySelectorAll('main a, main button')].find((one) => one.textContent.trim().startsWith('Edit')).click()
+  ;[...document.querySelectorAll('main a, main button')].find((link) => link.textContent.trim().startsWith('Edit')).click()
 })`
 
 /** Measures the time from clicking "Edit" in a guest's hardware list until a field accepts input. */

@@ -11,7 +11,8 @@ export async function runCli(args: readonly string[]): Promise<void> {
   // Package managers may pass on a "--".
   const words = args.filter((arg) => arg !== '--')
   const [first = 'serve'] = words
-  const isKnown = first.startsWith('-') || first === 'help' || program.commands.some((one) => one.name() === first)
+  const isKnown =
+    first.startsWith('-') || first === 'help' || program.commands.some((command) => command.name() === first)
   // Commander would treat an unknown command as an argument of the default command.
   if (!isKnown) exitWithError(new UsageError(`There is no command "${first}". See steward --help.`))
   await program.parseAsync(first === '--version' ? ['version'] : words, { from: 'user' }).catch(exitWithError)
@@ -95,7 +96,7 @@ function createProgram(): Command {
 }
 
 const usageOf = ({ registeredArguments }: Command) =>
-  registeredArguments.map((one) => (one.required ? one.name() : `[${one.name()}]`)).join(' ')
+  registeredArguments.map((argument) => (argument.required ? argument.name() : `[${argument.name()}]`)).join(' ')
 
 /** Turns Commander's "error: lower-case message" into a sentence. */
 const asSentence = (text: string) =>

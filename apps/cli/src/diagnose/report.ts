@@ -94,13 +94,13 @@ function summary({ roots, outcomes }: OneOffDiagnosis, own: CliStrings): string 
 /** Prints the result as JSON. Its strings are sanitized too, because JSON does not escape C1 control characters. */
 export async function formatJsonReport(judgement: OneOffDiagnosis, { locale }: { locale: Locale }): Promise<string> {
   const say = await createRuleTranslator(locale)
-  const one = (finding: DetectedProblem) => ({
+  const toEntry = (finding: DetectedProblem) => ({
     ...finding,
     title: say(`rules:${finding.rule}.title`, finding.params),
     says: say(`rules:${finding.rule}.says`, finding.params),
     detail: say(`rules:${finding.rule}.detail`, finding.params),
   })
-  const findings = judgement.roots.map(({ cause, folded }) => ({ ...one(cause), folded: folded.map(one) }))
+  const findings = judgement.roots.map(({ cause, folded }) => ({ ...toEntry(cause), folded: folded.map(toEntry) }))
   const rest = judgement.outcomes.filter(({ state }) => state === 'not-checked' || state === 'crashed')
   const unseen = judgement.outcomes.flatMap((outcome) =>
     outcome.state === 'ok' || outcome.state === 'found'

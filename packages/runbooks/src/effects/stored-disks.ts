@@ -1,12 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, isDataDisk, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
 import { block, warn } from '../define-runbook.ts'
-import type { StorageTraits } from '../pve-reader.ts'
+import type { SnapshotProperties } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { TakesSpace } from '../effect.ts'
 import type { SafetyContext } from './result.ts'
 
-export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undefined }
+export type StoredDisk = Disk & { storage: string; traits: SnapshotProperties | undefined }
 
 /** The data disks of a configuration that are on a storage, with the properties of that storage. */
 export async function storedDisks(

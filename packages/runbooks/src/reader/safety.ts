@@ -35,7 +35,7 @@ export type ProblemNow = {
 export type ProblemsNow = { open: readonly ProblemNow[]; unchecked: readonly string[] }
 
 /** The properties of a storage that decide what a snapshot there costs. */
-export type StorageTraits = { kind: string; sparse: boolean; chained: boolean; pool: string | null }
+export type SnapshotProperties = { kind: string; sparse: boolean; chained: boolean; pool: string | null }
 
 export type HaNow = {
   /** The node of each resource that HA manages; empty while HA is disarmed. */
@@ -72,7 +72,7 @@ export type SafetyReader = {
   /** The guests that the user may see, with their configurations as they were last read. */
   knownConfigs(): readonly (Pick<GuestNow, 'vmid' | 'kind'> & { values: ConfigValues })[]
   /** The properties of each storage, including those that the user may not see. */
-  storageTraits(): Promise<ReadonlyMap<string, StorageTraits>>
+  storageTraits(): Promise<ReadonlyMap<string, SnapshotProperties>>
   /** The current usage of a node's storages, for which PVE opens them one by one; null in a batch. */
   usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
   /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */

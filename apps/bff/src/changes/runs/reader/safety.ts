@@ -1,7 +1,7 @@
 import { findStoppingNodes } from '@steward/cluster-state'
 import { hasArmedWatchdog } from '@steward/verdicts'
 import type { PveApi } from '@steward/pve-client'
-import type { ClusterReader, HaNow, SafetyReader, StorageTraits, VotesNow } from '@steward/runbooks'
+import type { ClusterReader, HaNow, SafetyReader, SnapshotProperties, VotesNow } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { probeStorage } from '../../../pve/readers/storages/probe.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
@@ -76,7 +76,7 @@ const traitsOf = (row: {
   pool?: unknown
   sparse?: unknown
   'snapshot-as-volume-chain'?: unknown
-}): StorageTraits => ({
+}): SnapshotProperties => ({
   kind: row.type,
   pool: typeof row.pool === 'string' ? row.pool : null,
   sparse: Number(row.sparse ?? 0) === 1,
