@@ -1,2 +1,2 @@
-export { EditorFrame } from './EditorFrame.tsx'
+export { EditorFrame, useEditorControls } from './EditorFrame.tsx'
 export { RowPlan } from './RowPlan.tsx'

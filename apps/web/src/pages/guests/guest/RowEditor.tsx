@@ -1,14 +1,14 @@
 import { type GuestRow, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { serverNow } from '../../../api/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { RowForm, type RowFormState } from '../../../forms/index.ts'
 import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { RowPlan } from '../../../row-editor/index.ts'
+import { RowPlan, useEditorControls } from '../../../row-editor/index.ts'
 import { nextNight } from '../../../runs/index.ts'
-import { Button, cx, UntrustedText } from '../../../ui/index.ts'
+import { cx, UntrustedText } from '../../../ui/index.ts'
 import { CapacityImpact } from './CapacityImpact.tsx'
 import { useMayRun } from './use-guest.ts'
 
@@ -50,7 +50,7 @@ type Moment = (typeof moments)[number]
 
 function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Props & Omit<RowFormState, 'changes'>) {
   const t = useT()
-  const formId = useId()
+  const { formId, press, cancel } = useEditorControls(onClose)
   const column = useRef<HTMLDivElement>(null)
   const mayReboot = useMayRun()('guest-power') && edit.mayWait === true && guest.state === 'running'
   const [chosen, choose] = useState<Moment>('pending')
@@ -64,20 +64,9 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
     if (field instanceof HTMLInputElement) field.select()
     row?.scrollIntoView({ block: 'nearest' })
   }, [])
-  const press = (event: KeyboardEvent) => {
-    if (event.key === 'Escape') onClose()
-    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.nativeEvent.isComposing) return
-    event.preventDefault()
-    document.forms.namedItem(formId)?.requestSubmit()
-  }
   const requested = isTouched || edit.adds ? input : null
   const label =
     moment === 'pending' ? (edit.button ?? t('guestSettings:apply')) : t(`guestSettings:apply-${moment}`, { time })
-  const cancel = (
-    <Button variant="quiet" onClick={onClose}>
-      {t('cancel')}
-    </Button>
-  )
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the fields inside
     <div ref={column} className="contents" onKeyDown={press}>
