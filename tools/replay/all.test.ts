@@ -69,7 +69,7 @@ describe('all recordings', () => {
   test('every guest state is recognized, and no rule crashes on any list', () => {
     let seen = 0
     for (const { name } of lists()) {
-      const { picture: clusterState, outcomes } = createReplayObserver().look({
+      const { clusterState, outcomes } = createReplayObserver().look({
         resources: name,
         series: new RegExp(`^${name}$`),
         node: '',

@@ -45,7 +45,7 @@ describe('a cluster of three', () => {
   test('in the minority, the lost quorum is the only finding, with the absent nodes as its consequences', () => {
     const world = createReplayObserver()
     world.look(of('cl-minority-from-pve2', 'pve2'))
-    const { findings, picture: clusterState } = world.look(of('cl-minority2-from-pve2', 'pve2'))
+    const { findings, clusterState } = world.look(of('cl-minority2-from-pve2', 'pve2'))
     expect(confirmedFindings(findings).map(findingSummary)).toEqual([
       'critical quorum-lost cluster/quorum',
       'critical node-offline node/pve3, under quorum-lost',
@@ -78,7 +78,7 @@ describe('a cluster of three', () => {
 
   test('corosync stopped on one node: a split, and no wrong count where the queried node did not list its peers', () => {
     // Only the HA status of pve2 was recorded, so the present nodes are unknown.
-    const { findings, picture: clusterState } = createReplayObserver().look(
+    const { findings, clusterState } = createReplayObserver().look(
       of('cl-corosync-stopped-pve4-from-pve2', 'pve2', {
         others: [{ node: 'pve4', series: /^cl-corosync-stopped-pve4-from-pve4-/ }],
       }),
@@ -92,9 +92,7 @@ describe('a cluster of three', () => {
   })
 
   test('corosync stopped, queried through that node: it reports all others as online, and is not trusted', () => {
-    const { findings, picture: clusterState } = createReplayObserver().look(
-      of('cl-corosync-stopped-pve4-from-pve4', 'pve4'),
-    )
+    const { findings, clusterState } = createReplayObserver().look(of('cl-corosync-stopped-pve4-from-pve4', 'pve4'))
     expect(clusterState.quorum).toMatchObject({ state: 'lost', present: null, needed: 2 })
     expect(findings.map(findingSummary)).toContain('critical quorum-lost cluster/quorum')
   })
@@ -114,7 +112,7 @@ describe('a cluster of three', () => {
   })
 
   test('a removed node whose guests are still listed is a ghost, not an absent node', () => {
-    const { findings, picture: clusterState } = createReplayObserver().look(of('cl-after-delnode-from-pve2', 'pve2'))
+    const { findings, clusterState } = createReplayObserver().look(of('cl-after-delnode-from-pve2', 'pve2'))
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-ghost node/pve4')
     expect(lines.join()).not.toContain('node-offline')
@@ -133,7 +131,7 @@ describe('a cluster of two, one of which dies', () => {
   test('in the first seconds PVE does not know yet; then quorum and node are one finding', () => {
     const world = createReplayObserver()
     expect(world.look(dying('before')).findings.map(findingSummary).join()).not.toMatch(/quorum-lost|node-offline/)
-    expect(world.look(dying('t001')).picture.quorum.state).toBe('quorate')
+    expect(world.look(dying('t001')).clusterState.quorum.state).toBe('quorate')
     const { findings } = world.look(dying('t006'))
     expect(findings.map(findingSummary)).toContain('critical node-offline node/pve3, under quorum-lost')
     expect(confirmedFindings(findings).map(findingSummary)).toContain('critical quorum-lost cluster/quorum')
@@ -154,7 +152,7 @@ describe('a cluster of two, one of which dies', () => {
   test('with expected votes set to 1 the node is quorate, although the status call still says no', () => {
     const world = createReplayObserver()
     for (const step of ['before', 't360', 'expected1-t01']) world.look(dying(step))
-    const { findings, picture: clusterState } = world.look(dying('expected1-t40'))
+    const { findings, clusterState } = world.look(dying('expected1-t40'))
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', statusIsStale: true, expectedLowered: true })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning expected-votes-lowered cluster/expected-votes')
@@ -165,7 +163,7 @@ describe('a cluster of two, one of which dies', () => {
   test('after delnode one node alone has its quorum, and the removed one is a ghost', () => {
     const world = createReplayObserver()
     world.look(dying('before'))
-    const { findings, picture: clusterState } = world.look(dying('after-delnode-t08'))
+    const { findings, clusterState } = world.look(dying('after-delnode-t08'))
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 1, expected: 1 })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-ghost node/pve3')
@@ -177,7 +175,7 @@ describe('a cluster of two, one of which dies', () => {
   })
 
   test('the removed node, powered on again, sees its old cluster without quorum', () => {
-    const { picture: clusterState } = createReplayObserver().look(of('two-node-removed-back-from-pve3', 'pve3'))
+    const { clusterState } = createReplayObserver().look(of('two-node-removed-back-from-pve3', 'pve3'))
     expect(clusterState.quorum).toMatchObject({ state: 'lost', present: 1, expected: 2 })
     expect(clusterState.nodes.get('pve2')?.state).toBe('offline')
   })
@@ -208,21 +206,21 @@ const linesOf = (step: string, more: Partial<RecordedMoment> = {}) => createRepl
 
 describe('two nodes with a QDevice', () => {
   test('without it: reports that one failure stops the cluster', () => {
-    const { findings, picture: clusterState } = linesOf('before')
+    const { findings, clusterState } = linesOf('before')
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, mayFail: 0, qdevice: null })
     expect(findings.map(findingSummary)).toContain('warning two-nodes-without-qdevice cluster/qdevice')
   })
 
   test('connected: three votes, one may fail, no finding', () => {
     for (const step of ['after-setup', 'all-back']) {
-      const { findings, picture: clusterState } = linesOf(step)
+      const { findings, clusterState } = linesOf(step)
       expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 3, expected: 3, mayFail: 1 })
       expect(findings.map(findingSummary)).toEqual([])
     }
   })
 
   test('one node down: still quorate, and the next failure stops the cluster', () => {
-    const { findings, picture: clusterState } = linesOf('node-down-t12')
+    const { findings, clusterState } = linesOf('node-down-t12')
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-offline node/pve11')
@@ -233,7 +231,7 @@ describe('two nodes with a QDevice', () => {
   test('its server gone while both nodes are up: the device is the finding, and no further failure is tolerated', () => {
     // This moment was not recorded. It combines the earlier state of both nodes with the QDevice's state after its
     // server was lost.
-    const { findings, picture: clusterState } = linesOf('all-back', {
+    const { findings, clusterState } = linesOf('all-back', {
       instead: { clusterConfigQdevice: 'qdevice-node-and-qnetd-down-t30-qdevice' },
     })
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
@@ -244,7 +242,7 @@ describe('two nodes with a QDevice', () => {
   })
 
   test('its server and one node gone: no quorum, although the status call still says so', () => {
-    const { findings, picture: clusterState } = linesOf('node-down-t12', {
+    const { findings, clusterState } = linesOf('node-down-t12', {
       instead: {
         clusterStatus: 'qdevice-node-and-qnetd-down-t03-cluster-status',
         clusterHaStatus: 'qdevice-node-and-qnetd-down-t03-ha-status',
@@ -261,14 +259,14 @@ describe('two nodes with a QDevice', () => {
 
   test('only the queried node’s daemon stopped: it reports no QDevice, and no other source knows better', () => {
     // PVE answers `{}`, as in a cluster without a QDevice.
-    const { picture: clusterState } = linesOf('daemon-stopped', {
+    const { clusterState } = linesOf('daemon-stopped', {
       instead: { clusterConfigQdevice: 'qdevice-removed-qdevice' },
     })
     expect(clusterState.quorum).toMatchObject({ state: 'quorate', qdevice: null })
   })
 
   test('removed again: no missing QDevice is reported', () => {
-    const { findings, picture: clusterState } = linesOf('removed')
+    const { findings, clusterState } = linesOf('removed')
     expect(clusterState.quorum.qdevice).toBe(null)
     expect(findings.map(findingSummary).join()).not.toContain('qdevice-disconnected')
   })

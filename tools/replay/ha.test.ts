@@ -113,7 +113,7 @@ describe('guests under HA', () => {
   })
 
   test('maintenance: the node is marked, and its guests move without alarm', () => {
-    const { picture: clusterState, findings } = look('ha-maintenance-w0', 'ha-maintenance-on')
+    const { clusterState, findings } = look('ha-maintenance-w0', 'ha-maintenance-on')
     expect(clusterState.nodes.get('pve6')?.maintenance).toBe(true)
     expect(confirmedFindings(findings).filter(({ rule }) => rule !== 'guest-start-failed')).toEqual([])
   })

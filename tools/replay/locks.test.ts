@@ -115,7 +115,9 @@ describe('a backup', () => {
     world.look(during)
     const look = world.look({ ...during, at: (during.at ?? 0) + 720 })
     expect(locksOf(look)).toEqual([])
-    const task = [...look.picture.tasks.values()].find(({ state, type }) => state === 'running' && type === 'vzdump')
+    const task = [...look.clusterState.tasks.values()].find(
+      ({ state, type }) => state === 'running' && type === 'vzdump',
+    )
     // The node's own list was not recorded at this moment. It has the same task, with the token in the user's name.
     const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '121',
@@ -175,7 +177,7 @@ describe('a migration', () => {
     const world = createReplayObserver()
     world.look(during4)
     const look = world.look({ ...during4, at: responseTimeOf(recordingOf(during4.resources)) + 720 })
-    expect(look.picture.guests.get('521')).toMatchObject({ node: 'pve6', lock: 'migrate' })
+    expect(look.clusterState.guests.get('521')).toMatchObject({ node: 'pve6', lock: 'migrate' })
     expect(locksOf(look)).toEqual([])
     // The new node was not asked. Its only task was the start of the guest, which had ended.
     const reply = await diagnoseStuckFromRecordings(look, {

@@ -25,7 +25,7 @@ function standing(moment: RecordedMoment): ClusterObservation {
 }
 /** The configuration has the same lock as the list. */
 const lockLine = (look: ClusterObservation, vmid: number): Record<string, string> => {
-  const lock = look.picture.guests.get(String(vmid))?.lock ?? null
+  const lock = look.clusterState.guests.get(String(vmid))?.lock ?? null
   return lock === null ? {} : { lock }
 }
 const on = (look: ClusterObservation, runbook: string, vmid: number, status: string, more: PlanOverrides = {}) =>
@@ -69,7 +69,7 @@ describe('a config lock', () => {
     async (lock) => {
       const look = standing(locked('lock-create-status', lock))
       const status = 'lock-create-status'
-      const vmid = Number([...look.picture.guests.values()].find((guest) => guest.lock === lock)?.vmid)
+      const vmid = Number([...look.clusterState.guests.values()].find((guest) => guest.lock === lock)?.vmid)
       const inferred = { qemuStatus: { vmid, status: 'stopped', qmpstatus: 'stopped', lock } }
       expect((await on(look, 'guest-clear-lock', vmid, status, { inferred })).blockedBy).toEqual(['half-made'])
       const removal = await on(look, 'guest-delete', vmid, status, { inferred })

@@ -29,14 +29,14 @@ describe('a storage that hangs', () => {
     expect(world.look(hanging('t060')).findings.map(findingSummary)).toContain(
       'warning node-statistics-stalled node/pve9/statistics',
     )
-    const { findings, picture: clusterState } = world.look(hanging('t300'))
+    const { findings, clusterState } = world.look(hanging('t300'))
     expect(findings.map(findingSummary)).toContain('warning node-statistics-stalled node/pve9/statistics')
     expect([...clusterState.guests.values()].every((guest) => guest.unknown === 'statistics-stalled')).toBe(true)
     expect(findings.map(findingSummary).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
   })
 
   test('five minutes later PVE forgets everything: one finding, even if the cluster status was never read', () => {
-    const { findings, picture: clusterState } = createReplayObserver().look(hanging('t345'))
+    const { findings, clusterState } = createReplayObserver().look(hanging('t345'))
     expect(findings.map(findingSummary)).toEqual(['warning node-statistics-unknown node/pve9/statistics'])
     expect(clusterState.nodes.get('pve9')).toMatchObject({ state: 'unknown', unknown: 'statistics-stalled' })
   })
@@ -135,7 +135,7 @@ describe('a guest whose storage is full', () => {
   test('hibernating onto it leaves the lock "suspending" behind, without an owner', async () => {
     const world = createReplayObserver()
     const look = world.look({ resources: 'lxc-resources', series: /^lxc-resources$/, node: 'pve8' })
-    expect(look.picture.guests.get('801')).toMatchObject({ state: 'running', lock: 'suspending' })
+    expect(look.clusterState.guests.get('801')).toMatchObject({ state: 'running', lock: 'suspending' })
     const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '801',
       answers: ['io-error-suspend-todisk-on-full-config', 'io-error-suspend-todisk-on-full-status'],

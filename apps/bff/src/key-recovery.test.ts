@@ -91,7 +91,7 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
 
 test('the list of sealed values has every store that uses the seal', async () => {
   const { sqlite, seal } = await dataWithSecrets()
-  const source = join(import.meta.dirname, '../..')
+  const source = import.meta.dirname
   const sealing = readdirSync(source, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !/test|lost-secrets|device-keys/.test(name))
     .filter((name) => readFileSync(join(source, name), 'utf8').includes('seal.seal('))

@@ -65,16 +65,16 @@ export function replayApi(
       await clock.sleep(recording.elapsed)
       const refusal = errorStatusOf(recording)
       if (refusal !== null) throw refused(name, recording)
-      return { data: dataOf(name, recording), via: look.picture.guests.get(query.vmid)?.node ?? '' }
+      return { data: dataOf(name, recording), via: look.clusterState.guests.get(query.vmid)?.node ?? '' }
     }) as unknown as PveApi['call'],
   }
 }
 
 export function clusterViewOf(look: ClusterObservation, query: StuckQuery): StuckView {
-  const guest = look.picture.guests.get(query.vmid)
+  const guest = look.clusterState.guests.get(query.vmid)
   return {
     poller: {
-      clusterState: () => look.picture,
+      clusterState: () => look.clusterState,
       readings: () => ({ ...look.readings, ha: query.ha ?? look.readings.ha }),
     },
     view: { access: fullAccess },

@@ -93,7 +93,7 @@ export type Finding = {
 }
 export type ClusterObservation = {
   now: number
-  picture: ClusterState
+  clusterState: ClusterState
   readings: ClusterReadings
   cluster: ClusterStatus
   observed: ObservedSince
@@ -127,7 +127,7 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
       readings.answers = answersOf(moment, now, clusterState)
       clusterState = buildClusterState(readings, clusterState)
       observed = updateObservations(observed, clusterState, now)
-      const parts = ruleInputsOf(sourceOf(moment, { picture: clusterState, readings, now }), observed, newInputCache())
+      const parts = ruleInputsOf(sourceOf(moment, { clusterState, readings, now }), observed, newInputCache())
       const outcomes = runRules(rules, parts, {
         profile,
         now,
@@ -137,7 +137,7 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
       })
       return {
         now,
-        picture: clusterState,
+        clusterState,
         readings,
         cluster: clusterOf(clusterState, now),
         observed,
@@ -248,12 +248,9 @@ function answersOf(moment: RecordedMoment, now: number, clusterState: ClusterSta
   })
 }
 
-type Seen = { picture: ClusterState; readings: ClusterReadings; now: number }
+type Seen = { clusterState: ClusterState; readings: ClusterReadings; now: number }
 
-function sourceOf(
-  moment: RecordedMoment,
-  { picture: clusterState, readings, now }: Seen,
-): Parameters<typeof ruleInputsOf>[0] {
+function sourceOf(moment: RecordedMoment, { clusterState, readings, now }: Seen): Parameters<typeof ruleInputsOf>[0] {
   const gathered = emptyRoundResults()
   const reads = recordedReads.filter(
     (recording) => moment.series.test(recording.name) && responseTimeOf(recording) <= untilOf(moment, now),

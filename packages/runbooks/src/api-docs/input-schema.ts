@@ -2,7 +2,6 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { aliasesOf, apiNamesOf, type Aliases } from '../form/aliases.ts'
 import { fieldOf, type Field } from '../form/fields.ts'
-import { resources } from '../lists/resources.ts'
 import { describeConditions } from './conditions.ts'
 import { describeField, englishOf, joinSentences, unitOf } from './describe-field.ts'
 import { inputExamples } from './examples.ts'
@@ -22,7 +21,7 @@ export function describeInput({ id, form, input }: Pick<Runbook, 'id' | 'form' |
   addNotes(schema, notes)
   const title = form && englishOf(form.title).replace('{{name}}', 'a guest')
   const description = joinSentences([summary ?? schema.description ?? title])
-  const example = inputExamples[id] ?? resources.map(({ examples }) => examples?.inputs[id]).find(Boolean)
+  const example = inputExamples[id]
   return { ...schema, description, ...(example && { examples: [example] }) }
 }
 

@@ -113,7 +113,7 @@ export const settingsRevert = defineRunbook<Input, Readings>({
         title: say(from === null ? 'put-back.step-add' : to === null ? 'put-back.step-remove' : 'put-back.step', {
           id,
         }),
-        compared: rulesOf(input).keys,
+        ...(from && { compared: rulesOf(input).keys }),
         ...(readings.rules?.length && { undo: { notPossible: say('put-back.undo-rules') } }),
         ...(losesId && { undo: { notPossible: say('put-back.undo-id') } }),
       }),

@@ -13,7 +13,7 @@ test.each([
   ]
   const context = {
     api: () => ({ call: async () => ({ data }) }),
-    asked: (read: () => unknown) => read(),
+    translateErrors: (read: () => unknown) => read(),
     may: () => true,
   }
   const ha = await safetyReader(context as never, {} as never).ha()
@@ -31,10 +31,13 @@ test.each([
     const status = ['alder', 'beech', 'cedar'].map((name) => ({ type: 'node', name, online: +(name !== 'cedar') }))
     const context = {
       api: () => ({ call: async (name: string) => ({ data: name === 'clusterStatus' ? status : [] }) }),
-      asked: (read: () => unknown) => read(),
+      translateErrors: (read: () => unknown) => read(),
       may: () => true,
       clock: { now: () => 0 },
-      picture: () => ({ nodes: new Map(), quorum: { votes: status.map(({ name }) => ({ node: name, votes: 1 })) } }),
+      clusterState: () => ({
+        nodes: new Map(),
+        quorum: { votes: status.map(({ name }) => ({ node: name, votes: 1 })) },
+      }),
       clusterView: () => ({ poller: { gathered: () => ({}) }, diagnosis: { stoppingNodes: () => known } }),
     }
     const cluster = { votes: async () => ({ needed: 2 }) }

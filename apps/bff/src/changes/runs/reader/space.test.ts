@@ -7,7 +7,12 @@ test('beside a hanging share, the usage comes from the last poll, because PVE wo
     ['pve/nas', { node: 'pve', used: 1, max: 2, free: 1, fault: { reason: 'hangs' } }],
   ])
   const api = vi.fn<() => void>()
-  const reader = spaceReader({ api, asked: (read: () => unknown) => read(), picture: () => ({ storages }) } as never)
+  const reader = spaceReader({
+    api,
+    fetchData: api,
+    translateErrors: (read: () => unknown) => read(),
+    clusterState: () => ({ storages }),
+  } as never)
   expect(await reader.usage({ node: 'pve', storage: 'local' })).toEqual({ used: 90, total: 100, free: 5 })
   expect(api).not.toHaveBeenCalled()
 })

@@ -7,7 +7,7 @@ test('plans learn which backups are protected or damaged, and which storages are
   const poller = { gathered: () => ({ backups: { marksOf: () => ({}) } }), clusterState: () => ({ storages }) }
   const context = {
     api: () => ({ call: async () => ({ data }) }),
-    asked: (read: () => unknown) => read(),
+    fetchData: async () => data,
     clusterView: () => ({ poller, view: { access: { row: { storages: (row: object) => row } } } }),
   }
   const reader = storageReader(context as never, { backups: {}, starts: {} } as never)
