@@ -77,7 +77,7 @@ test.describe('a new owner', () => {
 test.describe('two nodes', () => {
   test.use({ scenario: 'two-nodes' })
 
-  test('a storage and a replication job are edited in place', async ({ page, openSignedIn }) => {
+  test('a storage, a replication job and a pool are edited in place', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/two-nodes/storage/pve1/nas/options')
     await page.getByRole('button', { name: /^Edit.*Backup retention/ }).click()
     await page.getByLabel('Keep monthly').fill('6')
@@ -93,5 +93,12 @@ test.describe('two nodes', () => {
     await page.getByLabel('Schedule').fill('*/5')
     await page.getByRole('button', { name: 'Apply' }).click()
     await expect(job).toContainText('Every 5 minutes')
+
+    await page.goto('/c/two-nodes/cluster/pools')
+    await page.getByRole('button', { name: 'Add pool' }).click()
+    await page.getByLabel('Name').fill('steward-restore-tests')
+    await page.getByRole('group').getByRole('button', { name: 'Add pool' }).click()
+    await page.getByText('Steward’s own (1)').click()
+    await expect(page.getByRole('list', { name: 'Steward’s own' })).toContainText('No guests')
   })
 })

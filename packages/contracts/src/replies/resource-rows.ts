@@ -14,6 +14,7 @@ export const ResourceRow = z.object({
   id: z.string(),
   name: z.string(),
   note: z.string().nullable(),
+  isOwn: z.boolean().describe('Steward has made the entry for itself.'),
   meaning: z.array(TranslatableMessage).describe('What the entry does, in words.'),
   guests: z.array(z.int()).describe('The VMIDs of the guests that it is about.'),
   state: z

@@ -18,6 +18,7 @@ testChecks('pool-remove', only('lab'), [
   ['a backup job selects it', { jobs: { nightly: { pool: 'lab' } } }, 'resource.in-use'],
 ])
 testWarnings('pool-remove', only('lab'), [
+  ['restore tests use it', only('steward-restore-tests'), 'pool.for-tests'],
   ['it has permissions', shared('lab'), 'pool.loses-access'],
   ['it is nested and has permissions', shared('lab/web'), 'pool.keeps-access'],
 ])

@@ -1,5 +1,6 @@
 import { text } from '../form/fields.ts'
 import { block, comment, defineResource, listChecks, listNames, say, warn, type PveReader } from '../resource/index.ts'
+import { testPool } from '../shared/guest/test-copy.ts'
 
 const parentOf = (id: string) => id.split('/').slice(0, -1).join('/')
 
@@ -52,6 +53,7 @@ export const poolResource = defineResource({
     return listChecks(
       !from && to && isOldName && block('name', say('pool.first-letter')),
       !from && to && lacksParent && block('parent', say('pool.no-parent', { parent })),
+      !to && id === testPool && warn('own', say('pool.for-tests')),
       !to && holders.length > 0 && warn('access', permissions),
       !to && !seesJobs && { ...warn('jobs', say('pool.jobs-unchecked')), unchecked: true },
     )
@@ -72,7 +74,7 @@ export const poolResource = defineResource({
       const meaning = [say(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length })]
       if (storages.length > 0) meaning.push(say('pool.storages', { names: listNames(storages) }))
       if (pools.length > 0) meaning.push(say('pool.nested', { names: listNames(pools) }))
-      return { meaning, guests: guests.map(({ vmid }) => vmid) }
+      return { isOwn: id === testPool, meaning, guests: guests.map(({ vmid }) => vmid) }
     },
   },
   examples: {

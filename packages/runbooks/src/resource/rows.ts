@@ -57,6 +57,7 @@ export async function describeList(resource: Resource, context: ListContext): Pr
     settings,
     name: id,
     note: settings['comment'] ?? null,
+    isOwn: false,
     meaning: [],
     guests: [],
     state: null,

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { testVmids } from '../shared/guest/test-copy.ts'
-import { testPool } from './copy.ts'
+import { testPool, testVmids } from '../shared/guest/test-copy.ts'
 import { noQuorum } from '../testing/rows.ts'
 import { archive, backup, disk, gib, managed, now, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'

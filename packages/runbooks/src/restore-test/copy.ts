@@ -2,9 +2,6 @@ import { parseDisks, printProperty, type ConfigValues, type Disk } from '@stewar
 import type { GuestKind } from '@steward/contracts'
 import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 
-/** The only pool in which the token of restore tests may create and remove guests. */
-export const testPool = 'steward-restore-tests'
-
 /**
  * A resource mapping that does not exist. A restore can replace a line but not delete it, and only root may restore
  * a line that names a real device, so devices are pointed here first.

@@ -1,11 +1,11 @@
-import { testVmids } from '../shared/guest/test-copy.ts'
+import { testPool, testVmids } from '../shared/guest/test-copy.ts'
 import { testPermissions, testWrite } from '../testing/writes.ts'
 import { plannedStep, testChecks } from '../testing/tables.ts'
 import { testLocks, testSkipping, testVerify } from '../testing/step-tables.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { archive, backup, stopped, vmConfig } from '../testing/samples.ts'
 import { expect, test } from 'vitest'
-import { testPool, unsafeSettings } from './copy.ts'
+import { unsafeSettings } from './copy.ts'
 import { outcomeOfTest } from './outcome.ts'
 
 const vmid = testVmids.first

@@ -144,3 +144,13 @@ test('a guest that Steward has replaced by its backup has the name of its user',
   await eventually(async () => (await newest('210')).settings['memory'] !== '768', 'the restored settings')
   expect(await newest('210')).toMatchObject({ changes: [{ key: 'memory', from: '768' }], by: { run: run.id } })
 })
+
+test('a pool has versions with their author, and is put back after its removal', async () => {
+  const added = await succeeds('pool-create', { poolid: 'lab', comment: 'Tests' })
+  expect(added.changes).toEqual(['pool'])
+  expect((await newest('lab')).by).toMatchObject({ user: 'root@pam', run: added.id })
+  await byHand('DELETE', '/pools', { poolid: 'lab' })
+  await succeeds('settings-put-back', { kind: 'pool', id: 'lab', lines: linesOf(await newest('lab')) })
+  const { rows } = await world.root.call('listEntries', { params: { cluster, kind: 'pool' } })
+  expect(rows).toMatchObject([{ id: 'lab', note: 'Tests' }])
+})

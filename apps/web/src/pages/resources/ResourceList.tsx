@@ -17,7 +17,7 @@ import {
 import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Loading, SearchBox, WithRunStrings } from '../../ui/index.ts'
+import { Disclosure, Loading, SearchBox, WithRunStrings } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { Row } from './Row.tsx'
 
@@ -66,6 +66,16 @@ function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind
   const shown = rows.filter(({ id, name, note }) =>
     `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
   )
+  const own = shown.filter(({ isOwn }) => isOwn)
+  const ownLabel = t('resources:own', { total: own.length })
+  const hasProblem = (id: string) => problems.some(({ subject }) => subject.id.split('/').includes(id))
+  const listOf = (some: typeof rows, name: string) => (
+    <ul aria-label={name}>
+      {some.map((row) => (
+        <Row key={row.id} {...{ kind, row, editor }} hasProblem={hasProblem(row.id)} />
+      ))}
+    </ul>
+  )
   return (
     <section aria-label={label} className="grid grid-cols-1 pt-3 pb-7 text-sm">
       <ObjectProblems rows={problems} />
@@ -100,16 +110,12 @@ function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind
               : t('resources:none', plural)}
         </p>
       ) : (
-        <ul aria-label={label}>
-          {shown.map((row) => (
-            <Row
-              key={row.id}
-              {...{ kind, row, editor }}
-              hasProblem={problems.some(({ subject }) => subject.id.split('/').includes(row.id))}
-            />
-          ))}
-        </ul>
+        listOf(
+          shown.filter(({ isOwn }) => !isOwn),
+          label,
+        )
       )}
+      {own.length > 0 && <Disclosure summary={ownLabel}>{listOf(own, ownLabel)}</Disclosure>}
     </section>
   )
 }

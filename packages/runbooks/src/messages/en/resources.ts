@@ -50,4 +50,5 @@ export const resources = {
   'pool.keeps-access': 'Permissions on this pool stay, and would apply to a new one of the same name: {{names}}',
   'pool.jobs-unchecked': 'Backup jobs cannot be checked without Sys.Audit on /. A job for this pool would fail.',
   'pool.comment-rule': 'One line of up to 200 characters, other than 0',
+  'pool.for-tests': 'Restore tests need this pool, and fail until they are set up again',
 } as const

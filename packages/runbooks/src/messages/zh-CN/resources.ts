@@ -50,4 +50,5 @@ export const resources = translationOf<typeof english>()({
   'pool.keeps-access': '此资源池上的权限会保留，并将适用于同名的新资源池：{{names}}',
   'pool.jobs-unchecked': '没有 / 上的 Sys.Audit 权限，无法检查备份作业。备份此资源池的作业将会失败。',
   'pool.comment-rule': '一行文字，最多 200 个字符，不能是 0',
+  'pool.for-tests': '恢复测试需要此资源池，在重新设置之前都会失败',
 })

@@ -13,4 +13,5 @@ export const resources = {
   after: 'After',
   yes: 'yes',
   no: 'no',
+  own: 'Steward’s own ({{total}})',
 } as const

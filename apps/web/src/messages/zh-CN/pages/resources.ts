@@ -16,4 +16,5 @@ export const resources = translationOf<typeof english>()({
   after: '之后',
   yes: '是',
   no: '否',
+  own: 'Steward 自用（{{total}}）',
 })
