@@ -1,5 +1,5 @@
 import type { SettingChange, SettingsVersions, VersionSettings } from './replies/index.ts'
-import { resourceCatalog } from './resource-kinds.ts'
+import { isResourceKind, resourceCatalog } from './resource-kinds.ts'
 import type { VersionKind } from './versions.ts'
 
 /** Reconstructs an object's settings as they were just before the version with this ID. */
@@ -17,8 +17,7 @@ export function settingsBefore({ settings, versions }: SettingsVersions, id: num
 /**
  * For each kind of object, a setting that is always present, so that it appears and disappears only with the object.
  */
-export const alwaysPresentSetting: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(Object.entries(resourceCatalog).map(([kind, { idKey }]) => [kind, idKey])),
+const alwaysPresent: Readonly<Record<string, string>> = {
   storage: 'type',
   ha: 'type',
   'ha-rule': 'type',
@@ -26,9 +25,12 @@ export const alwaysPresentSetting: Readonly<Record<string, string>> = {
   user: 'enable',
 }
 
+export const alwaysPresentSettingOf = (kind: string): string =>
+  alwaysPresent[kind] ?? (isResourceKind(kind) ? resourceCatalog[kind].idKey : '')
+
 /** Whether a change of settings created or removed its object. */
 export function addedOrRemoved(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
-  const change = changes.find(({ key }) => key === alwaysPresentSetting[kind])
+  const change = changes.find(({ key }) => key === alwaysPresentSettingOf(kind))
   return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
 }
 

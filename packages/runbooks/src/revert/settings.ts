@@ -1,4 +1,4 @@
-import { alwaysPresentSetting, resourceKinds, type RunCheck, type TranslatableMessage } from '@steward/contracts'
+import { alwaysPresentSettingOf, resourceKinds, type RunCheck, type TranslatableMessage } from '@steward/contracts'
 import { canRevert, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { acceptedJobId, isRootOnlyOption, needsStorageOption } from '../backup-job/job.ts'
@@ -158,8 +158,8 @@ function resourceOf({ kind }: Input): Resource {
 }
 
 const rulesOf = (input: Input) => revertRulesOf(resourceOf(input))
-const wasAdded = ({ kind, lines }: Input) => lines[alwaysPresentSetting[kind] ?? ''] === null
-const wasRemoved = ({ kind, lines }: Input) => typeof lines[alwaysPresentSetting[kind] ?? ''] === 'string'
+const wasAdded = ({ kind, lines }: Input) => lines[alwaysPresentSettingOf(kind)] === null
+const wasRemoved = ({ kind, lines }: Input) => typeof lines[alwaysPresentSettingOf(kind)] === 'string'
 
 const isPossible = (input: Input, now: State, key: string) =>
   canRevert(rulesOf(input).keys, { key, line: input.lines[key] ?? null }, now ?? {}) &&
