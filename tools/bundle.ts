@@ -31,6 +31,16 @@ const sources = [
   'tools/bundle.ts',
   'tools/unused-compiler.cjs',
 ]
+/** Small modules that several programs share. Each combination of programs would otherwise get a file of its own. */
+const chunkGroups = [
+  { name: 'pve-format', test: /packages\/pve-format\/src\/(?!api\/)/ },
+  { name: 'error-messages', test: /packages\/messages\/src\/(?:en\/|zh-CN\/|plurals|index)/ },
+  { name: 'buffers', test: /node_modules\/(?:safer-buffer|safe-buffer|string_decoder)\// },
+  {
+    name: 'utilities',
+    test: /(?:bff|cli|runbooks)\/src\/(?:.*\/)?(?:say|usage|clock|printable-text|ssh-failure|allowed-addresses|file-errors|change\/decisions|change\/exit-status)\.ts$/,
+  },
+]
 const unused = ['@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler']
 
 await rebuildIfChanged(folder, sources, async (digest) => {
@@ -94,6 +104,7 @@ async function bundle(outDir: string, identity: { hash: string }) {
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: '[name]-[hash].js',
+          codeSplitting: { groups: chunkGroups },
           // The code is not minified, so that stack traces keep their lines and names.
           minify: false,
           comments: false,
