@@ -34,9 +34,8 @@ export type SettingEdits = Readonly<Record<string, string | null | undefined>>
 type Row = Readonly<Record<string, unknown>>
 type Reader = Pick<PveReader, 'get'>
 
-/** The paths of a list are checked where it is defined. */
 const getRows = async (pve: Reader, path: string, args = {}): Promise<Row[]> =>
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- paths are checked where the list is defined
   [await pve.get(path as '/storage', args)].flat()
 
 /** PVE's order changes with every call, and a plan must not. */

@@ -96,7 +96,7 @@ export const runBusyError = (id: number) =>
 
 const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
 
-/** Tells a decision that only the run's owner may make from one that its state rules out. */
+/** Distinguishes a decision that only the run's owner may make from one that its state rules out. */
 function refusalOf(record: RunRecord, actor: Actor, what: Decision): AppError {
   const owner = ownerOf(record)
   if (!mayDecide(record, { ...actor, user: owner }, what)) return tooLate()

@@ -27,7 +27,7 @@ type Deps = {
   linkOf: LinkBaseResolver
 }
 
-/** Tells targets about new and resolved problems, and remembers which ones each target knows. */
+/** Notifies targets of new and resolved problems, and remembers which ones each target knows. */
 export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: TargetSender['send']) {
   async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, NotifiedProblem>> {
     const known = recipient.told.get(cluster)
