@@ -200,7 +200,10 @@ planOf('guest-end-task', { input: { vmid, upid: restoring.upid }, tasks: [restor
   calls: [`DELETE /nodes/alder/tasks/${restoring.upid}`],
 })
 
-planOf('guest-backup', { input: { vmid, storage: 'nas' }, 'storage.keepRules': { 'keep-last': 2 } }).declares({
+planOf('guest-backup', {
+  input: { vmid, storage: 'nas' },
+  'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=2' },
+}).declares({
   confirm: null,
   data: 'none',
   needs: ['VM.Backup /vms/101', 'Datastore.AllocateSpace /storage/nas'],
@@ -208,7 +211,10 @@ planOf('guest-backup', { input: { vmid, storage: 'nas' }, 'storage.keepRules': {
   calls: ['POST /nodes/alder/vzdump vmid=101 storage=nas mode=snapshot compress=zstd remove=0'],
 })
 
-planOf('guest-backup', { input: { vmid, storage: 'nas' }, 'storage.keepRules': { 'keep-last': 1 } }).declares({
+planOf('guest-backup', {
+  input: { vmid, storage: 'nas' },
+  'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' },
+}).declares({
   confirm: null,
   data: 'old-backups',
   needs: ['VM.Backup /vms/101', 'Datastore.AllocateSpace /storage/nas'],

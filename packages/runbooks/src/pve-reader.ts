@@ -31,6 +31,7 @@ export type * from './reader/task.ts'
 export type PveReader = {
   /** Any GET call, typed from PVE's schema. The groups below are for reads that combine calls or use polled data. */
   get<Path extends ReadPath>(
+    this: void,
     path: Path,
     ...args: object extends ReadArgs<Path> ? [ReadArgs<Path>?] : [ReadArgs<Path>]
   ): Promise<ReadReply<Path>>

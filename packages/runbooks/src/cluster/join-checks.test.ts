@@ -11,7 +11,6 @@ const common: Situation = {
   guest: null,
   'node.clock': now,
   'node.reaches': true,
-  'cluster.ownSettings': { users: [], groups: [], roles: [], permissions: [], pools: [], jobs: [] },
 }
 const newcomer: Situation = {
   ...common,
@@ -37,7 +36,7 @@ const clusterOf = (member: Partial<MemberNow>, quorate = true): Situation => {
   const members = [{ name: 'cedar', votes: 1, links: {}, address: null, fingerprint, online: true, ...member }]
   return { 'cluster.membership': { name: 'home', version: 4, quorate, members } }
 }
-const hosts = (text: string): Situation => ({ 'node.hosts': { text, digest: 'd1' } })
+const hosts = (text: string): Situation => ({ 'GET /nodes/{node}/hosts': { data: text, digest: 'd1' } })
 const withAddress = (address: string) =>
   onNewcomer(hosts(`${address} cedar`), {
     'node.addresses': [{ address, prefix: 24, on: 'vmbr0', gateway: true, changes: false }],

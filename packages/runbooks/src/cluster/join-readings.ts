@@ -1,13 +1,6 @@
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { addressesInHostsFile } from '../shared/node/hosts-file.ts'
-import type {
-  AddressNow,
-  MemberNow,
-  LocalSettingNames,
-  OwnSettingsKind,
-  PveReader,
-  StorageSettings,
-} from '../pve-reader.ts'
+import type { AddressNow, MemberNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import {
   isSameStorage,
@@ -18,6 +11,7 @@ import {
 } from './guests-to-move.ts'
 import { parseNodeLine, joiningNodeTarget, type JoinInput } from './join-input.ts'
 import { looksLikeIpAddress, isInSameSubnet } from './links.ts'
+import { readLocalSettings, type LocalSettingNames } from './local-settings.ts'
 import { qdeviceHost } from './qdevice.ts'
 
 export type JoiningNodeReadings = {
@@ -43,7 +37,7 @@ export type JoiningNodeReadings = {
   /** Storages of the joining node that the cluster restricts to other nodes. */
   restricted: string[]
   /** Other settings that the cluster does not have. */
-  settings: Partial<Record<OwnSettingsKind, string[]>>
+  settings: Partial<Record<keyof LocalSettingNames, string[]>>
   /** Whether each side can connect to the other. */
   reaches: boolean | null
   reached: boolean | null
@@ -151,12 +145,12 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
       member !== null && !members.some((candidate) => candidate.name === name) && remembers(member.members, members),
     corosync: await there.node.service(name, 'corosync'),
     addresses,
-    inHostsFile: addressesInHostsFile((await there.node.hosts(name)).text, name),
+    inHostsFile: addressesInHostsFile((await there.get('/nodes/{node}/hosts', { node: name })).data, name),
     guests: (await there.node.guests(name)).map(({ vmid, name: guest }) => ({ vmid, name: guest })),
     filed: (await there.node.filedElsewhere(name)).map(({ vmid }) => vmid),
     luggage: input.bring ? await readGuestsToMove({ joining: there, cluster: pve, node: name, taken }) : null,
     ...storages,
-    settings: lostSettings(await there.cluster.ownSettings(), await pve.cluster.ownSettings()),
+    settings: lostSettings(await readLocalSettings(there), await readLocalSettings(pve)),
     reaches: peer?.address ? await there.node.reaches(name, peer.address, 'pve') : null,
     reached: peer && own ? await pve.node.reaches(peer.name, own.address, 'pve') : null,
   }

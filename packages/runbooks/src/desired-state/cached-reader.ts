@@ -11,14 +11,14 @@ function cached<Args extends unknown[], Result>(read: (...args: Args) => Promise
 }
 
 /** For a single `read`: the new guests of a document ask the same about their template and its node. */
-export const cachedReader = ({ guest, node, storage, cluster, ...others }: PveReader): PveReader => ({
+export const cachedReader = ({ guest, storage, cluster, ...others }: PveReader): PveReader => ({
   ...others,
+  get: cached(others.get),
   guest: {
     ...guest,
     find: cached((vmid: number) => guest.find(vmid)),
     config: cached((location: GuestLocation) => guest.config(location)),
   },
-  node: { ...node, dns: cached((name: string) => node.dns(name)) },
   storage: { ...storage, on: cached((...args: Parameters<PveReader['storage']['on']>) => storage.on(...args)) },
   cluster: {
     ...cluster,

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { parseDisk, type Appliance, isFileBasedStorage } from '@steward/pve-format'
+import { isFileBasedStorage, parseAppliance, parseDisk, stripStoragePrefix, type Appliance } from '@steward/pve-format'
 import { findNewestRelease, findPrebuiltSystem, isDirectDownload, type PrebuiltSystem } from '@steward/images'
 import { ExternalError, externalErrorMessage } from '../external-client.ts'
 import { compareNames } from '../form/suggest.ts'
@@ -108,7 +108,11 @@ async function findDisks(
   const place = { node: at.node, storage: volid.split(':')[0] ?? '', volid }
   try {
     if (volid.endsWith('.ova')) {
-      const appliance = await pve.storage.appliance(place)
+      const file = { node: place.node, storage: place.storage, volume: stripStoragePrefix(place.volid) }
+      const appliance = parseAppliance(
+        place.volid,
+        await pve.get('/nodes/{node}/storage/{storage}/import-metadata', file),
+      )
       const disks = appliance.disks.map(({ volume, bytes }) => ({ volume, bytes }))
       return { appliance, disks, trouble: disks.length === 0 ? say('import.no-disks') : null }
     }

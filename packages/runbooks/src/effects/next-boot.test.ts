@@ -4,7 +4,7 @@ import type { Situation } from '../testing/situation.ts'
 import { testWarnings } from '../testing/step-tables.ts'
 import { testChecks, testGuard, type Row } from '../testing/tables.ts'
 
-const hosts = (text: string): Situation => ({ 'node.hosts': { text, digest: 'd1' } })
+const hosts = (text: string): Situation => ({ 'GET /nodes/{node}/hosts': { data: text, digest: 'd1' } })
 const reboot: Situation = {
   input: { node: 'alder', command: 'reboot' },
   ...hosts(' 192.0.2.1\talder.lan Alder # main'),
@@ -34,7 +34,7 @@ testWarnings('node-power', reboot, [
   ['network changes are pending', pending('192.0.2.1/23'), 'safety.boot-applies-network'],
   ['/etc/hosts has the name only in a comment', hosts('192.0.2.1 alder2 # alder'), 'safety.boot-hosts'],
   ['the name has only loopback addresses', hosts('127.0.1.1 alder\n::1 alder'), 'safety.boot-hosts'],
-  ['/etc/hosts cannot be read', { 'node.hosts': refuse }, 'safety.boot-unknown'],
+  ['/etc/hosts cannot be read', { 'GET /nodes/{node}/hosts': refuse }, 'safety.boot-unknown'],
 ])
 
 testWarnings('node-power', { ...reboot, ...pending('192.0.2.1/23') }, [

@@ -12,9 +12,9 @@ import { overridableBlock, type SafetyCheck } from './result.ts'
 export async function checkNextBoot(node: string, pve: PveReader): Promise<SafetyCheck[]> {
   const [network, hosts] = await Promise.all([
     readNetwork(node, pve).catch(nullIfUnreadable),
-    pve.node.hosts(node).catch(nullIfUnreadable),
+    pve.get('/nodes/{node}/hosts', { node }).catch(nullIfUnreadable),
   ])
-  const results = [network && checkPendingNetwork(node, network), hosts && checkHostsFile(node, hosts.text, network)]
+  const results = [network && checkPendingNetwork(node, network), hosts && checkHostsFile(node, hosts.data, network)]
   const checks = results.flatMap((result) => result ?? [])
   return results.includes(null)
     ? [...checks, { ...warn('boot', say('safety.boot-unknown', { node })), unchecked: true }]

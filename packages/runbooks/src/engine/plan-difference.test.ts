@@ -7,7 +7,10 @@ import { planDifference } from './plan-difference.ts'
 
 const memory: Situation = { input: { vmid: 101, memory: 2048 } }
 const restore: Situation = { input: { vmid: 101, archive, from: 'alder', over: true } }
-const backUp: Situation = { input: { vmid: 101, storage: 'nas' }, 'storage.keepRules': { 'keep-last': 1 } }
+const backUp: Situation = {
+  input: { vmid: 101, storage: 'nas' },
+  'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' },
+}
 
 test.each<[string, string | null, RunbookId, Situation, Situation]>([
   ['another setting is edited', null, 'guest-config', memory, { config: { cores: '3' } }],

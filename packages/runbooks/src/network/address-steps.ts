@@ -151,7 +151,8 @@ const reachStep = ({ node, peers, isEndpoint, newAddress: address }: AddressMove
 
 function hostsStep({ oldAddress, newAddress }: AddressMove, { node, text, digest }: HostsFile): Step {
   const data = replaceHostsAddress(text, oldAddress, newAddress)
-  const isWritten = async (pve: PveReader) => (await pve.node.hosts(node)).text.trim() === data.trim()
+  const isWritten = async (pve: PveReader) =>
+    (await pve.get('/nodes/{node}/hosts', { node })).data.trim() === data.trim()
   return {
     id: `hosts-${node}`,
     title: say('address.hosts-step', { node }),

@@ -20,7 +20,7 @@ const diff = (from: string, to: string) =>
 const move: Situation = {
   input: { node: 'alder', name: 'vmbr0', cidr },
   ...network(oldCidr),
-  'node.hosts': (node) => ({ text: node === 'cedar' ? '' : '192.0.2.1 alder\n', digest: 'd' }),
+  'GET /nodes/{node}/hosts': ({ node }) => ({ data: node === 'cedar' ? '' : '192.0.2.1 alder\n', digest: 'd' }),
   'node.service': 'running',
   'node.endpoints': ['192.0.2.1'],
 }

@@ -74,7 +74,12 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   if (!network.online || members.some(({ online }) => !online)) return basics
   const { node, peers, oldAddress, newAddress } = moveOf(input, basics)
   const [hosts, ceph, firewall, endpoints, storages, guests, ofPeers] = await Promise.all([
-    Promise.all([node, ...peers].map(async (name) => ({ node: name, ...(await pve.node.hosts(name)) }))),
+    Promise.all(
+      [node, ...peers].map(async (name) => {
+        const { data: text, digest = '' } = await pve.get('/nodes/{node}/hosts', { node: name })
+        return { node: name, text, digest }
+      }),
+    ),
     pve.safety.ceph(node),
     pve.node.service(node, 'pve-firewall'),
     pve.node.endpoints(node),

@@ -32,15 +32,22 @@ testChecks('node-end-task', { input: { upid: task('vzdump').upid }, tasks: [task
   ['only another task runs', { tasks: [task('qmmove')] }, 'end.gone'],
 ])
 
-testChecks('node-free-repositories', { ...request(), 'node.repositories': { entries: [], subscribed: false } }, [
+const repositories = (standard: object[]): Situation => ({
+  'GET /nodes/{node}/apt/repositories': { files: [], 'standard-repos': standard },
+  'GET /nodes/{node}/subscription': { status: 'notfound' },
+})
+testChecks('node-free-repositories', { ...request(), ...repositories([{ handle: 'enterprise' }]) }, [
   nodeOffline,
-  ['the repositories cannot be read', { 'node.repositories': null }, 'sources.untold'],
+  ['the repositories cannot be read', repositories([]), 'sources.untold'],
 ])
 
-const notes: Situation = { ...request({ before: '', notes: 'mine' }), 'node.notes': { notes: '', digest: 'd1' } }
+const notes: Situation = {
+  ...request({ before: '', notes: 'mine' }),
+  'GET /nodes/{node}/config': { description: '', digest: 'd1' },
+}
 const edited: Row = [
   'somebody else edits the notes',
-  { 'node.notes': { notes: 'theirs', digest: 'd2' } },
+  { 'GET /nodes/{node}/config': { description: 'theirs', digest: 'd2' } },
   'notes.changed',
 ]
 

@@ -37,7 +37,11 @@ export const nodeMaintenance = defineRunbook<Input, Readings>({
     const readings = { node: node && { ...node }, quorate, guests: [], staying: [], returning: [] }
     if (!node?.online) return readings
     if (!on) {
-      const away = await Promise.all((await pve.node.awayForMaintenance(name)).map((vmid) => pve.guest.find(vmid)))
+      const { manager_status: status } = await pve.get('/cluster/ha/status/manager_status')
+      const vmids = Object.entries(status?.service_status ?? {}).flatMap(([sid, service]) =>
+        service.maintenance_node === name ? [Number(sid.split(':')[1])] : [],
+      )
+      const away = await Promise.all(vmids.toSorted((a, b) => a - b).map((vmid) => pve.guest.find(vmid)))
       return { ...readings, returning: away.filter((guest) => guest !== null) }
     }
     const managed = (await pve.node.guests(name)).filter(({ ha }) => ha.managed)
@@ -73,7 +77,10 @@ export const nodeMaintenance = defineRunbook<Input, Readings>({
 })
 
 export function maintenanceModeStep({ node, on }: Input): Step {
-  const isAsRequested = async (pve: PveReader) => (await pve.node.inMaintenance(node)) === on
+  const isAsRequested = async (pve: PveReader) =>
+    (await pve.get('/cluster/ha/status/current')).some(
+      ({ id, status }) => id === `lrm:${node}` && status?.includes('maintenance'),
+    ) === on
   return {
     id: 'mode',
     title: say(on ? 'maintenance.step' : 'maintenance.step-end', { node }),

@@ -24,7 +24,7 @@ export const nodeNotes = defineRunbook<Input, Readings>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node }) => [{ kind: 'node', id: node, shared: true }],
   async read({ node }, pve) {
-    const { notes, digest } = await pve.node.notes(node)
+    const { notes, digest } = await readNotes(node, pve)
     return { now: notes, digest, quorate: await pve.cluster.quorate(node) }
   },
   title: ({ node }) => say('notes.title', { name: node }),
@@ -46,7 +46,7 @@ export const nodeNotes = defineRunbook<Input, Readings>({
           },
         },
       )
-    const is = async (pve: PveReader, text: string) => isSame((await pve.node.notes(node)).notes, text)
+    const is = async (pve: PveReader, text: string) => isSame((await readNotes(node, pve)).notes, text)
     const notSo = say('config.not-so', { keys: 'description' })
     return [
       {
@@ -55,18 +55,18 @@ export const nodeNotes = defineRunbook<Input, Readings>({
         act: write(notes, digest),
         change: [{ what: 'description', from: now, to: notes }],
         isAlreadyDone: (pve) => is(pve, notes),
-        guard: async (pve) => ((await pve.node.notes(node)).digest === digest ? null : say('notes.changed')),
-        capture: async (pve) => (await pve.node.notes(node)).notes,
+        guard: async (pve) => ((await readNotes(node, pve)).digest === digest ? null : say('notes.changed')),
+        capture: async (pve) => (await readNotes(node, pve)).notes,
         verify: async (pve) => ((await is(pve, notes)) ? null : notSo),
         undo: {
           says: say('config.undo'),
           act: (before, of = null) => write(textOf(before), of),
           verify: async (pve, before) => ((await is(pve, textOf(before))) ? null : notSo),
           overwrites: {
-            now: async (pve) => ({ description: (await pve.node.notes(node)).notes.trim() }),
+            now: async (pve) => ({ description: (await readNotes(node, pve)).notes.trim() }),
             wrote: { description: notes.trim() },
             back: (before) => ({ description: textOf(before).trim() }),
-            digest: async (pve) => (await pve.node.notes(node)).digest,
+            digest: async (pve) => (await readNotes(node, pve)).digest,
           },
         },
       },
@@ -75,6 +75,11 @@ export const nodeNotes = defineRunbook<Input, Readings>({
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
+
+async function readNotes(node: string, pve: PveReader): Promise<{ notes: string; digest: string }> {
+  const { description: notes = '', digest = '' } = await pve.get('/nodes/{node}/config', { node })
+  return { notes, digest }
+}
 
 const textOf = (before: Json): string => (typeof before === 'string' ? before : '')
 /** PVE ends notes with a line feed. */

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { guest } from '../guest/testing/guest.ts'
-import type { ShutdownPolicy } from '../pve-reader.ts'
-import { nodePower } from './power.ts'
+import { nodePower, type ShutdownPolicy } from './power.ts'
 
 const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }
 const plan = (command: 'reboot' | 'shutdown', policy: ShutdownPolicy | null, maintenance = false) => {

@@ -4,7 +4,7 @@ import { pveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
-import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
+import type { GuestNow, LiveTask, PveReader, NodeNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
@@ -53,7 +53,7 @@ export const nodePower = defineRunbook<Input, Readings>({
       pve.node.guests(name),
       pve.node.activeTasks(name),
       pve.node.uptime(name),
-      pve.cluster.shutdownPolicy(),
+      readShutdownPolicy(pve),
     ])
     return {
       node: { ...node },
@@ -170,4 +170,15 @@ async function isGone(pve: PveReader, node: string) {
   if ((await pve.node.uptime(node)) !== null) return say('node-power.not-yet', { node })
   const row = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
   return row && !row.online ? null : say('node-power.not-yet', { node })
+}
+
+const shutdownPolicies = ['conditional', 'freeze', 'failover', 'migrate'] as const
+export type ShutdownPolicy = (typeof shutdownPolicies)[number]
+
+/** How HA treats the guests of a node that shuts down; null without Sys.Audit, when PVE returns only the tags. */
+async function readShutdownPolicy(pve: PveReader): Promise<ShutdownPolicy | null> {
+  const options = await pve.get('/cluster/options')
+  if (options.mac_prefix === undefined) return null
+  // PVE's default, also used for an unknown value (pve-ha-manager: src/PVE/HA/LRM.pm).
+  return shutdownPolicies.find((policy) => policy === options.ha?.shutdown_policy) ?? 'conditional'
 }

@@ -4,9 +4,18 @@ import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { nodeAclPath } from '../permissions.ts'
-import type { PveReader, RepositoryNow } from '../pve-reader.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+
+/** An entry of a node's package sources. `index`: its position in its file, from 0. */
+type RepositoryNow = {
+  file: string
+  index: number
+  enabled: boolean
+  components: readonly string[]
+  uris: readonly string[]
+}
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
@@ -36,12 +45,12 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
     const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
-    const now = online ? await pve.node.repositories(node) : null
+    const now = online ? await readRepositories(node, pve) : null
     return {
       online,
-      paid: now?.entries.filter((entry) => entry.enabled && isPaid(entry)) ?? null,
-      free: now?.entries.some((entry) => entry.enabled && isFree(entry)) ?? false,
-      subscribed: now?.subscribed ?? null,
+      paid: now?.filter((entry) => entry.enabled && isPaid(entry)) ?? null,
+      free: now?.some((entry) => entry.enabled && isFree(entry)) ?? false,
+      subscribed: now && (await pve.get('/nodes/{node}/subscription', { node })).status.toLowerCase() === 'active',
     }
   },
   title: ({ node }) => say('sources.title', { node }),
@@ -65,10 +74,25 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
+/** null if PVE could not check the repositories, for which it returns empty lists. */
+async function readRepositories(node: string, pve: PveReader): Promise<RepositoryNow[] | null> {
+  const { files, 'standard-repos': standard } = await pve.get('/nodes/{node}/apt/repositories', { node })
+  if (standard.length === 0) return null
+  return files.flatMap(({ path: file, repositories }) =>
+    repositories.map(({ Enabled, Components: components = [], URIs: uris = [] }, index) => ({
+      file,
+      index,
+      enabled: Enabled === 1,
+      components,
+      uris,
+    })),
+  )
+}
+
 function disable(node: string, entry: RepositoryNow): Step {
   const { file, index, components } = entry
   const isOn = async (pve: PveReader) =>
-    (await pve.node.repositories(node))?.entries.some(
+    (await readRepositories(node, pve))?.some(
       (candidate) =>
         candidate.enabled &&
         candidate.file === file &&
@@ -84,7 +108,7 @@ function disable(node: string, entry: RepositoryNow): Step {
   /** PVE identifies an entry by its position, which changes if the file is edited meanwhile. */
   let place: number | null = index
   const findOff = async (pve: PveReader) => {
-    const entries = (await pve.node.repositories(node))?.entries ?? []
+    const entries = (await readRepositories(node, pve)) ?? []
     place =
       entries.find(
         (candidate) =>
@@ -114,7 +138,7 @@ function disable(node: string, entry: RepositoryNow): Step {
 
 function enableFree(node: string): Step {
   const isOn = async (pve: PveReader) =>
-    (await pve.node.repositories(node))?.entries.some((entry) => entry.enabled && isFree(entry)) ?? false
+    (await readRepositories(node, pve))?.some((entry) => entry.enabled && isFree(entry)) ?? false
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),

@@ -3,7 +3,8 @@ import type { Situation } from '../testing/situation.ts'
 import { testChecks } from '../testing/tables.ts'
 
 const matcher = (target: string): Situation => ({
-  'cluster.notifications': { webhooks: [], matchers: [{ name: 'steward-all', targets: [target] }] },
+  'GET /cluster/notifications/endpoints/webhook': [],
+  'GET /cluster/notifications/matchers': [{ name: 'steward-all', target: [target] }],
 })
 
 testChecks('pve-notifications', { input: { url: 'http://steward.example/hook' }, ...matcher('steward') }, [

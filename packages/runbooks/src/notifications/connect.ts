@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
-import type { PveReader, WebhookNow } from '../pve-reader.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
@@ -47,10 +47,13 @@ const body =
 /** `{{ secrets.key }}`: the key is one of PVE's secrets, which only root can read on a node. */
 const header = 'name=X-Steward,value=e3sgc2VjcmV0cy5rZXkgfX0='
 
-const hookIn = async (pve: PveReader): Promise<WebhookNow | undefined> =>
-  (await pve.cluster.notifications()).webhooks.find(({ name }) => name === target)
-const targetsIn = async (pve: PveReader): Promise<readonly string[] | null> =>
-  (await pve.cluster.notifications()).matchers.find(({ name }) => name === matcher)?.targets ?? null
+const hookIn = async (pve: PveReader) =>
+  (await pve.get('/cluster/notifications/endpoints/webhook')).find(({ name }) => name === target)
+
+async function targetsIn(pve: PveReader): Promise<readonly string[] | null> {
+  const found = (await pve.get('/cluster/notifications/matchers')).find(({ name }) => name === matcher)
+  return found ? (found.target ?? []) : null
+}
 
 /** Makes PVE send its own notifications (failed backups, fencing, mails to root …) to Steward. */
 export const pveNotifications = defineRunbook<Input, Readings>({
@@ -105,7 +108,7 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
     isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
       const now = await hookIn(pve)
-      return now?.url === url && now.enabled ? null : say('notify.target-missing')
+      return now?.url === url && now.disable !== 1 ? null : say('notify.target-missing')
     },
     undo:
       before === null

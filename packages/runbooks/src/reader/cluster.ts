@@ -2,14 +2,6 @@ import type { SettingChange, VersionKind, GuestKind } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import type { NodeWithKvm } from './node.ts'
 
-/** A webhook of PVE's own notifications; its secrets cannot be read. */
-export type WebhookNow = { name: string; url: string; enabled: boolean }
-/** Decides which of PVE's notifications go to which targets. */
-export type MatcherNow = { name: string; targets: readonly string[] }
-
-/** The datacenter's option for HA guests whose node shuts down. */
-export type ShutdownPolicy = 'conditional' | 'freeze' | 'failover' | 'migrate'
-
 /** The cluster's votes, from the answers of all nodes. `needed`: null on a node without a cluster. */
 export type VotesNow = {
   present: number
@@ -62,13 +54,6 @@ export type VmidReference = { vmid: number } & (
 export type VmidReferences = { found: readonly VmidReference[]; isComplete: boolean }
 
 /**
- * Names in those files of `/etc/pve` that are not about nodes, guests or storages: a node that joins a cluster loses its own
- * files and gets the cluster's.
- */
-export type LocalSettingNames = Readonly<Record<OwnSettingsKind, readonly string[]>>
-export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'pools' | 'jobs'
-
-/**
  * What a save point stores besides its snapshots. `networks`: the settings of each node's network. `running`: VMIDs.
  */
 export type SavePointExtras = { networks: Readonly<Record<string, StoredSettings>>; running: readonly number[] }
@@ -108,10 +93,6 @@ export type ClusterReader = {
   /** Addresses of guests, by their configuration, and of nodes; includes guests that the user may not see. */
   usedAddresses(): Promise<UsedAddresses>
 
-  notifications(): Promise<{ webhooks: readonly WebhookNow[]; matchers: readonly MatcherNow[] }>
-  /** The datacenter's HA shutdown policy; null if the user may not read it. */
-  shutdownPolicy(): Promise<ShutdownPolicy | null>
-  ownSettings(): Promise<LocalSettingNames>
   /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
   haRulesOf(sid: string): Promise<readonly string[]>
   /** The HA groups; empty once PVE has replaced them by rules. */
@@ -120,8 +101,6 @@ export type ClusterReader = {
   changesOf(kind: VersionKind, id: string): Promise<readonly SettingChange[]>
   /** The ID of the API token with which Steward reads this cluster; null if it has none. */
   readingToken(): Promise<string | null>
-  /** What a user or token may do on a path. */
-  privilegesOf(holder: string, path: string): Promise<readonly string[]>
   /** What a save point stores besides its snapshots; empty if another installation made it. */
   savedWith(name: string): Promise<SavePointExtras>
 }

@@ -134,8 +134,6 @@ export type GuestReader = {
   /** A VM's number of vCPUs according to the configuration that was last read; null if none was. */
   vcpus(vmid: number): Promise<number | null>
   pool(vmid: number): Promise<string | null>
-  /** Cloud-init options that are not yet written to the guest's drive. */
-  cloudInitWaiting(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[]>
 
   snapshots(guest: GuestLocation): Promise<readonly SnapshotNow[]>
   /** The configuration that was saved with a snapshot. */
@@ -167,8 +165,6 @@ export type GuestReader = {
   fileInside(guest: Pick<GuestNow, 'node' | 'vmid'>, file: string): Promise<{ text: string | null } | null>
   /** Addresses that the agent reports, without loopback; null while it does not answer. */
   addresses(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[] | null>
-  /** The addresses of a container's interfaces; none while it is off. */
-  containerAddresses(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[]>
   /** File systems inside the guest; null while its agent does not answer. */
   fileSystems(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly FileSystemNow[] | null>
 

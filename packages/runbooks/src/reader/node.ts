@@ -15,15 +15,6 @@ export type NodeNow = {
 /** A node as it is read. `hvm`: whether it can run VMs with KVM, null if unknown. Stored readings may lack it. */
 export type NodeWithKvm = NodeNow & { hvm: boolean | null }
 
-/** An entry of a node's package sources. `index`: its position in its file, from 0. */
-export type RepositoryNow = {
-  file: string
-  index: number
-  enabled: boolean
-  components: readonly string[]
-  uris: readonly string[]
-}
-
 /** A newer package by the node's package lists; `from`: null when it is not installed yet. */
 export type UpdateNow = { name: string; from: string | null; to: string }
 
@@ -85,17 +76,10 @@ export type NodeReader = {
   uptime(node: string): Promise<number | null>
   /** By how many seconds the node's clock is ahead of Steward's. */
   clock(node: string): Promise<number>
-  /** The flags of a node's CPU by their names in /proc/cpuinfo; null when they cannot be read. */
-  cpuFlags(node: string): Promise<string | null>
   /** Devices and mappings that a VM can use and the user may see. */
   devices(node: string): Promise<readonly PassthroughDevice[]>
-  notes(node: string): Promise<{ notes: string; digest: string }>
   /** The cluster as the node sees it; null while it does not answer. */
   side(node: string): Promise<ClusterPartition | null>
-  /** Whether HA keeps guests away from the node. */
-  inMaintenance(node: string): Promise<boolean>
-  /** VMIDs of the guests that HA moves back when the node's maintenance ends. */
-  awayForMaintenance(node: string): Promise<readonly number[]>
   mentions(node: string): Promise<NodeReferences>
 
   /** Running tasks of everybody whose tasks the user may see. */
@@ -106,24 +90,18 @@ export type NodeReader = {
   /** Runs a read-only command over SSH, on that node or on the first that answers; null without SSH access. */
   printed(command: ShellCommand, node?: string): Promise<CommandOutput | null>
 
-  /** A node's repositories; null if PVE cannot list them. `subscribed`: whether the node has a paid subscription. */
-  repositories(node: string): Promise<{ entries: readonly RepositoryNow[]; subscribed: boolean | null } | null>
   /** The available updates, according to the package lists that the node fetched last. */
   updates(node: string): Promise<readonly UpdateNow[]>
   /** Whether a newer kernel than the running one is installed; null when PVE does not say enough. */
   rebootNeeded(node: string): Promise<boolean | null>
 
   network(node: string): Promise<NetworkNow>
-  /** The node's /etc/hosts. */
-  hosts(node: string): Promise<{ text: string; digest: string }>
   /** The hosts at which Steward calls this node, or a node that it cannot name. */
   endpoints(node: string): Promise<readonly string[]>
   /** Whether Steward finds the node's pinned certificate at this address. */
   answersAt(node: string, address: string): Promise<boolean>
   /** A node's IPv4 and IPv6 addresses, the one with the gateway first. */
   addresses(node: string): Promise<readonly AddressNow[]>
-  /** A node's DNS servers; null when the user may not read them. */
-  dns(node: string): Promise<readonly string[] | null>
   /**
    * Interfaces that include the bridges for guests; null when they cannot be read, or changes are pending. `isFresh` is
    * false for a user to whom PVE does not show them all: then they are the ones that Steward read last.

@@ -47,8 +47,4 @@ export type SpaceReader = {
   thinPools(node: string): Promise<readonly ThinPoolNow[]>
   /** Installed kernels that the node does not need, also not as a fallback. */
   oldKernels(node: string): Promise<readonly { package: string; version: string }[]>
-  /** The size and usage of a container's root file system; null while it is stopped. */
-  containerRoot(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<{ bytes: number; used: number } | null>
-  /** The journal's line about the last start of a systemd unit; null if it has none. */
-  lastUnitLine(node: string, unit: string): Promise<string | null>
 }

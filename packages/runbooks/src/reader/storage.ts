@@ -1,4 +1,4 @@
-import type { Appliance, ConfigValues, RetentionRules, StoredSettings } from '@steward/pve-format'
+import type { ConfigValues, StoredSettings } from '@steward/pve-format'
 
 /** A storage as one node has it. */
 export type StorageNow = {
@@ -65,8 +65,6 @@ export type StorageReader = {
   content(storage: string): Promise<readonly string[] | null>
   /** Files of one content type. */
   files(place: { node: string; storage: string; content: string }): Promise<readonly FileNow[]>
-  /** How many backups of each guest a storage keeps. */
-  keepRules(place: { node: string; storage: string }): Promise<RetentionRules>
   /** The configuration in a backup; null when it cannot be read. */
   backupConfig(place: { node: string; volid: string }): Promise<ConfigValues | null>
   /** Whether a volume exists. `hidden`: the user may not list it. null if PVE cannot tell. */
@@ -75,6 +73,4 @@ export type StorageReader = {
   volume(place: VolumePlace): Promise<VolumeNow | null>
   /** VMIDs whose configuration, as last read, names a volume; includes guests that the user may not see. */
   usersOf(volid: string): Promise<readonly number[]>
-  /** The contents of an .ova, as PVE reads them. */
-  appliance(place: VolumePlace): Promise<Appliance>
 }

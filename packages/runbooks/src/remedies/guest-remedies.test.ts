@@ -35,7 +35,7 @@ const clones: Situation = {
   other: {},
   ...configs({}),
   'guest.addresses': [address],
-  'guest.containerAddresses': [address],
+  'GET /nodes/{node}/lxc/{vmid}/interfaces': [{ name: 'eth0', inet: `${address}/24` }],
   'guest.agentRuns': true,
   'guest.fileInside': { text: 'a'.repeat(32) },
 }

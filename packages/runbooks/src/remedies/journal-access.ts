@@ -88,8 +88,10 @@ export const journalAccess = defineRunbook<z.infer<typeof Input>, Readings>({
 })
 
 async function forbiddenNodes(holder: string, nodes: readonly string[], pve: PveReader): Promise<string[]> {
-  const held = await Promise.all(nodes.map((node) => pve.cluster.privilegesOf(holder, nodeAclPath({ node }))))
-  return nodes.filter((_, at) => !held[at]?.includes(privilege))
+  const held = await Promise.all(
+    nodes.map((node) => pve.get('/access/permissions', { userid: holder, path: nodeAclPath({ node }) })),
+  )
+  return nodes.filter((node, at) => held[at]?.[nodeAclPath({ node })]?.[privilege] === undefined)
 }
 
 /**

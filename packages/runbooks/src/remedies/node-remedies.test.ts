@@ -9,6 +9,9 @@ import { networkInterfaceUp } from './interface-up.ts'
 import { networkOffloadingOff } from './offloading.ts'
 
 const [user, token] = ['monitor@pve', 'monitor@pve!read']
+const journalReaders = (...holders: string[]): Situation => ({
+  'GET /access/permissions': ({ userid, path }) => ({ [path]: holders.includes(userid) ? { 'Sys.Syslog': 0 } : {} }),
+})
 const acl = (byPath: Record<string, string[]>): Situation => ({
   'GET /access/acl': Object.entries(byPath).flatMap(([path, holders]) =>
     holders.map((ugid) => ({ path, ugid, roleid: 'PVEAuditor' })),
@@ -17,14 +20,14 @@ const acl = (byPath: Record<string, string[]>): Situation => ({
 const account: Situation = {
   input: {},
   'cluster.readingToken': token,
-  'cluster.privilegesOf': [],
+  ...journalReaders(),
   ...acl({ '/': [user, token] }),
 }
 
 testChecks('journal-access', account, [
   noQuorum,
   ['there is no token', { 'cluster.readingToken': null }, 'journal-access.no-token'],
-  ['it has the permission', { 'cluster.privilegesOf': ['Sys.Syslog'] }, 'journal-access.already'],
+  ['it has the permission', journalReaders(user, token), 'journal-access.already'],
   ['the user would lose the roles of a group', acl({ '/': ['@monitors', token] }), 'journal-access.indirect'],
   [
     'the role grants more',
@@ -35,11 +38,7 @@ testChecks('journal-access', account, [
 testSteps('journal-access', account, [
   ['the token is privilege-separated', {}, `role ${user} / ${token} / readable`],
   ['it is not', acl({ '/': [user] }), `role ${user} / readable`],
-  [
-    'its user has the permission',
-    { 'cluster.privilegesOf': (holder) => (holder === user ? ['Sys.Syslog'] : []) },
-    `role ${token} / readable`,
-  ],
+  ['its user has the permission', journalReaders(user), `role ${token} / readable`],
   ['a deeper entry applies', acl({ '/': [user, token], '/nodes': [token] }), `role ${user} / ${token} /nodes readable`],
   [
     'the role exists',
@@ -49,7 +48,7 @@ testSteps('journal-access', account, [
 ])
 testVerify('journal-access', 'readable', account, [
   ['the token is still refused', {}, 'fails'],
-  ['it has the permission', { 'cluster.privilegesOf': ['Sys.Syslog'] }, 'succeeds'],
+  ['it has the permission', journalReaders(user, token), 'succeeds'],
 ])
 
 const network = (active: number): Situation => ({

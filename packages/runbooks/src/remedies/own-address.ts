@@ -1,4 +1,4 @@
-import { type ConfigValues, normalizeAddress } from '@steward/pve-format'
+import { normalizeAddress, reachableAgentAddresses, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
@@ -120,8 +120,10 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   return { ...readings, causes, other, observed: address }
 }
 
-const addressesOf = async (guest: GuestNow, pve: PveReader): Promise<readonly string[]> =>
-  (await (guest.kind === 'qemu' ? pve.guest.addresses(guest) : pve.guest.containerAddresses(guest))) ?? []
+const addressesOf = async ({ kind, node, vmid }: GuestNow, pve: PveReader): Promise<readonly string[]> =>
+  kind === 'qemu'
+    ? ((await pve.guest.addresses({ node, vmid })) ?? [])
+    : reachableAgentAddresses((await pve.get('/nodes/{node}/lxc/{vmid}/interfaces', { node, vmid })) ?? [])
 
 const contains = (addresses: readonly string[], address: string): boolean =>
   addresses.some((candidate) => normalizeAddress(candidate) === normalizeAddress(address))

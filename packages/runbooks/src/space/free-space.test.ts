@@ -150,7 +150,12 @@ testGuard('free-space', 'kernels-1', await ticking(undefined, /^kernels/, { 'spa
 test('the receipt of an earlier command proves nothing', async () => {
   const root = await ticking(undefined, /^journal/)
   const step = await plannedStep('free-space', 'journal-1', root)
-  const withLine = (line: string | null) => readerFor(combine(root, { 'space.lastUnitLine': line }))
+  const withLine = (line: string | null) =>
+    readerFor(
+      combine(root, {
+        'GET /nodes/{node}/syslog': ({ service }) => (line ? [{ t: `${line} Started ${service}.service` }] : []),
+      }),
+    )
   const before = (await step.capture?.(withLine('Monday'))) ?? null
   const results = await Promise.all(['Monday', null, 'Tuesday'].map((line) => step.verify(withLine(line), before)))
   expect(results.map((problem) => problem === null)).toEqual([false, false, true])

@@ -14,11 +14,12 @@ export const usedShareInside = ({ used = 0, bytes }: FileSystemNow): number => (
 /** The file systems that PVE can measure: a running container's root, and all that a VM's agent reports. */
 export async function measureFileSystems(pve: PveReader, guest: GuestNow): Promise<readonly FileSystemNow[] | null> {
   if (guest.kind === 'qemu') return guest.status === 'running' ? pve.guest.fileSystems(guest) : null
-  const root = await pve.space.containerRoot(guest)
-  if (!root) return []
+  const { node, vmid } = guest
+  const { status, disk: used, maxdisk } = await pve.get('/nodes/{node}/lxc/{vmid}/status/current', { node, vmid })
+  if (status !== 'running' || !used || !maxdisk) return []
   const hasExt4 = /[:/]vm-\d+-/.test((await pve.guest.config(guest)).values['rootfs'] ?? '')
-  const bytes = hasExt4 ? Math.max(root.used, Math.round(usableExt4Bytes(root.bytes))) : root.bytes
-  return [{ mount: '/', type: '', disk: 'rootfs', device: null, used: root.used, bytes }]
+  const bytes = hasExt4 ? Math.max(used, Math.round(usableExt4Bytes(maxdisk))) : maxdisk
+  return [{ mount: '/', type: '', disk: 'rootfs', device: null, used, bytes }]
 }
 
 /** Images and discs are always full. */

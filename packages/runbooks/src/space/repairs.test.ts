@@ -81,7 +81,7 @@ testSteps('guest-grow-filesystem', vm, [
 testCalls('guest-grow-filesystem', container, [
   [
     'its root is full',
-    { 'space.containerRoot': { bytes: 7.8 * gib, used: 7.3 * gib } },
+    { 'GET /nodes/{node}/lxc/{vmid}/status/current': { status: 'running', maxdisk: 7.8 * gib, disk: 7.3 * gib } },
     ['PUT /nodes/alder/lxc/101/resize disk=rootfs size=12G digest'],
   ],
   [

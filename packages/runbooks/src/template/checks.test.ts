@@ -38,7 +38,11 @@ testChecks('template-create', create, [
   ['the vendor lists no build', { 'outside.text': '' }, 'template.no-build'],
   ['the node is offline', { alder: { online: false } }, 'template.node-offline'],
   ['PVE is too old for disk images', { alder: { version: '8.3.0' } }, 'template.too-old'],
-  ['the CPU is too old for the image', { 'node.cpuFlags': 'sse2' }, 'template.cpu-old'],
+  [
+    'the CPU is too old for the image',
+    { 'GET /nodes/{node}/status': { cpuinfo: { flags: 'sse2' } } },
+    'template.cpu-old',
+  ],
   ['the account has no keys', { input: { github: 'lena' } }, 'template.account-empty'],
 ])
 

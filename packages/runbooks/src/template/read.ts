@@ -4,6 +4,7 @@ import { ExternalError, externalErrorMessage, type ExternalClient } from '../ext
 import { isPublicKey } from '../form/fields.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
 import type { StorageNow, PveReader } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { mayDownloadAt } from '../storage/download-permission.ts'
 import { findImageSource, withUniqueFileName, type ImageSource } from './image-source.ts'
@@ -85,10 +86,11 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
 }
 
 export async function readCpus(nodes: readonly string[], pve: PveReader): Promise<NodeCpu[]> {
-  const all = await Promise.all(nodes.map(async (node) => ({ node, flags: await pve.node.cpuFlags(node) })))
-  return all.flatMap(({ node, flags }) =>
-    flags === null ? [] : [{ node, level: cpuLevel(flags), aes: /\baes\b/.test(flags) }],
-  )
+  const all = nodes.map(async (node) => {
+    const flags = (await pve.get('/nodes/{node}/status', { node }).catch(nullIfUnreadable))?.cpuinfo?.flags
+    return flags === undefined ? [] : [{ node, level: cpuLevel(flags), aes: /\baes\b/.test(flags) }]
+  })
+  return (await Promise.all(all)).flat()
 }
 
 /** Reads the public SSH keys of accounts on sites that publish them as text. */

@@ -24,7 +24,11 @@ type Answers = {
   [C in Call]?: C extends `${infer G extends Group}.${infer Name}`
     ? Answer<PveReader[G][Name & keyof PveReader[G]]>
     : never
-} & { [Path in ReadPath as `GET ${Path}`]?: unknown }
+} & {
+  [Path in ReadPath as `GET ${Path}`]?:
+    | NonNullable<unknown>
+    | ((args: Record<'node' | 'path' | 'service' | 'userid', string>) => unknown)
+}
 
 const storageNames = ['local', 'fast', 'nas'] as const
 
@@ -120,7 +124,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'guest.agent': null,
     'guest.pool': null,
     'guest.vcpus': 1,
-    'guest.cloudInitWaiting': [],
+    'GET /nodes/{node}/qemu/{vmid}/cloudinit': [],
     'guest.migration': { refused: {}, localDisks: [], localDevices: [], mappedDevices: [], together: [] },
     'guest.replicatedTo': [],
     'guest.replication': [],
@@ -134,7 +138,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'space.configLines': guests
       .slice(0, 1)
       .flatMap(({ vmid }) => Object.entries(values).map(([key, line]) => ({ vmid, key, line }))),
-    'space.containerRoot': null,
+    'GET /nodes/{node}/lxc/{vmid}/status/current': {},
     'storage.backupConfig': usual,
     'safety.config': values,
     'safety.knownConfigs': () => [],
@@ -164,7 +168,7 @@ function nodeAnswers(situation: Situation): Answers {
     'cluster.sharedVersion': 3,
     'cluster.ownName': 'alder',
     'cluster.qdevice': null,
-    'cluster.shutdownPolicy': 'conditional',
+    'GET /cluster/options': { mac_prefix: 'BC:24:11' },
     'cluster.haRulesOf': [],
     'node.life': (node) => (online.includes(node) ? 'online' : 'silent'),
     'node.side': {
@@ -179,11 +183,11 @@ function nodeAnswers(situation: Situation): Answers {
     ],
     'node.bridges': { all: [nic('vmbr0', 'bridge')], isFresh: true },
     'node.network': { interfaces: [], changes: null, address: null, guests: {} },
-    'node.hosts': (node) => ({ text: `${find(node)?.address} ${node}`, digest: 'd1' }),
+    'GET /nodes/{node}/hosts': ({ node }) => ({ data: `${find(node)?.address} ${node}`, digest: 'd1' }),
     'node.uptime': 9000,
     'node.printed': null,
-    'node.cpuFlags': null,
-    'node.dns': null,
+    'GET /nodes/{node}/status': {},
+    'GET /nodes/{node}/dns': { dns1: '192.0.2.53' },
     'safety.votes': { present: online.length, needed: Math.floor(nodes.length / 2) + 1, ofNode: {} },
     'safety.ha': { resources: [], watched: [] },
     'safety.ceph': 'none',
@@ -225,7 +229,7 @@ function storageAnswers(situation: Situation): Answers {
     'storage.findVolume': 'there',
     'storage.usersOf': [],
     'storage.guestsOn': [],
-    'storage.keepRules': {},
+    'GET /nodes/{node}/vzdump/defaults': {},
     'guest.lastBackup': files[0] ? { ...files[0], storage: 'nas' } : null,
     'backup.files': filesOn,
     'backup.timeZone': () => null,

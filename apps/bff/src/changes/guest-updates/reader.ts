@@ -24,7 +24,7 @@ const isAgentFailure = (error: unknown): boolean =>
   error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
 
 export function guestUpdateReader(
-  { api, translateErrors, clock, cluster }: ReaderContext,
+  { api, clock, cluster }: ReaderContext,
   { shell, sources }: { shell: ShellReads; sources: GuestUpdateSources },
 ): GuestUpdateReader {
   /** The agent returns the final status only once, so a lost response counts as no answer. */
@@ -47,20 +47,16 @@ export function guestUpdateReader(
 
   async function run<Result>(guest: GuestLocation, call: Call, parse: (output: string) => Result) {
     const output =
-      guest.kind === 'qemu'
-        ? await translateErrors(() => runByAgent(guest, call))
-        : (await shell(call.command, guest.node))?.output
+      guest.kind === 'qemu' ? await runByAgent(guest, call) : (await shell(call.command, guest.node))?.output
     return output === null || output === undefined ? null : parse(output)
   }
 
   /** A VM's `ostype` may be wrong, and Windows has no shell for the script. */
   async function windowsName({ kind, node, vmid }: GuestLocation): Promise<string | null> {
     if (kind !== 'qemu') return null
-    const reply = await translateErrors(() =>
-      api()
-        .call('agentOsinfo', { node, vmid })
-        .catch((error: unknown) => (isAgentFailure(error) ? null : Promise.reject(error))),
-    )
+    const reply = await api()
+      .call('agentOsinfo', { node, vmid })
+      .catch((error: unknown) => (isAgentFailure(error) ? null : Promise.reject(error)))
     const system = reply?.data.result
     return system && 'id' in system && system.id === 'mswindows'
       ? (system['pretty-name'] ?? 'Windows').slice(0, 80)
@@ -69,18 +65,17 @@ export function guestUpdateReader(
 
   return {
     ...sources,
-    tasksSince: (node, since) =>
-      translateErrors(async () => {
-        const read = (from: PveApi) => from.call('nodeTasks', { node, since, source: 'all', limit: 500 })
-        // A schedule's token only sees its own tasks.
-        const { data } = await read(cluster.reader?.() ?? api()).catch(() => read(api()))
-        return data.map(({ type, id = '', starttime, endtime }) => ({
-          type,
-          id,
-          startedAt: starttime,
-          isRunning: endtime === undefined,
-        }))
-      }),
+    async tasksSince(node, since) {
+      const read = (from: PveApi) => from.call('nodeTasks', { node, since, source: 'all', limit: 500 })
+      // A schedule's token only sees its own tasks.
+      const { data } = await read(cluster.reader?.() ?? api()).catch(() => read(api()))
+      return data.map(({ type, id = '', starttime, endtime }) => ({
+        type,
+        id,
+        startedAt: starttime,
+        isRunning: endtime === undefined,
+      }))
+    },
     async count(guest) {
       const name = await windowsName(guest)
       if (name !== null) return { kind: 'unsupported', reason: 'appliance', system: { id: 'windows', name } }

@@ -1,6 +1,6 @@
-import { flag, tolerantList, ignoredReply } from '../reply-schemas.ts'
+import { flag, tolerantList } from '../reply-schemas.ts'
 import * as ceph from '../schemas/ceph.ts'
-import { get, put } from './define.ts'
+import { get } from './define.ts'
 
 /**
  * Ceph calls fail with "binary not installed" on a node without Ceph. For those under /cluster, that is the node that
@@ -17,5 +17,4 @@ export const cephCalls = {
     params: { service: ['osd', 'mon', 'mds'], id: 'string', action: ['stop', 'destroy'] },
   }),
   cephFlag: get('/cluster/ceph/flags/{flag}', flag),
-  cephSetFlag: put('/cluster/ceph/flags/{flag}', ignoredReply, { params: { value: 'boolean' } }),
 }

@@ -21,8 +21,6 @@ export const nodeCalls = {
     params: { url: 'string', 'verify-certificates': 'boolean?' },
   }),
   nodeConfig: get('/nodes/{node}/config', node.NodeConfig),
-  nodeDns: get('/nodes/{node}/dns', node.NodeDns),
-  nodeHosts: get('/nodes/{node}/hosts', node.NodeHosts),
   nodeServices: get('/nodes/{node}/services', tolerantList(node.Service), { slow: true }),
   nodeServiceState: get('/nodes/{node}/services/{service}/state', node.Service),
   nodeDisks: get('/nodes/{node}/disks/list', tolerantList(node.Disk), {

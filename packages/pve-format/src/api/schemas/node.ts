@@ -49,14 +49,6 @@ export const NodeStatus = z.object({
 export const NodeTime = z.object({ time: numeric, localtime: numeric, timezone: text })
 
 export const NodeConfig = z.looseObject({ description: optionalKey(text), digest: optionalKey(text) })
-export const NodeDns = z.object({
-  search: optionalKey(text),
-  dns1: optionalKey(text),
-  dns2: optionalKey(text),
-  dns3: optionalKey(text),
-})
-
-export const NodeHosts = z.object({ data: text, digest: optionalKey(text) })
 
 export const Service = z.object({
   service: text,

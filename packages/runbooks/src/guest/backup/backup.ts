@@ -2,10 +2,11 @@ import type { RunCheck } from '@steward/contracts'
 import {
   backupLimit,
   backupsToPrune,
-  localBackupTime,
   isDataDisk,
-  parseDisks,
+  localBackupTime,
   parseBackupName,
+  parseDisks,
+  parseRetentionRules,
   type ConfigValues,
 } from '@steward/pve-format'
 import * as z from 'zod'
@@ -213,7 +214,9 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
 
 async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: PveReader): Promise<Retention> {
   const [rules, files] = await Promise.all([
-    pve.storage.keepRules({ node, storage }),
+    pve
+      .get('/nodes/{node}/vzdump/defaults', { node, storage })
+      .then((job) => parseRetentionRules(job['prune-backups'])),
     pve.storage.files({ node, storage, content: 'backup' }),
   ])
   const own = files.filter((file) => file.vmid === vmid && (parseBackupName(file.volid)?.kind ?? kind) === kind)

@@ -30,7 +30,7 @@ testSteps('backup-restore', { input: { archive, from: 'alder', target: 'beech', 
 ])
 
 const backUp: Situation = { input: { vmid: 101, storage: 'nas' } }
-const keepOne: Situation = { 'storage.keepRules': { 'keep-last': 1 } }
+const keepOne: Situation = { 'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' } }
 const withoutPruning = ['POST /nodes/alder/vzdump vmid=101 storage=nas mode=snapshot compress=zstd remove=0']
 
 testCalls('guest-backup', backUp, [

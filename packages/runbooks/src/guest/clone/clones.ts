@@ -2,7 +2,8 @@ import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
-import type { VmidReferences } from '../../pve-reader.ts'
+import type { VmidReferences, PveReader } from '../../pve-reader.ts'
+import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import type { WithOptional } from '../../stored-readings.ts'
@@ -126,7 +127,8 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       ),
       addresses: await readAddressConflicts(allCloneAddresses(wanted), pve),
       tags: wanted.tags ? await pve.cluster.storedTags(wanted.tags.join(';')) : null,
-      dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
+      dns:
+        nameserver === undefined && values['nameserver'] === undefined ? await readNameServers(guest.node, pve) : null,
     }
   },
   stored: {
@@ -345,4 +347,9 @@ function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readin
     ways.every(({ gateway }) => gateway === undefined) && warn('gateway', say('clone.no-gateway')),
     image !== null && warn('first-start', say('clone.address-later', { image })),
   )
+}
+
+async function readNameServers(node: string, pve: PveReader): Promise<string[] | null> {
+  const dns = await pve.get('/nodes/{node}/dns', { node }).catch(nullIfUnreadable)
+  return dns && [dns.dns1, dns.dns2, dns.dns3].flatMap((server) => server ?? [])
 }

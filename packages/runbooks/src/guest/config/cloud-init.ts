@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
-import type { GuestNow } from '../../pve-reader.ts'
+import type { GuestNow, GuestLocation, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
@@ -29,7 +29,7 @@ export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
     const drive = Object.entries(values).find(
       ([key, line]) => /^(ide|sata|scsi)\d+$/.test(key) && isCloudInitDrive(line),
     )
-    return { ...readings, drive: drive?.[0] ?? null, waiting: [...(await pve.guest.cloudInitWaiting(guest))] }
+    return { ...readings, drive: drive?.[0] ?? null, waiting: await readWaiting(guest, pve) }
   },
   title: ({ vmid }, { guest }) => say('cloudinit.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>
@@ -64,8 +64,14 @@ export const regenerateCloudInitStep = (guest: GuestNow): Step => ({
   ),
   retry: retryAfterCleanUp(guest),
   async verify(pve) {
-    const waiting = await pve.guest.cloudInitWaiting(guest)
+    const waiting = await readWaiting(guest, pve)
     return waiting.length === 0 ? null : say('cloudinit.still-waits', { keys: waiting.join(', ') })
   },
   undo: { notPossible: say('cloudinit.undo') },
 })
+
+/** The options that are not yet written to the guest's drive. */
+const readWaiting = async ({ node, vmid }: GuestLocation, pve: PveReader): Promise<string[]> =>
+  (await pve.get('/nodes/{node}/qemu/{vmid}/cloudinit', { node, vmid })).flatMap((row) =>
+    row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
+  )

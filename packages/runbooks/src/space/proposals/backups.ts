@@ -110,7 +110,9 @@ export async function proposePruning(pve: PveReader, inventory: Inventory, usage
     // A job with `remove=0` ignores its retention.
     if (!isAllShown || hasFormer || options['remove'] === '0' || Object.keys(options).some(isRootOnlyOption)) continue
     const own = options['prune-backups']
-    const before = own === undefined ? await pve.storage.keepRules({ node, storage }) : parseRetentionRules(own)
+    const before = parseRetentionRules(
+      own ?? (await pve.get('/nodes/{node}/vzdump/defaults', { node, storage }))['prune-backups'],
+    )
     const fitting = countThatFits(inventory, usage, { guests: selected, usual: 2 * keptRecent, isLasting: true })
     let preview = null
     for (const retention of retentionsAfter(before, fitting))

@@ -3,7 +3,7 @@ import type { BackupReader } from '@steward/runbooks'
 import { backupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, translateErrors, clusterView, fetchData }: ReaderContext): BackupReader => ({
+export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): BackupReader => ({
   guests: async () =>
     (await fetchData('clusterResources', { type: 'vm' }))
       .flatMap(({ vmid, name, node, pool = null, status }) =>
@@ -12,23 +12,22 @@ export const backupReader = ({ api, translateErrors, clusterView, fetchData }: R
           : [{ vmid, name: name ?? String(vmid), node, pool, isRunning: status === 'running' }],
       )
       .toSorted((a, b) => a.vmid - b.vmid),
-  defaults: (place) =>
-    translateErrors(async () => {
-      const { data } = await api().call('backupDefaults', place)
-      // With a storage, `dumpdir` is only its directory.
-      const keys = [data.storage === undefined ? 'dumpdir' : 'storage', 'mode', 'remove', 'script', 'prune-backups']
-      return Object.fromEntries(keys.flatMap((key) => (data[key] === undefined ? [] : [[key, textOf(data[key])]])))
-    }).catch(nullIfUnreadable),
+  async defaults(place) {
+    const data = await fetchData('backupDefaults', place).catch(nullIfUnreadable)
+    if (!data) return null
+    // With a storage, `dumpdir` is only its directory.
+    const keys = [data.storage === undefined ? 'dumpdir' : 'storage', 'mode', 'remove', 'script', 'prune-backups']
+    return Object.fromEntries(keys.flatMap((key) => (data[key] === undefined ? [] : [[key, textOf(data[key])]])))
+  },
   timeZone: (node) => clusterView().poller.gathered().inputs.nodeTime.read.get(node)?.value.timezone ?? null,
-  nextRuns: (schedule, iterations) =>
-    translateErrors(async () => {
-      try {
-        return (await api().call('scheduleAnalyze', { schedule, iterations })).data.map(({ timestamp }) => timestamp)
-      } catch (error) {
-        if (error instanceof PveError && error.status === 400) return null
-        throw error
-      }
-    }),
+  async nextRuns(schedule, iterations) {
+    try {
+      return (await api().call('scheduleAnalyze', { schedule, iterations })).data.map(({ timestamp }) => timestamp)
+    } catch (error) {
+      if (error instanceof PveError && error.status === 400) return null
+      throw error
+    }
+  },
   files: async (place) =>
     (await fetchData('storageContent', { ...place, content: 'backup' }))
       .flatMap((file) => {

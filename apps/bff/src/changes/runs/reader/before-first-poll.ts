@@ -11,17 +11,16 @@ const keptMs = 5_000
  */
 export function readStateBeforeFirstPoll({
   api,
-  translateErrors,
   clock,
   clusterState,
-}: Pick<ReaderContext, 'api' | 'translateErrors' | 'clock' | 'clusterState'>) {
+}: Pick<ReaderContext, 'api' | 'clock' | 'clusterState'>) {
   let last: { atMs: number; clusterState: Promise<Picture> } | null = null
   return async (): Promise<Picture | null> => {
     if (clusterState().nodes.size > 0) return null
     if (!last || clock.monotonic() - last.atMs > keptMs)
       last = {
         atMs: clock.monotonic(),
-        clusterState: translateErrors(async () => (await readMinimalClusterView(api(), clock)).clusterState()),
+        clusterState: readMinimalClusterView(api(), clock).then((view) => view.clusterState()),
       }
     return last.clusterState
   }

@@ -9,32 +9,32 @@ const isAbsent = (error: unknown): boolean =>
 
 export function cephReads({
   api,
-  translateErrors,
   clusterView,
   clusterState,
 }: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
   return {
     async ceph(node) {
-      const now = await translateErrors(() => readCeph(api(), node, [...clusterState().nodes.keys()])).catch(
-        nullIfUnreadable,
-      )
+      const now = await readCeph(api(), node, [...clusterState().nodes.keys()]).catch(nullIfUnreadable)
       // The user may lack the permission to ask.
       const polled = clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)
       return now ?? (polled?.value === null ? 'none' : null)
     },
-    cephMayStop: (node, { osds, monitors, metadataServers = [] }) =>
-      translateErrors(async () => {
-        const daemons = [
-          ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
-          ...monitors.map((id) => ({ service: 'mon' as const, id })),
-          ...metadataServers.map((id) => ({ service: 'mds' as const, id })),
-        ]
-        for (const daemon of daemons) {
-          const { safe, status = '' } = (await api().call('cephSafety', { node, ...daemon, action: 'stop' })).data
-          if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }
-        }
-        return { reason: null }
-      }).catch(nullIfUnreadable),
+    async cephMayStop(node, { osds, monitors, metadataServers = [] }) {
+      const daemons = [
+        ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
+        ...monitors.map((id) => ({ service: 'mon' as const, id })),
+        ...metadataServers.map((id) => ({ service: 'mds' as const, id })),
+      ]
+      for (const daemon of daemons) {
+        const reply = await api()
+          .call('cephSafety', { node, ...daemon, action: 'stop' })
+          .catch(nullIfUnreadable)
+        if (!reply) return null
+        const { safe, status = '' } = reply.data
+        if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }
+      }
+      return { reason: null }
+    },
   }
 }
 

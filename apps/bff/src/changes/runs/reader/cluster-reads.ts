@@ -1,12 +1,5 @@
 import { PveError, unresolvedNodeName, type CallReply, type PveApi } from '@steward/pve-client'
-import type {
-  AddressNow,
-  MembershipNow,
-  RepositoryNow,
-  QdeviceNow,
-  StorageSettings,
-  UpdateNow,
-} from '@steward/runbooks'
+import type { AddressNow, MembershipNow, QdeviceNow, StorageSettings, UpdateNow } from '@steward/runbooks'
 import type { Clock } from '../../../runtime/clock.ts'
 
 /** The cluster as the answering node sees it: the nodes that it can reach (`/cluster/status`), and the configuration. */
@@ -190,39 +183,9 @@ export async function readQdevice(api: PveApi): Promise<QdeviceNow | null> {
 const placeKeys =
   'type path server export share portal target pool thinpool vgname datastore namespace volume monhost fs-name subdir'
 
-/** A node's repositories. PVE returns empty lists if it could not check them. */
-export async function readRepositories(api: PveApi, node: string) {
-  const [{ data }, subscription] = await Promise.all([
-    api.call('nodeAptRepositories', { node }),
-    api.call('nodeSubscription', { node }),
-  ])
-  if (data['standard-repos'].length === 0) return null
-  const entries = data.files.flatMap(({ path, repositories }) =>
-    repositories.map(({ Enabled, Components = [], URIs = [] }, index): RepositoryNow => ({
-      file: path,
-      index,
-      enabled: Enabled === 1,
-      components: Components,
-      uris: URIs,
-    })),
-  )
-  return { entries, subscribed: subscription.data.status.toLowerCase() === 'active' }
-}
-
 export async function readUpdates(api: PveApi, node: string): Promise<UpdateNow[]> {
   const { data } = await api.call('nodeAptUpdates', { node })
   return data.map(({ Package, OldVersion, Version }) => ({ name: Package, from: OldVersion ?? null, to: Version }))
-}
-
-export async function readNotifications(api: PveApi) {
-  const [hooks, matchers] = await Promise.all([
-    api.call('notificationWebhooks', {}),
-    api.call('notificationMatchers', {}),
-  ])
-  return {
-    webhooks: hooks.data.map(({ name, url, disable }) => ({ name, url, enabled: disable !== 1 })),
-    matchers: matchers.data.map(({ name, target }) => ({ name, targets: target ?? [] })),
-  }
 }
 
 export async function readStorageSettings(api: PveApi): Promise<StorageSettings[]> {

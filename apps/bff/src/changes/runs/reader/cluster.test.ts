@@ -17,7 +17,6 @@ const refusing = { call: () => Promise.reject(new PveError({ kind: 'forbidden', 
 function quorateNow(node: string, api: object, { state = 'quorate', token = null as object | null } = {}) {
   const context = {
     api: () => api,
-    translateErrors: (read: () => unknown) => read(),
     unread: async () => null,
     clusterView: () => ({ status: () => ({ quorum: { state } }) }),
     cluster: { reader: () => token },

@@ -3,17 +3,14 @@ import {
   readCorosyncFileVersion,
   readMembership,
   readNodeQuorum,
-  readNotifications,
   readOfflineNodes,
   readQdevice,
 } from './cluster-reads.ts'
 import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
-import { readOwnSettings } from './own-settings.ts'
 import { brokenServiceOf } from '../../../pve/readers/rounds/view-rounds.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
-import { readShutdownPolicy } from './shutdown-policy.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
@@ -22,19 +19,15 @@ type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterRea
 const nullIfForbiddenOrStopped = (error: unknown): null => (brokenServiceOf(error) ? null : nullIfForbidden(error))
 
 export const clusterReader = (
-  { api, translateErrors, cluster, clusterView, may, clusterState, unread, fetchData }: ReaderContext,
+  { api, cluster, clusterView, may, clusterState, unread, fetchData }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
-  privilegesOf: async (userid, path) =>
-    Object.keys((await fetchData('accessPermissions', { userid, path }))[path] ?? {}),
   async nodes(options) {
     const polled = [...((await unread()) ?? clusterState()).nodes.values()]
     const lost =
       options?.fresh && polled.length > 1
-        ? await translateErrors(() =>
-            readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped),
-          )
+        ? await readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped)
         : null
     return polled.map((node) => ({
       name: node.name,
@@ -50,41 +43,33 @@ export const clusterReader = (
     const { quorum } = (await unread()) ?? clusterView().status()
     const polled = quorateOf(quorum, node)
     if (!polled || !options?.fresh || quorum.state === 'single-node') return polled
-    return (
-      (await translateErrors(() => readNodeQuorum(auditorApi({ api, cluster, may }), node).catch(nullIfForbidden))) ??
-      polled
-    )
+    return (await readNodeQuorum(auditorApi({ api, cluster, may }), node).catch(nullIfForbidden)) ?? polled
   },
   votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
-  membership: () => translateErrors(() => readMembership(api())),
+  membership: async () => readMembership(api()),
   async ownName() {
     const data = await fetchData('clusterStatus')
     return data.find((row) => row.type === 'node' && row.local)?.name ?? null
   },
-  sharedVersion: () => translateErrors(() => readCorosyncFileVersion(api())),
-  qdevice: () => translateErrors(() => readQdevice(api())),
+  sharedVersion: async () => readCorosyncFileVersion(api()),
+  qdevice: async () => readQdevice(api()),
 
-  freeVmid: () => translateErrors(async () => (await vmids.freeVmids(1))[0] ?? 0),
-  freeVmids: (...request) => translateErrors(() => vmids.freeVmids(...request)),
-  vmidReferences: (...request) => translateErrors(() => vmids.vmidReferences(...request)),
-  vmidRange: () => translateErrors(vmids.vmidRange),
+  freeVmid: async () => (await vmids.freeVmids(1))[0] ?? 0,
+  freeVmids: vmids.freeVmids,
+  vmidReferences: vmids.vmidReferences,
+  vmidRange: vmids.vmidRange,
   async storedTags(tags) {
     if (tags === tags.toLowerCase()) return tags
     // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:
     // src/PVE/GuestHelpers.pm).
-    const options = await translateErrors(async () => (await api().call('clusterOptions', {})).data).catch(
-      nullIfUnreadable,
-    )
+    const options = await fetchData('clusterOptions').catch(nullIfUnreadable)
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
   pools: async () => (await fetchData('pools')).map(({ poolid }) => poolid),
-  usedAddresses: () => translateErrors(() => readUsedAddresses({ api, view: clusterView(), entry })),
+  usedAddresses: async () => readUsedAddresses({ api, view: clusterView(), entry }),
 
-  notifications: () => translateErrors(() => readNotifications(api())),
-  shutdownPolicy: () => translateErrors(() => readShutdownPolicy(api())),
-  ownSettings: () => translateErrors(() => readOwnSettings(api())),
-  haRulesOf: (sid) => translateErrors(() => readHaRulesOf(api(), sid)),
-  haGroups: () => translateErrors(() => readHaGroups(api())),
+  haRulesOf: async (sid) => readHaRulesOf(api(), sid),
+  haGroups: async () => readHaGroups(api()),
   savedWith,
   changesOf,
 })

@@ -4,7 +4,7 @@ import { PveUnreachable, type GuestNow, type NodeReader, type ServiceNow } from 
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
 import { toEngineError } from '../execute/errors.ts'
-import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'
+import { canNodeConnect, readAddresses, readClockOffset, readUpdates } from './cluster-reads.ts'
 import { guestStatusReader, nullIfNotOnNode } from './guest/guest-status.ts'
 import { readNodeReferences } from './guest/node-references.ts'
 import type { StartReads } from './guest/start-reads.ts'
@@ -15,14 +15,14 @@ import {
   readNodeLiveness,
   readClusterPartition,
 } from './offline-nodes.ts'
-import { nullIfForbidden, nullIfUnreadable, type ReaderContext } from './reader-context.ts'
+import { nullIfForbidden, type ReaderContext } from './reader-context.ts'
 import type { ShellReads } from './shell-reads.ts'
 import { readActiveTasks } from './tasks.ts'
 
 type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
 export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
-  const { api, translateErrors, clock, clusterState, fetchData } = context
+  const { api, clock, clusterState, fetchData } = context
   return {
     ...guestsOfNode(context, onGuest),
     ...networkReads(context),
@@ -31,34 +31,17 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
     version: async (node) => (await fetchData('nodeVersion', { node })).version ?? null,
-    life: (node) =>
-      translateErrors(() =>
-        readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
-      ),
+    life: async (node) => readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
     uptime: (node) => readUptime(api(), node),
-    clock: (node) => translateErrors(() => readClockOffset(api(), node, clock)),
-    cpuFlags: (node) =>
-      translateErrors(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(
-        nullIfUnreadable,
-      ),
-    devices: (node) => translateErrors(() => readDevices(api(), node)),
-    async notes(node) {
-      const { description = '', digest = '' } = await fetchData('nodeConfig', { node })
-      return { notes: description, digest }
-    },
-    side: (node) => translateErrors(() => readClusterPartition(api(), node)),
-    inMaintenance: async (node) =>
-      (await fetchData('clusterHaStatus')).some(
-        (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
-      ),
-    awayForMaintenance: (node) => translateErrors(() => readAwayForMaintenance(api(), node)),
-    mentions: (node) => translateErrors(() => readNodeReferences(api(), node)),
-    activeTasks: (node) => translateErrors(() => readActiveTasks(api(), node)),
+    clock: async (node) => readClockOffset(api(), node, clock),
+    devices: async (node) => readDevices(api(), node),
+    side: async (node) => readClusterPartition(api(), node),
+    mentions: async (node) => readNodeReferences(api(), node),
+    activeTasks: async (node) => readActiveTasks(api(), node),
     service: (node, service) => readService(api(), { node, service }),
     lastLogLine: (node, service) => readLastLogLine({ api: api(), shell, node, service }),
     printed: shell,
-    repositories: (node) => translateErrors(() => readRepositories(api(), node)),
-    updates: (node) => translateErrors(() => readUpdates(api(), node)),
+    updates: async (node) => readUpdates(api(), node),
     rebootNeeded: async (node) => compareKernels(await fetchData('nodeAptVersions', { node })).rebootNeeded,
   }
 }
@@ -67,64 +50,52 @@ const guestsOfNode = (
   context: ReaderContext,
   onGuest: Sources['onGuest'],
 ): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
-  const { api, translateErrors, clusterView, clusterState } = context
+  const { api, clusterView, clusterState } = context
   const seenOn = (node: string) =>
     [...clusterState().guests.values()].filter(
       (row) => row.node === node && clusterView().view.access.row.guests(row) !== null,
     )
   return {
-    guests: (node) =>
-      translateErrors(async () => {
-        const readAt = guestStatusReader(context, onGuest)
-        const guests = await Promise.all(
-          seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(nullIfNotOnNode)),
-        )
-        return guests.filter((guest) => guest !== null)
-      }),
-    filedGuests: (node) => translateErrors(() => readGuestsConfiguredOn(api(), clusterView(), node)),
-    filedElsewhere: (node) => translateErrors(() => readGuestsConfiguredElsewhere(api(), clusterView(), node)),
+    async guests(node) {
+      const readAt = guestStatusReader(context, onGuest)
+      const guests = await Promise.all(
+        seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(nullIfNotOnNode)),
+      )
+      return guests.filter((guest) => guest !== null)
+    },
+    filedGuests: async (node) => readGuestsConfiguredOn(api(), clusterView(), node),
+    filedElsewhere: async (node) => readGuestsConfiguredElsewhere(api(), clusterView(), node),
     leftGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
   }
 }
 
 const networkReads = ({
   api,
-  translateErrors,
   clusterView,
   clusterState,
-}: ReaderContext): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
-  network: (node) =>
-    translateErrors(async () => {
-      const { data, changes } = await api().call('nodeNetwork', { node })
-      return {
-        interfaces: data.map(parseNodeInterface),
-        changes: changes ?? null,
-        address: clusterState().nodes.get(node)?.address ?? null,
-        guests: Object.fromEntries(
-          Object.entries(guestsByBridge(clusterView(), node)).map(([bridge, guests]) => [
-            bridge,
-            guests.map(({ id, name }) => name ?? id),
-          ]),
-        ),
-      }
-    }),
-  addresses: (node) => translateErrors(() => readAddresses(api(), node)),
-  dns: (node) =>
-    translateErrors(async () => {
-      const { dns1, dns2, dns3 } = (await api().call('nodeDns', { node })).data
-      return [dns1, dns2, dns3].flatMap((server) => server ?? [])
-    }).catch(nullIfUnreadable),
-  reaches: (node, address, service) => translateErrors(() => canNodeConnect(api(), node, { address, service })),
+}: ReaderContext): Pick<NodeReader, 'network' | 'addresses' | 'reaches'> => ({
+  async network(node) {
+    const { data, changes } = await api().call('nodeNetwork', { node })
+    return {
+      interfaces: data.map(parseNodeInterface),
+      changes: changes ?? null,
+      address: clusterState().nodes.get(node)?.address ?? null,
+      guests: Object.fromEntries(
+        Object.entries(guestsByBridge(clusterView(), node)).map(([bridge, guests]) => [
+          bridge,
+          guests.map(({ id, name }) => name ?? id),
+        ]),
+      ),
+    }
+  },
+  addresses: async (node) => readAddresses(api(), node),
+  reaches: async (node, address, service) => canNodeConnect(api(), node, { address, service }),
 })
 
-function addressReads({ cluster, fetchData }: ReaderContext): Pick<NodeReader, 'hosts' | 'endpoints' | 'answersAt'> {
+function addressReads({ cluster }: ReaderContext): Pick<NodeReader, 'endpoints' | 'answersAt'> {
   const endpointsOf = (node: string) =>
     cluster.record?.endpoints.filter((endpoint) => (endpoint.node ?? node) === node) ?? []
   return {
-    async hosts(node) {
-      const { data: text, digest = '' } = await fetchData('nodeHosts', { node })
-      return { text, digest }
-    },
     endpoints: async (node) => endpointsOf(node).map(({ host }) => host),
     async answersAt(node, host) {
       for (const { port, fingerprint } of endpointsOf(node)) {
@@ -134,13 +105,6 @@ function addressReads({ cluster, fetchData }: ReaderContext): Pick<NodeReader, '
       return false
     },
   }
-}
-
-async function readAwayForMaintenance(api: PveApi, node: string): Promise<number[]> {
-  const { data } = await api.call('clusterHaManager', {})
-  return Object.entries(data.manager_status?.service_status ?? {})
-    .flatMap(([sid, service]) => (service.maintenance_node === node ? [Number(sid.split(':')[1])] : []))
-    .toSorted((a, b) => a - b)
 }
 
 async function readDevices(api: PveApi, node: string) {

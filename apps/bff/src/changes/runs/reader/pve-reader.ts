@@ -43,27 +43,23 @@ export function createPveReader({
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
   guestUpdates = noGuestUpdates,
 }: ReaderDeps): PveReader {
-  const translateErrors: ReaderContext['translateErrors'] = async (read) => {
-    try {
-      return await read()
-    } catch (error) {
-      const trouble = toEngineError(error)
-      if (trouble instanceof Error) trouble.message = hide(trouble.message)
-      throw trouble
-    }
+  function rethrow(error: unknown): never {
+    const trouble = toEngineError(error)
+    // The message of an abort is read-only.
+    if (trouble instanceof Error && hide(trouble.message) !== trouble.message) trouble.message = hide(trouble.message)
+    throw trouble
   }
   const clusterState = () => clusterView().poller.clusterState()
   const context: ReaderContext = {
     api,
-    translateErrors,
-    fetchData: (name, args, options) => translateErrors(async () => (await api().call(name, args, options)).data),
+    fetchData: async (name, args, options) => (await api().call(name, args, options).catch(rethrow)).data,
     clock,
     cluster,
     clusterView,
     shared,
     user,
     clusterState,
-    unread: readStateBeforeFirstPoll({ api, translateErrors, clock, clusterState }),
+    unread: readStateBeforeFirstPoll({ api, clock, clusterState }),
     may: (path, privilege) => hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, path, privilege),
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })
@@ -72,8 +68,7 @@ export function createPveReader({
 
   const clusterReads = clusterReader(context, { entry, vmids, savedWith, changesOf })
 
-  return {
-    get: (path, ...[args]) => translateErrors(() => readPath(api(), path, args)),
+  const groups = {
     backup: backupReader(context),
     cluster: clusterReads,
     safety: safetyReader(context, clusterReads, ownerAccess),
@@ -84,6 +79,12 @@ export function createPveReader({
     restoreTest: restoreTestReader(context, saveScreenshot),
     guestUpdate: guestUpdateReader(context, { shell, sources: guestUpdates }),
     task: taskReader(context, hide),
+  }
+  for (const group of Object.values(groups)) catchRejections(group, rethrow)
+
+  return {
+    ...groups,
+    get: async (path, ...[args]) => readPath(api(), path, args).catch(rethrow),
     at: async (target) => createPveReader({ ownerAccess, ...(await reach(target)), clock, hide, reach, outside }),
     may: context.may,
     user,
@@ -94,5 +95,16 @@ export function createPveReader({
       return findOwnLocation(clusterView().poller)
     },
     now: () => unixSeconds(clock),
+  }
+}
+
+/** The engine only knows its own errors, and no read may leak a secret, so this is not left to each method. */
+function catchRejections(group: object, onError: (error: unknown) => never): void {
+  for (const [name, { value: method }] of Object.entries(Object.getOwnPropertyDescriptors(group))) {
+    if (typeof method !== 'function') continue
+    Reflect.set(group, name, (...args: unknown[]) => {
+      const result: unknown = method(...args)
+      return result instanceof Promise ? result.catch(onError) : result
+    })
   }
 }

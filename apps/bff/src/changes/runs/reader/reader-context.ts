@@ -7,12 +7,14 @@ import {
   type CallReply,
 } from '@steward/pve-client'
 import type { GuestNow, ExternalClient, PveReader, CallTarget } from '@steward/runbooks'
+import { nullIfUnreadable as nullIfEngineError } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { GuestUpdateSources } from '../../guest-updates/reader-sources.ts'
+import { toEngineError } from '../execute/errors.ts'
 import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
 
@@ -58,8 +60,6 @@ export type ReaderDeps = {
 
 /** The context that all sections of a run's PVE reader share. */
 export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
-  /** Runs a read, and turns PVE's errors into those that the engine knows. */
-  translateErrors: <T>(read: () => Promise<T>) => Promise<T>
   /** One call's data, with its errors translated. */
   fetchData: <Name extends CallName>(
     name: Name,
@@ -79,7 +79,8 @@ export const auditorApi = ({ api, cluster, may }: Pick<ReaderContext, 'api' | 'c
 /** Whether this is a child run of a very large batch, which must not send requests of its own. */
 export const isLargeBatchChild = ({ shared }: ReaderContext): boolean => shared !== undefined && !shared.isHandful
 
-export { nullIfUnreadable } from '@steward/runbooks'
+/** Also takes PVE's errors before they are translated. */
+export const nullIfUnreadable = (error: unknown): null => nullIfEngineError(toEngineError(error))
 
 /** Treats what the user may not see as missing. */
 export function nullIfForbidden(error: unknown): null {

@@ -13,7 +13,6 @@ test.each([
   ]
   const context = {
     api: () => ({ call: async () => ({ data }) }),
-    translateErrors: (read: () => unknown) => read(),
     may: () => true,
   }
   const ha = await safetyReader(context as never, {} as never).ha()
@@ -31,7 +30,6 @@ test.each([
     const status = ['alder', 'beech', 'cedar'].map((name) => ({ type: 'node', name, online: +(name !== 'cedar') }))
     const context = {
       api: () => ({ call: async (name: string) => ({ data: name === 'clusterStatus' ? status : [] }) }),
-      translateErrors: (read: () => unknown) => read(),
       may: () => true,
       clock: { now: () => 0 },
       clusterState: () => ({

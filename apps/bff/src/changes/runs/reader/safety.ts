@@ -17,12 +17,10 @@ export function safetyReader(
   cluster: ClusterReader,
   ownerAccess?: ReaderView['view']['access'],
 ): SafetyReader {
-  const { api, translateErrors, clusterView, shared } = context
+  const { api, clusterView, shared } = context
   // The child runs of a batch must not send requests of their own.
   const isInLargeBatch = shared !== undefined && !shared.isHandful
   const polled = () => clusterView().poller.gathered().inputs
-  const storageConfig = () =>
-    translateErrors(async () => (await api().call('storageConfig', {})).data).catch(nullIfUnreadable)
   const problemView = () => (ownerAccess ? { ...clusterView(), view: { access: ownerAccess } } : clusterView())
   return {
     ...cephReads(context),
@@ -37,7 +35,7 @@ export function safetyReader(
     config: async (guest) =>
       isInLargeBatch
         ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
-        : (await translateErrors(() => readConfig(api(), guest))).values,
+        : (await readConfig(api(), guest)).values,
     knownConfigs: () =>
       [...context.clusterState().guests.values()].flatMap((row) => {
         const values = polled().guestConfigs.read.get(row.id)?.value.values
@@ -47,16 +45,15 @@ export function safetyReader(
       }),
     async storageTraits() {
       const known = polled().storageConfig.read.get(clusterWideKey)?.value
-      const fresh = isInLargeBatch && known ? [] : await storageConfig()
+      const fresh = isInLargeBatch && known ? [] : await context.fetchData('storageConfig').catch(nullIfUnreadable)
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
-    thinMetadata: async (node) =>
-      isInLargeBatch ? null : translateErrors(() => readThinMetadata(api(), node)).catch(nullIfUnreadable),
+    thinMetadata: async (node) => (isInLargeBatch ? null : readThinMetadata(api(), node).catch(nullIfUnreadable)),
     async votes(options) {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last
-      const counting = translateErrors(() => countVotes(context).catch(nullIfForbidden))
+      const counting = countVotes(context).catch(nullIfForbidden)
       const counted = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
       return { ...last, ...counted }
     },
@@ -67,7 +64,7 @@ export function safetyReader(
         ) ?? []
       return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
     },
-    ha: () => translateErrors(() => readHa(api())).catch(nullIfUnreadable),
+    ha: async () => readHa(api()).catch(nullIfUnreadable),
   }
 }
 

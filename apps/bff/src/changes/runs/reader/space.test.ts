@@ -10,7 +10,6 @@ test('beside a hanging share, the usage comes from the last poll, because PVE wo
   const reader = spaceReader({
     api,
     fetchData: api,
-    translateErrors: (read: () => unknown) => read(),
     clusterState: () => ({ storages }),
   } as never)
   expect(await reader.usage({ node: 'pve', storage: 'local' })).toEqual({ used: 90, total: 100, free: 5 })

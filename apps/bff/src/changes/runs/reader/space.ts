@@ -8,14 +8,7 @@ import { readConfigLines } from './volume-users.ts'
 
 const hour = 3600
 
-export const spaceReader = ({
-  api,
-  translateErrors,
-  clock,
-  clusterView,
-  clusterState,
-  fetchData,
-}: ReaderContext): SpaceReader => ({
+export const spaceReader = ({ api, clock, clusterView, clusterState, fetchData }: ReaderContext): SpaceReader => ({
   async usage({ node, storage }) {
     if (storage === undefined) {
       // The node's services run as root, and can use the reserved blocks too.
@@ -41,18 +34,17 @@ export const spaceReader = ({
     )
     return shares.length === 0 ? null : Math.max(...shares)
   },
-  usedYesterday: ({ node, storage }) =>
-    translateErrors(async () => {
-      const span = { node, timeframe: 'day', cf: 'AVERAGE' } as const
-      const { data } = await (storage === undefined
-        ? api().call('nodeRrd', span)
-        : api().call('storageRrd', { ...span, storage }))
-      const then = unixSeconds(clock) - 24 * hour
-      const [used] = data.flatMap((row) =>
-        Math.abs(row.time - then) <= hour ? (row[storage === undefined ? 'rootused' : 'used'] ?? []) : [],
-      )
-      return used === undefined ? null : Math.round(used)
-    }),
+  async usedYesterday({ node, storage }) {
+    const span = { node, timeframe: 'day', cf: 'AVERAGE' } as const
+    const { data } = await (storage === undefined
+      ? api().call('nodeRrd', span)
+      : api().call('storageRrd', { ...span, storage }))
+    const then = unixSeconds(clock) - 24 * hour
+    const [used] = data.flatMap((row) =>
+      Math.abs(row.time - then) <= hour ? (row[storage === undefined ? 'rootused' : 'used'] ?? []) : [],
+    )
+    return used === undefined ? null : Math.round(used)
+  },
   async polledSizes(node) {
     const { nodes, storages } = clusterState()
     const { rootUsed = null, rootMax = null } = nodes.get(node) ?? {}
@@ -101,12 +93,4 @@ export const spaceReader = ({
     }))
   },
   oldKernels: async (node) => findOldKernels(await fetchData('nodeAptVersions', { node })),
-  async containerRoot({ node, vmid }) {
-    const { status, disk, maxdisk } = await fetchData('lxcStatus', { node, vmid })
-    return status === 'running' && disk && maxdisk ? { used: disk, bytes: maxdisk } : null
-  },
-  async lastUnitLine(node, unit) {
-    const data = await fetchData('nodeSyslog', { node, service: unit, limit: 5000 })
-    return data.findLast(({ t }) => t.includes(`Started ${unit}.service`))?.t ?? null
-  },
 })

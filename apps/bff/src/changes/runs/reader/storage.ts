@@ -1,11 +1,4 @@
-import {
-  parseAppliance,
-  parseDisk,
-  parseRetentionRules,
-  stripStoragePrefix,
-  type ConfigValues,
-  type StorageVolume,
-} from '@steward/pve-format'
+import { parseDisk, type ConfigValues, type StorageVolume } from '@steward/pve-format'
 import { ReadRefused, type FileNow, type StorageReader } from '@steward/runbooks'
 import { backupFlags, type backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
@@ -18,20 +11,21 @@ import { readVolumeUsers } from './volume-users.ts'
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
-  { api, translateErrors, clusterView, clusterState, fetchData }: ReaderContext,
+  { api, clusterView, clusterState, fetchData }: ReaderContext,
   { backups, starts }: Sources,
 ): StorageReader => ({
-  settings: () => translateErrors(() => readStorageSettings(api())),
-  whyInactive: (place) =>
-    translateErrors(async () => {
-      if ((await api().call('storageStatus', place)).data.active) return null
+  settings: async () => readStorageSettings(api()),
+  async whyInactive(place) {
+    try {
+      if ((await fetchData('storageStatus', place)).active) return null
       // The status has no reason, but listing the content fails with it.
-      await api().call('storageContent', place)
+      await fetchData('storageContent', place)
       return 'inactive'
-    }).catch((error: unknown) => {
+    } catch (error) {
       if (error instanceof ReadRefused) return error.message
       throw error
-    }),
+    }
+  },
   async guestsOn(storage) {
     const view = clusterView()
     const vmids = await guestsWith(view, (volid) => volid.startsWith(`${storage}:`))
@@ -50,21 +44,13 @@ export const storageReader = (
     return found ? (found.content ?? '').split(',').filter(Boolean) : null
   },
   files: async (place) => (await fetchData('storageContent', place)).map((file) => toFile(file, clusterView())),
-  keepRules: async ({ node, storage }) =>
-    parseRetentionRules((await fetchData('backupDefaults', { node, storage }))['prune-backups']),
   backupConfig: backups.config,
   findVolume: starts.findVolume,
-  volume: ({ node, storage, volid }) =>
-    translateErrors(async () => {
-      const { data } = await api().call('storageVolume', { node, storage, volume: volid })
-      return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
-    }).catch(nullIfUnreadable),
+  async volume({ node, storage, volid }) {
+    const data = await fetchData('storageVolume', { node, storage, volume: volid }).catch(nullIfUnreadable)
+    return data && { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
+  },
   usersOf: (volid) => readVolumeUsers(clusterView(), volid),
-  appliance: async ({ node, storage, volid }) =>
-    parseAppliance(
-      volid,
-      await fetchData('storageImportMetadata', { node, storage, volume: stripStoragePrefix(volid) }),
-    ),
 })
 
 export const toFile = (file: StorageVolume, view: ReaderView): FileNow => ({

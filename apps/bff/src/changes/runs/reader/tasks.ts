@@ -5,11 +5,8 @@ import { readTaskLogEnds } from '../../../pve/failures/task-log.ts'
 import { readTaskResult } from '../execute/wait-task.ts'
 import type { ReaderContext } from './reader-context.ts'
 
-export const taskReader = (
-  { api, translateErrors, clusterView }: ReaderContext,
-  hide: (text: string) => string,
-): TaskReader => ({
-  log: (upid) => translateErrors(async () => (await readTaskLogEnds(api(), upid)).map(hide)),
+export const taskReader = ({ api, clusterView }: ReaderContext, hide: (text: string) => string): TaskReader => ({
+  log: async (upid) => (await readTaskLogEnds(api(), upid)).map(hide),
   knowledge: (upid, log) => knowledgeOfTask(clusterView(), upid, log),
   end: (upid) => readTaskResult(api(), upid),
 })

@@ -43,7 +43,6 @@ export const cluster = {
   haAgents: 'Node status (LRM)',
 
   schedule: 'Schedule',
-  jobOff: 'disabled',
 
   options: 'Options',
   optionsSmall: 'datacenter',
@@ -51,6 +50,5 @@ export const cluster = {
   name: 'Name',
   noGuests: 'No guests',
   guest: 'Guest',
-  replicationTarget: 'Target node',
   toQuorum: 'Quorum details',
 } as const satisfies Record<string, string>

@@ -43,7 +43,6 @@ export const cluster = translationOf<typeof english>()({
   haAgents: '节点状态（LRM）',
 
   schedule: '计划',
-  jobOff: '已禁用',
 
   options: '选项',
   optionsSmall: '数据中心',
@@ -51,6 +50,5 @@ export const cluster = translationOf<typeof english>()({
   name: '名称',
   noGuests: '没有客户机',
   guest: '客户机',
-  replicationTarget: '目标节点',
   toQuorum: '仲裁详情',
 })

@@ -1,33 +1,25 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { reachableAgentAddresses } from '@steward/pve-format'
 import { isAgentEnabled, type FileSystemNow, type GuestNow, type GuestReader } from '@steward/runbooks'
-import type { ReaderContext } from '../reader-context.ts'
+import type { ReaderContext, ReaderView } from '../reader-context.ts'
 import { readConfig } from './guest-config.ts'
 
-type AgentReads = Pick<
-  GuestReader,
-  'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'containerAddresses' | 'fileSystems'
->
+type AgentReads = Pick<GuestReader, 'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'fileSystems'>
 type At = { node: string; vmid: number }
 
-export const agentReads = (context: ReaderContext): AgentReads => {
-  const { api, translateErrors, shared, fetchData } = context
-  return {
-    // Hundreds of agents are not asked at once: each may keep a worker of the node busy for seconds.
-    agent: (guest) =>
-      shared ? Promise.resolve(agentByConfig(context, guest)) : translateErrors(() => askAgent(api(), guest)),
-    agentRuns: (guest) => translateErrors(() => readAgentRuns(api(), at(guest))),
-    fileInside: (guest, file) => translateErrors(() => readFileInside(api(), at(guest), file)),
-    addresses: (guest) => translateErrors(() => readAddresses(api(), at(guest))),
-    containerAddresses: async (guest) => reachableAgentAddresses((await fetchData('lxcInterfaces', at(guest))) ?? []),
-    fileSystems: (guest) => translateErrors(() => readFileSystems(api(), at(guest))),
-  }
-}
+export const agentReads = ({ api, clusterView, shared }: ReaderContext): AgentReads => ({
+  // Hundreds of agents are not asked at once: each may keep a worker of the node busy for seconds.
+  agent: async (guest) => (shared ? agentByConfig(clusterView(), guest) : askAgent(api(), guest)),
+  agentRuns: async (guest) => readAgentRuns(api(), at(guest)),
+  fileInside: async (guest, file) => readFileInside(api(), at(guest), file),
+  addresses: async (guest) => readAddresses(api(), at(guest)),
+  fileSystems: async (guest) => readFileSystems(api(), at(guest)),
+})
 
 const at = ({ node, vmid }: At): At => ({ node, vmid })
 
-function agentByConfig({ clusterView }: ReaderContext, { kind, vmid }: GuestNow): 'not-asked' | null {
-  const config = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
+function agentByConfig({ poller }: ReaderView, { kind, vmid }: GuestNow): 'not-asked' | null {
+  const config = poller.gathered().inputs.guestConfigs.read.get(String(vmid))
   return kind === 'qemu' && (!config || isAgentEnabled(config.value.values['agent'])) ? 'not-asked' : null
 }
 

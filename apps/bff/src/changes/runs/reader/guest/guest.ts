@@ -24,22 +24,21 @@ type Sources = {
 }
 
 export function guestReader(context: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
-  const { api, translateErrors, clock, cluster, clusterView, shared, user, fetchData } = context
+  const { api, clock, cluster, clusterView, shared, user, fetchData } = context
   return {
     ...snapshotReads(context),
     ...agentReads(context),
     atNextStart: starts.atNextStart,
     lxcValues: starts.lxcValues,
     runningBeside: starts.runningBeside,
-    find: (vmid) =>
-      translateErrors(async () => {
-        const found = shared?.guest ? shared.guest(vmid) : findGuest(context, guestStatusReader(context, onGuest), vmid)
-        return markDuplicateName(clusterView(), await found)
-      }),
-    ownerOf: (vmid) => translateErrors(() => vmids.ownerOf(vmid)),
-    config: (guest) => translateErrors(() => readConfig(api(), guest)),
-    disks: (guest) => translateErrors(async () => disksOfConfig((await readConfig(api(), guest)).values)),
-    filed: (vmid) => translateErrors(() => readConfiguredGuest(api(), clusterView(), vmid)),
+    async find(vmid) {
+      const found = shared?.guest ? shared.guest(vmid) : findGuest(context, guestStatusReader(context, onGuest), vmid)
+      return markDuplicateName(clusterView(), await found)
+    },
+    ownerOf: async (vmid) => vmids.ownerOf(vmid),
+    config: async (guest) => readConfig(api(), guest),
+    disks: async (guest) => disksOfConfig((await readConfig(api(), guest)).values),
+    filed: async (vmid) => readConfiguredGuest(api(), clusterView(), vmid),
     vcpus: async (vmid) => {
       const read = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
       return read ? vcpusOf(read.value) : null
@@ -48,46 +47,37 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
       const data = await fetchData('clusterResources', { type: 'vm' })
       return data.find((row) => row.vmid === vmid)?.pool ?? null
     },
-    cloudInitWaiting: async ({ node, vmid }) =>
-      (await fetchData('qemuCloudinit', { node, vmid })).flatMap((row) =>
-        row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
-      ),
-    lastBackup: (vmid, node) => translateErrors(() => backups.newestOf(vmid, node)),
-    tasks: ({ node, vmid }) =>
-      translateErrors(async () => {
-        const tasks = shared ? await shared.runningTasks() : await readActiveTasks(api(), node)
-        return tasks.filter((task) => task.id === String(vmid))
-      }),
-    lastTask: ({ node, vmid }) => translateErrors(() => readLastTask(api(), { node, vmid })),
+    lastBackup: async (vmid, node) => backups.newestOf(vmid, node),
+    async tasks({ node, vmid }) {
+      const tasks = shared ? await shared.runningTasks() : await readActiveTasks(api(), node)
+      return tasks.filter((task) => task.id === String(vmid))
+    },
+    lastTask: async ({ node, vmid }) => readLastTask(api(), { node, vmid }),
     lockFile: (guest) => readLockFile(context, shell, guest),
-    stuck: (vmid) =>
-      translateErrors(async () => {
-        if (!isTestVmid(vmid)) await waitUntilPolled(context, String(vmid))
-        const permissions = cluster.userAccess.get(user)?.permissions ?? {}
-        const stuck = await readStuckDiagnosis({
-          clusterView: isTestVmid(vmid) ? await viewWithCopy(context, vmid) : clusterView(),
-          api: api(),
-          permissions: permissions,
-          vmid: String(vmid),
-          clock,
-        })
-        return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
-      }),
-    migration: (guest, target) => translateErrors(() => readMigration(api(), guest, target)),
+    async stuck(vmid) {
+      if (!isTestVmid(vmid)) await waitUntilPolled(context, String(vmid))
+      const permissions = cluster.userAccess.get(user)?.permissions ?? {}
+      const stuck = await readStuckDiagnosis({
+        clusterView: isTestVmid(vmid) ? await viewWithCopy(context, vmid) : clusterView(),
+        api: api(),
+        permissions: permissions,
+        vmid: String(vmid),
+        clock,
+      })
+      return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
+    },
+    migration: async (guest, target) => readMigration(api(), guest, target),
     replicatedTo: async ({ node, vmid }) =>
       (await fetchData('nodeReplication', { node, guest: vmid })).flatMap((job) =>
         job.guest === vmid && job.target !== undefined ? [job.target] : [],
       ),
-    replication: ({ node, vmid }) =>
-      translateErrors(async () =>
-        (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap(
-          ({ id, guest, target, disable, last_sync: at }) =>
-            guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt: at ?? null }] : [],
-        ),
+    async replication({ node, vmid }) {
+      const jobs = await fetchData('nodeReplication', { node, guest: vmid }).catch(nullIfUnreadable)
+      return (jobs ?? []).flatMap(({ id, guest, target, disable, last_sync: syncedAt = null }) =>
+        guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt }] : [],
       )
-        .catch(nullIfUnreadable)
-        .then((jobs) => jobs ?? []),
-    replicas: (vmid) => translateErrors(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
+    },
+    replicas: async (vmid) => (await readReplicas(api(), clusterView())).get(vmid) ?? [],
   }
 }
 

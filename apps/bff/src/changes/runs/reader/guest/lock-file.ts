@@ -31,9 +31,7 @@ export async function readLockFile(
   )
   if (!mayHaveTimedOut) return null
   // The last poll may be half a minute old.
-  const { data } = await context.translateErrors(() =>
-    context.api().call('nodeTasks', { node, vmid, source: 'all', limit: 20 }),
-  )
+  const { data } = await context.api().call('nodeTasks', { node, vmid, source: 'all', limit: 20 })
   return hasTimedOutAlone(data.filter(({ type }) => !/proxy|shell/.test(type))) ? { state: 'timed-out' } : null
 }
 

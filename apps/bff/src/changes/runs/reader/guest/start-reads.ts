@@ -1,8 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { parseProperty, parseNodeInterface } from '@steward/pve-format'
-import { PveUnreachable, ReadRefused, type GuestReader, type NodeReader, type StorageReader } from '@steward/runbooks'
-import { toEngineError } from '../../execute/errors.ts'
-import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
+import type { GuestReader, NodeReader, StorageReader } from '@steward/runbooks'
+import { isLargeBatchChild, nullIfUnreadable, type ReaderContext } from '../reader-context.ts'
 import { readVnets } from '../vnets.ts'
 import { readLxcValues, readNextStartConfig } from './guest-config.ts'
 
@@ -21,27 +20,27 @@ const isMissing = (reason: string, volid: string): boolean =>
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
 export function startReads(context: ReaderContext): StartReads {
-  const { api, translateErrors, clusterView, clock, may } = context
+  const { api, clusterView, clock, may } = context
   const isInLargeBatch = isLargeBatchChild(context)
   return {
-    lxcValues: (guest, key) => translateErrors(() => readLxcValues(api(), guest, key)),
-    atNextStart: async (guest) => (isInLargeBatch ? null : translateErrors(() => readNextStartConfig(api(), guest))),
+    lxcValues: async (guest, key) => readLxcValues(api(), guest, key),
+    atNextStart: async (guest) => (isInLargeBatch ? null : readNextStartConfig(api(), guest)),
     async bridges(node) {
       if (isInLargeBatch) return null
       // PVE leaves out bridges that the user may neither see nor use.
       const seesAll = ['SDN.Audit', 'SDN.Use'].some((right) => may('/sdn/zones/localnetwork', right))
       const known = clusterView().poller.gathered().inputs.nodeNetwork.read.get(node)?.value
       const answer = seesAll
-        ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(whenUntold)
+        ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(nullIfUnreadable)
         : known && { data: known.interfaces, changes: known.changes }
       // Pending changes are listed as if they were in use.
       if (!answer || answer.changes) return null
-      const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(whenUntold)
+      const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(nullIfUnreadable)
       return { all: [...answer.data.map(parseNodeInterface), ...(vnets ?? [])], isFresh: seesAll }
     },
     async pciDevices(node) {
       const all = { node, 'pci-class-blacklist': '' }
-      const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(whenUntold)
+      const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(nullIfUnreadable)
       // Every machine has PCI devices, so an empty list means that they could not be read.
       return answer?.data.length ? answer.data.map(({ id }) => id) : null
     },
@@ -50,7 +49,7 @@ export function startReads(context: ReaderContext): StartReads {
       if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${kind}/${mapping}`, right))) return null
       const answer = await api()
         .call(`${kind}Mappings`, { 'check-node': node }, { timeoutMs: answersWithinMs })
-        .catch(whenUntold)
+        .catch(nullIfUnreadable)
       if (!answer) return null
       const { map = [], checks = [], errors = [] } = answer.data.find(({ id }) => id === mapping) ?? {}
       const isMapped = map.some((entry) => parseProperty(entry).options['node'] === node)
@@ -62,7 +61,7 @@ export function startReads(context: ReaderContext): StartReads {
         await api().call('storageVolume', { node, storage, volume: volid }, { timeoutMs: answersWithinMs })
         return 'there'
       } catch (error) {
-        whenUntold(error)
+        nullIfUnreadable(error)
         if (error instanceof PveError && error.kind === 'forbidden') return 'hidden'
         const isSure =
           error instanceof PveError && error.kind === 'failed' && clock.monotonic() - askedMs < surelyLookedMs
@@ -82,10 +81,4 @@ export function startReads(context: ReaderContext): StartReads {
       })
     },
   }
-}
-
-function whenUntold(error: unknown): null {
-  const trouble = toEngineError(error)
-  if (trouble instanceof ReadRefused || trouble instanceof PveUnreachable) return null
-  throw trouble
 }
