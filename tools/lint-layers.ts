@@ -8,7 +8,7 @@ const layers: Readonly<Record<string, string>> = {
     < storage < backup-job < backup-file < replication < cloud-init < guest < hardware < settings < template < new-guest
     < disk-import < desired-state < notifications < cluster < network < repair < node < lists < revert < save-point
     < guest-update < restore-test < updates < space < remedies < export api-docs
-    < ad-hoc-batch.ts offer-titles.ts registry.ts upgrade-run.ts forms.ts index.ts`,
+    < ad-hoc-batch.ts catalogue.ts offer-titles.ts registry.ts upgrade-run.ts forms.ts index.ts`,
 }
 
 /** Why one file may not import another, or null. Both paths are relative to the repository. */

@@ -48,12 +48,12 @@ test('a cause is one entry in the file of its area', () => {
   expect(() => newCause(changes, ['tried-here', 'nowhere'])).toThrow('Areas: ')
 })
 
-test('a runbook with a form is five files: itself, the registry, its strings in both languages, and a test world', () => {
+test('a runbook with a form is five files: itself, the catalogue, its strings in both languages, and a test world', () => {
   const changes = createSourceEditor(copy)
   newRunbook(changes, ['guest-tried-here'])
   expect(changes.save()).toHaveLength(5)
-  expect(textOf('packages/runbooks/src/registry.ts')).toContain(
-    "import { guestTriedHere } from './guest/config/tried-here.ts'",
+  expect(textOf('packages/runbooks/src/catalogue.ts')).toContain(
+    "export { guestTriedHere } from './guest/config/tried-here.ts'",
   )
   expect(() => newRunbook(createSourceEditor(copy), ['guest-lock'])).toThrow(
     'already has strings that begin with "lock."',

@@ -75,12 +75,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
 })
 `,
   )
-  before(
-    `${folder}/registry.ts`,
-    /\n\/\*\*[^\n]*\*\/\nexport const runbooks/,
-    `import { ${toCamelCase(id)} } from './guest/config/${file}.ts'\n`,
-  )
-  before(`${folder}/registry.ts`, /\]\n\nconst byId/, `  ${toCamelCase(id)},\n`)
+  before(`${folder}/catalogue.ts`, /$/, `export { ${toCamelCase(id)} } from './guest/config/${file}.ts'\n`)
   before(
     `${folder}/messages/en/config.ts`,
     endOfStringsPattern,
