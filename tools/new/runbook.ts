@@ -43,8 +43,8 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     const found = requireGuest(readings)
     const { node, kind, vmid } = found
     const put = (description: string) =>
-      pveAct('PUT /nodes/{node}/{kind}/{vmid}/config', { node, kind, vmid }, {
-        node,
+      pveAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+        path: { node, kind, vmid },
         parameters: { description },
         shell: [kind === 'qemu' ? 'qm' : 'pct', 'set', String(vmid), '--description', description],
       })

@@ -12,7 +12,7 @@ import type { ShellCommand } from './channel/commands.ts'
 import type { KnownWrite } from './effects/calls/pve-calls.ts'
 import type { Secret } from './form/fields.ts'
 import { parameterPairs } from './list-parameters.ts'
-import { methodAndPath, type CheckedParameters, type PathValues } from './pve-write.ts'
+import { methodAndPath, type CheckedParameters, type PathOption } from './pve-write.ts'
 import {
   decodePath,
   resolveTextRefs,
@@ -99,6 +99,7 @@ export type ManualAct = {
 export type Act = PveAct | ShellAct | ManualAct
 
 type PveActOptions = Partial<Pick<PveAct, 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
+type CallOptions<Call extends KnownWrite, Given> = PathOption<Call> & { parameters?: CheckedParameters<Call, Given> }
 
 const nodeInPath = (call: string, { node }: Readonly<Record<string, unknown>>): string | null =>
   call.includes(' /nodes/{node}') && typeof node === 'string' ? node : null
@@ -106,14 +107,13 @@ const nodeInPath = (call: string, { node }: Readonly<Record<string, unknown>>): 
 /** A write to PVE. Its method, path and parameters are checked against PVE's schema at compile time. */
 export const pveAct = <Call extends KnownWrite, const Given extends PveAct['parameters']>(
   call: Call,
-  values: PathValues<Call>,
-  options: PveActOptions & { parameters?: CheckedParameters<Call, Given> } = {},
+  options: PveActOptions & CallOptions<Call, Given>,
 ): PveAct => ({
   kind: 'pve',
-  ...methodAndPath(call, values),
+  ...methodAndPath(call, options.path ?? {}),
   parameters: options.parameters ?? {},
   ...(options.lists && { lists: options.lists }),
-  node: options.node === undefined ? nodeInPath(call, values) : options.node,
+  node: options.node === undefined ? nodeInPath(call, options.path ?? {}) : options.node,
   shell: options.shell ?? null,
   asRoot: options.asRoot ?? false,
   task: options.task ?? null,
@@ -125,10 +125,9 @@ export const pveshVerbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as co
 /** A call with its equivalent for a shell: `qm` reads keys from files, `pvesh` accepts everything that the API does. */
 export function pveshAct<Call extends KnownWrite, const Given extends Readonly<Record<string, ActText>>>(
   call: Call,
-  values: PathValues<Call>,
-  options: Omit<PveActOptions, 'shell' | 'at'> & { parameters?: CheckedParameters<Call, Given> } = {},
+  options: Omit<PveActOptions, 'shell' | 'at'> & CallOptions<Call, Given>,
 ): PveAct {
-  const act = pveAct<Call, Given>(call, values, options)
+  const act = pveAct<Call, Given>(call, options)
   const parameters: Readonly<Record<string, ActText>> = options.parameters ?? {}
   const words = parameterPairs({ parameters, lists: act.lists }).flatMap(([name, value]) => [`--${name}`, value])
   return { ...act, shell: ['pvesh', pveshVerbs[act.method], decodePath(act.path), ...words] }

@@ -7,28 +7,30 @@ const shutdown = 'POST /nodes/{node}/{kind}/{vmid}/status/shutdown'
 
 test('values in a path are encoded, and references are kept', () => {
   const vmid = output('create', 'vmid')
-  expect(pveAct('DELETE /cluster/ha/resources/{sid}', { sid: 'vm:1/x' })).toMatchObject({
+  expect(pveAct('DELETE /cluster/ha/resources/{sid}', { path: { sid: 'vm:1/x' } })).toMatchObject({
     method: 'DELETE',
     path: '/cluster/ha/resources/vm%3A1%2Fx',
   })
-  expect(pveAct(shutdown, { ...guest, vmid }).path).toEqual(['/nodes/alder/qemu/', vmid, '/status/shutdown'])
+  expect(pveAct(shutdown, { path: { ...guest, vmid } }).path).toEqual(['/nodes/alder/qemu/', vmid, '/status/shutdown'])
 })
 
 const mistakes = (isForced: boolean) => [
   // @ts-expect-error the path is misspelt
-  pveAct('POST /nodes/{node}/{kind}/{vmid}/status/shutdwn', guest),
+  pveAct('POST /nodes/{node}/{kind}/{vmid}/status/shutdwn', { path: guest }),
   // @ts-expect-error the path has no such method
-  pveAct('PUT /nodes/{node}/{kind}/{vmid}/status/shutdown', guest),
+  pveAct('PUT /nodes/{node}/{kind}/{vmid}/status/shutdown', { path: guest }),
   // @ts-expect-error the VMID is missing
-  pveAct(shutdown, { node: 'alder', kind: 'qemu' }),
+  pveAct(shutdown, { path: { node: 'alder', kind: 'qemu' } }),
+  // @ts-expect-error all values of the path are missing
+  pveAct(shutdown, {}),
   // @ts-expect-error the parameter is misspelt
-  pveAct(shutdown, guest, { parameters: { timeout: 1, forcestop: true } }),
+  pveAct(shutdown, { path: guest, parameters: { timeout: 1, forcestop: true } }),
   // @ts-expect-error the same in a spread
-  pveAct(shutdown, guest, { parameters: { timeout: 1, ...(isForced && { forcestop: true }) } }),
+  pveAct(shutdown, { path: guest, parameters: { timeout: 1, ...(isForced && { forcestop: true }) } }),
   // @ts-expect-error the same for pvesh
-  pveshAct(shutdown, guest, { node: null, parameters: { timout: '1' } }),
+  pveshAct(shutdown, { path: guest, node: null, parameters: { timout: '1' } }),
   // @ts-expect-error there is no such command
-  pveAct('POST /nodes/{node}/status', guest, { parameters: { command: 'restart' } }),
+  pveAct('POST /nodes/{node}/status', { path: guest, parameters: { command: 'restart' } }),
 ]
 
 test('a misspelt method, path, parameter or choice does not compile', () => {

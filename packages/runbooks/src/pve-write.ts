@@ -8,6 +8,9 @@ export type PveWrite = keyof PveWrites
 export type PathNames<Call> = Call extends `${string}{${infer Name}}${infer Rest}` ? Name | PathNames<Rest> : never
 type PathValue = string | number | ActRef
 export type PathValues<Call> = { readonly [Name in PathNames<Call>]: Name extends 'kind' ? GuestKind : PathValue }
+export type PathOption<Call> = [PathNames<Call>] extends [never]
+  ? { path?: PathValues<Call> }
+  : { path: PathValues<Call> }
 
 type ValueOf<Known, Name> = Known extends unknown ? (Name extends keyof Known ? Known[Name] : never) : never
 type Allowed<Value, Known> = [Known] extends [never] ? never : string extends Value ? string | Known : Known

@@ -78,11 +78,10 @@ export function attributeStep(place: BackupPlace, what: Attribute, from: string 
   const now = (pve: PveReader) => readAttribute(place, what, pve)
   const former = (before: Json) => (typeof before === 'string' ? before : (from ?? ''))
   const act = (to: string) =>
-    pveshAct(
-      'PUT /nodes/{node}/storage/{storage}/content/{volume}',
-      { node, storage, volume: place.volid },
-      { parameters: { [what]: to } },
-    )
+    pveshAct('PUT /nodes/{node}/storage/{storage}/content/{volume}', {
+      path: { node, storage, volume: place.volid },
+      parameters: { [what]: to },
+    })
   const verify = async (pve: PveReader, wanted: string) =>
     (await now(pve)) === wanted ? null : say('backup-file.differs')
   return {

@@ -202,16 +202,13 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
     id: `backup-${node}`,
     title: say('job.run-step', { node, names: namesOf(guests) }),
     branch: node,
-    act: pveshAct(
-      'POST /nodes/{node}/vzdump',
-      { node },
-      {
-        parameters: { vmid: vmids.join(), ...toJobCall(sentOptions(backup, readings)).values },
-        lists: toJobCall(optionsOf(readings)).lists ?? [],
-        asRoot: Object.keys(optionsOf(readings)).some(isRootOnlyOption),
-        task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
-      },
-    ),
+    act: pveshAct('POST /nodes/{node}/vzdump', {
+      path: { node },
+      parameters: { vmid: vmids.join(), ...toJobCall(sentOptions(backup, readings)).values },
+      lists: toJobCall(optionsOf(readings)).lists ?? [],
+      asRoot: Object.keys(optionsOf(readings)).some(isRootOnlyOption),
+      task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
+    }),
     effects:
       storage === null
         ? []

@@ -101,11 +101,10 @@ function stopStep(node: string, restart: CorosyncRestartReadings): Step {
   return {
     id: `stop-${node}`,
     title: say('corosync.stop', { node }),
-    act: pveshAct(
-      'POST /nodes/{node}/services/{service}/stop',
-      { node, service },
-      { task: { types: ['srvstop'], id: service } },
-    ),
+    act: pveshAct('POST /nodes/{node}/services/{service}/stop', {
+      path: { node, service },
+      task: { types: ['srvstop'], id: service },
+    }),
     isAlreadyDone: async (pve) => (await isStopped(pve)) || runsCorosyncVersion(pve, node, restart),
     verify: async (pve) => ((await isStopped(pve)) ? null : say('service.runs', { node, service })),
     undo: 'nothing-to-undo',

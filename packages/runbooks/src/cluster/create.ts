@@ -91,17 +91,13 @@ function redundancy(addresses: readonly AddressNow[], link0: string, link1: stri
 const createStep = ({ name, link0, link1 }: Input, node: string): Step => ({
   id: 'create',
   title: say('cluster.create-step', { name }),
-  act: pveAct(
-    'POST /cluster/config',
-    {},
-    {
-      node,
-      parameters: { clustername: name, link0, ...(link1 !== undefined && { link1 }) },
-      shell: ['pvecm', 'create', name, '--link0', link0, ...(link1 === undefined ? [] : ['--link1', link1])],
-      asRoot: true,
-      task: { types: ['clustercreate'], id: name },
-    },
-  ),
+  act: pveAct('POST /cluster/config', {
+    node,
+    parameters: { clustername: name, link0, ...(link1 !== undefined && { link1 }) },
+    shell: ['pvecm', 'create', name, '--link0', link0, ...(link1 === undefined ? [] : ['--link1', link1])],
+    asRoot: true,
+    task: { types: ['clustercreate'], id: name },
+  }),
   isAlreadyDone: async (pve) => (await isMade(pve, name)) === null,
   guard: async (pve) => {
     const now = await pve.cluster.membership()

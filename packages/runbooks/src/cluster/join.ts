@@ -150,27 +150,23 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup
     {
       id: joinId,
       title: say('join.step', { node, cluster: cluster ?? '' }),
-      act: pveAct(
-        'POST /cluster/config/join',
-        {},
-        {
-          at: { stranger: joiningNodeTarget(input) },
-          node,
-          parameters: {
-            hostname: peer.address ?? '',
-            fingerprint: peer.fingerprint ?? '',
-            password: filled`${input.clusterPassword}`,
-            ...Object.fromEntries(links),
-          },
-          shell: [
-            'pvecm',
-            'add',
-            peer.address ?? '',
-            ...links.flatMap(([link = '', address = '']) => [`--${link}`, address]),
-          ],
-          task: { types: ['clusterjoin'], id: '' },
+      act: pveAct('POST /cluster/config/join', {
+        at: { stranger: joiningNodeTarget(input) },
+        node,
+        parameters: {
+          hostname: peer.address ?? '',
+          fingerprint: peer.fingerprint ?? '',
+          password: filled`${input.clusterPassword}`,
+          ...Object.fromEntries(links),
         },
-      ),
+        shell: [
+          'pvecm',
+          'add',
+          peer.address ?? '',
+          ...links.flatMap(([link = '', address = '']) => [`--${link}`, address]),
+        ],
+        task: { types: ['clusterjoin'], id: '' },
+      }),
       isAlreadyDone: async (pve) => (await isMember(pve, node)) === null,
       // Once the node is listed as a member, it has the cluster's certificate and cannot be asked to join again.
       async guard(pve) {

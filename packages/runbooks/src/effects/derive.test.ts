@@ -28,7 +28,7 @@ async function planOf(step: Step, situation: Situation) {
   return makePlan({ ...book, steps: () => [step] }, input, readerFor(situation))
 }
 
-const destroy = pveAct('DELETE /nodes/{node}/{kind}/{vmid}', guest)
+const destroy = pveAct('DELETE /nodes/{node}/{kind}/{vmid}', { path: guest })
 const restart: Act = { kind: 'shell', node: 'beech', command: { name: 'service-restart', service: 'corosync' } }
 const shared = { 'storage.usersOf': [102] }
 const ha = { 'safety.ha': { resources: [], watched: ['alder'] } }
@@ -44,7 +44,7 @@ test.each<[string, Step, Situation, Parameters<typeof expectBlock>[1]]>([
   ],
   [
     'names no storage',
-    stepOf(pveAct('PUT /nodes/{node}/{kind}/{vmid}/resize', guest)),
+    stepOf(pveAct('PUT /nodes/{node}/{kind}/{vmid}/resize', { path: guest })),
     { fast: { filled: 0.99 } },
     'safety.pool-full',
   ],
@@ -55,9 +55,9 @@ test.each<[string, Step, Situation, Parameters<typeof expectBlock>[1]]>([
 })
 
 const sid = 'vm:101'
-const addToHa = pveAct('POST /cluster/ha/resources', {}, { parameters: { sid } })
+const addToHa = pveAct('POST /cluster/ha/resources', { parameters: { sid } })
 const request = (state: 'started' | 'stopped') =>
-  pveAct('PUT /cluster/ha/resources/{sid}', { sid }, { parameters: { state } })
+  pveAct('PUT /cluster/ha/resources/{sid}', { path: { sid }, parameters: { state } })
 
 test.each<[string, Act, Situation, string[]]>([
   ['adds a stopped guest', addToHa, { guest: stopped }, ['power.no-volume']],

@@ -63,14 +63,11 @@ function unseenChange({ input, readings }: Update, fresh: StoredCount): Translat
 function startAct({ guest: { kind, node, vmid }, label }: Update, isResumed = false): Act {
   const id = installIdOf(label, isResumed)
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
-  return pveAct(
-    'POST /nodes/{node}/qemu/{vmid}/agent/exec',
-    { node, vmid },
-    {
-      parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
-      lists: ['command'],
-    },
-  )
+  return pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
+    path: { node, vmid },
+    parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
+    lists: ['command'],
+  })
 }
 
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */

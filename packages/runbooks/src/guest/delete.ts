@@ -164,15 +164,12 @@ export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = n
   return {
     id: 'destroy',
     title: say('delete.step'),
-    act: pveAct(
-      'DELETE /nodes/{node}/{kind}/{vmid}',
-      { node, kind, vmid },
-      {
-        parameters: { purge: true },
-        shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
-        task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
-      },
-    ),
+    act: pveAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+      path: { node, kind, vmid },
+      parameters: { purge: true },
+      shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
+      task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
+    }),
     effects: [{ kind: 'deletes-disks', guest, by: 'removal' }],
     ...(doomed && { deletes: [doomed.digest] }),
     isAlreadyDone: async (pve) => (await pve.guest.find(vmid)) === null,

@@ -186,28 +186,25 @@ function moveAct(
 ): PveAct {
   const isVm = kind === 'qemu'
   const call = isVm ? 'POST /nodes/{node}/qemu/{vmid}/move_disk' : 'POST /nodes/{node}/lxc/{vmid}/move_volume'
-  return pveAct(
-    call,
-    { node, vmid },
-    {
-      node,
-      parameters: {
-        [isVm ? 'disk' : 'volume']: disk,
-        storage,
-        ...(isVm && format !== null && { format }),
-        delete: true,
-        ...(digest !== undefined && { digest }),
-      },
-      shell: [
-        ...(isVm ? ['qm', 'disk', 'move'] : ['pct', 'move-volume']),
-        String(vmid),
-        disk,
-        storage,
-        '--delete',
-        '1',
-        ...(isVm && format !== null ? ['--format', format] : []),
-      ],
-      task: { types: [isVm ? 'qmmove' : 'move_volume'], id: String(vmid) },
+  return pveAct(call, {
+    path: { node, vmid },
+    node,
+    parameters: {
+      [isVm ? 'disk' : 'volume']: disk,
+      storage,
+      ...(isVm && format !== null && { format }),
+      delete: true,
+      ...(digest !== undefined && { digest }),
     },
-  )
+    shell: [
+      ...(isVm ? ['qm', 'disk', 'move'] : ['pct', 'move-volume']),
+      String(vmid),
+      disk,
+      storage,
+      '--delete',
+      '1',
+      ...(isVm && format !== null ? ['--format', format] : []),
+    ],
+    task: { types: [isVm ? 'qmmove' : 'move_volume'], id: String(vmid) },
+  })
 }

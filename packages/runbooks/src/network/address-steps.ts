@@ -156,7 +156,7 @@ function hostsStep({ oldAddress, newAddress }: AddressMove, { node, text, digest
   return {
     id: `hosts-${node}`,
     title: say('address.hosts-step', { node }),
-    act: pveshAct('POST /nodes/{node}/hosts', { node }, { parameters: { data, digest } }),
+    act: pveshAct('POST /nodes/{node}/hosts', { path: { node }, parameters: { data, digest } }),
     change: [{ what: '/etc/hosts', from: oldAddress, to: newAddress }],
     isAlreadyDone: isWritten,
     verify: async (pve) =>
@@ -186,11 +186,10 @@ function firewallStep({ node }: AddressMove): Step {
   return {
     id: 'firewall',
     title: say('address.restart-step', { node, service }),
-    act: pveshAct(
-      'POST /nodes/{node}/services/{service}/restart',
-      { node, service },
-      { task: { types: ['srvrestart'], id: service } },
-    ),
+    act: pveshAct('POST /nodes/{node}/services/{service}/restart', {
+      path: { node, service },
+      task: { types: ['srvrestart'], id: service },
+    }),
     provenByTask: true,
     verify: async (pve) =>
       (await pve.node.service(node, service)) === 'running' ? null : say('address.stopped', { service }),

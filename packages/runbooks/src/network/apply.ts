@@ -263,7 +263,7 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
     {
       id: 'discard',
       title: say('network.discard-step'),
-      act: { ...pveshAct('DELETE /nodes/{node}/network', { node }), staged: readings.changes },
+      act: { ...pveshAct('DELETE /nodes/{node}/network', { path: { node } }), staged: readings.changes },
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
       isAlreadyDone: (pve) => nothingWaits(node, pve),
       guard: async (pve) =>

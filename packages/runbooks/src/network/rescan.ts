@@ -30,11 +30,11 @@ export const networkRescan = defineRunbook<z.infer<typeof Input>, NetworkReading
 const reloadStep = (node: string, service: string): Step => ({
   id: service,
   title: say('network.rescan-reload', { service }),
-  act: pveAct(
-    'POST /nodes/{node}/services/{service}/reload',
-    { node, service },
-    { shell: ['systemctl', 'reload', service], task: { types: ['srvreload'], id: service } },
-  ),
+  act: pveAct('POST /nodes/{node}/services/{service}/reload', {
+    path: { node, service },
+    shell: ['systemctl', 'reload', service],
+    task: { types: ['srvreload'], id: service },
+  }),
   provenByTask: true,
   verify: async (pve) =>
     (await pve.node.service(node, service)) === 'running' ? null : say('service.failed', { node, service }),

@@ -242,11 +242,11 @@ function fetchTemplate(input: Input): Step {
   return {
     id: 'template',
     title: say('storage.download', { file }),
-    act: pveshAct(
-      'POST /nodes/{node}/aplinfo',
-      { node },
-      { parameters: { storage, template: file }, task: { types: ['download'], id: file } },
-    ),
+    act: pveshAct('POST /nodes/{node}/aplinfo', {
+      path: { node },
+      parameters: { storage, template: file },
+      task: { types: ['download'], id: file },
+    }),
     isAlreadyDone: has,
     provenByTask: true,
     verify: async (pve) => ((await has(pve)) ? null : say('storage.not-downloaded', { file })),

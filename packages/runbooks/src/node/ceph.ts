@@ -57,15 +57,12 @@ export const cephChecks = (ceph: CephBeforeReboot | null): RunCheck[] =>
     : []
 
 const nooutAct = ({ via, isPinned }: CephBeforeReboot, value: boolean): PveAct =>
-  pveAct(
-    'PUT /cluster/ceph/flags/{flag}',
-    { flag: 'noout' },
-    {
-      parameters: { value },
-      shell: ['ceph', 'osd', value ? 'set' : 'unset', 'noout'],
-      ...(isPinned && { at: { node: via } }),
-    },
-  )
+  pveAct('PUT /cluster/ceph/flags/{flag}', {
+    path: { flag: 'noout' },
+    parameters: { value },
+    shell: ['ceph', 'osd', value ? 'set' : 'unset', 'noout'],
+    ...(isPinned && { at: { node: via } }),
+  })
 
 /**
  * The steps around a reboot. Without `noout`, Ceph begins to copy the node's data elsewhere after ten minutes. A flag

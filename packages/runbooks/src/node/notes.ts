@@ -36,16 +36,13 @@ export const nodeNotes = defineRunbook<Input, Readings>({
     ),
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>
-      pveshAct(
-        'PUT /nodes/{node}/config',
-        { node },
-        {
-          parameters: {
-            ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),
-            ...(of !== null && { digest: of }),
-          },
+      pveshAct('PUT /nodes/{node}/config', {
+        path: { node },
+        parameters: {
+          ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),
+          ...(of !== null && { digest: of }),
         },
-      )
+      })
     const is = async (pve: PveReader, text: string) => isSame((await readNotes(node, pve)).notes, text)
     const notSo = say('config.not-so', { keys: 'description' })
     return [

@@ -139,11 +139,11 @@ export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<
   return {
     id: command,
     title: say(`node-power.step-${command}`),
-    act: pveAct(
-      'POST /nodes/{node}/status',
-      { node },
-      { parameters: { command }, shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'] },
-    ),
+    act: pveAct('POST /nodes/{node}/status', {
+      path: { node },
+      parameters: { command },
+      shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
+    }),
     effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
     neverRepeat: say('node-power.once'),
     async guard(pve) {

@@ -100,11 +100,10 @@ function disable(node: string, entry: RepositoryNow): Step {
         isPaid(candidate),
     ) ?? true
   const act = (enabled: '0' | '1', at: number) =>
-    pveshAct(
-      'POST /nodes/{node}/apt/repositories',
-      { node },
-      { parameters: { path: file, index: String(at), enabled } },
-    )
+    pveshAct('POST /nodes/{node}/apt/repositories', {
+      path: { node },
+      parameters: { path: file, index: String(at), enabled },
+    })
   /** PVE identifies an entry by its position, which changes if the file is edited meanwhile. */
   let place: number | null = index
   const findOff = async (pve: PveReader) => {
@@ -142,7 +141,7 @@ function enableFree(node: string): Step {
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),
-    act: pveshAct('PUT /nodes/{node}/apt/repositories', { node }, { parameters: { handle: 'no-subscription' } }),
+    act: pveshAct('PUT /nodes/{node}/apt/repositories', { path: { node }, parameters: { handle: 'no-subscription' } }),
     isAlreadyDone: isOn,
     verify: async (pve) => ((await isOn(pve)) ? null : say('sources.not-on', { name: 'pve-no-subscription' })),
     undo: 'nothing-to-undo',
@@ -153,7 +152,7 @@ function enableFree(node: string): Step {
 export const refreshPackagesStep = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),
-  act: pveshAct('POST /nodes/{node}/apt/update', { node }, { task: { types: ['aptupdate'], id: '' } }),
+  act: pveshAct('POST /nodes/{node}/apt/update', { path: { node }, task: { types: ['aptupdate'], id: '' } }),
   provenByTask: true,
   verify: async () => null,
   failedInLog(log) {

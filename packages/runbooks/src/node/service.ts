@@ -82,11 +82,11 @@ function startStep(input: Input, { state }: Readings): Step {
 }
 
 const byApi = ({ node, service }: Input): Act =>
-  pveAct(
-    'POST /nodes/{node}/services/{service}/start',
-    { node, service },
-    { shell: ['systemctl', 'start', service], task: { types: ['srvstart'], id: service } },
-  )
+  pveAct('POST /nodes/{node}/services/{service}/start', {
+    path: { node, service },
+    shell: ['systemctl', 'start', service],
+    task: { types: ['srvstart'], id: service },
+  })
 
 async function stillMember(pve: PveReader, name: string): Promise<TranslatableMessage | null> {
   return (await pve.cluster.nodes()).some((node) => node.name === name)

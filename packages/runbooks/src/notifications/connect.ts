@@ -98,12 +98,13 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
     title: say('notify.target'),
     act:
       before === null
-        ? pveshAct(
-            'POST /cluster/notifications/endpoints/webhook',
-            {},
-            { parameters: { name: target, ...settings, comment: 'Steward' } },
-          )
-        : pveshAct('PUT /cluster/notifications/endpoints/webhook/{name}', { name: target }, { parameters: settings }),
+        ? pveshAct('POST /cluster/notifications/endpoints/webhook', {
+            parameters: { name: target, ...settings, comment: 'Steward' },
+          })
+        : pveshAct('PUT /cluster/notifications/endpoints/webhook/{name}', {
+            path: { name: target },
+            parameters: settings,
+          }),
     // A key cannot be read back, so an existing one is always replaced.
     isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
@@ -114,7 +115,7 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
       before === null
         ? {
             says: say('notify.undo'),
-            act: () => pveshAct('DELETE /cluster/notifications/endpoints/webhook/{name}', { name: target }),
+            act: () => pveshAct('DELETE /cluster/notifications/endpoints/webhook/{name}', { path: { name: target } }),
             verify: async (pve) => ((await hookIn(pve)) ? say('notify.still') : null),
           }
         : { notPossible: say('notify.undo-not') },
@@ -125,18 +126,16 @@ function matcherStep({ matcher: before }: Readings): Step {
   return {
     id: 'matcher',
     title: say('notify.matcher'),
-    act: pveshAct(
-      'POST /cluster/notifications/matchers',
-      {},
-      { parameters: { name: matcher, target, comment: 'Steward' } },
-    ),
+    act: pveshAct('POST /cluster/notifications/matchers', {
+      parameters: { name: matcher, target, comment: 'Steward' },
+    }),
     isAlreadyDone: async (pve) => (await targetsIn(pve)) !== null,
     verify: async (pve) => ((await targetsIn(pve))?.includes(target) ? null : say('notify.matcher-missing')),
     undo:
       before === null
         ? {
             says: say('notify.undo-matcher'),
-            act: () => pveshAct('DELETE /cluster/notifications/matchers/{name}', { name: matcher }),
+            act: () => pveshAct('DELETE /cluster/notifications/matchers/{name}', { path: { name: matcher } }),
             verify: async (pve) => ((await targetsIn(pve)) ? say('notify.still') : null),
           }
         : 'nothing-to-undo',
@@ -147,7 +146,7 @@ function matcherStep({ matcher: before }: Readings): Step {
 const testStep: Step = {
   id: 'test',
   title: say('notify.test'),
-  act: pveshAct('POST /cluster/notifications/targets/{name}/test', { name: target }),
+  act: pveshAct('POST /cluster/notifications/targets/{name}/test', { path: { name: target } }),
   // Only PVE's response verifies the test; a second test does no harm.
   provenByTask: true,
   verify: async () => null,

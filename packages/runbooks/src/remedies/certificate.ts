@@ -57,11 +57,11 @@ function renewal({ node, file }: Input, usesAcme: boolean): Step['act'] {
       commands: [onNodes([node], ['pvecm updatecerts --force', 'systemctl reload pveproxy'])],
     }
   if (!usesAcme) return { kind: 'person', says: say('renew.custom', { node }), commands: [] }
-  return pveAct(
-    'PUT /nodes/{node}/certificates/acme/certificate',
-    { node },
-    { shell: ['pvenode', 'acme', 'cert', 'renew'], task: { types: ['acmerenew'], id: '' } },
-  )
+  return pveAct('PUT /nodes/{node}/certificates/acme/certificate', {
+    path: { node },
+    shell: ['pvenode', 'acme', 'cert', 'renew'],
+    task: { types: ['acmerenew'], id: '' },
+  })
 }
 
 const readExpiry = async ({ node, file }: { node: string; file: string }, pve: PveReader): Promise<number | null> =>

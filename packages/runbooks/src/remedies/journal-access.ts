@@ -123,12 +123,12 @@ const notSaved = say('put-back.not-saved', { id: journalRole })
 const roleStep: Step = {
   id: 'role',
   title: say('journal-access.role', { role: journalRole }),
-  act: pveshAct('POST /access/roles', {}, { parameters: { roleid: journalRole, privs: privilege } }),
+  act: pveshAct('POST /access/roles', { parameters: { roleid: journalRole, privs: privilege } }),
   isAlreadyDone: hasRole,
   verify: async (pve) => ((await hasRole(pve)) ? null : notSaved),
   undo: {
     says: say('journal-access.role-undo'),
-    act: () => pveshAct('DELETE /access/roles/{roleid}', { roleid: journalRole }),
+    act: () => pveshAct('DELETE /access/roles/{roleid}', { path: { roleid: journalRole } }),
     verify: async (pve) => ((await hasRole(pve)) ? notSaved : null),
     untilDone: true,
   },

@@ -158,7 +158,7 @@ function renewByAgentStep(guest: GuestNow, other: GuestNow): Step {
   const parameters = { command: '/bin/sh', 'input-data': renewMachineId.join(' && ') }
   return {
     ...renewal,
-    act: pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', { node, vmid }, { parameters, lists: ['command'] }),
+    act: pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', { path: { node, vmid }, parameters, lists: ['command'] }),
     isAlreadyDone: differs,
     verify: async (pve) => ((await differs(pve)) ? null : say('own-address.not-renewed')),
   }

@@ -60,11 +60,10 @@ export const nodeStartDelay = defineRunbook<z.infer<typeof Input>, Readings>({
 function delayStep(node: string, before: number): Step {
   const seconds = Math.min(longestSec, before + addedSec)
   const write = (delay: number) =>
-    pveshAct(
-      'PUT /nodes/{node}/config',
-      { node },
-      { parameters: { ...(delay === 0 && { delete: key }), ...(delay > 0 && { [key]: String(delay) }) } },
-    )
+    pveshAct('PUT /nodes/{node}/config', {
+      path: { node },
+      parameters: { ...(delay === 0 && { delete: key }), ...(delay > 0 && { [key]: String(delay) }) },
+    })
   const verifyIs = (delay: number) => async (pve: PveReader) =>
     (await readDelay(node, pve)) === delay ? null : say('config.not-so', { keys: key })
   return {

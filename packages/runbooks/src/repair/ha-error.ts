@@ -52,14 +52,11 @@ function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[
 
 const setState = ({ kind, vmid }: GuestNow, state: string) => {
   const sid = `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`
-  return pveAct(
-    'PUT /cluster/ha/resources/{sid}',
-    { sid },
-    {
-      parameters: { state },
-      shell: ['ha-manager', 'set', sid, '--state', state],
-    },
-  )
+  return pveAct('PUT /cluster/ha/resources/{sid}', {
+    path: { sid },
+    parameters: { state },
+    shell: ['ha-manager', 'set', sid, '--state', state],
+  })
 }
 
 /** HA does not recover a guest in its error state from a failed node, until that state is cleared. */

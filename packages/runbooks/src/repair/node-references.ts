@@ -1,114 +1,60 @@
-import { pveAct, type PveAct } from '../acts.ts'
+import { pveAct, pveshAct, type PveAct } from '../acts.ts'
 import type { NodeReferences, PveReader } from '../pve-reader.ts'
+import type { NodeList } from '../reader/node.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 
 /** Steps that remove a node from the cluster's lists. An entry for this node only is removed completely. */
-export function removeNodeReferenceSteps(
-  node: string,
-  { replications, storages, backups, rules, groups }: NodeReferences,
-): Step[] {
+export function removeNodeReferenceSteps(node: string, references: NodeReferences): Step[] {
+  function step(list: 'replication' | 'storage' | 'backup' | 'rule' | 'group', id: string, act: PveAct): Step {
+    const isNamed = async (pve: PveReader) =>
+      (await pve.node.mentions(node))[`${list}s`].some((entry) => (typeof entry === 'string' ? entry : entry.id) === id)
+    return {
+      id: `${list}-${id}`,
+      title: say(list === 'storage' && act.method === 'DELETE' ? 'remove.storage-only' : `remove.${list}`, { id }),
+      act,
+      isAlreadyDone: async (pve) => !(await isNamed(pve)),
+      verify: async (pve) => ((await isNamed(pve)) ? say('remove.still-named') : null),
+      undo: { notPossible: say('remove.undo-list') },
+    }
+  }
+  const restricting = (list: keyof typeof nodeLists) =>
+    references[`${list}s`].map((entry) => step(list, entry.id, withoutNode(list, entry, node)))
   return [
-    ...replications.map((id) =>
-      entryStep({
-        id: `replication-${id}`,
-        title: say('remove.replication', { id }),
-        // The copies remain: nothing can be cleaned up on a node that is off.
-        act: pveAct(
-          'DELETE /cluster/replication/{id}',
-          { id },
-          {
-            parameters: { force: true },
-            shell: ['pvesr', 'delete', id, '--force', '1'],
-          },
-        ),
-        isNamed: async (pve) => (await pve.node.mentions(node)).replications.includes(id),
-      }),
+    ...references.replications.map((id) => step('replication', id, removeReplication(id))),
+    ...restricting('storage'),
+    ...references.backups.map((id) =>
+      step('backup', id, pveshAct('PUT /cluster/backup/{id}', { path: { id }, parameters: { delete: 'node' } })),
     ),
-    ...storages.map(({ id, nodes }) =>
-      entryStep({
-        id: `storage-${id}`,
-        title: say(nodes.length > 1 ? 'remove.storage' : 'remove.storage-only', { id }),
-        act: withoutNode('/storage/{storage}', id, {
-          others: nodes.filter((candidate) => candidate !== node),
-          shell: (rest) => (rest === null ? ['pvesm', 'remove', id] : ['pvesm', 'set', id, '--nodes', rest]),
-        }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).storages.some((storage) => storage.id === id),
-      }),
-    ),
-    ...backups.map((id) =>
-      entryStep({
-        id: `backup-${id}`,
-        title: say('remove.backup', { id }),
-        act: pveAct(
-          'PUT /cluster/backup/{id}',
-          { id },
-          {
-            parameters: { delete: 'node' },
-            shell: ['pvesh', 'set', `/cluster/backup/${id}`, '--delete', 'node'],
-          },
-        ),
-        isNamed: async (pve) => (await pve.node.mentions(node)).backups.includes(id),
-      }),
-    ),
-    ...rules.map(({ id, nodes }) =>
-      entryStep({
-        id: `rule-${id}`,
-        title: say('remove.rule', { id }),
-        act: withoutNode('/cluster/ha/rules/{rule}', id, {
-          others: nodes.filter((candidate) => nameOf(candidate) !== node),
-          more: { type: 'node-affinity' },
-          shell: (rest) =>
-            rest === null
-              ? ['ha-manager', 'rules', 'remove', id]
-              : ['ha-manager', 'rules', 'set', 'node-affinity', id, '--nodes', rest],
-        }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).rules.some((rule) => rule.id === id),
-      }),
-    ),
-    ...groups.map(({ id, nodes }) =>
-      entryStep({
-        id: `group-${id}`,
-        title: say('remove.group', { id }),
-        act: withoutNode('/cluster/ha/groups/{group}', id, {
-          others: nodes.filter((candidate) => nameOf(candidate) !== node),
-          shell: (rest) =>
-            rest === null ? ['ha-manager', 'groupremove', id] : ['ha-manager', 'groupset', id, '--nodes', rest],
-        }),
-        isNamed: async (pve) => (await pve.node.mentions(node)).groups.some((group) => group.id === id),
-      }),
-    ),
+    ...restricting('rule'),
+    ...restricting('group'),
   ]
 }
 
-/** HA stores a node with its priority, as `pve1:2`. */
-const nameOf = (entry: string): string => entry.split(':')[0] ?? ''
+/** The copies remain: nothing can be cleaned up on a node that is off. */
+const removeReplication = (id: string): PveAct =>
+  pveAct('DELETE /cluster/replication/{id}', {
+    path: { id },
+    parameters: { force: true },
+    shell: ['pvesr', 'delete', id, '--force', '1'],
+  })
 
-type Without = {
-  others: readonly string[]
-  more?: { type?: 'node-affinity' }
-  /** The shell command that saves the remaining nodes; with null, it removes the entry. */
-  shell: (rest: string | null) => readonly string[]
-}
-function withoutNode(
-  entry: '/storage/{storage}' | '/cluster/ha/rules/{rule}' | '/cluster/ha/groups/{group}',
-  id: string,
-  { others, more = {}, shell }: Without,
-): PveAct {
-  if (others.length === 0)
-    return pveAct(`DELETE ${entry}`, { storage: id, rule: id, group: id }, { shell: shell(null) })
-  const nodes = others.join(',')
-  return pveAct(
-    `PUT ${entry}`,
-    { storage: id, rule: id, group: id },
-    { parameters: { ...more, nodes }, shell: shell(nodes) },
-  )
-}
+const nodeLists = {
+  storage: { entry: '/storage/{storage}', set: 'pvesm set', remove: 'pvesm remove' },
+  rule: {
+    entry: '/cluster/ha/rules/{rule}',
+    set: 'ha-manager rules set node-affinity',
+    remove: 'ha-manager rules remove',
+  },
+  group: { entry: '/cluster/ha/groups/{group}', set: 'ha-manager groupset', remove: 'ha-manager groupremove' },
+} as const
 
-type Entry = Pick<Step, 'id' | 'title'> & { act: PveAct; isNamed: (pve: PveReader) => Promise<boolean> }
-const entryStep = ({ isNamed, ...step }: Entry): Step => ({
-  ...step,
-  isAlreadyDone: async (pve) => !(await isNamed(pve)),
-  verify: async (pve) => ((await isNamed(pve)) ? say('remove.still-named') : null),
-  undo: { notPossible: say('remove.undo-list') },
-})
+function withoutNode(list: keyof typeof nodeLists, { id, nodes: before }: NodeList, node: string): PveAct {
+  const { entry, set, remove } = nodeLists[list]
+  const path = { storage: id, rule: id, group: id }
+  // HA stores a node with its priority, as `pve1:2`.
+  const nodes = before.filter((candidate) => candidate.split(':')[0] !== node).join()
+  if (nodes === '') return pveAct(`DELETE ${entry}`, { path, shell: [...remove.split(' '), id] })
+  const parameters = { ...(list === 'rule' && { type: 'node-affinity' as const }), nodes }
+  return pveAct(`PUT ${entry}`, { path, parameters, shell: [...set.split(' '), id, '--nodes', nodes] })
+}

@@ -198,7 +198,11 @@ function removeStep(node: string): Step {
   return {
     id: 'remove',
     title: say('remove.step', { node }),
-    act: pveAct('DELETE /cluster/config/nodes/{node}', { node }, { shell: ['pvecm', 'delnode', node], asRoot: true }),
+    act: pveAct('DELETE /cluster/config/nodes/{node}', {
+      path: { node },
+      shell: ['pvecm', 'delnode', node],
+      asRoot: true,
+    }),
     isAlreadyDone: async (pve) => !(await isMember(pve, node)),
     guard: (pve) => nodeBackReason(pve, [node]),
     verify: async (pve) => ((await isMember(pve, node)) ? say('remove.still-member', { node }) : null),

@@ -25,7 +25,7 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
       id: 'wake',
       title: say('wake.step', { node }),
       // Another node sends the packet.
-      act: pveAct('POST /nodes/{node}/wakeonlan', { node }, { node: null }),
+      act: pveAct('POST /nodes/{node}/wakeonlan', { path: { node }, node: null }),
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
       isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
       explainFailure: ({ words }) => (/no wake on LAN MAC/i.test(words) ? say('wake.no-address', { node }) : null),

@@ -32,7 +32,7 @@ export const replicationRun = defineOperation(replicationResource, 'edit', {
     const step: Step = {
       id: 'run',
       title: say('replication.run', titleParams(id, readings)),
-      act: pveshAct('POST /nodes/{node}/replication/{id}/schedule_now', { node, id }),
+      act: pveshAct('POST /nodes/{node}/replication/{id}/schedule_now', { path: { node, id } }),
       capture: async (pve) => (await status(pve)).last_sync ?? 0,
       async verify(pve, before) {
         const { pid, fail_count: failures, last_try: triedAt, last_sync: syncedAt = 0 } = await status(pve)

@@ -35,7 +35,7 @@ function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['pa
     ...(deleted.length > 0 && { delete: deleted.join() }),
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- paths and fields are checked where the list is defined
-  return pveshAct(call as 'POST /storage', { [list.idKey]: id }, { node: null, parameters, ...options })
+  return pveshAct(call as 'POST /storage', { path: { [list.idKey]: id }, node: null, parameters, ...options })
 }
 
 /** The one way to add, edit or remove an entry of a list, with guard, digest, verification and undo. */

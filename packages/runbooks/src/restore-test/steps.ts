@@ -91,11 +91,10 @@ function protection({ original: { node }, backup: { volid } }: Test, isProtected
   }
   const parameters = { protected: isProtected ? '1' : '0' }
   return {
-    act: pveshAct(
-      'PUT /nodes/{node}/storage/{storage}/content/{volume}',
-      { node, storage, volume: volid },
-      { parameters },
-    ),
+    act: pveshAct('PUT /nodes/{node}/storage/{storage}/content/{volume}', {
+      path: { node, storage, volume: volid },
+      parameters,
+    }),
     isAlreadyDone: isDone,
     verify: async (pve) =>
       (await isDone(pve)) ? null : say(isProtected ? 'restore-test.unprotected' : 'restore-test.still-protected'),
@@ -127,23 +126,20 @@ function restoreStep(test: Test): Step {
   return {
     id: 'restore',
     title: say('restore-test.step-restore', { name, storage }),
-    act: pveshAct(
-      'POST /nodes/{node}/{kind}',
-      { node, kind },
-      {
-        parameters: {
-          vmid: text`${copyVmid}`,
-          ...(kind === 'qemu'
-            ? { archive: backup.volid, name }
-            : { ostemplate: backup.volid, restore: '1', hostname: name }),
-          storage,
-          pool: testPool,
-          description: text`Temporary copy for a restore test by Steward: ${copyMark}`,
-          ...plan.replaced,
-        },
-        task: taskOf('qmrestore', 'vzrestore'),
+    act: pveshAct('POST /nodes/{node}/{kind}', {
+      path: { node, kind },
+      parameters: {
+        vmid: text`${copyVmid}`,
+        ...(kind === 'qemu'
+          ? { archive: backup.volid, name }
+          : { ostemplate: backup.volid, restore: '1', hostname: name }),
+        storage,
+        pool: testPool,
+        description: text`Temporary copy for a restore test by Steward: ${copyMark}`,
+        ...plan.replaced,
       },
-    ),
+      task: taskOf('qmrestore', 'vzrestore'),
+    }),
     effects: [
       { kind: 'relies-on-backup', node, volid: backup.volid },
       takesSpace({ node, storage }, 'copy', plan.diskBytes),
@@ -161,7 +157,8 @@ function disconnectStep(test: Test): Step {
   return {
     id: 'disconnect',
     title: say('restore-test.step-disconnect'),
-    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', copyPath(test), {
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+      path: copyPath(test),
       node: original.node,
       parameters: { delete: plan.deleted.join(',') },
     }),
@@ -209,7 +206,8 @@ function startStep(test: Test): Step {
   return {
     id: 'start',
     title: say('restore-test.step-start'),
-    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', copyPath(test), {
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+      path: copyPath(test),
       node,
       task: taskOf('qmstart', 'vzstart'),
     }),
@@ -229,7 +227,8 @@ function stopStep(test: Test): Step {
   return {
     id: 'stop',
     title: say('restore-test.step-stop'),
-    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', copyPath(test), {
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
+      path: copyPath(test),
       node,
       task: taskOf('qmstop', 'vzstop'),
     }),
@@ -278,7 +277,8 @@ function removeStep(test: Test): Step {
     id: 'remove',
     title: say('restore-test.step-remove'),
     // `destroy-unreferenced-disks` would also delete another cluster's volumes with this VMID on a shared storage.
-    act: pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', copyPath(test), {
+    act: pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+      path: copyPath(test),
       node,
       parameters: { purge: '1' },
       task: taskOf('qmdestroy', 'vzdestroy'),

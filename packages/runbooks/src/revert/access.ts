@@ -81,7 +81,7 @@ function write(path: string, { holder, role }: Entry, inherited: boolean | null)
     ? { groups: holder.slice(1) }
     : { [holder.includes('!') ? 'tokens' : 'users']: holder }
   const how = inherited === null ? { delete: '1' } : { propagate: inherited ? '1' : '0' }
-  return pveshAct('PUT /access/acl', {}, { parameters: { path, roles: role, ...who, ...how } })
+  return pveshAct('PUT /access/acl', { parameters: { path, roles: role, ...who, ...how } })
 }
 
 export function aclStep(path: string, entry: Entry): Step {

@@ -130,14 +130,10 @@ function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunChe
 
 function writeAct(sid: string, resource: StoredSettings | null): PveAct {
   if (resource === null)
-    return pveAct('DELETE /cluster/ha/resources/{sid}', { sid }, { shell: ['ha-manager', 'remove', sid] })
+    return pveAct('DELETE /cluster/ha/resources/{sid}', { path: { sid }, shell: ['ha-manager', 'remove', sid] })
   const settings = Object.entries(resource).filter(([key]) => revertibleKeys.ha.has(key))
-  return pveAct(
-    'POST /cluster/ha/resources',
-    {},
-    {
-      parameters: { sid, ...Object.fromEntries(settings) },
-      shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],
-    },
-  )
+  return pveAct('POST /cluster/ha/resources', {
+    parameters: { sid, ...Object.fromEntries(settings) },
+    shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],
+  })
 }

@@ -93,12 +93,8 @@ function moveAct(vmid: number, from: string | null, to: string | null): PveAct |
   const poolid = to ?? from
   if (poolid === null) return null
   const flag = to === null ? 'delete' : from === null ? null : 'allow-move'
-  return pveAct(
-    'PUT /pools',
-    {},
-    {
-      parameters: { poolid, vms: String(vmid), ...(flag && { [flag]: true }) },
-      shell: ['pveum', 'pool', 'modify', poolid, '--vms', String(vmid), ...(flag ? [`--${flag}`, '1'] : [])],
-    },
-  )
+  return pveAct('PUT /pools', {
+    parameters: { poolid, vms: String(vmid), ...(flag && { [flag]: true }) },
+    shell: ['pveum', 'pool', 'modify', poolid, '--vms', String(vmid), ...(flag ? [`--${flag}`, '1'] : [])],
+  })
 }

@@ -163,7 +163,7 @@ function insideSteps(guest: GuestNow, before: FileSystemNow, { usesAgent }: Grow
   const byAgent: Step = {
     id: 'by-agent',
     title: say('grow-fs.by-agent', { mount }),
-    act: pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', { node, vmid }, { parameters, lists: ['command'] }),
+    act: pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', { path: { node, vmid }, parameters, lists: ['command'] }),
     optional: true,
     isAlreadyDone: hasGrown,
     verify,

@@ -43,11 +43,10 @@ export function trimStep({ guest: { vmid, kind, node, name } }: Action<'trim'>):
     }
   return {
     ...common,
-    act: pveAct(
-      'POST /nodes/{node}/qemu/{vmid}/agent/fstrim',
-      { node, vmid },
-      { shell: ['qm', 'guest', 'cmd', String(vmid), 'fstrim'] },
-    ),
+    act: pveAct('POST /nodes/{node}/qemu/{vmid}/agent/fstrim', {
+      path: { node, vmid },
+      shell: ['qm', 'guest', 'cmd', String(vmid), 'fstrim'],
+    }),
     // The agent answers nothing else until it has finished. What it has freed shows in the storage's usage.
     provenByTask: true,
     verify: async (pve) => ((await pve.guest.fileSystems({ node, vmid })) ? null : say('grow-fs.silent')),

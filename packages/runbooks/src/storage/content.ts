@@ -21,7 +21,7 @@ const listed = (content: readonly string[]): string => content.toSorted().join('
 
 function allowOne(storage: string, before: readonly string[], kind: ContentType): Step {
   const set = (content: readonly string[]) =>
-    pveshAct('PUT /storage/{storage}', { storage }, { parameters: { content: content.join(',') } })
+    pveshAct('PUT /storage/{storage}', { path: { storage }, parameters: { content: content.join(',') } })
   const now = async (pve: PveReader) => (await pve.storage.content(storage)) ?? []
   return {
     id: kind === 'import' ? 'content' : `content-${kind}`,

@@ -30,11 +30,10 @@ export const removeFileAct = (place: FileLocation): PveAct => removeVolumeAct({ 
 type Volume = { node: string; storage: string; volid: string; vmid?: number }
 /** The call that deletes a volume. The task for a guest's disk also has the VMID in its id. */
 export const removeVolumeAct = ({ node, storage, volid, vmid }: Volume): PveAct =>
-  pveshAct(
-    'DELETE /nodes/{node}/storage/{storage}/content/{volume}',
-    { node, storage, volume: volid },
-    { task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` } },
-  )
+  pveshAct('DELETE /nodes/{node}/storage/{storage}/content/{volume}', {
+    path: { node, storage, volume: volid },
+    task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` },
+  })
 
 const step = 'download'
 /** The name and the volume of the file from `download`, whose name may differ from the plan. */
@@ -69,19 +68,16 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
   return {
     id: step,
     title: there ? say('storage.use', { file, storage }) : say('storage.download', { file }),
-    act: pveshAct(
-      'POST /nodes/{node}/storage/{storage}/download-url',
-      { node, storage },
-      {
-        parameters: {
-          content,
-          filename: text`${name}`,
-          url,
-          ...(sum && { checksum: sum.value, 'checksum-algorithm': sum.algorithm }),
-        },
-        task: { types: ['download'], id: text`${name}` },
+    act: pveshAct('POST /nodes/{node}/storage/{storage}/download-url', {
+      path: { node, storage },
+      parameters: {
+        content,
+        filename: text`${name}`,
+        url,
+        ...(sum && { checksum: sum.value, 'checksum-algorithm': sum.algorithm }),
       },
-    ),
+      task: { types: ['download'], id: text`${name}` },
+    }),
     // The existence of a file with this name says nothing about its content.
     provenByTask: true,
     capture: async (pve) => (await pve.storage.files({ node, storage, content })).map(({ volid }) => volid),

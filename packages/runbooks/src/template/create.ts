@@ -157,14 +157,11 @@ function setPassword({ node, password }: TemplateInput, known: OutputLookup): St
   return {
     id: 'password',
     title: say('template.password'),
-    act: pveshAct(
-      'POST /nodes/{node}/qemu/{vmid}/config',
-      { node, vmid: allocatedVmid },
-      {
-        parameters: { cipassword: password ? text`${password}` : '' },
-        task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
-      },
-    ),
+    act: pveshAct('POST /nodes/{node}/qemu/{vmid}/config', {
+      path: { node, vmid: allocatedVmid },
+      parameters: { cipassword: password ? text`${password}` : '' },
+      task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
+    }),
     verify: async (pve) => ((await kept(pve)) ? null : say('template.no-password')),
     undo: 'nothing-to-undo',
   }
@@ -175,11 +172,10 @@ function convert({ node, name }: TemplateInput, known: OutputLookup): Step {
   return {
     id: 'convert',
     title: say('template.convert', { name }),
-    act: pveshAct(
-      'POST /nodes/{node}/{kind}/{vmid}/template',
-      { node, kind: 'qemu', vmid: allocatedVmid },
-      { task: { types: ['qmtemplate'], id: text`${allocatedVmid}` } },
-    ),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/template', {
+      path: { node, kind: 'qemu', vmid: allocatedVmid },
+      task: { types: ['qmtemplate'], id: text`${allocatedVmid}` },
+    }),
     isAlreadyDone: isTemplate,
     verify: async (pve): Promise<TranslatableMessage | null> =>
       (await isTemplate(pve)) ? null : say('template.not-converted'),

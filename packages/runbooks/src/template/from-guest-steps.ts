@@ -107,15 +107,12 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, read
     id: 'clone',
     createsGuest: { vmid: to.vmid, name },
     title: say('convert.clone', { name }),
-    act: pveshAct(
-      'POST /nodes/{node}/{kind}/{vmid}/clone',
-      { node, kind: 'qemu', vmid: source.vmid },
-      {
-        asRoot: needsRootToCopy(config),
-        parameters: { newid: id, name, full: '1', ...(cloneNotes !== null && { description: cloneNotes }) },
-        task: { types: ['qmclone'], id: String(source.vmid) },
-      },
-    ),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/clone', {
+      path: { node, kind: 'qemu', vmid: source.vmid },
+      asRoot: needsRootToCopy(config),
+      parameters: { newid: id, name, full: '1', ...(cloneNotes !== null && { description: cloneNotes }) },
+      task: { types: ['qmclone'], id: String(source.vmid) },
+    }),
     isAlreadyDone: isThere,
     guard: async (pve) => ((await pve.guest.find(vmid())) ? say('template.vmid-taken', { vmid: vmid() }) : null),
     verify: async (pve) => {
@@ -125,7 +122,8 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, read
     undo: {
       says: say('template.create-undo', { name }),
       act: () =>
-        pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', to, {
+        pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+          path: to,
           node,
           parameters: { purge: '1' },
           task: { types: ['qmdestroy'], id },
@@ -163,7 +161,7 @@ function cableStep({ node, vmid, to, name }: Subject, cables: Record<string, str
   return {
     id: way,
     title: say(`convert.${way}`, { name }),
-    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', to, { node, parameters }),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', { path: to, node, parameters }),
     isAlreadyDone: isSet,
     verify: async (pve) => ((await isSet(pve)) ? null : say(`convert.not-${way}`)),
     undo: 'nothing-to-undo',
@@ -177,14 +175,22 @@ function startStep(subject: Subject): Step {
   return {
     id: 'start',
     title: say('template.test-start', { name }),
-    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', to, { node, task: { types: ['qmstart'], id } }),
+    act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+      path: to,
+      node,
+      task: { types: ['qmstart'], id },
+    }),
     isAlreadyDone: async (pve) => !(await isOff(pve, subject)),
     verify: async (pve) => ((await isOff(pve, subject)) ? say('clone.not-running') : null),
     undo: isCopy
       ? {
           says: say('template.test-stop', { name }),
           act: () =>
-            pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', to, { node, task: { types: ['qmstop'], id } }),
+            pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
+              path: to,
+              node,
+              task: { types: ['qmstop'], id },
+            }),
           effects: () => [{ kind: 'stops-guest', node, guest: null }],
           verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name })),
           harmless: true,
@@ -208,7 +214,8 @@ const agentStep = ({ node, name, vmid }: Subject): Step => ({
 
 /** The script is sent to the shell's standard input: it needs no quoting, and the plan shows it unchanged. */
 const execute = ({ node, to }: Subject, script: string) =>
-  pveshAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', to, {
+  pveshAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
+    path: to,
     node,
     parameters: { command: '/bin/sh', 'input-data': script },
   })
@@ -262,7 +269,8 @@ const cleanStep = (subject: Subject): Step => ({
 const shutdownStep = (subject: Subject): Step => ({
   id: 'shutdown',
   title: say('power.title-shutdown', { name: subject.name }),
-  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/shutdown', subject.to, {
+  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/shutdown', {
+    path: subject.to,
     node: subject.node,
     task: { types: ['qmshutdown'], id: subject.id },
   }),
@@ -294,7 +302,8 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
 const convertStep = (subject: Subject): Step => ({
   id: 'convert',
   title: say('template.convert', { name: subject.name }),
-  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/template', subject.to, {
+  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/template', {
+    path: subject.to,
     node: subject.node,
     task: { types: ['qmtemplate'], id: subject.id },
   }),
@@ -326,7 +335,7 @@ function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Ste
   return {
     id: 'notes',
     title: say('convert.notes'),
-    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', to, { node, parameters: { description } }),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', { path: to, node, parameters: { description } }),
     isAlreadyDone: isKept,
     verify: async (pve) => ((await isKept(pve)) ? null : say('template.changed', { option: 'description' })),
     undo: 'nothing-to-undo',

@@ -141,16 +141,15 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     return found?.name === copy ? found : null
   }
   const isOff = async (pve: PveReader) => ((await clone(pve))?.status ?? 'stopped') === 'stopped'
-  const remove = pveshAct(
-    'DELETE /nodes/{node}/{kind}/{vmid}',
-    { node, kind: 'qemu', vmid: allocatedVmid },
-    { parameters: { purge: '1' }, task: { types: ['qmdestroy'], id: text`${allocatedVmid}` } },
-  )
-  const stop = pveshAct(
-    'POST /nodes/{node}/{kind}/{vmid}/status/stop',
-    { node, kind: 'qemu', vmid: allocatedVmid },
-    { task: { types: ['qmstop'], id: text`${allocatedVmid}` } },
-  )
+  const remove = pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+    path: { node, kind: 'qemu', vmid: allocatedVmid },
+    parameters: { purge: '1' },
+    task: { types: ['qmdestroy'], id: text`${allocatedVmid}` },
+  })
+  const stop = pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
+    path: { node, kind: 'qemu', vmid: allocatedVmid },
+    task: { types: ['qmstop'], id: text`${allocatedVmid}` },
+  })
   // The clone inherits the protection, and could not be removed again.
   const isProtected = isSettingEnabled(readings.config, 'protection')
   const stillThere = say('template.test-still', { name: copy })
@@ -167,15 +166,12 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'clone',
       title: say('template.test-clone', { name: copy }),
-      act: pveshAct(
-        'POST /nodes/{node}/{kind}/{vmid}/clone',
-        { node, kind: 'qemu', vmid },
-        {
-          parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
-          asRoot: needsRootToCopy(readings.config),
-          task: { types: ['qmclone'], id: String(vmid) },
-        },
-      ),
+      act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/clone', {
+        path: { node, kind: 'qemu', vmid },
+        parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
+        asRoot: needsRootToCopy(readings.config),
+        task: { types: ['qmclone'], id: String(vmid) },
+      }),
       guard: async (pve) =>
         (await pve.guest.find(known(allocatedVmid)))
           ? say('template.vmid-taken', { vmid: known(allocatedVmid) })
@@ -195,14 +191,11 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'settings',
       title: say('template.test-settings'),
-      act: pveshAct(
-        'POST /nodes/{node}/qemu/{vmid}/config',
-        { node, vmid: allocatedVmid },
-        {
-          parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
-          task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
-        },
-      ),
+      act: pveshAct('POST /nodes/{node}/qemu/{vmid}/config', {
+        path: { node, vmid: allocatedVmid },
+        parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
+        task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
+      }),
       async verify(pve) {
         const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(allocatedVmid) })
         const changed = Object.entries(settings).find(([key, value]) => values[key] !== value)
@@ -215,11 +208,10 @@ function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] 
     {
       id: 'start',
       title: say('template.test-start', { name: copy }),
-      act: pveshAct(
-        'POST /nodes/{node}/{kind}/{vmid}/status/start',
-        { node, kind: 'qemu', vmid: allocatedVmid },
-        { task: { types: ['qmstart'], id: text`${allocatedVmid}` } },
-      ),
+      act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+        path: { node, kind: 'qemu', vmid: allocatedVmid },
+        task: { types: ['qmstart'], id: text`${allocatedVmid}` },
+      }),
       isAlreadyDone: async (pve) => !(await isOff(pve)),
       verify: async (pve) => ((await isOff(pve)) ? say('template.test-off') : null),
       undo: {

@@ -274,15 +274,12 @@ export const backupAct = (
   { vmid, node }: Pick<GuestNow, 'vmid' | 'node'>,
   options: Readonly<Record<string, string>>,
 ): PveAct =>
-  pveAct(
-    'POST /nodes/{node}/vzdump',
-    { node },
-    {
-      parameters: { vmid, ...options },
-      shell: ['vzdump', String(vmid), ...optionWords(options)],
-      task: { types: ['vzdump'], id: String(vmid) },
-    },
-  )
+  pveAct('POST /nodes/{node}/vzdump', {
+    path: { node },
+    parameters: { vmid, ...options },
+    shell: ['vzdump', String(vmid), ...optionWords(options)],
+    task: { types: ['vzdump'], id: String(vmid) },
+  })
 
 /**
  * The step members that verify a new backup: one on this storage that did not exist before. A storage that cannot be

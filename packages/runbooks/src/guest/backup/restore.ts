@@ -317,23 +317,20 @@ export function restoreStep(
     id: 'restore',
     createsGuest: { vmid, name },
     title: say('restore.step', { vmid }),
-    act: pveAct(
-      'POST /nodes/{node}/{kind}',
-      { node: at, kind },
-      {
-        parameters:
-          kind === 'qemu' ? { vmid, archive, ...place } : { vmid, ostemplate: archive, restore: true, ...place },
-        shell:
-          kind === 'qemu'
-            ? called === undefined && !staysOff
-              ? ['qmrestore', archive, String(vmid), ...options]
-              : // `qmrestore` cannot change settings of the backup.
-                ['pvesh', 'create', path`/nodes/${at}/qemu`, '--vmid', String(vmid), '--archive', archive, ...options]
-            : ['pct', 'restore', String(vmid), archive, ...options],
-        task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
-        asRoot: hasFolders || isForRoot === true,
-      },
-    ),
+    act: pveAct('POST /nodes/{node}/{kind}', {
+      path: { node: at, kind },
+      parameters:
+        kind === 'qemu' ? { vmid, archive, ...place } : { vmid, ostemplate: archive, restore: true, ...place },
+      shell:
+        kind === 'qemu'
+          ? called === undefined && !staysOff
+            ? ['qmrestore', archive, String(vmid), ...options]
+            : // `qmrestore` cannot change settings of the backup.
+              ['pvesh', 'create', path`/nodes/${at}/qemu`, '--vmid', String(vmid), '--archive', archive, ...options]
+          : ['pct', 'restore', String(vmid), archive, ...options],
+      task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
+      asRoot: hasFolders || isForRoot === true,
+    }),
     effects: [
       {
         kind: 'relies-on-backup',
@@ -359,15 +356,12 @@ export function restoreStep(
     undo: {
       says: say('clone.undo', { name, vmid }),
       act: () =>
-        pveAct(
-          'DELETE /nodes/{node}/{kind}/{vmid}',
-          { node: at, kind, vmid },
-          {
-            parameters: { purge: true },
-            shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
-            task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
-          },
-        ),
+        pveAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+          path: { node: at, kind, vmid },
+          parameters: { purge: true },
+          shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
+          task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
+        }),
       verify: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('delete.still-there')),
       effects: () => [{ kind: 'deletes-disks', guest, by: 'undo' }],
       untilDone: true,

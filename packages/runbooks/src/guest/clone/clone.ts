@@ -223,23 +223,20 @@ function copyStep(
     id: 'copy',
     createsGuest: made,
     title: say(full ? 'clone.copy-full' : 'clone.copy-linked'),
-    act: pveAct(
-      'POST /nodes/{node}/{kind}/{vmid}/clone',
-      { node, kind, vmid },
-      {
-        parameters: { newid: made.vmid, ...options },
-        shell: [
-          tool(kind),
-          'clone',
-          String(vmid),
-          String(made.vmid),
-          ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
-        ],
-        asRoot: kind === 'qemu' && needsRootToCopy(config),
-        // Several clones of one source may run at the same time, and all their tasks have the source's VMID.
-        task: { types: ['qmclone', 'vzclone'], id: String(vmid), logs: `with ID ${made.vmid}` },
-      },
-    ),
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/clone', {
+      path: { node, kind, vmid },
+      parameters: { newid: made.vmid, ...options },
+      shell: [
+        tool(kind),
+        'clone',
+        String(vmid),
+        String(made.vmid),
+        ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
+      ],
+      asRoot: kind === 'qemu' && needsRootToCopy(config),
+      // Several clones of one source may run at the same time, and all their tasks have the source's VMID.
+      task: { types: ['qmclone', 'vzclone'], id: String(vmid), logs: `with ID ${made.vmid}` },
+    }),
     guard: async (pve) => ((await pve.guest.find(made.vmid)) === null ? null : say('clone.taken', { vmid: made.vmid })),
     async verify(pve) {
       const now = await pve.guest.find(made.vmid)
@@ -257,15 +254,12 @@ function copyStep(
     undo: {
       says: say('clone.undo', { name: made.name, vmid: made.vmid }),
       act: () =>
-        pveAct(
-          'DELETE /nodes/{node}/{kind}/{vmid}',
-          { node: made.node, kind, vmid: made.vmid },
-          {
-            parameters: { purge: true },
-            shell: [tool(kind), 'destroy', String(made.vmid), '--purge', '1'],
-            task: { types: ['qmdestroy', 'vzdestroy'], id: String(made.vmid) },
-          },
-        ),
+        pveAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+          path: { node: made.node, kind, vmid: made.vmid },
+          parameters: { purge: true },
+          shell: [tool(kind), 'destroy', String(made.vmid), '--purge', '1'],
+          task: { types: ['qmdestroy', 'vzdestroy'], id: String(made.vmid) },
+        }),
       // If this VMID was taken by another guest first, that guest is not touched.
       verify: async (pve) => ((await pve.guest.find(made.vmid))?.name === made.name ? say('delete.still-there') : null),
       effects: () => [{ kind: 'deletes-disks', guest: made, by: 'undo' }],
@@ -364,11 +358,11 @@ function signInLater({ lines }: CloneInput, config: CloneReadings['config']): Tr
 const startStep = ({ node, kind, vmid }: GuestNow, remark: TranslatableMessage | null): Step => ({
   id: 'start',
   title: say('clone.start'),
-  act: pveAct(
-    'POST /nodes/{node}/{kind}/{vmid}/status/start',
-    { node, kind, vmid },
-    { shell: [tool(kind), 'start', String(vmid)], task: { types: ['qmstart', 'vzstart'], id: String(vmid) } },
-  ),
+  act: pveAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+    path: { node, kind, vmid },
+    shell: [tool(kind), 'start', String(vmid)],
+    task: { types: ['qmstart', 'vzstart'], id: String(vmid) },
+  }),
   effects: [{ kind: 'starts-guest', node, guest: null }],
   isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.status === 'running',
   verify: async (pve) => ((await pve.guest.find(vmid))?.status === 'running' ? null : say('clone.not-running')),

@@ -42,15 +42,12 @@ export function createGuestStep(making: Making): Step {
     id: 'create',
     createsGuest: { vmid: allocatedVmid, name },
     title,
-    act: pveshAct(
-      'POST /nodes/{node}/{kind}',
-      { node, kind },
-      {
-        parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
-        asRoot,
-        task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
-      },
-    ),
+    act: pveshAct('POST /nodes/{node}/{kind}', {
+      path: { node, kind },
+      parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
+      asRoot,
+      task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
+    }),
     // A guest that is still being created has no name yet, so it may be anybody's.
     isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.lock !== 'create' && isOwn(pve),
     guard: async (pve) =>
@@ -69,14 +66,11 @@ export function createGuestStep(making: Making): Step {
     undo: {
       says: say('template.create-undo', { name }),
       act: () =>
-        pveshAct(
-          'DELETE /nodes/{node}/{kind}/{vmid}',
-          { node, kind, vmid: allocatedVmid },
-          {
-            parameters: { purge: '1' },
-            task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
-          },
-        ),
+        pveshAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+          path: { node, kind, vmid: allocatedVmid },
+          parameters: { purge: '1' },
+          task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
+        }),
       verify: async (pve) =>
         (await isOwn(pve)) ? say('template.still-there', { name, vmid: known(allocatedVmid) }) : null,
       effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(allocatedVmid) }, by: 'undo' }],
@@ -95,11 +89,10 @@ export const startNewGuestStep = ({
 }: Pick<Making, 'kind' | 'node' | 'name' | 'known'>): Step => ({
   id: 'start',
   title: say('import.start', { name }),
-  act: pveshAct(
-    'POST /nodes/{node}/{kind}/{vmid}/status/start',
-    { node, kind, vmid: allocatedVmid },
-    { task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` } },
-  ),
+  act: pveshAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+    path: { node, kind, vmid: allocatedVmid },
+    task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` },
+  }),
   effects: [{ kind: 'starts-guest', node, guest: null }],
   isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.status === 'running',
   verify: async (pve) =>
@@ -121,11 +114,11 @@ export function growNewDiskStep({
   return {
     id: 'grow',
     title: say('template.grow', { gib: wanted }),
-    act: pveshAct(
-      'PUT /nodes/{node}/{kind}/{vmid}/resize',
-      { node, kind: 'qemu', vmid: allocatedVmid },
-      { parameters: { disk: place, size: `${wanted}G` }, task: { types: ['resize'], id: text`${allocatedVmid}` } },
-    ),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/resize', {
+      path: { node, kind: 'qemu', vmid: allocatedVmid },
+      parameters: { disk: place, size: `${wanted}G` },
+      task: { types: ['resize'], id: text`${allocatedVmid}` },
+    }),
     isAlreadyDone: async (pve) => (await size(pve)) >= wanted * gib,
     verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),
     undo: 'nothing-to-undo',

@@ -57,11 +57,10 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
 export const regenerateCloudInitStep = (guest: GuestNow): Step => ({
   id: 'write',
   title: say('cloudinit.step'),
-  act: pveAct(
-    'PUT /nodes/{node}/qemu/{vmid}/cloudinit',
-    { node: guest.node, vmid: guest.vmid },
-    { shell: ['qm', 'cloudinit', 'update', String(guest.vmid)] },
-  ),
+  act: pveAct('PUT /nodes/{node}/qemu/{vmid}/cloudinit', {
+    path: { node: guest.node, vmid: guest.vmid },
+    shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
+  }),
   retry: retryAfterCleanUp(guest),
   async verify(pve) {
     const waiting = await readWaiting(guest, pve)

@@ -340,14 +340,11 @@ export function writeConfigAct(
     'sshkeys' in wanted
       ? ['pvesh', isVm ? 'create' : 'set', to, ...options]
       : [isVm ? 'qm' : 'pct', 'set', String(vmid), ...options]
-  return pveAct(
-    isVm ? 'POST /nodes/{node}/qemu/{vmid}/config' : 'PUT /nodes/{node}/{kind}/{vmid}/config',
-    { node, kind, vmid },
-    {
-      node,
-      parameters,
-      shell,
-      task: isVm ? { types: ['qmconfig'], id: String(vmid) } : null,
-    },
-  )
+  return pveAct(isVm ? 'POST /nodes/{node}/qemu/{vmid}/config' : 'PUT /nodes/{node}/{kind}/{vmid}/config', {
+    path: { node, kind, vmid },
+    node,
+    parameters,
+    shell,
+    task: isVm ? { types: ['qmconfig'], id: String(vmid) } : null,
+  })
 }

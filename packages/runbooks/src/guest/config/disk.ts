@@ -187,15 +187,12 @@ export const growAct = (
   { node, kind, vmid }: GuestNow,
   { disk, gib, digest }: { disk: string; gib: number; digest?: string },
 ): PveAct =>
-  pveAct(
-    'PUT /nodes/{node}/{kind}/{vmid}/resize',
-    { node, kind, vmid },
-    {
-      parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
-      shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
-      task: { types: ['resize'], id: String(vmid) },
-    },
-  )
+  pveAct('PUT /nodes/{node}/{kind}/{vmid}/resize', {
+    path: { node, kind, vmid },
+    parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
+    shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
+    task: { types: ['resize'], id: String(vmid) },
+  })
 
 export const readDiskGib = async (pve: PveReader, guest: GuestNow, disk: string): Promise<number | null> =>
   diskGibOf((await pve.guest.config(guest)).values[disk])

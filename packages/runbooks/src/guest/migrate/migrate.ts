@@ -232,15 +232,12 @@ export function migrateStep(
   return {
     id: 'migrate',
     title: say('migrate.step', { target }),
-    act: pveAct(
-      'POST /nodes/{node}/{kind}/{vmid}/migrate',
-      { node, kind, vmid },
-      {
-        parameters,
-        shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
-        task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
-      },
-    ),
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/migrate', {
+      path: { node, kind, vmid },
+      parameters,
+      shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
+      task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
+    }),
     change: [{ what: 'node', from: node, to: target }],
     effects: [
       ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest, after: 'restarts' } as const] : []),

@@ -198,11 +198,12 @@ export function unlockGuestStep(readings: LockReadings, guest: GuestNow): Step {
 function clearAct({ digest }: LockReadings, { kind, node, vmid, lock }: GuestNow): Act {
   if (lock === 'mounted') return { kind: 'shell', node, command: { name: 'container-unmount', vmid } }
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-unlock', kind, vmid } }
-  return pveAct(
-    'PUT /nodes/{node}/{kind}/{vmid}/config',
-    { node, kind: 'qemu', vmid },
-    { parameters: { delete: 'lock', skiplock: true, digest }, shell: ['qm', 'unlock', String(vmid)], asRoot: true },
-  )
+  return pveAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+    path: { node, kind: 'qemu', vmid },
+    parameters: { delete: 'lock', skiplock: true, digest },
+    shell: ['qm', 'unlock', String(vmid)],
+    asRoot: true,
+  })
 }
 
 /** Repeats all checks before the write. */

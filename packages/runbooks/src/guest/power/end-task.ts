@@ -150,7 +150,7 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
 
 /** Stops the only backup on the node; vzdump removes the lock itself. */
 const stopBackup = (node: string): PveAct =>
-  pveAct('POST /nodes/{node}/vzdump', { node }, { parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
+  pveAct('POST /nodes/{node}/vzdump', { path: { node }, parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
 
 /** Reads what the task has left behind, after a delay, because an ended task still cleans up. */
 const leftOvers = ({ vmid }: GuestNow): Step => ({

@@ -175,15 +175,12 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
     title: say('rescue.step-overrule', guestTitleParams(vmid, guest)),
     // Checked again right before, because the run may have been paused since the last check.
     guard: (pve) => changedSince(pve, guest, waiting),
-    act: pveAct(
-      'POST /nodes/{node}/{kind}/{vmid}/status/stop',
-      { node, kind, vmid },
-      {
-        parameters: { 'overrule-shutdown': true },
-        shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
-        task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
-      },
-    ),
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
+      path: { node, kind, vmid },
+      parameters: { 'overrule-shutdown': true },
+      shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
+      task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
+    }),
   }
 }
 

@@ -70,11 +70,11 @@ function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNo
   return {
     id: 'discard',
     title: say('hibernation.step'),
-    act: pveAct(
-      'PUT /nodes/{node}/{kind}/{vmid}/config',
-      { node, kind, vmid },
-      { parameters: { delete: 'vmstate', digest }, shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'] },
-    ),
+    act: pveAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+      path: { node, kind, vmid },
+      parameters: { delete: 'vmstate', digest },
+      shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'],
+    }),
     change: [
       { what: 'vmstate', from: volume, to: null },
       { what: 'lock', from: 'suspended', to: null },

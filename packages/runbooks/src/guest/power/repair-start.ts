@@ -127,13 +127,10 @@ const needsRoot = ({ key, from, to }: Input['changes'][number], { kind }: GuestN
 
 const withDebugLog = (start: Step, { node, vmid }: GuestNow): Step => ({
   ...start,
-  act: pveAct(
-    'POST /nodes/{node}/{kind}/{vmid}/status/start',
-    { node, kind: 'lxc', vmid },
-    {
-      parameters: { debug: 1 },
-      shell: ['pct', 'start', String(vmid), '--debug'],
-      task: { types: ['vzstart'], id: String(vmid) },
-    },
-  ),
+  act: pveAct('POST /nodes/{node}/{kind}/{vmid}/status/start', {
+    path: { node, kind: 'lxc', vmid },
+    parameters: { debug: 1 },
+    shell: ['pct', 'start', String(vmid), '--debug'],
+    task: { types: ['vzstart'], id: String(vmid) },
+  }),
 })

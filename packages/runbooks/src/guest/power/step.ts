@@ -79,16 +79,13 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
 }
 
 function powerAct(definition: ActionDefinition, { vmid, node, kind }: GuestNow): PveAct {
-  return pveAct(
-    definition.call,
-    { node, kind, vmid },
-    {
-      node,
-      parameters: definition.parameters ?? {},
-      shell: definition.shell(vmid, kind === 'qemu' ? 'qm' : 'pct'),
-      task: { types: definition.tasks, id: String(vmid) },
-    },
-  )
+  return pveAct(definition.call, {
+    path: { node, kind, vmid },
+    node,
+    parameters: definition.parameters ?? {},
+    shell: definition.shell(vmid, kind === 'qemu' ? 'qm' : 'pct'),
+    task: { types: definition.tasks, id: String(vmid) },
+  })
 }
 
 /** Checks that the guest was neither moved nor removed since the plan was made. */

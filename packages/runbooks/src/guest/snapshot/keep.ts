@@ -41,11 +41,10 @@ export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotRe
       {
         id: 'keep',
         title: say('snapshot.step-keep'),
-        act: pveshAct(
-          'PUT /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/config',
-          { node, kind, vmid, snapname: name },
-          { parameters: { description } },
-        ),
+        act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/config', {
+          path: { node, kind, vmid, snapname: name },
+          parameters: { description },
+        }),
         change: [{ what: 'description', from, to: description }],
         isAlreadyDone: isKept,
         verify: async (pve) => ((await isKept(pve)) ? null : say('snapshot.not-kept')),

@@ -167,15 +167,12 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
   return {
     id: 'rollback',
     title: say('snapshot.step-rollback'),
-    act: pveAct(
-      'POST /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/rollback',
-      { ...guest, snapname: name },
-      {
-        parameters: start ? { start: true } : {},
-        shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
-        task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
-      },
-    ),
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}/rollback', {
+      path: { ...guest, snapname: name },
+      parameters: start ? { start: true } : {},
+      shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
+      task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
+    }),
     effects: [{ kind: 'rolls-back-snapshot', guest, name }, ...more],
     neverRepeat: say('snapshot.once-rollback'),
     targetState: guestTargetState(guest),
@@ -202,11 +199,10 @@ function replicateStep(guest: GuestNow, { id, target }: Pick<ReplicationNow, 'id
   return {
     id: `replicate-${id}`,
     title: say('snapshot.step-replicate', { target }),
-    act: pveAct(
-      'POST /nodes/{node}/replication/{id}/schedule_now',
-      { node: guest.node, id },
-      { shell: ['pvesr', 'schedule-now', id] },
-    ),
+    act: pveAct('POST /nodes/{node}/replication/{id}/schedule_now', {
+      path: { node: guest.node, id },
+      shell: ['pvesr', 'schedule-now', id],
+    }),
     isAlreadyDone: async () => false,
     capture: syncedAt,
     verify: async (pve, before) =>

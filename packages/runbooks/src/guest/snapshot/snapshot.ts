@@ -160,7 +160,8 @@ export function takeStep(guest: GuestNow, { name, description, memory, within = 
   return {
     id: 'take',
     title: say('snapshot.step-take'),
-    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/snapshot', guest, {
+    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/snapshot', {
+      path: guest,
       parameters: {
         snapname: name,
         ...(description !== '' && { description }),
@@ -204,15 +205,12 @@ function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null
 }
 
 const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
-  pveAct(
-    'DELETE /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}',
-    { ...guest, snapname: name },
-    {
-      parameters: force ? { force: true } : {},
-      shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
-      task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
-    },
-  )
+  pveAct('DELETE /nodes/{node}/{kind}/{vmid}/snapshot/{snapname}', {
+    path: { ...guest, snapname: name },
+    parameters: force ? { force: true } : {},
+    shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
+    task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
+  })
 
 const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
 

@@ -16,11 +16,10 @@ export function unprotectStep({ kind, node, vmid, plannedVmid }: Subject, title:
   return {
     id: 'unprotect',
     title,
-    act: pveshAct(
-      'PUT /nodes/{node}/{kind}/{vmid}/config',
-      { node, kind, vmid: plannedVmid },
-      { parameters: { delete: 'protection' } },
-    ),
+    act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+      path: { node, kind, vmid: plannedVmid },
+      parameters: { delete: 'protection' },
+    }),
     isAlreadyDone: isFree,
     verify: async (pve) => ((await isFree(pve)) ? null : say('template.changed', { option: 'protection' })),
     undo: 'nothing-to-undo',

@@ -79,26 +79,23 @@ export type InterfaceWrite = {
 export function writeInterface({ node, name, type, from, to }: InterfaceWrite): PveAct {
   const set = Object.entries(to).filter(([key, value]) => addressKeys.includes(key) || from?.[key] !== value)
   const gone = Object.keys(from ?? {}).filter((key) => to[key] === undefined)
-  return pveshAct(
-    from ? 'PUT /nodes/{node}/network/{iface}' : 'POST /nodes/{node}/network',
-    { node, iface: name },
-    {
-      node,
-      parameters: {
-        ...(from === null && { iface: name }),
-        type,
-        ...Object.fromEntries(set),
-        ...(gone.length > 0 && { delete: gone.join(',') }),
-      },
+  return pveshAct(from ? 'PUT /nodes/{node}/network/{iface}' : 'POST /nodes/{node}/network', {
+    path: { node, iface: name },
+    node,
+    parameters: {
+      ...(from === null && { iface: name }),
+      type,
+      ...Object.fromEntries(set),
+      ...(gone.length > 0 && { delete: gone.join(',') }),
     },
-  )
+  })
 }
 
 export const removeInterface = (node: string, name: string): PveAct =>
-  pveshAct('DELETE /nodes/{node}/network/{iface}', { node, iface: name })
+  pveshAct('DELETE /nodes/{node}/network/{iface}', { path: { node, iface: name } })
 
 export const reloadNetwork = (node: string): PveAct =>
-  pveshAct('PUT /nodes/{node}/network', { node }, { task: { types: ['srvreload'], id: 'networking' } })
+  pveshAct('PUT /nodes/{node}/network', { path: { node }, task: { types: ['srvreload'], id: 'networking' } })
 
 /** PVE sorts lists of ports. */
 const sameText = (a: string | undefined, b: string | undefined) =>

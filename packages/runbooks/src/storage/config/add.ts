@@ -118,7 +118,7 @@ function explain({ type, storage, server = '', nfs4 }: AddStorageInput, error: s
 
 const removal = (storage: string): Undo => ({
   says: say('storage-add.undo', { storage }),
-  act: () => pveshAct('DELETE /storage/{storage}', { storage }),
+  act: () => pveshAct('DELETE /storage/{storage}', { path: { storage } }),
   async guard(pve) {
     // A key may have been added since, and PVE would delete it with the storage.
     if ((await findStorageConfig(pve, storage))?.key) return say('storage-add.undo-key')

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { pveAct, type Act } from '@steward/runbooks'
 import { createPorts } from './ports.ts'
 
-const stop = pveAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', { node: 'ash', kind: 'qemu', vmid: '101' }, {})
+const stop = pveAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
+  path: { node: 'ash', kind: 'qemu', vmid: '101' },
+})
 const asRoot = { ...stop, asRoot: true } as Act
 const inOffice = { ...stop, at: { cluster: 'office' } } as Act
 const shell: Act = { kind: 'shell', node: 'ash', command: { name: 'pvecm-status' } }
@@ -80,7 +82,7 @@ test.each<[Situation, string | null, Act]>([
 
 test('a password is hidden in the log of calls and in the result of a task', async () => {
   const { ports, record, logged } = setUp({})
-  await ports.send(record, pveAct('POST /storage', {}, { parameters: { password: [{ secret: 'password', id: 'a' }] } }))
+  await ports.send(record, pveAct('POST /storage', { parameters: { password: [{ secret: 'password', id: 'a' }] } }))
   expect(logged).toEqual(['POST /storage password=****'])
   expect(await ports.waitTask('task', () => false, null)).toEqual({ words: 'bad ***' })
 })

@@ -5,7 +5,7 @@ import { sendCall } from './send.ts'
 
 const secrets = { hide: (text: string) => text.replace('hunter2', '***') }
 const send = (callRaw: () => Promise<unknown>) =>
-  sendCall({ callRaw } as never, pveAct('PUT /pools', {}, {}), secrets as never)
+  sendCall({ callRaw } as never, pveAct('PUT /pools', {}), secrets as never)
 const failing = (kind: PveErrorKind) =>
   vi.fn(() => Promise.reject(new PveError({ kind, reason: 'bad hunter2', call: 'raw', path: '/pools' })))
 

@@ -57,15 +57,12 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'copy',
         title: says('copy'),
-        act: pveAct(
-          'POST /nodes/{node}/{kind}/{vmid}/clone',
-          { node, kind: 'qemu', vmid },
-          {
-            parameters: { newid: text`${made}`, full: true },
-            shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
-            task: { types: ['qmclone'], id: String(vmid) },
-          },
-        ),
+        act: pveAct('POST /nodes/{node}/{kind}/{vmid}/clone', {
+          path: { node, kind: 'qemu', vmid },
+          parameters: { newid: text`${made}`, full: true },
+          shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
+          task: { types: ['qmclone'], id: String(vmid) },
+        }),
         effects: [{ kind: 'takes-space', node, storage: 'local-lvm', use: 'copy', bytes: null }],
         isAlreadyDone: async (pve) => (await pve.guest.find(known(made)))?.lock === null,
         verify: async (pve) => ((await pve.guest.find(known(made)))?.lock === null ? null : says('no-copy')),
@@ -73,26 +70,22 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
           says: says('destroy'),
           effects: () => [{ kind: 'deletes-disks', guest: null, by: 'undo' }],
           act: () =>
-            pveAct(
-              'DELETE /nodes/{node}/{kind}/{vmid}',
-              { node, kind: 'qemu', vmid: made },
-              { task: { types: ['qmdestroy'], id: text`${made}` } },
-            ),
+            pveAct('DELETE /nodes/{node}/{kind}/{vmid}', {
+              path: { node, kind: 'qemu', vmid: made },
+              task: { types: ['qmdestroy'], id: text`${made}` },
+            }),
           verify: async (pve) => ((await pve.guest.find(known(made))) === null ? null : says('still-there')),
         },
       },
       {
         id: 'password',
         title: says('password'),
-        act: pveAct(
-          'POST /nodes/{node}/qemu/{vmid}/config',
-          { node, vmid: made },
-          {
-            parameters: { cipassword: text`${password}` },
-            shell: ['qm', 'set', text`${made}`, '--cipassword', text`${password}`],
-            task: { types: ['qmconfig'], id: text`${made}` },
-          },
-        ),
+        act: pveAct('POST /nodes/{node}/qemu/{vmid}/config', {
+          path: { node, vmid: made },
+          parameters: { cipassword: text`${password}` },
+          shell: ['qm', 'set', text`${made}`, '--cipassword', text`${password}`],
+          task: { types: ['qmconfig'], id: text`${made}` },
+        }),
         verify: async (pve) =>
           'cipassword' in (await pve.guest.config({ ...copy, vmid: known(made) })).values ? null : says('no-password'),
         undo: 'nothing-to-undo',
@@ -100,24 +93,22 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
       {
         id: 'note',
         title: says('note'),
-        act: pveAct(
-          'POST /nodes/{node}/qemu/{vmid}/config',
-          { node: nodeThere, vmid: note },
-          { at, parameters: { description: text`copied to ${made}` }, task: { types: ['qmconfig'], id: String(note) } },
-        ),
+        act: pveAct('POST /nodes/{node}/qemu/{vmid}/config', {
+          path: { node: nodeThere, vmid: note },
+          at,
+          parameters: { description: text`copied to ${made}` },
+          task: { types: ['qmconfig'], id: String(note) },
+        }),
         verify: async (pve) => ((await notes(pve)) === `copied to ${known(made)}` ? null : says('no-note')),
         undo: {
           says: says('old-note'),
           act: () =>
-            pveAct(
-              'POST /nodes/{node}/qemu/{vmid}/config',
-              { node: nodeThere, vmid: note },
-              {
-                at,
-                parameters: notesThere === null ? { delete: 'description' } : { description: notesThere },
-                task: { types: ['qmconfig'], id: String(note) },
-              },
-            ),
+            pveAct('POST /nodes/{node}/qemu/{vmid}/config', {
+              path: { node: nodeThere, vmid: note },
+              at,
+              parameters: notesThere === null ? { delete: 'description' } : { description: notesThere },
+              task: { types: ['qmconfig'], id: String(note) },
+            }),
           verify: async (pve) => ((await notes(pve)) === (notesThere?.trim() ?? null) ? null : says('other-note')),
         },
       },

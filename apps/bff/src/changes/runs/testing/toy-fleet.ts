@@ -13,11 +13,11 @@ const Vmid = z.number()
 const isThere = async (pve: PveReader, vmid: number) =>
   (await pve.guest.find(vmid))?.lock === null ? null : says('not-there')
 const clone = (node: string, source: Parameters<typeof text>[1], newid: Parameters<typeof text>[1]) =>
-  pveAct(
-    'POST /nodes/{node}/{kind}/{vmid}/clone',
-    { node, kind: 'qemu', vmid: source ?? 0 },
-    { parameters: { newid: text`${newid ?? 0}`, full: true }, task: { types: ['qmclone'], id: text`${source ?? 0}` } },
-  )
+  pveAct('POST /nodes/{node}/{kind}/{vmid}/clone', {
+    path: { node, kind: 'qemu', vmid: source ?? 0 },
+    parameters: { newid: text`${newid ?? 0}`, full: true },
+    task: { types: ['qmclone'], id: text`${source ?? 0}` },
+  })
 const nodeOf = async (pve: PveReader, vmid: number) => ({ node: (await pve.guest.find(vmid))?.node ?? '' })
 
 /** Copies a VM to any free VMID. */
