@@ -1,6 +1,6 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { newCause } from './new/cause.ts'
 import { createSourceEditor } from './new/edit.ts'
@@ -90,4 +90,18 @@ test('a page is six files: itself, its path, its route, its strings in both lang
   expect(textOf('apps/web/src/routes/paths.ts')).toContain(
     "triedHere: (cluster: string) => ({ to: '/c/$cluster/tried-here'",
   )
+})
+
+test('new files import only what exists', () => {
+  const changes = createSourceEditor(copy)
+  newRule(changes, ['guest-tried-here', 'guest'])
+  newRunbook(changes, ['guest-tried-here'])
+  newPage(changes, ['tried-here'])
+  const created = changes.save().filter((file) => !existsSync(join(root, file)))
+  expect(created).toHaveLength(4)
+  for (const file of created)
+    for (const [, names = '', path = ''] of textOf(file).matchAll(/^import [^{]*\{(.*)\} from '(\..*)'/gm)) {
+      const exported = textOf(join(dirname(file), path)).match(/^export (?:(?:type )?\{[^}]*|[\w ]+)/gm)
+      expect(exported?.join().match(/\w+/g), path).toEqual(expect.arrayContaining(names.match(/\w+(?=,| $)/g) ?? []))
+    }
 })

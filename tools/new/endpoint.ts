@@ -23,7 +23,7 @@ export function newEndpoint(
     schema,
     `  ${name}: {
     summary: 'Read the name of the cluster',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: () => z.object({ name: z.string() }),
   },\n`,

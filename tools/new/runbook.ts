@@ -15,12 +15,13 @@ export function newRunbook({ create, before, refuseTexts }: SourceEditor, [id = 
     `${folder}/guest/config/${file}.ts`,
     `import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { defineRunbook } from '../../define-runbook.ts'
+import { defineRunbook, listChecks } from '../../define-runbook.ts'
 import { guest, text } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
-import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
+import { quorateCheck } from '../../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -38,7 +39,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     return { ...readings, notes: readings.guest ? ((await pve.guest.config(readings.guest)).values['description'] ?? '') : '' }
   },
   title: ({ vmid }, { guest: found }) => say('${file}.title', guestTitleParams(vmid, found)),
-  checks: (_, readings) => [guestExistsCheck(readings), quorateCheck(readings), ...unlockedChecks(readings)],
+  checks: (_, readings) => listChecks(guestExistsCheck(readings), quorateCheck(readings), unlockedChecks(readings)),
   steps({ notes }, readings) {
     const found = requireGuest(readings)
     const { node, kind, vmid } = found
