@@ -20,11 +20,11 @@ export function progressOf({ children, runs, steps }: RunReply, t: Translate): [
   if (children)
     return runs.map(({ id, state, title, told, stepsDone, stepsTotal }) => {
       const label = state === 'running' ? `${t('state-running')} ${stepsDone}/${stepsTotal}` : t(`state-${state}`)
-      return [String(id), `${label}: ${textsOf(title, told).join(' – ')}`]
+      return [String(id), `${label}${t('colon')}${textsOf(title, told).join(' – ')}`]
     })
   return steps.flatMap(({ id, state, title, problem, unneeded }): [string, string][] => {
     const label = stepLabels[state]
-    return label && !unneeded ? [[id, `${t(label)}: ${textsOf(title, problem).join(' – ')}`]] : []
+    return label && !unneeded ? [[id, `${t(label)}${t('colon')}${textsOf(title, problem).join(' – ')}`]] : []
   })
 }
 
@@ -48,12 +48,15 @@ export function formatEnd(run: RunReply, t: Translate): string[] {
   const details = [
     ...textsOf(run.problem, run.left, run.asks?.says),
     ...steps.flatMap((step) => (step.state.endsWith('failed') && step.words ? `PVE: ${step.words}` : [])),
-    ...result.unfinished.map(({ name, problem }) => [name, ...textsOf(problem)].join(': ')),
+    ...result.unfinished.map(({ name, problem }) => [name, ...textsOf(problem)].join(t('colon'))),
   ]
   const offered = Object.entries(decisions).flatMap(([name, { offeredBy }]) => (may[offeredBy] ? name : []))
   if (run.endedAt === null && offered.length > 0) {
     const undos = steps.flatMap((step) => (may.undo && step.state === 'done' ? textsOf(step.undo?.says) : []))
     details.push(t('decide', { id, decisions: offered.join(' | ') }), ...undos.map((line) => `  undo: ${line}`))
   }
-  return [`${t(`state-${state}`)}: ${textOf(result.outcome ?? run.title)}`, ...details.map((line) => `  ${line}`)]
+  return [
+    `${t(`state-${state}`)}${t('colon')}${textOf(result.outcome ?? run.title)}`,
+    ...details.map((line) => `  ${line}`),
+  ]
 }

@@ -14,6 +14,7 @@ function cached<Args extends unknown[], Result>(read: (...args: Args) => Promise
 export const cachedReader = ({ guest, storage, cluster, ...others }: PveReader): PveReader => ({
   ...others,
   get: cached(others.get),
+  backup: { ...others.backup, guests: cached(() => others.backup.guests()) },
   guest: {
     ...guest,
     find: cached((vmid: number) => guest.find(vmid)),

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import * as z from 'zod'
 import type { Situation } from '../testing/situation.ts'
-import { testCalls } from '../testing/step-tables.ts'
+import { testCalls, testWarnings } from '../testing/step-tables.ts'
 import { planIn, testChecks } from '../testing/tables.ts'
 import { testPermissions } from '../testing/writes.ts'
 import { DesiredGuestsInput } from './schema.ts'
@@ -101,3 +101,10 @@ test('every value of the document has a type in the API', () => {
   )
   expect(schema.match(/"\w+":\{\}/g)).toBeNull()
 })
+
+testWarnings('guest-wanted', creation, [
+  ['another guest has the name', { other: { vmid: 120, name: 'WEB-1' } }, 'clone.name-taken'],
+])
+testWarnings('guests-wanted', { ...template, input: { guests: { 102: web, 103: { ...web, name: 'web-2' } } } }, [
+  ['two new guests have one name', { input: { guests: { 102: web, 103: web } } }, 'wanted.name-twice'],
+])

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { vmidReferenceChecks } from '../guest/clone/vmid-references.ts'
 import { vmidLocks } from '../guest/clone/vmid.ts'
 import { staticAddressesIn } from '../guest/config/config.ts'
@@ -89,17 +89,22 @@ function referenceChecks(readings: Readings): RunCheck[] {
   )
 }
 
+const firstDuplicate = <Item>(items: readonly Item[]): Item | undefined =>
+  items.find((item, index) => items.indexOf(item) < index)
+
 /** Conflicts between the guests of a document, which no child run can see. */
 function conflictChecks(readings: Readings): RunCheck[] {
   const addresses = readings.different.flatMap(({ found }) =>
     found.creation ? staticAddressesIn(found.wanted).map(normalizeAddress) : [],
   )
-  const address = addresses.find((candidate, index) => addresses.indexOf(candidate) < index)
+  const address = firstDuplicate(addresses)
+  const name = firstDuplicate(creationsIn(readings).map(({ input }) => input.name.toLowerCase()))
   const changed = creationsIn(readings).find(({ template }) =>
     readings.different.some(({ vmid }) => vmid === template.vmid),
   )
   return listChecks(
     typeof address === 'string' && block('address', say('wanted.address-twice', { address })),
+    name && warn('name', say('wanted.name-twice', { name })),
     changed !== undefined && block('template', say('wanted.template-changes', { name: changed.template.name })),
   )
 }

@@ -218,6 +218,13 @@ export const documentErrors = ({ issues }: z.ZodError): DocumentError[] =>
     if (issue.code === 'unrecognized_keys')
       return issue.keys.map((key) => ({ path: [...path, key], says: say('wanted.unknown', { key }) }))
     if (issue.code === 'invalid_key') return [{ path, says: say('wanted.unknown', { key: path.at(-1) ?? '' }) }]
+    if (issue.code === 'invalid_type' && path.length > 0 && ['object', 'record', 'array'].includes(issue.expected))
+      return [
+        {
+          path,
+          says: say(`wanted.needs-${issue.expected === 'array' ? 'list' : 'fields'}`, { key: path.at(-1) ?? '' }),
+        },
+      ]
     const own: unknown = issue.code === 'custom' ? issue.params?.['says'] : null
     return [{ path, says: isSaid(own) ? own : say('wanted.form') }]
   })

@@ -50,6 +50,9 @@ test('a missing path resolves to its nearest parent', () => {
 })
 
 test.each([
+  ['guests:\n  101:\n    disks: { scsi0: null }', 3, 'wanted.needs-fields'],
+  ['guests:\n  - 101', 1, 'wanted.needs-fields'],
+  ['guests:\n  101:\n    boot: scsi0', 3, 'wanted.needs-list'],
   ['# nothing yet', 1, 'wanted.no-guests'],
   ['```yaml\nguests:\n  101: {}\n```', 1, 'wanted.fence'],
   ['guests:\n  101:\n    cores:\u00A02\n    name: a', 3, 'wanted.special-space'],

@@ -324,7 +324,7 @@ export const run = {
   'downtime-restart': 'Stops for a short time, then runs again',
   'downtime-off': 'Unavailable until started again',
   'downtime-paused': 'Unavailable until it is resumed',
-  'downtime-for-good': 'Stopped for good',
+  'downtime-for-good': 'Stopped permanently',
   'downtime-maybe': 'Possible downtime',
   'data-none': 'No data is changed',
   'data-identity': 'SSH host keys, machine-id and Cloud-Init state are deleted',

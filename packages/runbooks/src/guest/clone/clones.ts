@@ -56,6 +56,8 @@ type Readings = CloneReadings & {
   tags: string | null
   placement: Placement
   fixes: CloneFixes
+  /** A name of a clone that a guest has already, as when a script runs twice. */
+  takenName?: string
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -101,8 +103,11 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const { values } = await pve.guest.config(guest)
     const vmids = await pve.cluster.freeVmids(count, first, { isChosen: true })
     const resized = { ...values, ...(wanted.memory !== undefined && { memory: String(wanted.memory) }) }
+    const names = new Set(vmids.map((_, at) => cloneName(wanted, at).toLowerCase()))
+    const namesake = (await pve.backup.guests()).find(({ name }) => names.has(name.toLowerCase()))
     return {
       ...readings,
+      ...(namesake && { takenName: namesake.name }),
       placement: await readPlacement(wanted, guest, values, pve),
       fixes: wanted.fix
         ? findCloneFixes(
@@ -263,6 +268,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     placementChecks(wanted, readings.placement),
     fixChecks(readings.fixes),
     vmidReferenceChecks(readings.references, requireGuest(readings).kind),
+    readings.takenName && warn('name', say('clone.name-taken', { name: readings.takenName })),
     tiny && warn('disk-tiny', tiny),
     accessChecks(wanted, readings),
     networkChecks(wanted, readings),

@@ -47,4 +47,7 @@ export const wanted = {
   'wanted.special-space': 'Replace the non-breaking or full-width space with an ordinary one',
   'wanted.tab': 'Use spaces instead of tabs',
   'wanted.indent': 'Wrong indentation',
+  'wanted.needs-fields': '“{{key}}” needs entries of the form “name: value”',
+  'wanted.needs-list': '“{{key}}” needs a list, such as [a, b]',
+  'wanted.name-twice': 'Several new guests are called {{name}}',
 } as const

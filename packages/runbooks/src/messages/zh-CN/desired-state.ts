@@ -45,4 +45,7 @@ export const wanted = translationOf<typeof english>()({
   'wanted.special-space': '请将不换行空格或全角空格替换为普通空格',
   'wanted.tab': '请使用空格而不是制表符',
   'wanted.indent': '缩进错误',
+  'wanted.needs-fields': '“{{key}}”下需要“名称: 值”形式的条目',
+  'wanted.needs-list': '“{{key}}”需要一个列表，例如 [a, b]',
+  'wanted.name-twice': '多个新客户机都名为 {{name}}',
 })
