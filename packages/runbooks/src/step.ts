@@ -22,6 +22,8 @@ type InPlan = {
   change?: readonly { what: string; from: string | null; to: string | null }[]
   /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
   deletes?: readonly string[]
+  /** What the user confirms besides the call, such as the values that it overwrites. Part of the plan's hash. */
+  assumes?: Json
 }
 
 /** How the step relates to the other steps of its run. */

@@ -145,6 +145,7 @@ export function planFromReadings(
       settled,
       lasting.map(({ id, act }) => [id, act]),
       deletedBy(steps),
+      ...steps.flatMap(({ assumes }) => assumes ?? []),
       ...steps.flatMap(({ act }) => (act?.kind === 'pve' ? (act.staged ?? []) : [])),
       ...(rollback ? [rollback] : []),
     ]),

@@ -69,6 +69,7 @@ export function entryStep(
     id: isEdit ? 'write' : to ? 'create' : 'remove',
     act: entryAct(list, change, parameters),
     change: keys.map((what) => ({ what, from: from?.[what] ?? null, to: to?.[what] ?? null })),
+    ...(from && { assumes: overwritten(from) }),
     ...digest,
     // Reading the entry proves nothing about a new password.
     ...(isEdit && parameters ? { isFinalFailure: () => true } : { isAlreadyDone: isIn(to) }),

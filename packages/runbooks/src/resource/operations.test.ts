@@ -104,6 +104,18 @@ test.each([
   )
 })
 
+test.each([
+  ['edit', 'the same setting is edited', true, mia({ comment: 'theirs' })],
+  ['edit', 'another setting is edited', false, mia({ enable: 0 })],
+  ['remove', 'a setting is added', true, mia({ email: 'mia@example.org' })],
+  ['remove', 'a warning applies', true, { ...mia(), jobs: { nightly: {} } }],
+] as const)('%s must be confirmed again if %s before the start: %s', async (verb, _, isChanged, later) => {
+  const book = formRunbooksOf(users).find(({ id }) => id === `user-${verb}`)
+  assert(book)
+  const planIn = (situation: Situation) => makePlan(book, { userid: 'mia', comment: 'mine' }, readerFor(situation))
+  expect((await planIn(mia())).identity !== (await planIn(later)).identity).toBe(isChanged)
+})
+
 test('undo does not remove a new entry that has come into use', async () => {
   const { undo } = await plan('create', {}, nobody)
   expectReason(

@@ -95,8 +95,9 @@ export function changeStep(
     concernsIn(context, reverse).find(({ level }) => level === 'block')?.says ?? null
   const whyNeeded = async (pve: PveReader) => inUse(id, await resource.usedBy?.(id, pve))
 
+  const confirmed = to ? [] : concernsIn(readings).map((check) => JSON.stringify(check))
+
   async function beforeRemoval(pve: PveReader) {
-    const confirmed = concernsIn(readings).map((check) => JSON.stringify(check))
     const isNew = concernsIn(await resource.read?.(id, pve)).some((check) => !confirmed.includes(JSON.stringify(check)))
     return (await step.guard?.(pve)) ?? (isNew ? say('put-back.changed', { id }) : whyNeeded(pve))
   }
@@ -111,7 +112,7 @@ export function changeStep(
     )
   }
 
-  const guarded = to ? step : { ...step, guard: beforeRemoval }
+  const guarded = to ? step : { ...step, guard: beforeRemoval, assumes: { from, confirmed } }
   if (options.undo || typeof step.undo !== 'object' || !('act' in step.undo)) return guarded
   const notPossible = undoObstacleIn(readings)
   return { ...guarded, undo: notPossible ? { notPossible } : { ...step.undo, guard: beforeUndo } }
