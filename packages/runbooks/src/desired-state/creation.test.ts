@@ -103,7 +103,7 @@ test('every value of the document has a type in the API', () => {
 })
 
 testWarnings('guest-wanted', creation, [
-  ['another guest has the name', { other: { vmid: 120, name: 'WEB-1' } }, 'clone.name-taken'],
+  ['another guest has the name', { other: { vmid: 120, name: 'WEB-1' } }, 'clone.names-taken'],
 ])
 testWarnings('guests-wanted', { ...template, input: { guests: { 102: web, 103: { ...web, name: 'web-2' } } } }, [
   ['two new guests have one name', { input: { guests: { 102: web, 103: web } } }, 'wanted.name-twice'],

@@ -70,7 +70,7 @@ const enoughGib = 4
 export function tinyDiskWarning(config: ConfigValues, gib: number | undefined): TranslatableMessage | null {
   const size = gib ?? diskGibOf(config[systemDisk(config) ?? '']) ?? 0
   if (!hasCloudInitDrive(config) || size === 0 || size >= enoughGib) return null
-  return say('clone.disk-tiny', { gib: Math.ceil(size * 10) / 10 })
+  return say('clone.disk-tiny', { gib: Number(size.toPrecision(2)) })
 }
 
 const namePattern = /^(?=.{1,60}$)[A-Za-z0-9#]([A-Za-z0-9.#-]*[A-Za-z0-9#])?$/

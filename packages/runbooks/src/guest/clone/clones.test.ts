@@ -163,5 +163,6 @@ test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => 
       .find(({ id }) => id === 'disk-tiny')
   expect(warningOf(imageOf('2G'))).toMatchObject({ level: 'warning', says: tiny(2) })
   expect(warningOf(imageOf('2G'), { gib: 4 })).toBeUndefined()
+  expect(warningOf(imageOf('32M'))?.says).toEqual(tiny(0.031))
   expect(warningOf(installed)).toBeUndefined()
 })

@@ -5,6 +5,7 @@ import type { Effect } from '../../effect.ts'
 import type { VmidReferences, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
+import { listNames } from '../../shared/list-names.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
@@ -56,8 +57,8 @@ type Readings = CloneReadings & {
   tags: string | null
   placement: Placement
   fixes: CloneFixes
-  /** A name of a clone that a guest has already, as when a script runs twice. */
-  takenName?: string
+  /** The clones' names that other guests have already, as when a script runs twice. */
+  takenNames?: readonly string[]
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -104,10 +105,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const vmids = await pve.cluster.freeVmids(count, first, { isChosen: true })
     const resized = { ...values, ...(wanted.memory !== undefined && { memory: String(wanted.memory) }) }
     const names = new Set(vmids.map((_, at) => cloneName(wanted, at).toLowerCase()))
-    const namesake = (await pve.backup.guests()).find(({ name }) => names.has(name.toLowerCase()))
+    const taken = (await pve.backup.guests()).flatMap(({ name }) => (names.has(name.toLowerCase()) ? name : []))
     return {
       ...readings,
-      ...(namesake && { takenName: namesake.name }),
+      takenNames: [...new Set(taken)],
       placement: await readPlacement(wanted, guest, values, pve),
       fixes: wanted.fix
         ? findCloneFixes(
@@ -259,6 +260,7 @@ function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<s
 }
 
 function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
+  const { takenNames = [] } = readings
   const tiny = tinyDiskWarning(readings.config, wanted.gib)
   return listChecks(
     quorateCheck(readings),
@@ -268,7 +270,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     placementChecks(wanted, readings.placement),
     fixChecks(readings.fixes),
     vmidReferenceChecks(readings.references, requireGuest(readings).kind),
-    readings.takenName && warn('name', say('clone.name-taken', { name: readings.takenName })),
+    takenNames.length > 0 && warn('name', say('clone.names-taken', { names: listNames(takenNames) })),
     tiny && warn('disk-tiny', tiny),
     accessChecks(wanted, readings),
     networkChecks(wanted, readings),

@@ -105,4 +105,5 @@ export const clone = {
   'clone.address-later':
     '{{image}} does not use a static address at its first start. Reboot each clone once, 3 minutes after it was started.',
   'clone.address-free': 'No other guest is configured with these addresses',
+  'clone.names-taken': 'Names that other guests already have: {{names}}',
 } as const

@@ -101,4 +101,5 @@ export const clone = translationOf<typeof english>()({
   'clone.address-answers': '网络中已有设备使用 {{addresses}}',
   'clone.address-later': '{{image}} 首次启动时不使用静态地址。请在每个克隆启动 3 分钟后将其重启一次。',
   'clone.address-free': '没有其他客户机配置了这些地址',
+  'clone.names-taken': '其他客户机已在使用的名称：{{names}}',
 })
