@@ -91,6 +91,22 @@ test.describe('two nodes', () => {
     const job = page.getByRole('list', { name: 'Replication' }).getByRole('listitem').filter({ hasText: 'wiki' })
     await job.getByRole('button', { name: /^Edit/ }).click()
     await page.getByLabel('Schedule').fill('*/5')
+    await expect(page.getByRole('button', { name: 'Apply' })).toBeEnabled()
+    // Somebody else edits the job while its plan is open.
+    const post = async (path: string, data: object) =>
+      (await page.request.post(`/api/clusters/two-nodes/${path}`, { headers: { 'x-steward': '1' }, data })).json()
+    const theirs = { runbook: 'replication-edit', input: { id: '103-0', schedule: '*/20' } }
+    const { id } = await post('runs', {
+      ...theirs,
+      hash: (await post('runs/plan', theirs)).hash,
+      key: crypto.randomUUID(),
+    })
+    await expect
+      .poll(async () => (await (await page.request.get(`/api/clusters/two-nodes/runs/${id}`)).json()).state)
+      .toBe('succeeded')
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(page.getByText('Review the new plan')).toBeVisible()
+    await expect(page.getByRole('row', { name: 'Schedule */20 */5' })).toBeVisible()
     await page.getByRole('button', { name: 'Apply' }).click()
     await expect(job).toContainText('Every 5 minutes')
 

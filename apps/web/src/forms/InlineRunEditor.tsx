@@ -1,5 +1,6 @@
-import { type RunbookId, uncheckedRequest } from '@steward/contracts'
+import { type RunbookId, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
+import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { EditorFrame, RowPlan } from '../row-editor/index.ts'
 import { cx } from '../ui/index.ts'
@@ -31,8 +32,15 @@ export function InlineRunEditor({
   onClose,
 }: InlineRunEditorProps) {
   const t = useT()
+  const [plan, setPlan] = useState<RunPlan | null>(null)
   return (
-    <RowForm runbook={runbook} names={names} config={config ?? null} given={given} first={{}}>
+    <RowForm
+      runbook={runbook}
+      names={names}
+      config={config ? withValuesOf(plan, config) : null}
+      given={given}
+      first={{}}
+    >
       {({ fields, input, isTouched, changes }) => (
         <EditorFrame fields={fields} comparison={config && <BeforeAndAfter changes={changes} />} onClose={onClose}>
           {(frame) =>
@@ -40,6 +48,7 @@ export function InlineRunEditor({
               <RowPlan
                 runRequest={uncheckedRequest({ runbook, input })}
                 label={label}
+                onPlan={setPlan}
                 {...frame}
                 onClose={() => {
                   onStarted?.(input)
@@ -57,6 +66,15 @@ export function InlineRunEditor({
       )}
     </RowForm>
   )
+}
+
+/** The plan has read the settings that it overwrites later than the page. */
+function withValuesOf(plan: RunPlan | null, config: ConfigValues): ConfigValues {
+  const values = { ...config }
+  for (const { what, from } of plan?.steps.flatMap(({ change }) => change) ?? [])
+    if (from === null) delete values[what]
+    else values[what] = from
+  return values
 }
 
 function BeforeAndAfter({ changes }: Pick<RowFormState, 'changes'>) {

@@ -108,13 +108,14 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
       {advanced.length > 0 && <Disclosure summary={t('run:askAll')}>{advanced.map(toField)}</Disclosure>}
     </>
   )
-  const changes = shown
-    .filter(({ current }) => current)
-    .map((field) => ({
-      label: translateRunMessage(t, { key: field.label }),
-      before: valueInWords(t, field, defaultValues[field.name], about),
-      after: valueInWords(t, field, about.typed[field.name], about),
-    }))
+  const changes = shown.flatMap((field) => {
+    if (!field.current) return []
+    const inWords = (value: FormValues[string] | undefined) => valueInWords(t, field, value, about)
+    const before = inWords(start.config ? field.current(start.config) : defaultValues[field.name])
+    const typed = inWords(about.typed[field.name])
+    const isEdited = typed !== inWords(defaultValues[field.name])
+    return { label: translateRunMessage(t, { key: field.label }), before, after: isEdited ? typed : before }
+  })
   return children({ changes, fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })
 }
 

@@ -1,6 +1,6 @@
 import { type RunPlan, uncheckedRequest } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { ErrorNotice, FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -22,6 +22,8 @@ type PlanProps = {
   /** Nothing has been edited, so the plan is only shown for its checks. */
   isPreview?: boolean
   renderDetails?: (plan: RunPlan) => ReactNode
+  /** For a caller that shows the values before and after. */
+  onPlan?: (plan: RunPlan | null) => void
   startAt?: { from: number; until: number } | undefined
   cancel: ReactNode
   onClose: () => void
@@ -35,7 +37,7 @@ function withUndo(plan: RunPlan): RunPlan {
 }
 
 /** The plan beside the fields of an open row, with its start button. */
-export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails, ...start }: PlanProps) {
+export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails, onPlan, ...start }: PlanProps) {
   const t = useT()
   const cluster = useClusterId()
   const view = usePlan(runRequest, (id) => {
@@ -43,6 +45,7 @@ export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails,
     onClose()
   })
   const { plan, error } = view
+  useEffect(() => onPlan?.(plan), [onPlan, plan])
   if (!plan)
     return (
       <>
@@ -60,8 +63,10 @@ export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails,
   const fullPlan = paths.planRun(cluster, toPlanSearch(uncheckedRequest(plan)))
   return (
     <>
-      {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-      <PlanSummary plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)} />
+      {view.isOther && view.startError?.code !== 'run-plan-changed' && (
+        <Notice tone="warn">{t('run:planChanged')}</Notice>
+      )}
+      <PlanSummary plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)} showsValues={view.isOther && !onPlan} />
       {renderDetails?.(plan)}
       {isPreview ? (
         <p className="-ms-2">{cancel}</p>
