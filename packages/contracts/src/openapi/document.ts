@@ -37,7 +37,11 @@ const introduction = [
   'The API of Steward, a dashboard for Proxmox VE. Send a PVE API token with each request, and begin with ' +
     '`listClusterLines` (`GET /api/clusters`), which returns the ID of your cluster.',
   'To read: `listFindings` has the problems, `listGuests` each guest with its `lastBackup`, and `readBackupHistory` ' +
-    'all backups and failures. `judgement` in `readCluster` says what could not be checked.',
+    'all backups and failures. `judgement` in `readCluster` says what could not be checked. For all failed tasks ' +
+    'since a time, ask `readFromPve` for `nodes/{node}/tasks?errors=1&since=SECONDS&limit=1000` on each node.',
+  'The overall state is the highest `severity` among the `open` problems. Without any, a cluster is only known to be ' +
+    'healthy if `judgement.complete` is true, `judgement.unchecked` is empty, `connection.state` is ' +
+    '`connected` and `isStalled` is absent.',
   'To change something, choose a runbook from `RunRequest` and send it with its input to `planRun`. Unless the plan ' +
     'is `blocked`, send its `runbook`, `input`, `hash` and any `confirm` to `startRun`, with a random `key`. Then ' +
     'poll `readRun` until `endedAt` is set or `state` is `needs-attention`.',

@@ -81,7 +81,6 @@ export const QuorumStatus = z
   })
   .describe(
     "The state of quorum, derived from every reachable node's `/cluster/status` and from " +
-      '`/cluster/ha/status/current`, because `/cluster/status` alone is unreliable in both directions ' +
-      '(docs/dev/pve-behaviour.md §6.4).',
+      '`/cluster/ha/status/current`, because `/cluster/status` alone is unreliable in both directions.',
   )
 export type QuorumStatus = z.infer<typeof QuorumStatus>

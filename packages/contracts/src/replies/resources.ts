@@ -60,7 +60,8 @@ export type GuestAddress = z.infer<typeof GuestAddress>
 export const LastBackup = z
   .object({ at: z.number().nullable(), failed: z.boolean() })
   .describe(
-    "A guest's latest backup. `at`: the newest successful one. If that is null and `failed` is false, all " +
+    "A guest's latest backup. `at`: when the newest successful one began or, until its storage has been listed, when " +
+      'its task ended. If that is null and `failed` is false, all ' +
       'backup storages were read and the guest has no backup. `failed`: its latest backup, or the latest of one of ' +
       'its jobs, failed, is damaged or did not run.',
   )

@@ -170,7 +170,11 @@ export type ManualStep = z.infer<typeof ManualStep>
 export const RunResult = z
   .object({
     outcome: TranslatableMessage.nullable().describe('What the run has achieved; null unless all of it has succeeded.'),
-    created: z.array(CreatedGuest),
+    created: z
+      .array(CreatedGuest)
+      .describe(
+        'A `created` guest was verified in PVE. `listGuests` has it some seconds later, and `listTemplates` once Steward has read its configuration.',
+      ),
     changed: z
       .array(z.int())
       .describe('After the end: the VMIDs of the guests that it was about, if they still exist.'),

@@ -10,5 +10,5 @@ export const WorldFile = z
       .describe('The sections that could not be read, each with the reason.'),
     world: z.record(z.string(), z.unknown()),
   })
-  .describe('An anonymized copy of a cluster, which the demo can load (docs/world-file.md).')
+  .describe('An anonymized copy of a cluster, which the demo can load.')
 export type WorldFile = z.infer<typeof WorldFile>

@@ -33,7 +33,7 @@ export const clusters = {
     response: (r) => r.StorageList,
   },
   listTasks: {
-    summary: 'List running and recent tasks, at most 25 per node; `readBackupHistory` has all backups',
+    summary: 'List running and recent tasks, at most 25 per node; `readFromPve` has older ones',
     access: 'token',
     params: cluster,
     response: (r) => r.TaskList,

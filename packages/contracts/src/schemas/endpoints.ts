@@ -3,6 +3,7 @@ import { backupPath, openApiPath } from '../about.ts'
 import { boardSummaryPath } from '../boards.ts'
 import { rootFilePath, rootFiles, rootFileTypes } from '../certificate.ts'
 import { pveNotificationsPath } from '../notifications.ts'
+import { passThrough } from '../pass-through.ts'
 import { isRouteName, openIdReturnPath, routes, type RouteName } from '../routes.ts'
 import { embedParams } from './boards.ts'
 import { contract, routeAreas, type RouteArea } from './contract.ts'
@@ -17,6 +18,15 @@ export type Endpoint = RouteSchema & {
 }
 
 const text = () => z.string()
+
+function describeForwardedPaths(): string {
+  const paths = Object.values(passThrough).map(
+    (call) => `- \`${call.path.slice(1)}\`${'query' in call ? ` (${call.query.join(', ')})` : ''}`,
+  )
+  const rules =
+    'One of these paths of PVE’s API, with the query parameters in brackets. `{kind}` is `qemu` or `lxc`. Do not escape the slashes.'
+  return [rules, '', ...paths].join('\n')
+}
 
 /** Downloads, streams and callbacks. They are not in `routes`, because the web app's typed client does not call them. */
 const otherEndpoints = (): Endpoint[] => [
@@ -38,7 +48,7 @@ const otherEndpoints = (): Endpoint[] => [
     path: '/api/clusters/:cluster/pve/*',
     summary: 'Forward an allow-listed read to PVE with the user’s own ticket or token',
     access: 'token',
-    params: cluster.extend({ path: z.string().describe('The path in PVE’s API. Do not escape its slashes.') }),
+    params: cluster.extend({ path: z.string().describe(describeForwardedPaths()) }),
     response: (r) => r.PassThroughEnvelope,
   },
   {
