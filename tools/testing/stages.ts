@@ -4,7 +4,12 @@ import { killChildOnExit } from '@steward/testing/end-with-parent'
 
 type Command = readonly [program: string, ...args: string[]]
 /** The groups run in order, and the commands of a group at the same time. */
-export type Stage = { name: string; groups: readonly (readonly Command[])[]; needsBrowser?: true }
+export type Stage = {
+  name: string
+  groups: readonly (readonly Command[])[]
+  needsBrowser?: true
+  env?: NodeJS.ProcessEnv
+}
 
 const root = join(import.meta.dirname, '../..')
 const node = (...args: string[]): Command => [process.execPath, ...args]
@@ -24,6 +29,8 @@ export const browserStage = (name: string, ...args: string[]): Stage => ({
 const fast: readonly Stage[] = [
   {
     name: 'static',
+    // The type checker and the linter's type rules are Go programs. Each further thread would repeat much of the work.
+    env: { GOMAXPROCS: '1', GOGC: '300' },
     groups: [
       [node('tools/generate.ts', '--check'), ['oxfmt', '--check']],
       [['oxlint'], ['tsc', '-b', '--checkers', '1', '--builders', '1'], ['knip']],
@@ -55,13 +62,15 @@ export function selectStages(names: readonly string[]): readonly Stage[] {
 }
 
 /** Returns whether all commands have succeeded. */
-export async function runStage({ groups }: Stage): Promise<boolean> {
-  for (const group of groups) if ((await Promise.all(group.map(run))).includes(false)) return false
+export async function runStage({ groups, env = {} }: Stage): Promise<boolean> {
+  for (const group of groups)
+    if ((await Promise.all(group.map((command) => run(command, env)))).includes(false)) return false
   return true
 }
 
-function run([program, ...args]: Command): Promise<boolean> {
+function run([program, ...args]: Command, defaults: NodeJS.ProcessEnv): Promise<boolean> {
   const env = {
+    ...defaults,
     ...process.env,
     PATH: `${join(root, 'node_modules/.bin')}${delimiter}${process.env['PATH']}`,
   }
