@@ -167,6 +167,6 @@ export const about = {
     'The API describes every field and answers in sentences. Tokens can read backups and templates, and metrics include backups and restore tests.',
   newEditableLists: 'Pools can be added, edited and removed. Pools and replication jobs are in Versions and in search.',
   newListConflicts:
-    'If somebody changes a job, storage or pool while you review a plan for it, Steward asks again instead of overwriting their change.',
+    'If another user changes a job, storage or pool while you review a plan for it, Steward asks again instead of overwriting their change.',
   newCloneNames: 'Plans for clones warn of names that are already in use.',
 } as const

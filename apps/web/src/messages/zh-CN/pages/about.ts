@@ -148,6 +148,6 @@ export const about = translationOf<typeof english>()({
   newApply: 'steward apply 和 steward run 命令可在终端中生成计划并启动变更。YAML 文档可以从模板创建客户机。',
   newApiSentences: 'API 为每个字段提供说明，并以完整的句子作答。令牌可以读取备份和模板，指标中包含备份和恢复测试。',
   newEditableLists: '可以添加、编辑和移除资源池。资源池和复制作业已纳入“版本”和搜索。',
-  newListConflicts: '查看计划期间若有人修改了该作业、存储或资源池，Steward 会再次请你确认，而不会覆盖对方的修改。',
+  newListConflicts: '查看计划期间若其他用户修改了该作业、存储或资源池，Steward 会再次请你确认，而不会覆盖对方的修改。',
   newCloneNames: '克隆计划会提示已被使用的名称。',
 })
