@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { configPermissions, configRunbookBase } from '../guest/config/config.ts'
+import { configLocks, configPermissions, rebootIfPending } from '../guest/config/config.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { guestTitleParams } from '../shared/guest/read-guest.ts'
@@ -22,13 +22,11 @@ import {
 /** With `creation`, the other readings are those of the future clone. */
 export type DesiredGuestReadings = DesiredStateReadings & { creation?: Creation }
 
-const book = configRunbookBase<DesiredGuestRequest>()
-
 /** Creates or changes a guest to match a document, with the same steps as the forms for clones and settings. */
 export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuestReadings>({
-  ...book,
   id: 'guest-wanted',
   input: DesiredGuestInput,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readDesiredGuest,
   stored: { version: 2, upgrade: upgradeDesiredState },
   title: ({ vmid }, { guest, creation }) =>
@@ -36,7 +34,7 @@ export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuest
       ? say('clone.title-one', { source: creation.template.name, name: creation.input.name, vmid })
       : say('wanted.title', guestTitleParams(vmid, guest)),
   locks: (input, readings) => [
-    ...(book.locks?.(input, readings) ?? []),
+    ...configLocks(input, readings),
     ...(readings.creation
       ? [{ kind: 'guest', id: String(readings.creation.template.vmid), shared: true } as const]
       : []),
@@ -46,6 +44,7 @@ export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuest
     readings.creation ? creationSteps(readings.creation, readings, known) : settingsSteps(readings),
   effects: (_, readings) => [...(readings.creation?.effects ?? []), ...settingsEffects(readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  next: rebootIfPending,
   savePointGuests: ({ vmid }, { guest, creation }) => (guest?.template || creation ? [] : [vmid]),
   permissions: [
     (input, readings) => {

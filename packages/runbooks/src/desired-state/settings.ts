@@ -1,10 +1,16 @@
 import type { RunCheck } from '@steward/contracts'
-import { isPveTrue, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue } from '@steward/pve-format'
 import { block, listChecks, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effect.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { bootOrderStep } from '../guest/config/boot-order.ts'
-import { configChecks, readConfigChange, configReadingDefaults, type ConfigReadings } from '../guest/config/config.ts'
+import {
+  configChecks,
+  readConfigChange,
+  readGuestConfig,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
 import { configChangeStep, noChange, withoutSizes, withoutUnchangedLines } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
@@ -48,20 +54,12 @@ export async function readDesiredState(
   { vmid, digest, ...wanted }: DesiredGuestRequest,
   pve: PveReader,
 ): Promise<DesiredStateReadings> {
-  let difference: DesiredStateDifference = { change: noChange, grow: [], add: [], order: null, refused: [] }
-  let config: ConfigValues = {}
-  const change = await readConfigChange(
-    vmid,
-    (_, guest, _taken, next) => {
-      config = next
-      difference = diffDesiredState(guest, next, wanted)
-      return difference.change
-    },
-    pve,
-  )
-  const readings = withoutUnchangedLines(change)
-  const { guest } = readings
-  const { grow, add, order, refused } = difference
+  const found = await readGuestConfig(vmid, pve)
+  const { guest, next: config } = found
+  const { change, grow, add, order, refused }: DesiredStateDifference = guest
+    ? diffDesiredState(guest, config, wanted)
+    : { change: noChange, grow: [], add: [], order: null, refused: [] }
+  const readings = withoutUnchangedLines(await readConfigChange(found, change, pve))
   const storages = guest && add.length > 0 ? await pve.storage.on(guest.node) : []
   const placeOf = (disk: NewDisk): StorageNow | null => {
     const to = storages.find(({ storage }) => storage === disk.storage)

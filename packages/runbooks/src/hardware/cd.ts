@@ -1,22 +1,14 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks } from '../define-runbook.ts'
+import { block, listChecks } from '../define-runbook.ts'
 import { choice, file, guest as guestField, storage as storageField, text, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { bootOrderWithFirst, bootOrderStep } from '../guest/config/boot-order.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../guest/config/config.ts'
-import { configChangeStep, noChange } from '../guest/config/config-change.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { freeSlots } from '../guest/config/slots.ts'
-import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
+import { requireGuest } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
 
 const inserts = (about: Parameters<typeof fieldValueOf>[0]) => fieldValueOf(about, 'media') !== 'none'
 
@@ -58,53 +50,29 @@ const Input = z
     ({ media, file: volid }) => media === 'none' || volid !== undefined,
     refinementError(say('rule.file'), 'file'),
   )
-type Input = z.infer<typeof Input>
-type Readings = ConfigReadings & { drive: string | null; order: string | null }
-const book = configRunbookBase<Input>()
 
 /** Inserts an ISO image into a VM's CD drive, or ejects it. A VM without a drive gets one. */
-export const guestCd = defineRunbook<Input, Readings>({
-  ...book,
+export const guestCd = defineConfigRunbook({
   id: 'guest-cd',
-  permissions: [{ privilege: 'VM.Config.CDROM' }, configPermissions],
+  privilege: 'VM.Config.CDROM',
   input: Input,
   form: { title: 'hardware.cd' },
-  async read({ vmid, drive: named, media, file: volid = '', boot }, pve) {
-    let drive: string | null = null
-    let order: string | null = null
-    const readings = await readConfigChange(
-      vmid,
-      (config, _guest, _taken, next) => {
-        // A pending CD drive can take the image, but a pending disk must keep its slot.
-        const isUsable = (slot: string) => !parseDisks(next).some(({ key, role }) => key === slot && role !== 'cdrom')
-        drive =
-          named === undefined
-            ? (cdDrive(config, media === 'iso' ? volid : null) ??
-              (media === 'iso' ? (freeSlots(config, 'ide').findLast(isUsable) ?? null) : null))
-            : (parseDisks(config).find(({ key, role }) => key === named && role === 'cdrom')?.key ?? null)
-        if (drive === null) return noChange
-        const line = media === 'iso' ? `${volid},media=cdrom` : 'none,media=cdrom'
-        if (boot && media === 'iso') order = bootOrderWithFirst(config, drive)
-        return { ...noChange, set: { [drive]: line } }
-      },
-      pve,
-    )
-    return { ...readings, drive, order }
+  change({ drive: named, media, file: volid = '', boot }, { now: { values: config }, next }) {
+    // A pending CD drive can take the image, but a pending disk must keep its slot.
+    const isUsable = (slot: string) => !parseDisks(next).some(({ key, role }) => key === slot && role !== 'cdrom')
+    const drive =
+      named === undefined
+        ? (cdDrive(config, media === 'iso' ? volid : null) ??
+          (media === 'iso' ? (freeSlots(config, 'ide').findLast(isUsable) ?? null) : null))
+        : (parseDisks(config).find(({ key, role }) => key === named && role === 'cdrom')?.key ?? null)
+    const line = media === 'iso' ? `${volid},media=cdrom` : 'none,media=cdrom'
+    const order = drive !== null && boot && media === 'iso' ? bootOrderWithFirst(config, drive) : null
+    return { set: drive === null ? {} : { [drive]: line }, readings: { drive, order } }
   },
-  steps: (_, readings) => [
-    configChangeStep(requireGuest(readings), readings),
-    ...(readings.order === null
-      ? []
-      : [bootOrderStep(requireGuest(readings), readings.order, say('hardware.cd-boot-why'))]),
-  ],
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, media }, { guest }) =>
-    say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) =>
-    listChecks(
-      book.checks(input, readings),
-      readings.guest && readings.drive === null && block('drive', say('hardware.cd-missing')),
-    ),
+  laterSteps: (_, readings) =>
+    readings.order === null ? [] : [bootOrderStep(requireGuest(readings), readings.order, say('hardware.cd-boot-why'))],
+  title: ({ media }) => say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title'),
+  checks: (_, { drive }) => listChecks(drive === null && block('drive', say('hardware.cd-missing'))),
 })
 
 /**

@@ -1,6 +1,6 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks } from '../define-runbook.ts'
+import { block, listChecks } from '../define-runbook.ts'
 import {
   bridge as bridgeField,
   choice,
@@ -11,19 +11,10 @@ import {
   toggle,
 } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../guest/config/config.ts'
-import { noChange } from '../guest/config/config-change.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { freeNetworkSlot, isWindows } from '../guest/config/slots.ts'
-import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { numberAsOption, withProperties } from '../guest/config/lines.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
 import { cardAddressOptions, cardAddressShape, formCardSettings, hasRequiredAddresses } from './card-addresses.ts'
 
 const Input = z
@@ -101,41 +92,22 @@ const Input = z
   })
   .refine(hasRequiredAddresses, refinementError(say('rule.cidr')))
 type Input = z.infer<typeof Input>
-type Readings = ConfigReadings & { key: string | null }
-const book = configRunbookBase<Input>()
 
 /** Adds a network card, or changes the bridge, VLAN or state of an existing one, whose MAC address is kept. */
-export const guestNetwork = defineRunbook<Input, Readings>({
-  ...book,
+export const guestNetwork = defineConfigRunbook({
   id: 'guest-network',
-  permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
+  privilege: 'VM.Config.Network',
   input: Input,
   form: { title: 'hardware.network' },
-  async read(input, pve) {
-    let key: string | null = null
-    const readings = await readConfigChange(
-      input.vmid,
-      (_, guest, taken, next) => {
-        key = input.nic ?? freeNetworkSlot(taken) ?? null
-        return key === null ? noChange : { ...noChange, set: { [key]: lineFor(input, key, next, guest.kind) } }
-      },
-      pve,
-    )
-    return { ...readings, key }
+  change(input, { kind, next, taken }) {
+    const key = input.nic ?? freeNetworkSlot(taken) ?? null
+    return { set: key === null ? {} : { [key]: lineFor(input, key, next, kind) }, readings: { key } }
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, nic }, { guest }) =>
-    nic === undefined
-      ? say('hardware.network-add-title', guestTitleParams(vmid, guest))
-      : say('hardware.network-title', { ...guestTitleParams(vmid, guest), nic }),
-  checks: (input, readings) =>
+  title: ({ nic }) => (nic === undefined ? say('hardware.network-add-title') : say('hardware.network-title', { nic })),
+  checks: ({ nic }, { key, before }) =>
     listChecks(
-      book.checks(input, readings),
-      readings.guest && readings.key === null && block('slot', say('hardware.no-card')),
-      input.nic !== undefined &&
-        readings.guest &&
-        readings.before[input.nic] === null &&
-        block('nic', say('hardware.nic-missing', { nic: input.nic })),
+      key === null && block('slot', say('hardware.no-card')),
+      nic !== undefined && before[nic] === null && block('nic', say('hardware.nic-missing', { nic })),
     ),
 })
 
@@ -163,18 +135,12 @@ function lineFor(
   })
 }
 
-const RemoveInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), nic: nicField() })
-type Removing = z.infer<typeof RemoveInput>
-const removeBook = configRunbookBase<Removing>()
-
-export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
-  ...removeBook,
+export const guestNetworkRemove = defineConfigRunbook({
   id: 'guest-network-remove',
-  permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
-  input: RemoveInput,
+  privilege: 'VM.Config.Network',
+  input: z.object({ vmid: guestField({ fits: ({ template }) => !template }), nic: nicField() }),
   form: { title: 'hardware.network-remove' },
-  read: ({ vmid, nic }, pve) => readConfigChange(vmid, () => ({ ...noChange, remove: [nic] }), pve),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, nic }, { guest }) => say('hardware.network-remove-title', { ...guestTitleParams(vmid, guest), nic }),
+  change: ({ nic }) => ({ remove: [nic] }),
+  title: ({ nic }) => say('hardware.network-remove-title', { nic }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('hardware.network-gone') }),
 })

@@ -2,14 +2,8 @@ import { bootDevices, isPveTrue, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../guest/config/config.ts'
-import { noChange, writeConfigAct } from '../guest/config/config-change.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
+import { writeConfigAct } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../shared/guest/drive-line.ts'
 import { bootBusOf, freeSlots, defaultDiskOptions } from '../guest/config/slots.ts'
 import { guestExistsCheck, unlockedChecks, unprotectedChecks } from '../shared/guest/checks.ts'
@@ -26,42 +20,23 @@ import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
-
-const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
-type Detaching = z.infer<typeof DetachInput>
-type DetachReadings = ConfigReadings & { boots: boolean; isProtected: boolean }
-const detachBook = configRunbookBase<Detaching>()
 
 /** Detaches a disk, which stays on its storage with its data and is listed as unused. */
-export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
-  ...detachBook,
+export const guestDiskDetach = defineConfigRunbook({
   id: 'guest-disk-detach',
-  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
-  input: DetachInput,
+  privilege: 'VM.Config.Disk',
+  input: z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() }),
   form: { title: 'hardware.detach-disk' },
-  async read({ vmid, disk }, pve) {
-    let boots = false
-    let isProtected = false
-    const readings = await readConfigChange(
-      vmid,
-      (config) => {
-        boots = disk === 'rootfs' || bootDevices(config)[0] === disk
-        isProtected = isPveTrue(config['protection'])
-        return { ...noChange, remove: [disk] }
-      },
-      pve,
-    )
-    return { ...readings, boots, isProtected }
+  change({ disk }, { now: { values } }) {
+    const boots = disk === 'rootfs' || bootDevices(values)[0] === disk
+    return { remove: [disk], readings: { boots, isProtected: isPveTrue(values['protection']) } }
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...guestTitleParams(vmid, guest), disk }),
-  checks: (input, readings) =>
+  title: ({ disk }) => say('hardware.detach-title', { disk }),
+  checks: ({ disk }, { boots, isProtected }) =>
     listChecks(
-      detachBook.checks(input, readings),
-      unprotectedChecks(readings.isProtected),
-      input.disk === 'rootfs' && block('root', say('hardware.root')),
-      readings.boots && input.disk !== 'rootfs' && warn('boots', say('hardware.boots')),
+      unprotectedChecks(isProtected),
+      disk === 'rootfs' && block('root', say('hardware.root')),
+      boots && disk !== 'rootfs' && warn('boots', say('hardware.boots')),
     ),
   impact({ vmid, disk }, { before }) {
     const { volume } = parseDisk(disk, before[disk] ?? '')
@@ -74,39 +49,24 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
   },
 })
 
-const AttachInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
-type Attaching = z.infer<typeof AttachInput>
-const attachBook = configRunbookBase<Attaching>()
+const UnusedDisk = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
 
 /** Attaches an unused disk of the same VM again. */
-export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
-  ...attachBook,
+export const guestDiskAttach = defineConfigRunbook({
   id: 'guest-disk-attach',
-  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
-  input: AttachInput,
-  read: ({ vmid, disk }, pve) =>
-    readConfigChange(
-      vmid,
-      (config, { kind }, taken) => {
-        const { volume } = parseDisk(disk, config[disk] ?? '')
-        const [slot] = kind === 'qemu' ? freeSlots(taken, bootBusOf(config)) : []
-        return volume === '' || slot === undefined
-          ? noChange
-          : { ...noChange, set: { [slot]: `${volume}${defaultDiskOptions(slot, config['scsihw'] ?? 'lsi')}` } }
-      },
-      pve,
-    ),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...guestTitleParams(vmid, guest), disk }),
-  checks: ({ disk, ...input }, readings) =>
-    listChecks(
-      attachBook.checks({ disk, ...input }, readings),
-      readings.guest && Object.keys(readings.wanted).length === 0 && block('disk', say('disk.missing', { disk })),
-    ),
+  privilege: 'VM.Config.Disk',
+  input: UnusedDisk,
+  change({ disk }, { kind, now: { values: config }, taken }) {
+    const { volume } = parseDisk(disk, config[disk] ?? '')
+    const [slot] = kind === 'qemu' ? freeSlots(taken, bootBusOf(config)) : []
+    if (volume === '' || slot === undefined) return {}
+    return { set: { [slot]: `${volume}${defaultDiskOptions(slot, config['scsihw'] ?? 'lsi')}` } }
+  },
+  title: ({ disk }) => say('hardware.attach-title', { disk }),
+  checks: ({ disk }, { wanted }) =>
+    listChecks(Object.keys(wanted).length === 0 && block('disk', say('disk.missing', { disk }))),
 })
 
-const DeleteInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
-type Deleting = z.infer<typeof DeleteInput>
 type DeleteReadings = GuestReadings & {
   digest: string
   volume: string
@@ -115,9 +75,9 @@ type DeleteReadings = GuestReadings & {
 }
 
 /** Deletes an unused disk of a guest. PVE deletes the volume together with its configuration line. */
-export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
+export const guestDiskDelete = defineRunbook<z.infer<typeof UnusedDisk>, DeleteReadings>({
   id: 'guest-disk-delete',
-  input: DeleteInput,
+  input: UnusedDisk,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
     const readings = await readGuest(vmid, pve)
@@ -148,7 +108,6 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   permissions: [
     { privilege: 'VM.Config.Disk', on: guestAclPath },
-
     (_, { volume }) =>
       volume.includes(':') ? [{ path: `/storage/${volume.split(':')[0]}`, privilege: 'Datastore.AllocateSpace' }] : [],
   ],

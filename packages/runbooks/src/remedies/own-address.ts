@@ -4,8 +4,14 @@ import { pveAct } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt, receiptPermission } from '../channel/receipt.ts'
 import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
-import { configChecks, configPermissions, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
-import { configChangeStep, noChange } from '../guest/config/config-change.ts'
+import {
+  configChecks,
+  configPermissions,
+  readConfigChange,
+  readGuestConfig,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
+import { configChangeStep } from '../guest/config/config-change.ts'
 import { notTemplateChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, requireGuest, Vmid } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
@@ -96,20 +102,14 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const theirs = other ? (await pve.guest.config(other)).values : {}
   const isTheirsStatic = address !== undefined && hasLines(withoutAddress(theirs, address))
   const isTheirs = address !== undefined && (isTheirsStatic || (await reports(other, address, pve)))
+  const config = await readGuestConfig(vmid, pve)
+  const macs = withOwnMacs(config.next, theirs, vmid)
+  const automatic = isTheirs ? withoutAddress({ ...config.next, ...macs }, address) : {}
   const causes: Cause[] = []
-  let isWindows = false
-  const readings = await readConfigChange(
-    vmid,
-    (_, __, ___, config) => {
-      const macs = withOwnMacs(config, theirs, vmid)
-      const automatic = isTheirs ? withoutAddress({ ...config, ...macs }, address) : {}
-      if (hasLines(macs)) causes.push('mac')
-      if (hasLines(automatic)) causes.push('static')
-      isWindows = config['ostype']?.startsWith('w') ?? false
-      return { ...noChange, set: { ...macs, ...automatic } }
-    },
-    pve,
-  )
+  if (hasLines(macs)) causes.push('mac')
+  if (hasLines(automatic)) causes.push('static')
+  const isWindows = config.next['ostype']?.startsWith('w') ?? false
+  const readings = await readConfigChange(config, { set: { ...macs, ...automatic } }, pve)
   const { guest } = readings
   if (!guest || !other || !isTheirs || !(await reports(guest, address, pve)))
     return { ...readings, causes, other, observed: null }

@@ -1,8 +1,8 @@
 import { lacksSecureBootCertificates, enrollsCertificatesSince, enrollsCertificates } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
-import { configChecks, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
-import { configChangeStep, noChange } from '../guest/config/config-change.ts'
+import { configChecks, readConfigChange, readGuestConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configChangeStep } from '../guest/config/config-change.ts'
 import { noImpact } from '../guest/power/actions.ts'
 import { notTemplateChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, requireGuest, Vmid } from '../shared/guest/read-guest.ts'
@@ -23,16 +23,11 @@ export const guestSecureBootCertificates = defineRunbook<z.infer<typeof Input>, 
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
-    let mayBeEncrypted = false
-    const readings = await readConfigChange(
-      vmid,
-      ({ efidisk0, ostype = '', tpmstate0 }) => {
-        mayBeEncrypted = ostype.startsWith('w') || tpmstate0 !== undefined
-        const drives = [{ drive: 'efidisk0', option: 'ms-cert', value: '2023k' }]
-        return lacksSecureBootCertificates(efidisk0) ? { ...noChange, drives } : noChange
-      },
-      pve,
-    )
+    const config = await readGuestConfig(vmid, pve)
+    const { efidisk0, ostype = '', tpmstate0 } = config.now.values
+    const mayBeEncrypted = ostype.startsWith('w') || tpmstate0 !== undefined
+    const drives = [{ drive: 'efidisk0', option: 'ms-cert', value: '2023k' }]
+    const readings = await readConfigChange(config, lacksSecureBootCertificates(efidisk0) ? { drives } : {}, pve)
     const version = readings.guest && (await pve.node.version(readings.guest.node))
     // The general form does not change EFI disks.
     return { ...readings, impossible: [], version, mayBeEncrypted }

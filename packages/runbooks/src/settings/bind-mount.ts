@@ -1,17 +1,15 @@
 import type { RunCheck } from '@steward/contracts'
-import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
-import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { freeMountSlot } from '../guest/config/slots.ts'
 import { unprotectedChecks } from '../shared/guest/checks.ts'
-import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
-import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { containerChange, containerChecks, type ContainerReadings } from './container.ts'
 import { formatPropertyLine, onOrAbsent, withProperties } from '../guest/config/lines.ts'
 
 /**
@@ -84,40 +82,33 @@ const Input = z.object({
 })
 type Input = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
-const book = containerRunbookBase<Input>(() => true)
 
 /** Mounts a directory of the node in a container. It never changes the owners of files on the node. */
-export const guestBindMount = defineRunbook<Input, Readings>({
-  ...book,
+export const guestBindMount = defineConfigRunbook({
   id: 'guest-folder',
-  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
+  privilege: 'VM.Config.Disk',
   input: Input,
   form: { title: 'setting.folder-form' },
-  async read(input, pve) {
-    const node = (await pve.guest.find(input.vmid))?.node
+  async change(input, config, pve) {
+    const { guest, next, taken } = config
     // `idmap` came with pve-container 6.1.6, which PVE 9.2 depends on (pve-manager: debian/control).
-    const hasIdmap = node !== undefined && isVersionAtLeast((await pve.node.version(node)) ?? '0', '9.2')
-    let key: string | null = null
-    let pathUsedBy: string | null = null
-    const make = (config: ConfigValues, taken: ConfigValues) => {
-      key = input.key ?? freeMountSlot(taken) ?? null
-      const others = parseDisks(config).filter((disk) => disk.key !== key)
-      pathUsedBy = others.find(({ options }) => plain(options['mp'] ?? '') === plain(input.path))?.key ?? null
-      const maps = hasIdmap && isPveTrue(config['unprivileged'])
-      return key === null ? {} : { [key]: lineFor(input, config[key] ?? '', maps) }
-    }
-    const readings = await readContainerChange(input.vmid, make, pve)
-    return { ...readings, key, hasIdmap, pathUsedBy }
+    const hasIdmap = guest !== null && isVersionAtLeast((await pve.node.version(guest.node)) ?? '0', '9.2')
+    const key = input.key ?? freeMountSlot(taken) ?? null
+    const others = parseDisks(next).filter((disk) => disk.key !== key)
+    const pathUsedBy = others.find(({ options }) => plain(options['mp'] ?? '') === plain(input.path))?.key ?? null
+    const maps = hasIdmap && isPveTrue(next['unprivileged'])
+    const lines = key === null ? {} : { [key]: lineFor(input, next[key] ?? '', maps) }
+    const change = await containerChange(config, lines, pve)
+    return { ...change, readings: { ...change.readings, key, hasIdmap, pathUsedBy } }
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, folder }, { guest }) =>
-    say('setting.folder-title', { ...guestTitleParams(vmid, guest), path: folder }),
+  title: ({ folder }) => say('setting.folder-title', { path: folder }),
   checks: (input, readings) =>
     listChecks(
-      book.checks(input, readings),
+      containerChecks(readings),
       readings.guest?.kind === 'lxc' && [...placeChecks(input, readings), ...ownerChecks(input, readings)],
     ),
-  impact: (input, readings) => ({ ...book.impact(input, readings), says: say('setting.folder-costs') }),
+  needsRoot: () => true,
+  impact: () => ({ downtime: 'none', data: 'none', says: say('setting.folder-costs') }),
 })
 
 const plain = (path: string) => path.replace(/\/$/, '')

@@ -1,13 +1,11 @@
 import { isPveTrue, sortedNumberedKeys, parseWithDefaultKey, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
-import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
-import { guestTitleParams } from '../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { say } from '../say.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
-import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { containerChange, containerChecks } from './container.ts'
 import { formatPropertyLine, onOrAbsent, numberAsOption, withProperties } from '../guest/config/lines.ts'
 
 const usualPaths: Readonly<Record<string, string>> = {
@@ -62,37 +60,28 @@ const Input = z.object({
   }).default(false),
 })
 type Input = z.infer<typeof Input>
-type Readings = ContainerReadings & { key: string; usedBy: string | null }
-const book = containerRunbookBase<Input>(() => true)
 
 /** Gives a container a device of its node, such as a GPU or a USB stick. The node can still use it. */
-export const guestContainerDevice = defineRunbook<Input, Readings>({
-  ...book,
+export const guestContainerDevice = defineConfigRunbook({
   id: 'guest-container-device',
-  permissions: [{ privilege: 'VM.Config' }, configPermissions],
+  privilege: 'VM.Config',
   input: Input,
   form: { title: 'setting.device-form' },
-  async read(input, pve) {
-    let key = ''
-    let usedBy: string | null = null
-    const make = (config: ConfigValues, taken: ConfigValues) => {
-      key = input.key ?? freeKey(taken)
-      const others = sortedNumberedKeys(config, /^dev\d+$/).filter((other) => other !== key)
-      usedBy = others.find((other) => parseDevice(config[other] ?? '').value === input.path) ?? null
-      return { [key]: lineFor(input, config[key] ?? '') }
-    }
-    const readings = await readContainerChange(input.vmid, make, pve)
-    return { ...readings, key, usedBy }
+  async change(input, config, pve) {
+    const { next, taken } = config
+    const key = input.key ?? freeKey(taken)
+    const others = sortedNumberedKeys(next, /^dev\d+$/).filter((other) => other !== key)
+    const usedBy = others.find((other) => parseDevice(next[other] ?? '').value === input.path) ?? null
+    const change = await containerChange(config, { [key]: lineFor(input, next[key] ?? '') }, pve)
+    return { ...change, readings: { ...change.readings, key, usedBy } }
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, path, key }, { guest }) =>
-    key === undefined
-      ? say('device.title', { ...guestTitleParams(vmid, guest), device: path })
-      : say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: key }),
+  title: ({ path, key }) =>
+    key === undefined ? say('device.title', { device: path }) : say('config.title-keys', { keys: key }),
+  needsRoot: () => true,
   checks(input, readings) {
     const { guest, usedBy, key, before } = readings
     return listChecks(
-      book.checks(input, readings),
+      containerChecks(readings),
       input.key !== undefined && before[key] === null && block('key', say('config.not-of-it', { keys: key })),
       usedBy !== null && block('path', say('setting.path-used', { key: usedBy, path: input.path })),
       input.path.startsWith('/dev/bus/usb/') && warn('bus', say('setting.device-renumbered')),

@@ -1,10 +1,9 @@
-import { isPveTrue, type ConfigValues } from '@steward/pve-format'
-import { block, type Runbook } from '../define-runbook.ts'
-import { configRunbookBase, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
-import { configChangeStep, asRootStep } from '../guest/config/config-change.ts'
+import type { RunCheck } from '@steward/contracts'
+import { isPveTrue } from '@steward/pve-format'
+import { block } from '../define-runbook.ts'
+import type { ConfigReadings, GuestConfig } from '../guest/config/config.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../shared/guest/network-devices.ts'
 import { readHostPathProblems } from '../shared/guest/host-paths.ts'
-import { requireGuest } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { configChangeOf, type NewLines } from '../guest/config/lines.ts'
@@ -18,52 +17,20 @@ export type ContainerReadings = ConfigReadings & {
   paths: DeviceProblem[]
 }
 
-/**
- * Reads a container and computes a change of its configuration. `make` gets the configuration of the next start, and
- * the keys that are in use.
- */
-export async function readContainerChange(
-  vmid: number,
-  make: (config: ConfigValues, taken: ConfigValues) => NewLines,
-  pve: PveReader,
-): Promise<ContainerReadings> {
-  let config: ConfigValues = {}
-  let written: ConfigValues = {}
-  const readings = await readConfigChange(
-    vmid,
-    (_, { kind }, taken, next) => {
-      config = next
-      const change = configChangeOf(kind === 'lxc' ? make(next, taken) : {})
-      written = change.set
-      return change
-    },
-    pve,
-  )
-  return {
-    ...readings,
+/** The readings for new lines of a container. A VM gets no lines. */
+export async function containerChange({ guest, kind, next }: GuestConfig, lines: NewLines, pve: PveReader) {
+  const change = configChangeOf(kind === 'lxc' ? lines : {})
+  const readings = {
     // The general form refuses these keys, because they may need root@pam.
     impossible: [],
-    isUnprivileged: isPveTrue(config['unprivileged']),
-    isProtected: isPveTrue(config['protection']),
-    idMap: config['lxc.idmap'] ?? '',
-    paths: readings.guest ? await readHostPathProblems(readings.guest.node, written, pve) : [],
+    isUnprivileged: isPveTrue(next['unprivileged']),
+    isProtected: isPveTrue(next['protection']),
+    idMap: next['lxc.idmap'] ?? '',
+    paths: guest ? await readHostPathProblems(guest.node, change.set, pve) : [],
   }
+  return { ...change, readings }
 }
 
-/** The shared members of runbooks for settings that only containers have. */
-export function containerRunbookBase<Input extends { vmid: number }>(
-  needsRoot: (readings: ContainerReadings) => boolean,
-): Omit<Runbook<Input, ContainerReadings>, 'stored' | 'permissions' | 'id' | 'input' | 'read' | 'title'> {
-  const book = configRunbookBase<Input>()
-  return {
-    ...book,
-    checks: (input, readings) =>
-      readings.guest?.kind === 'qemu'
-        ? [block('kind', say('setting.only-containers'))]
-        : [...book.checks(input, readings), ...deviceProblemChecks(readings.paths)],
-    steps(_, readings) {
-      const step = configChangeStep(requireGuest(readings), readings)
-      return [needsRoot(readings) ? asRootStep(step) : step]
-    },
-  }
-}
+/** The checks of a setting that only containers have. */
+export const containerChecks = ({ guest, paths }: ContainerReadings): RunCheck[] =>
+  guest?.kind === 'qemu' ? [block('kind', say('setting.only-containers'))] : deviceProblemChecks(paths)

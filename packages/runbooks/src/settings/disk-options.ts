@@ -1,23 +1,14 @@
 import { isPveFalse, isPveTrue, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import { choice, disk as diskField, guest as guestField, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../guest/config/config.ts'
-import { configChangeStep, noChange, asRootStep } from '../guest/config/config-change.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { isCdrom } from '../shared/guest/drive-line.ts'
 import { unprotectedChecks } from '../shared/guest/checks.ts'
-import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
 import { absolutePathPattern } from './bind-mount.ts'
-import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from '../guest/config/lines.ts'
+import { isContainer, isVm, onOrAbsent, withProperties, type NewLines } from '../guest/config/lines.ts'
 
 const optionIn = (about: FormContext, name: string) =>
   parseProperty(about.config?.[fieldValueOf(about, 'disk')] ?? '').options[name]
@@ -71,47 +62,30 @@ const Input = z.object({
   ).optional(),
 })
 type Input = z.infer<typeof Input>
-type Readings = ConfigReadings & { isProtected: boolean }
-const book = configRunbookBase<Input>()
 
 /** Changes the options of a disk or mount point. Its volume stays the same. */
-export const guestDiskOptions = defineRunbook<Input, Readings>({
-  ...book,
+export const guestDiskOptions = defineConfigRunbook({
   id: 'guest-disk-options',
-  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
+  privilege: 'VM.Config.Disk',
   input: Input,
   form: { title: 'setting.disk-form' },
-  async read(input, pve) {
-    let isProtected = false
-    const readings = await readConfigChange(
-      input.vmid,
-      (_, { kind }, __, next) => {
-        const line = next[input.disk]
-        isProtected = kind === 'lxc' && isPveTrue(next['protection'])
-        if (line === undefined || isCdrom(line)) return noChange
-        return configChangeOf({ [input.disk]: withProperties(line, partsOf(input, line, kind === 'qemu')) })
-      },
-      pve,
-    )
-    return { ...readings, isProtected }
+  change(input, { kind, next }) {
+    const line = next[input.disk]
+    const readings = { isProtected: kind === 'lxc' && isPveTrue(next['protection']) }
+    if (line === undefined || isCdrom(line)) return { readings }
+    return { set: { [input.disk]: withProperties(line, partsOf(input, line, kind === 'qemu')) }, readings }
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, disk }, { guest }) => say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: disk }),
-  checks(input, readings) {
-    const { disk, backup, cache } = input
-    if (readings.guest && !(disk in readings.wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
+  title: ({ disk }) => say('config.title-keys', { keys: disk }),
+  checks({ disk, backup, cache }, { wanted, isProtected }) {
+    if (!(disk in wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
     return listChecks(
-      book.checks(input, readings),
-      unprotectedChecks(readings.isProtected),
+      unprotectedChecks(isProtected),
       backup === false && warn('backup', say('setting.not-backed-up', { disk })),
       cache === 'unsafe' && warn('cache', say('setting.cache-unsafe')),
     )
   },
-  steps({ disk }, readings) {
-    const step = configChangeStep(requireGuest(readings), readings)
-    // Only root@pam may write a line with a path of the node.
-    return [readings.wanted[disk]?.startsWith('/') ? asRootStep(step) : step]
-  },
+  // Only root@pam may write a line with a path of the node.
+  needsRoot: ({ disk }, { wanted }) => wanted[disk]?.startsWith('/') ?? false,
 })
 
 /** An option that already has the requested meaning keeps its spelling. */

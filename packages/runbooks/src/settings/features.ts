@@ -1,13 +1,11 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { listChecks, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import { configReadingDefaults } from '../guest/config/config.ts'
-import { guestTitleParams } from '../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { say, type RunMessageKey } from '../say.ts'
-import { upgradeWithDefaults } from '../stored-readings.ts'
-import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { containerChange, containerChecks, type ContainerReadings } from './container.ts'
 import { isAnyGiven, onOrAbsent, withProperties } from '../guest/config/lines.ts'
 
 const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
@@ -43,23 +41,21 @@ function needsRoot({ before, wanted, isUnprivileged }: ContainerReadings): boole
   const [was, is] = [before, wanted].map(({ features }) => withProperties(features ?? '', { nesting: null }))
   return !isUnprivileged || was !== is
 }
-const book = containerRunbookBase<Input>(needsRoot)
 
 /** Changes a container's features, which allow more than PVE's default, such as running Docker. */
-export const guestFeatures = defineRunbook<Input, ContainerReadings>({
-  ...book,
+export const guestFeatures = defineConfigRunbook({
   id: 'guest-features',
   input: Input,
   form: { title: 'setting.features-title' },
-  read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid }, { guest }) => say('setting.features-title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) =>
+  change: (input, config, pve) => containerChange(config, { features: lineFor(input, config.next) }, pve),
+  title: () => say('setting.features-title'),
+  checks: ({ fuse, nesting }, readings) =>
     listChecks(
-      book.checks(input, readings),
-      input.fuse && warn('fuse', say('setting.fuse-freezes')),
-      input.nesting && !readings.isUnprivileged && warn('nesting', say('setting.nesting-privileged')),
+      containerChecks(readings),
+      fuse && warn('fuse', say('setting.fuse-freezes')),
+      nesting && !readings.isUnprivileged && warn('nesting', say('setting.nesting-privileged')),
     ),
+  needsRoot: (_, readings) => needsRoot(readings),
   permissions: [
     { privilege: 'VM.Config' },
     ({ vmid }, readings) => (needsRoot(readings) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),

@@ -1,18 +1,9 @@
 import { baseTemplateVmid, findBootDifference, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from '../config/config.ts'
-import { noChange } from '../config/config-change.ts'
-import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from '../config/config-runbook.ts'
+import { Vmid } from '../../shared/guest/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
 
@@ -20,30 +11,18 @@ const Input = z.object({ vmid: Vmid })
  * Copies the hardware settings of its template to a clone that does not boot, one at a time, so that each can be
  * undone.
  */
-export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
-  ...configRunbookBase<z.infer<typeof Input>>(),
+export const guestLikeTemplate = defineConfigRunbook({
   id: 'guest-like-template',
-  permissions: [configPermissions],
   input: Input,
-  async read({ vmid }, pve) {
-    const source = await templateOf(vmid, pve)
-    return readConfigChange(
-      vmid,
-      (config) => {
-        const difference = source && findBootDifference(config, source)
-        return { ...noChange, ...(difference && { set: { [difference.option]: difference.wanted } }) }
-      },
-      pve,
-    )
+  async change(_, { kind, now }, pve) {
+    const source = kind === 'qemu' ? await templateOf(now.values, pve) : null
+    const difference = source && findBootDifference(now.values, source)
+    return difference ? { set: { [difference.option]: difference.wanted } } : {}
   },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid }, { guest }) => say('like.title', guestTitleParams(vmid, guest)),
+  title: () => say('like.title'),
 })
 
-async function templateOf(vmid: number, pve: PveReader): Promise<ConfigValues | null> {
-  const guest = await pve.guest.find(vmid)
-  if (guest?.kind !== 'qemu') return null
-  const { values } = await pve.guest.config(guest)
+async function templateOf(values: ConfigValues, pve: PveReader): Promise<ConfigValues | null> {
   const base = parseDisks(values)
     .map(({ volume }) => baseTemplateVmid(volume ?? ''))
     .find((found) => found !== null)

@@ -1,21 +1,13 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks } from '../../define-runbook.ts'
+import { block, listChecks } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
-import {
-  configRunbookBase,
-  configChecks,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from './config.ts'
-import { lineDifferences, currentLinesOf, overwrittenConfigLines, noChange, writeConfigAct } from './config-change.ts'
+import { Vmid } from '../../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from './config-runbook.ts'
+import { lineDifferences, currentLinesOf, overwrittenConfigLines, writeConfigAct } from './config-change.ts'
 import { isDataDisk } from '../../shared/guest/drive-line.ts'
 
 const Input = z.object({
@@ -30,27 +22,16 @@ const Input = z.object({
 type Values = Readonly<Record<string, string>>
 
 /** Puts the system's disk first and removes missing devices; the others keep their order. */
-export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
-  ...configRunbookBase<z.infer<typeof Input>>(),
+export const guestBootOrder = defineConfigRunbook({
   id: 'guest-boot-order',
-  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
+  privilege: 'VM.Config.Disk',
   input: Input,
-  read: ({ vmid, disk }, pve) =>
-    readConfigChange(
-      vmid,
-      (config, { kind }) => {
-        const boot = kind === 'qemu' ? fixedBootOrder(config, disk) : null
-        return boot === null ? noChange : { ...noChange, set: { boot } }
-      },
-      pve,
-    ),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid }, { guest }) => say('boot.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) =>
-    listChecks(
-      configChecks(readings),
-      readings.guest && readings.wanted['boot'] === undefined && block('disk', say('boot.no-disk')),
-    ),
+  change({ disk }, { kind, now }) {
+    const boot = kind === 'qemu' ? fixedBootOrder(now.values, disk) : null
+    return boot === null ? {} : { set: { boot } }
+  },
+  title: () => say('boot.title'),
+  checks: (_, { wanted }) => listChecks(wanted['boot'] === undefined && block('disk', say('boot.no-disk'))),
 })
 
 /** The repaired boot order in PVE's format, such as `order=scsi0;net0`; null if there is no disk to boot from. */

@@ -1,31 +1,14 @@
-import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import type { GuestKind, RunCheck, RunImpact, RunLock, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues } from '@steward/pve-format'
-import * as z from 'zod'
-import {
-  defineRunbook,
-  listChecks,
-  ok,
-  warn,
-  type NextRun,
-  type Permission,
-  type Runbook,
-} from '../../define-runbook.ts'
-import { guest as guestField } from '../../form/fields.ts'
-import { refinementError } from '../../form/form.ts'
-import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { listChecks, ok, warn, type NextRun, type Permission } from '../../define-runbook.ts'
+import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
-import { configChangeOf } from './lines.ts'
-import { machineProblems } from './machine-checks.ts'
-import { machineLines, machineShape } from './machine-options.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { addressChecks, addressLocks, readAddressConflicts, type AddressReadings } from '../clone/addresses.ts'
 import { renameHostnameNotice } from '../clone/hostname.ts'
 import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
-import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
+import { readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
-  configChangeShape,
-  configChangeStep,
   readingsOfChange,
   impossibleChecks,
   changesNothing,
@@ -38,25 +21,10 @@ import {
   type ConfigLineChanges,
 } from './config-change.ts'
 import { appliesWhileRunning } from './config-keys.ts'
-import { guestOptionShape, applyGuestOptions } from './config-options.ts'
 import { balloonChecks, hotplugChecks } from '../../shared/guest/memory.ts'
 import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../../shared/guest/network-devices.ts'
 import { activeCpuChecks } from '../../shared/guest/processors.ts'
 import { configKeysInUse } from './slots.ts'
-
-const Input = z
-  .object({ vmid: guestField(), ...guestOptionShape, ...machineShape, ...configChangeShape })
-  .refine(
-    (input) =>
-      Object.entries(input).some(
-        ([name, part]) =>
-          name !== 'vmid' &&
-          name !== 'reboot' &&
-          (typeof part !== 'object' || part === null || Object.keys(part).length > 0),
-      ),
-    refinementError(say('config.none')),
-  )
-type Input = z.infer<typeof Input>
 
 export type ConfigReadings = GuestReadings &
   ChangeReadings & {
@@ -86,109 +54,63 @@ export const configReadingDefaults = {
   machine: [],
 } satisfies Partial<ConfigReadings>
 
-/** Changes options of a guest after showing the difference. */
-export const guestConfig = defineRunbook<Input, ConfigReadings>({
-  ...configRunbookBase<Input>(),
-  id: 'guest-config',
-  permissions: [{ privilege: 'VM.Config' }, configPermissions],
-  input: Input,
-  form: { title: 'config.title' },
-  async read(given, pve) {
-    let config: ConfigValues = {}
-    const readings = await readConfigChange(
-      given.vmid,
-      (_, { kind }, __, next) => {
-        config = next
-        return changeFor(given, next, kind)
-      },
-      pve,
-    )
-    return { ...readings, machine: machineProblems(config, readings.wanted) }
-  },
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title({ vmid }, { guest, wanted }) {
-    const keys = Object.keys(wanted)
-    if (keys.length === 0 || keys.length > 3) return say('config.title-many', guestTitleParams(vmid, guest))
-    return say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: keys.join(', ') })
-  },
-})
-
-/** Both kinds of fields may change options of the same line, so the second starts from the result of the first. */
-function changeFor(given: Input, config: ConfigValues, kind: GuestNow['kind']): ConfigChange {
-  const parts = configChangeOf(machineLines(given, config))
-  const { set, remove, drives, eject } = applyGuestOptions(given, { ...config, ...parts.set }, kind)
-  return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
-}
-
 /** The permissions for the keys that a change of a configuration writes. */
 export function configPermissions(_: unknown, readings: ConfigReadings): readonly Permission[] {
   return readings.guest ? permissionsForChange(readings.guest, readings) : []
 }
 
-/** The shared members of all runbooks that consist of one change of a configuration. */
-export function configRunbookBase<Input extends { vmid: number }>(): Omit<
-  Runbook<Input, ConfigReadings>,
-  'id' | 'input' | 'permissions' | 'read' | 'stored' | 'title'
-> {
-  return {
-    subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-    locks: (_, readings) => addressLocks(newAddresses(readings)),
-    checks: (_, readings) => configChecks(readings),
-    steps: (_, readings) => [configChangeStep(requireGuest(readings), readings)],
-    impact: (_, { guest, wanted }) => ({
-      downtime: 'none',
-      data: 'none',
-      says:
-        guest?.status === 'running' && Object.keys(wanted).some((key) => !appliesWhileRunning(guest.kind, key))
-          ? say('config.may-wait')
-          : null,
-    }),
-    next: ({ vmid }, { guest }, remarks) => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : []),
-  }
+export const configLocks = (_: unknown, readings: ConfigReadings): readonly RunLock[] =>
+  addressLocks(newAddresses(readings))
+
+export function configImpact(_: unknown, { guest, wanted }: ConfigReadings): RunImpact {
+  const mayWait =
+    guest?.status === 'running' && Object.keys(wanted).some((key) => !appliesWhileRunning(guest.kind, key))
+  return { downtime: 'none', data: 'none', says: mayWait ? say('config.may-wait') : null }
 }
 
-/**
- * Reads a guest and computes a change of its configuration. `make` computes the change from the configuration, the keys
- * in use, and the configuration of the next start.
- */
-export async function readConfigChange(
-  vmid: number,
-  make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => ConfigChange,
-  pve: PveReader,
-): Promise<ConfigReadings> {
+export const rebootIfPending = (
+  { vmid }: { vmid: number },
+  { guest }: GuestReadings,
+  remarks: ReadonlySet<string>,
+): NextRun[] => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : [])
+
+/** `next`: the lines at the next start. `taken`: the keys in use. A guest that does not exist is an empty VM. */
+export type GuestConfig = GuestReadings & { kind: GuestKind; now: ConfigNow; next: ConfigValues; taken: ConfigValues }
+
+export async function readGuestConfig(vmid: number, pve: PveReader): Promise<GuestConfig> {
   const readings = await readGuest(vmid, pve)
   const { guest } = readings
-  if (!guest)
-    return {
-      ...readings,
-      ...configReadingDefaults,
-      digest: '',
-      before: {},
-      wanted: {},
-      impossible: [],
-      memoryFree: null,
-      hostname: null,
-    }
-  const config = await pve.guest.config(guest)
+  const now = guest ? await pve.guest.config(guest) : { digest: '', values: {}, pending: {} }
+  return { ...readings, kind: guest?.kind ?? 'qemu', now, next: linesAtNextStart(now), taken: configKeysInUse(now) }
+}
+
+/** Reads what the checks of this change need. */
+export async function readConfigChange(
+  { kind, now: config, next, taken: _, ...readings }: GuestConfig,
+  requested: Partial<ConfigChange>,
+  pve: PveReader,
+): Promise<ConfigReadings> {
+  const { guest } = readings
+  const defaults = { ...readings, ...configReadingDefaults, memoryFree: null, hostname: null }
+  if (!guest) return { ...defaults, ...readingsOfChange(kind, config, noChange) }
   const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === guest.node)
-  const change = { ...noChange, ...make(config.values, guest, configKeysInUse(config), linesAtNextStart(config)) }
+  const change = { ...noChange, ...requested }
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
-  const lines = readingsOfChange(guest.kind, config, { ...change, set })
-  const after = guest.kind === 'qemu' ? { ...linesAtNextStart(config), ...lines.wanted } : {}
+  const lines = readingsOfChange(kind, config, { ...change, set })
+  const after = kind === 'qemu' ? { ...next, ...lines.wanted } : {}
   const fixed = newAddresses(lines)
-  const name = lines.wanted[guest.kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
+  const name = lines.wanted[kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
   return {
-    ...readings,
+    ...defaults,
     ...lines,
     memoryFree: node?.memoryFree ?? null,
     cpus: node?.cpus ?? null,
     memoryAfter: settingsOf(memoryKeys, after),
     cpusAfter: settingsOf(cpuKeys, after),
-    hostname: name === guest.name ? null : renameHostnameNotice(name, guest.kind, config.values),
-    addresses: fixed.length > 0 ? await readAddressConflicts(fixed, pve, vmid) : null,
+    hostname: name === guest.name ? null : renameHostnameNotice(name, kind, config.values),
+    addresses: fixed.length > 0 ? await readAddressConflicts(fixed, pve, guest.vmid) : null,
     cards: changesNothing(lines) ? [] : await readNetworkCardProblems(lines.wanted, guest, pve),
-    machine: [],
   }
 }
 

@@ -1,18 +1,8 @@
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, type NextRun } from '../../define-runbook.ts'
+import { block, listChecks } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
-import {
-  configRunbookBase,
-  configChecks,
-  configPermissions,
-  readConfigChange,
-  suggestReboot,
-  configReadingDefaults,
-  type ConfigReadings,
-} from './config.ts'
-import { noChange } from './config-change.ts'
+import { Vmid } from '../../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from './config-runbook.ts'
 import { configFixesByRule } from './fixes.ts'
 
 const Input = z.object({
@@ -22,24 +12,10 @@ const Input = z.object({
 })
 
 /** Fixes the problem that one rule has found, by a change of the configuration that is shown first. */
-export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
-  ...configRunbookBase<z.infer<typeof Input>>(),
+export const guestFix = defineConfigRunbook({
   id: 'guest-fix',
-  permissions: [configPermissions],
   input: Input,
-  read: ({ vmid, rule }, pve) =>
-    readConfigChange(
-      vmid,
-      (config, { kind }) => ({ ...noChange, ...configFixesByRule[rule]?.change({ config, kind }) }),
-      pve,
-    ),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid, rule }, { guest }) =>
-    say(configFixesByRule[rule]?.title ?? 'config.title', guestTitleParams(vmid, guest)),
-  checks: (_, readings) =>
-    listChecks(
-      configChecks(readings),
-      readings.guest && Object.keys(readings.wanted).length === 0 && block('fix', say('fix.nothing')),
-    ),
-  next: ({ vmid }, { guest }, remarks): NextRun[] => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : []),
+  change: ({ rule }, { kind, now }) => configFixesByRule[rule]?.change({ config: now.values, kind }) ?? {},
+  title: ({ rule }) => say(configFixesByRule[rule]?.title ?? 'config.title'),
+  checks: (_, { wanted }) => listChecks(Object.keys(wanted).length === 0 && block('fix', say('fix.nothing'))),
 })

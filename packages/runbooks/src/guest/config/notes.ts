@@ -1,17 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook } from '../../define-runbook.ts'
+import { block } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
-import { upgradeWithDefaults } from '../../stored-readings.ts'
-import { guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
-import {
-  configRunbookBase,
-  configPermissions,
-  readConfigChange,
-  configReadingDefaults,
-  type ConfigReadings,
-} from './config.ts'
-import { noChange } from './config-change.ts'
+import { Vmid } from '../../shared/guest/read-guest.ts'
+import { defineConfigRunbook } from './config-runbook.ts'
+import { configChangeOf } from './lines.ts'
 
 /** A guest's notes, up to PVE's maximum length (qemu-server: src/PVE/QemuServer.pm, description). */
 export const Notes = z.string().max(8192)
@@ -24,29 +17,14 @@ const Input = z.object({
 })
 type Input = z.infer<typeof Input>
 
-const book = configRunbookBase<Input>()
-
 /** Changes the notes of a guest. */
-export const guestNotes = defineRunbook<Input, ConfigReadings>({
-  ...book,
+export const guestNotes = defineConfigRunbook({
   id: 'guest-notes',
-  permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],
+  privilege: 'VM.Config.Options',
   input: Input,
-  read: ({ vmid, notes }, pve) =>
-    readConfigChange(
-      vmid,
-      () =>
-        notes.trim() === ''
-          ? { ...noChange, remove: ['description'] }
-          : { ...noChange, set: { description: notes.trimEnd() } },
-      pve,
-    ),
-  stored: upgradeWithDefaults(2, configReadingDefaults),
-  title: ({ vmid }, { guest }) => say('notes.title', guestTitleParams(vmid, guest)),
-  checks: (input, readings) => [
-    ...notesUnchangedChecks(input, readings.before['description'] ?? ''),
-    ...book.checks(input, readings),
-  ],
+  change: ({ notes }) => configChangeOf({ description: notes.trimEnd() || null }),
+  title: () => say('notes.title'),
+  checks: (input, { before }) => notesUnchangedChecks(input, before['description'] ?? ''),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
 })
 

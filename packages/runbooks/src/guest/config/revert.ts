@@ -1,14 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
-import {
-  isDiskKey,
-  isSettingEnabled,
-  isHostPath,
-  parseDisk,
-  type ConfigValues,
-  type RevertObstacle,
-} from '@steward/pve-format'
+import { isDiskKey, isSettingEnabled, isHostPath, parseDisk, type RevertObstacle } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
+import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { revertedLines } from './revert-lines.ts'
 import { extraRevertPermissions, grantsNodeAccess, keysNeedingRoot } from './revert-permissions.ts'
@@ -20,27 +13,22 @@ import { displayName, requireGuest, guestTitleParams, Vmid } from '../../shared/
 import { uniquePermissions } from '../../shared/guest/vm-privileges.ts'
 import { bootOrderStep } from './boot-order.ts'
 import {
-  configRunbookBase,
   configPermissions,
-  readConfigChange,
   configReadingDefaults,
+  rebootIfPending,
   type ConfigReadings,
+  type GuestConfig,
 } from './config.ts'
-import {
-  configChangeStep,
-  linesAtNextStart,
-  noChange,
-  isSameConfigValue,
-  asRootStep,
-  type ConfigLineChanges,
-} from './config-change.ts'
+import { defineConfigRunbook } from './config-runbook.ts'
+import { isSameConfigValue, type ConfigLineChanges } from './config-change.ts'
 import { becomesUnused } from '../../shared/guest/drive-line.ts'
 import { deviceProblemChecks, uncheckedDevice } from '../../shared/guest/network-devices.ts'
+import { configChangeOf } from './lines.ts'
 
 const Input = z.object({ vmid: Vmid, ...revertInputShape(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Input = z.infer<typeof Input>
 
-type Readings = ConfigReadings & {
+type RevertReadings = {
   /** Keys that cannot be reverted. */
   left: string[]
   obstacles: Record<string, RevertObstacle>
@@ -51,40 +39,27 @@ type Readings = ConfigReadings & {
   /** Former disks and images whose existence could not be checked. */
   unchecked?: string[]
 }
-
-const book = configRunbookBase<Input>()
+type Readings = ConfigReadings & RevertReadings
 
 /** Reverts a guest to former settings, as far as PVE allows. */
-export const guestRevert = defineRunbook<Input, Readings>({
-  ...book,
+export const guestRevert = defineConfigRunbook<Input, RevertReadings>({
   id: 'guest-put-back',
   input: Input,
-  async read({ vmid, lines }, pve) {
-    const { missing, unchecked } = await missingVolumes(vmid, lines, pve)
-    let now: ConfigValues = {}
-    let back = revertedLines({}, now)
-    const readings = await readConfigChange(
-      vmid,
-      (_config, _guest, _taken, next) => {
-        now = next
-        back = revertedLines(lines, now, missing)
-        const set = Object.entries(back.lines).flatMap(([key, line]) => (line === null ? [] : [[key, line] as const]))
-        const remove = Object.keys(back.lines).filter((key) => back.lines[key] === null)
-        return { ...noChange, set: Object.fromEntries(set), remove }
-      },
-      pve,
-    )
-    return {
-      ...readings,
+  async change({ lines }, config, pve) {
+    const { kind, next } = config
+    const { missing, unchecked } = await missingVolumes(config, lines, pve)
+    const back = revertedLines(lines, next, missing)
+    const readings = {
       // The keys were checked against all that PVE's API sets, which is more than the forms change.
       impossible: [],
       unchecked,
       left: Object.keys(back.left),
       obstacles: back.left,
-      order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
-      isProtected: isSettingEnabled(now, 'protection'),
-      isPrivileged: readings.guest?.kind === 'lxc' && !isSettingEnabled(now, 'unprivileged'),
+      order: back.order === null ? null : { from: next['boot'] ?? null, to: back.order },
+      isProtected: isSettingEnabled(next, 'protection'),
+      isPrivileged: kind === 'lxc' && !isSettingEnabled(next, 'unprivileged'),
     }
+    return { ...configChangeOf(back.lines), readings }
   },
   stored: upgradeWithDefaults(2, {
     ...configReadingDefaults,
@@ -93,7 +68,7 @@ export const guestRevert = defineRunbook<Input, Readings>({
     isProtected: null,
     isPrivileged: null,
   }),
-  title: ({ vmid }, { guest }) => say('put-back.title', guestTitleParams(vmid, guest)),
+  title: () => say('put-back.title'),
   checks: (input, readings) =>
     listChecks(
       changedSince(input.replaced, readings),
@@ -101,17 +76,13 @@ export const guestRevert = defineRunbook<Input, Readings>({
         (readings.unchecked ?? []).map((volid) => uncheckedDevice(volid, volid, readings.guest?.node ?? '')),
       ),
       readings.guest && [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)],
-      book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
     ),
-  steps(_, readings) {
-    const guest = requireGuest(readings)
+  needsRoot: (_, readings) => keysNeedingRoot(requireGuest(readings), readings).length > 0,
+  laterSteps(_, readings) {
     const { order } = readings
-    const step = configChangeStep(guest, readings)
+    if (!order) return []
     return [
-      keysNeedingRoot(guest, readings).length > 0 ? asRootStep(step) : step,
-      ...(order
-        ? [{ ...bootOrderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }]
-        : []),
+      { ...bootOrderStep(requireGuest(readings), order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] },
     ]
   },
   permissions: [
@@ -133,21 +104,19 @@ export const guestRevert = defineRunbook<Input, Readings>({
             title: say('power.title-start', guestTitleParams(input.vmid, readings.guest)),
           },
         ]
-      : (book.next?.(input, readings, remarks) ?? []),
+      : rebootIfPending(input, readings, remarks),
   // The lines come from the plan's URL, which anybody can craft.
   confirm: ({ vmid }, readings) => (grantsNodeAccess(readings) ? displayName(vmid, readings.guest) : null),
 })
 
 /** The keys whose former ISO image or disk has been deleted from its storage. */
 async function missingVolumes(
-  vmid: number,
+  { guest, next: now }: GuestConfig,
   lines: ConfigLineChanges,
   pve: PveReader,
 ): Promise<Record<'missing' | 'unchecked', string[]>> {
   const disks = Object.entries(lines).flatMap(([key, line]) => (line && isDiskKey(key) ? [parseDisk(key, line)] : []))
-  const guest = disks.length > 0 && (await pve.guest.find(vmid))
   if (!guest) return { missing: [], unchecked: [] }
-  const now = linesAtNextStart(await pve.guest.config(guest))
   const missing: string[] = []
   const unchecked: string[] = []
   for (const { key, role, storage, volume } of disks) {

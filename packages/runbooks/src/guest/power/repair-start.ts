@@ -8,7 +8,13 @@ import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { configChangeOf } from '../config/lines.ts'
 import type { Step } from '../../step.ts'
-import { configChecks, configPermissions, type ConfigReadings, readConfigChange } from '../config/config.ts'
+import {
+  configChecks,
+  configPermissions,
+  type ConfigReadings,
+  readConfigChange,
+  readGuestConfig,
+} from '../config/config.ts'
 import { asRootStep, configChangeStep, isSameConfigValue } from '../config/config-change.ts'
 import { privilegeForKey } from '../config/config-keys.ts'
 import { isCdrom } from '../../shared/guest/drive-line.ts'
@@ -43,16 +49,9 @@ export const guestRepairStart = defineRunbook<Input, Readings>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, changes, prepare }, pve) {
     const change = configChangeOf(Object.fromEntries(changes.map(({ key, to }) => [key, to])))
-    let config: ConfigValues = {}
-    const readings = await readConfigChange(
-      vmid,
-      (_, __, ___, next) => {
-        config = next
-        return change
-      },
-      pve,
-    )
-    const { guest } = readings
+    const found = await readGuestConfig(vmid, pve)
+    const { guest, next: config } = found
+    const readings = await readConfigChange(found, change, pve)
     const prepared = prepare && guest ? await readPreparation(prepare, { guest, config }, pve) : null
     const omitted = new Set([...change.remove, ...(prepared?.keys ?? []), 'cipassword', 'description', 'sshkeys'])
     const after = Object.fromEntries(Object.entries({ ...config, ...change.set }).filter(([key]) => !omitted.has(key)))
