@@ -33,7 +33,6 @@ const notWanted = [
   'nodeStatus.cpuinfo user_hz',
   'nodeStorage format',
   'nodeStorage formats',
-  'qemuList proxmox-support',
   'qemuStatus proxmox-support',
 ]
 

@@ -1,22 +1,9 @@
 import { ignoredReply } from '../reply-schemas.ts'
-import {
-  Acl,
-  AuthUrl,
-  Domains,
-  Groups,
-  NewToken,
-  Permissions,
-  Pools,
-  Roles,
-  TicketReply,
-  Tokens,
-  Users,
-  Version,
-} from '../schemas/access.ts'
-import { get, post, put, remove } from './define.ts'
+import { AuthUrl, Domains, NewToken, Permissions, Pools, TicketReply, Users } from '../schemas/access.ts'
+import { get, post, put, remove, read } from './define.ts'
 
 export const accessCalls = {
-  version: get('/version', Version),
+  version: read('/version'),
   accessDomains: get('/access/domains', Domains),
   accessPermissions: get('/access/permissions', Permissions, { params: { userid: 'string?', path: 'string?' } }),
   accessTicket: post('/access/ticket', TicketReply, {
@@ -38,12 +25,12 @@ export const accessCalls = {
     params: { userid: 'string', comment: 'string?', enable: 'boolean?', expire: 'integer?', password: 'secret?' },
   }),
   userDelete: remove('/access/users/{userid}', ignoredReply),
-  roles: get('/access/roles', Roles),
+  roles: read('/access/roles'),
   roleCreate: post('/access/roles', ignoredReply, { params: { roleid: 'string', privs: 'list?' } }),
   roleUpdate: put('/access/roles/{roleid}', ignoredReply, { params: { privs: 'list', append: 'boolean?' } }),
   roleDelete: remove('/access/roles/{roleid}', ignoredReply),
-  groups: get('/access/groups', Groups),
-  acl: get('/access/acl', Acl),
+  groups: read('/access/groups'),
+  acl: read('/access/acl'),
   aclUpdate: put('/access/acl', ignoredReply, {
     params: {
       path: 'string',
@@ -55,7 +42,7 @@ export const accessCalls = {
       delete: 'boolean?',
     },
   }),
-  tokens: get('/access/users/{userid}/token', Tokens),
+  tokens: read('/access/users/{userid}/token'),
   tokenCreate: post('/access/users/{userid}/token/{tokenid}', NewToken, {
     params: { comment: 'string?', expire: 'integer?', privsep: 'boolean?' },
   }),

@@ -1,6 +1,6 @@
-import { flag, tolerantList } from '../reply-schemas.ts'
+import { tolerantList } from '../reply-schemas.ts'
 import * as ceph from '../schemas/ceph.ts'
-import { get } from './define.ts'
+import { get, read } from './define.ts'
 
 /**
  * Ceph calls fail with "binary not installed" on a node without Ceph. For those under /cluster, that is the node that
@@ -10,11 +10,11 @@ export const cephCalls = {
   clusterCephStatus: get('/cluster/ceph/status', ceph.CephStatus),
   cephStatus: get('/nodes/{node}/ceph/status', ceph.CephStatus),
   cephOsds: get('/nodes/{node}/ceph/osd', ceph.CephOsds),
-  cephMonitors: get('/nodes/{node}/ceph/mon', tolerantList(ceph.CephMonitor)),
+  cephMonitors: read('/nodes/{node}/ceph/mon'),
   cephMetadataServers: get('/nodes/{node}/ceph/mds', tolerantList(ceph.CephMetadataServer)),
   /** Asks whether an action on one daemon is safe. `id` is the number of an OSD, or the name of any other daemon. */
-  cephSafety: get('/nodes/{node}/ceph/cmd-safety', ceph.CephSafety, {
+  cephSafety: read('/nodes/{node}/ceph/cmd-safety', {
     params: { service: ['osd', 'mon', 'mds'], id: 'string', action: ['stop', 'destroy'] },
   }),
-  cephFlag: get('/cluster/ceph/flags/{flag}', flag),
+  cephFlag: read('/cluster/ceph/flags/{flag}'),
 }

@@ -1,6 +1,6 @@
-import { tolerantList, numeric } from '../reply-schemas.ts'
+import { tolerantList } from '../reply-schemas.ts'
 import * as cluster from '../schemas/cluster.ts'
-import { get } from './define.ts'
+import { get, read } from './define.ts'
 
 export const clusterCalls = {
   clusterResources: get('/cluster/resources', cluster.Resources, {
@@ -19,24 +19,24 @@ export const clusterCalls = {
   clusterOptions: get('/cluster/options', cluster.ClusterOptions),
   clusterBackup: get('/cluster/backup', tolerantList(cluster.BackupJob)),
   /** Lists the next times at which a calendar event fires. */
-  scheduleAnalyze: get('/cluster/jobs/schedule-analyze', tolerantList(cluster.ScheduledRun), {
+  scheduleAnalyze: read('/cluster/jobs/schedule-analyze', {
     params: { schedule: 'string', starttime: 'integer?', iterations: 'integer?' },
   }),
-  clusterNotBackedUp: get('/cluster/backup-info/not-backed-up', tolerantList(cluster.NotBackedUp)),
+  clusterNotBackedUp: read('/cluster/backup-info/not-backed-up'),
   /**
    * Lists the disks that a backup job covers. PVE reads them from the cluster file system, so unreachable nodes are
    * included.
    */
   clusterBackupVolumes: get('/cluster/backup/{id}/included_volumes', cluster.BackupVolumes),
-  notificationWebhooks: get('/cluster/notifications/endpoints/webhook', tolerantList(cluster.NotificationWebhook), {
+  notificationWebhooks: read('/cluster/notifications/endpoints/webhook', {
     since: '8.3',
   }),
-  notificationMatchers: get('/cluster/notifications/matchers', tolerantList(cluster.NotificationMatcher), {
+  notificationMatchers: read('/cluster/notifications/matchers', {
     since: '8.1',
   }),
   clusterReplication: get('/cluster/replication', tolerantList(cluster.Replication)),
   clusterLog: get('/cluster/log', tolerantList(cluster.LogRow), { params: { max: 'integer?' } }),
-  clusterNextId: get('/cluster/nextid', numeric, { params: { vmid: 'integer?' } }),
+  clusterNextId: read('/cluster/nextid', { params: { vmid: 'integer?' } }),
   haResources: get('/cluster/ha/resources', tolerantList(cluster.HaResource), {
     params: { type: { maybe: ['ct', 'vm'] } },
   }),

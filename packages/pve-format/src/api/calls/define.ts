@@ -1,4 +1,6 @@
 import type * as z from 'zod'
+import type { PveReads } from '../generated/reads.ts'
+import { generatedSchemaOf } from '../generated-schema.ts'
 
 export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'DELETE'
 
@@ -33,13 +35,15 @@ export type CallDefinition<
   readonly since?: string
 }
 
+type Options<Q> = Pick<CallDefinition, 'slow' | 'maxBytes' | 'since'> & { readonly params?: Q }
+
 /** Infers the types of an entry of the call table. Parameters default to none. */
 const callOf =
   <M extends HttpMethod>(method: M) =>
   <const P extends string, R extends z.ZodType, const Q extends Params = Record<never, never>>(
     path: P,
     reply: R,
-    options: Pick<CallDefinition, 'slow' | 'maxBytes' | 'since'> & { readonly params?: Q } = {},
+    options: Options<Q> = {},
   ): CallDefinition<P, Q, R, M> =>
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- without `params`, Q is the empty table
     ({ method, path, reply, ...options, params: options.params ?? ({} as Q) })
@@ -48,6 +52,12 @@ export const get = callOf('GET')
 export const post = callOf('POST')
 export const put = callOf('PUT')
 export const remove = callOf('DELETE')
+
+/** A GET call whose real replies are as PVE's schema describes them. */
+export const read = <const P extends keyof PveReads, const Q extends Params = Record<never, never>>(
+  path: P,
+  options?: Options<Q>,
+) => get(path, generatedSchemaOf(path), options)
 
 type PathNames<P extends string> = P extends `${string}{${infer Name}}${infer Rest}` ? Name | PathNames<Rest> : never
 

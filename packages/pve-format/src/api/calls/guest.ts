@@ -1,21 +1,22 @@
-import { tolerantList, text } from '../reply-schemas.ts'
+import { tolerantList } from '../reply-schemas.ts'
 import * as guest from '../schemas/guest.ts'
 import { RrdPoint } from '../schemas/node.ts'
-import { get, post } from './define.ts'
+import { get, post, read } from './define.ts'
 
 const rrd = { timeframe: ['hour', 'day', 'week', 'month', 'year'], cf: { maybe: ['AVERAGE', 'MAX'] } } as const
 const config = { current: 'boolean?', snapshot: 'string?' } as const
 
 export const guestCalls = {
   // `full` queries every QEMU process over QMP, and each one that hangs takes seconds.
-  qemuList: get('/nodes/{node}/qemu', tolerantList(guest.QemuRow), { params: { full: 'boolean?' } }),
-  lxcList: get('/nodes/{node}/lxc', tolerantList(guest.LxcRow)),
+  qemuList: read('/nodes/{node}/qemu', { params: { full: 'boolean?' } }),
+  lxcList: read('/nodes/{node}/lxc'),
   qemuStatus: get('/nodes/{node}/qemu/{vmid}/status/current', guest.QemuStatus),
   lxcStatus: get('/nodes/{node}/lxc/{vmid}/status/current', guest.LxcStatus),
   qemuConfig: get('/nodes/{node}/qemu/{vmid}/config', guest.GuestConfig, { params: config }),
   lxcConfig: get('/nodes/{node}/lxc/{vmid}/config', guest.GuestConfig, { params: config }),
-  qemuPending: get('/nodes/{node}/qemu/{vmid}/pending', guest.PendingChanges),
-  lxcPending: get('/nodes/{node}/lxc/{vmid}/pending', guest.PendingChanges),
+  /** `delete` is 1 for a removal at the next start, and 2 for a forced one. */
+  qemuPending: read('/nodes/{node}/qemu/{vmid}/pending'),
+  lxcPending: read('/nodes/{node}/lxc/{vmid}/pending'),
   qemuSnapshots: get('/nodes/{node}/qemu/{vmid}/snapshot', guest.Snapshots),
   lxcSnapshots: get('/nodes/{node}/lxc/{vmid}/snapshot', guest.Snapshots),
   /** Whether all disks of a guest support the feature on their present storage. */
@@ -25,8 +26,8 @@ export const guestCalls = {
   lxcFeature: get('/nodes/{node}/lxc/{vmid}/feature', guest.FeatureSupport, {
     params: { feature: ['snapshot', 'clone', 'copy'] },
   }),
-  qemuCloudinit: get('/nodes/{node}/qemu/{vmid}/cloudinit', guest.Cloudinit),
-  qemuCloudinitDump: get('/nodes/{node}/qemu/{vmid}/cloudinit/dump', text, {
+  qemuCloudinit: read('/nodes/{node}/qemu/{vmid}/cloudinit'),
+  qemuCloudinitDump: read('/nodes/{node}/qemu/{vmid}/cloudinit/dump', {
     params: { type: ['user', 'network', 'meta'] },
   }),
   qemuRrd: get('/nodes/{node}/qemu/{vmid}/rrddata', tolerantList(RrdPoint), { params: rrd }),
@@ -46,13 +47,13 @@ export const guestCalls = {
     params: { command: 'array', 'input-data': 'string?' },
     slow: true,
   }),
-  agentExecStatus: get('/nodes/{node}/qemu/{vmid}/agent/exec-status', guest.AgentExecStatus, {
+  agentExecStatus: read('/nodes/{node}/qemu/{vmid}/agent/exec-status', {
     params: { pid: 'integer' },
     slow: true,
     // The agent would send up to 16 MiB of a guest's output.
     maxBytes: 2 * 1024 ** 2,
   }),
-  agentFileRead: get('/nodes/{node}/qemu/{vmid}/agent/file-read', guest.AgentFileRead, {
+  agentFileRead: read('/nodes/{node}/qemu/{vmid}/agent/file-read', {
     params: { file: 'string' },
     slow: true,
   }),

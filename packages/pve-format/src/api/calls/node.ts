@@ -1,9 +1,8 @@
 import { tolerantList, ignoredReply, text } from '../reply-schemas.ts'
-import { Version } from '../schemas/access.ts'
 import { TaskRow } from '../schemas/cluster.ts'
 import { ConsoleTicket, TerminalTicket } from '../schemas/guest.ts'
 import * as node from '../schemas/node.ts'
-import { get, post, remove } from './define.ts'
+import { get, post, remove, read } from './define.ts'
 
 const cf = { maybe: ['AVERAGE', 'MAX'] } as const
 
@@ -14,13 +13,14 @@ const logBytes = 8 * 1024 * 1024
 
 export const nodeCalls = {
   nodeStatus: get('/nodes/{node}/status', node.NodeStatus),
-  nodeVersion: get('/nodes/{node}/version', Version),
-  nodeTime: get('/nodes/{node}/time', node.NodeTime),
+  nodeVersion: read('/nodes/{node}/version'),
+  /** `localtime` is `time` plus the time zone's offset. */
+  nodeTime: read('/nodes/{node}/time'),
   /** Makes the node fetch the HTTP headers of a URL. */
-  nodeQueryUrl: get('/nodes/{node}/query-url-metadata', node.UrlMetadata, {
+  nodeQueryUrl: read('/nodes/{node}/query-url-metadata', {
     params: { url: 'string', 'verify-certificates': 'boolean?' },
   }),
-  nodeConfig: get('/nodes/{node}/config', node.NodeConfig),
+  nodeConfig: read('/nodes/{node}/config'),
   nodeServices: get('/nodes/{node}/services', tolerantList(node.Service), { slow: true }),
   nodeServiceState: get('/nodes/{node}/services/{service}/state', node.Service),
   nodeDisks: get('/nodes/{node}/disks/list', tolerantList(node.Disk), {
@@ -43,7 +43,7 @@ export const nodeCalls = {
   nodeAptRepositories: get('/nodes/{node}/apt/repositories', node.Repositories, { slow: true }),
   nodeAptUpdates: get('/nodes/{node}/apt/update', tolerantList(node.PackageUpdate), { slow: true }),
   /** The node downloads the changelog from the package's vendor. */
-  nodeAptChangelog: get('/nodes/{node}/apt/changelog', text, {
+  nodeAptChangelog: read('/nodes/{node}/apt/changelog', {
     params: { name: 'string', version: 'string?' },
     slow: true,
   }),
@@ -67,7 +67,7 @@ export const nodeCalls = {
     maxBytes: logBytes,
   }),
   /** The only call that filters by unit in all versions. `since` and `until` are in the node's time zone. */
-  nodeSyslog: get('/nodes/{node}/syslog', tolerantList(node.SyslogLine), {
+  nodeSyslog: read('/nodes/{node}/syslog', {
     params: { service: 'string?', since: 'string?', until: 'string?', start: 'integer?', limit: 'integer?' },
     slow: true,
     maxBytes: logBytes,
@@ -94,7 +94,7 @@ export const nodeCalls = {
     },
   }),
   taskStatus: get('/nodes/{node}/tasks/{upid}/status', node.TaskStatus),
-  taskLog: get('/nodes/{node}/tasks/{upid}/log', node.TaskLog, { params: { start: 'integer?', limit: 'integer?' } }),
+  taskLog: read('/nodes/{node}/tasks/{upid}/log', { params: { start: 'integer?', limit: 'integer?' } }),
   taskStop: remove('/nodes/{node}/tasks/{upid}', ignoredReply),
   nodeStorage: get('/nodes/{node}/storage', tolerantList(node.NodeStorage), {
     params: { enabled: 'boolean?', storage: 'string?', content: 'list?' },
@@ -108,8 +108,8 @@ export const nodeCalls = {
     // Up to 450 bytes for each volume; a large backup storage has hundreds of thousands.
     maxBytes: 'by-heap',
   }),
-  /** Says which backups a prune would keep, without deleting any. */
-  prunePreview: get('/nodes/{node}/storage/{storage}/prunebackups', tolerantList(node.PruneMark), {
+  /** Marks each backup as keep, remove, protected or renamed, without deleting any. */
+  prunePreview: read('/nodes/{node}/storage/{storage}/prunebackups', {
     params: { 'prune-backups': 'string?', vmid: 'integer?' },
     slow: true,
     maxBytes: 'by-heap',
@@ -117,7 +117,7 @@ export const nodeCalls = {
   /** Returns the options in a node's vzdump.conf, with the retention rules that it would apply to a storage. */
   backupDefaults: get('/nodes/{node}/vzdump/defaults', node.BackupDefaults, { params: { storage: 'string?' } }),
   /** Returns the guest configuration in a backup. PVE has to open the archive for this. */
-  backupConfig: get('/nodes/{node}/vzdump/extractconfig', text, { params: { volume: 'string' }, slow: true }),
+  backupConfig: read('/nodes/{node}/vzdump/extractconfig', { params: { volume: 'string' }, slow: true }),
   /** Describes the virtual disk inside an image, not the image file. */
   storageVolume: get('/nodes/{node}/storage/{storage}/content/{volume}', node.VolumeInfo, { slow: true }),
   storageImportMetadata: get('/nodes/{node}/storage/{storage}/import-metadata', node.ImportMetadata, {

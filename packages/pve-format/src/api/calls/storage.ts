@@ -1,16 +1,6 @@
 import * as z from 'zod'
-import { flag, numeric, optionalKey, text, tolerantList } from '../reply-schemas.ts'
-import { get } from './define.ts'
-
-/** `filepath` is base64. `type` is f, d, l (link), h (hard link), v (a disk or partition), or a special file's letter. */
-const BackupFile = z.object({
-  filepath: text,
-  text,
-  type: text,
-  leaf: flag,
-  size: optionalKey(numeric),
-  mtime: optionalKey(numeric),
-})
+import { optionalKey, text, tolerantList } from '../reply-schemas.ts'
+import { get, read } from './define.ts'
 
 /** Calls that make a node talk to a file server or a Backup Server. */
 export const storageCalls = {
@@ -22,11 +12,12 @@ export const storageCalls = {
     params: { server: 'string', username: 'string?', password: 'secret?', domain: 'string?' },
     slow: true,
   }),
-  scanPbs: get('/nodes/{node}/scan/pbs', tolerantList(z.object({ store: text, comment: optionalKey(text) })), {
+  scanPbs: read('/nodes/{node}/scan/pbs', {
     params: { server: 'string', username: 'string', password: 'secret', fingerprint: 'string?', port: 'integer?' },
     slow: true,
   }),
-  backupFiles: get('/nodes/{node}/storage/{storage}/file-restore/list', tolerantList(BackupFile), {
+  /** `filepath` is base64. `type` is f, d, l (link), h (hard link), v (a disk or partition), or a special file's letter. */
+  backupFiles: read('/nodes/{node}/storage/{storage}/file-restore/list', {
     params: { volume: 'string', filepath: 'string' },
     slow: true,
     // PVE has no paging here. An entry takes about 200 bytes.

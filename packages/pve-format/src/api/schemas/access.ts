@@ -1,8 +1,6 @@
 import * as z from 'zod'
 import { flag, optionalKey, numeric, text, tolerantList } from '../reply-schemas.ts'
 
-export const Version = z.object({ version: text, release: text, repoid: text })
-
 export const Domains = tolerantList(
   z.object({ realm: text, type: text, comment: optionalKey(text), default: optionalKey(flag), tfa: optionalKey(text) }),
 )
@@ -37,19 +35,6 @@ export const Users = tolerantList(
     'tfa-locked-until': optionalKey(numeric),
     'totp-locked': optionalKey(flag),
   }),
-)
-
-/** `privs` is one string, separated by commas. */
-export const Roles = tolerantList(z.object({ roleid: text, privs: optionalKey(text), special: optionalKey(flag) }))
-
-export const Groups = tolerantList(z.object({ groupid: text, comment: optionalKey(text), users: optionalKey(text) }))
-
-export const Acl = tolerantList(
-  z.object({ path: text, type: text, ugid: text, roleid: text, propagate: optionalKey(flag) }),
-)
-
-export const Tokens = tolerantList(
-  z.object({ tokenid: text, privsep: optionalKey(flag), expire: optionalKey(numeric), comment: optionalKey(text) }),
 )
 
 /** `value` is the secret, which PVE only returns here. */

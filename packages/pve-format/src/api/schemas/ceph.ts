@@ -50,14 +50,5 @@ export const CephOsds = z
   .object({ root: Bucket, flags: optionalKey(text) })
   .transform(({ root, flags }) => ({ osds: osdsIn(root), flags: flags?.split(',') ?? [] }))
 
-export const CephMonitor = z.object({
-  name: text,
-  host: optionalKey(text),
-  quorum: optionalKey(flag),
-  state: optionalKey(text),
-})
-
-export const CephSafety = z.object({ safe: flag, status: optionalKey(text) })
-
 /** `state` is Ceph's, such as `up:active` or `up:standby`, or else `stopped`. */
 export const CephMetadataServer = z.object({ name: text, host: optionalKey(text), state: optionalKey(text) })

@@ -211,17 +211,6 @@ export const BackupJob = z.looseObject({
   'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),
 })
 
-export const ScheduledRun = z.object({ timestamp: numeric, utc: text })
-
-export const NotificationWebhook = z.looseObject({ name: text, url: text, disable: optionalKey(flag) })
-export const NotificationMatcher = z.looseObject({
-  name: text,
-  target: optionalKey(z.array(text)),
-  disable: optionalKey(flag),
-})
-
-export const NotBackedUp = z.object({ vmid: numeric, type: text, name: optionalKey(text) })
-
 /** `name` of a disk is its volume; a guest in the job that does not exist has the type `unknown`. */
 export const BackupVolumes = z.object({
   children: tolerantList(

@@ -72,9 +72,6 @@ const ha = optionalKey(
   z.looseObject({ managed: optionalKey(flag), state: optionalKey(text), group: optionalKey(text) }),
 )
 
-export const QemuRow = z.object({ vmid: numeric, ...qemu })
-export const LxcRow = z.object({ vmid: numeric, ...container })
-
 export const QemuStatus = z.object({
   vmid: numeric,
   ...qemu,
@@ -93,14 +90,6 @@ export const LxcStatus = z.object({ vmid: optionalKey(numeric), ...container, ha
  */
 export const GuestConfig = z.object({ lxc: optionalKey(z.array(z.array(text))) }).catchall(text)
 
-/**
- * Changes that take effect at the next start. `pending` is a new value; `delete` is 1 for a removal and 2 for a forced
- * one.
- */
-export const PendingChanges = tolerantList(
-  z.object({ key: text, value: optionalKey(text), pending: optionalKey(text), delete: optionalKey(numeric) }),
-)
-
 export const FeatureSupport = z.looseObject({ hasFeature: flag })
 
 export const Snapshots = tolerantList(
@@ -116,10 +105,6 @@ export const Snapshots = tolerantList(
     snapstate: optionalKey(text),
     digest: optionalKey(text),
   }),
-)
-
-export const Cloudinit = tolerantList(
-  z.object({ key: text, value: optionalKey(text), pending: optionalKey(text), delete: optionalKey(numeric) }),
 )
 
 export const MigratePreconditions = z.looseObject({
@@ -179,10 +164,6 @@ export const AgentInfo = agentReply(
 
 /** Unlike other agent calls, this one reports errors as PVE does: a missing file is a 500. */
 export const AgentExec = z.object({ pid: z.int() })
-
-export const AgentExecStatus = z.object({ exited: flag, 'out-data': optionalKey(text) })
-
-export const AgentFileRead = z.object({ content: text, truncated: optionalKey(flag) })
 
 export const AgentOsinfo = agentReply(
   z.object({

@@ -45,11 +45,6 @@ export const NodeStatus = z.object({
   ksm: optionalKey(z.object({ shared: optionalKey(numeric) })),
 })
 
-/** Times are in Unix seconds; `localtime` is `time` plus the time zone's offset. */
-export const NodeTime = z.object({ time: numeric, localtime: numeric, timezone: text })
-
-export const NodeConfig = z.looseObject({ description: optionalKey(text), digest: optionalKey(text) })
-
 export const Service = z.object({
   service: text,
   name: text,
@@ -129,12 +124,6 @@ export const ThinPool = z.object({
 })
 
 export const VolumeGroups = z.object({ children: tolerantList(z.object({ name: text, size: numeric, free: numeric })) })
-
-export const UrlMetadata = z.object({
-  filename: optionalKey(text),
-  size: optionalKey(numeric),
-  mimetype: optionalKey(text),
-})
 
 /** A template that PVE can download. `template`: the name of its file. */
 export const DownloadableTemplate = z.looseObject({
@@ -331,9 +320,6 @@ export const StorageConfig = z.looseObject({
   digest: optionalKey(text),
 })
 
-/** `mark` is keep, remove, protected or renamed. */
-export const PruneMark = z.looseObject({ volid: text, mark: text })
-
 export const BackupDefaults = z.looseObject({
   storage: optionalKey(text),
   dumpdir: optionalKey(text),
@@ -397,8 +383,3 @@ export const TaskStatus = z.object({
   pid: optionalKey(numeric),
   pstart: optionalKey(numeric),
 })
-
-/** Line number from 1, and its text. */
-export const TaskLog = tolerantList(z.object({ n: numeric, t: text }))
-
-export const SyslogLine = z.object({ t: text })
