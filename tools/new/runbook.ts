@@ -15,7 +15,7 @@ export function newRunbook({ create, before, refuseTexts }: SourceEditor, [id = 
     `${folder}/guest/config/${file}.ts`,
     `import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { defineRunbook, listChecks } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact } from '../../define-runbook.ts'
 import { guest, text } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
@@ -70,7 +70,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
       },
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   // Every plan needs this privilege on the guest, and only users who have it somewhere are offered the runbook.
   permissions: [{ privilege: 'VM.Config.Options', on: guestAclPath }],
 })

@@ -1,6 +1,6 @@
 import { uncheckedRequest, type TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { defineRunbook } from './define-runbook.ts'
+import { defineRunbook, noImpact } from './define-runbook.ts'
 import { say } from './say.ts'
 
 /** The input of a batch: each entry becomes a child run, with a limit for each node. */
@@ -35,7 +35,7 @@ export const adHocBatch = defineRunbook<BatchInput, null>({
     })),
     atOnce: runs.every(isBackup) || runs.some(isTest) ? 1 : perNode,
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [],
 })
 

@@ -202,6 +202,8 @@ export const vmidsOf = (runs: readonly ChildRun[]): number[] => [
   ...new Set(runs.flatMap(({ input }) => ('vmid' in input && typeof input.vmid === 'number' ? input.vmid : []))),
 ]
 
+export const noImpact: RunImpact = { downtime: 'none', data: 'none', says: null }
+
 export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
 export const block = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'block', says })

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, type PermissionRule } from '../define-runbook.ts'
+import { defineRunbook, noImpact, type PermissionRule } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -47,7 +47,7 @@ export const backupProtect = defineRunbook<z.infer<typeof ProtectInput>, BackupR
   steps: (input, { file }) => [
     attributeStep(input, 'protected', file?.protected ? '1' : '0', input.protected ? '1' : '0'),
   ],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions,
 })
 
@@ -60,7 +60,7 @@ export const backupNote = defineRunbook<z.infer<typeof NoteInput>, BackupReading
   title: (input, readings) => say('backup-file.note-title', backupTitleParams(input, readings)),
   checks: backupExistsChecks,
   steps: (input, { notes }) => [attributeStep(input, 'notes', notes, input.notes)],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions,
 })
 

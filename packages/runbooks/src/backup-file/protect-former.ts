@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -34,7 +34,7 @@ export const backupProtectFormer = defineRunbook<Input, Readings>({
       id: `protect-${index + 1}`,
       title: say('former.step', { storage: backup.storage, time: timeParameter(backup.takenAt) }),
     })),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   // Without this privilege, PVE protects at most five (pve-storage: src/PVE/Storage.pm, get_max_protected_backups).
   permissions: [
     { privilege: 'Datastore.Allocate' },

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseVmidList, suggestCalendarEvent, toAscii, type StoredSettings } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { compareNames, fieldValueOf } from '../form/suggest.ts'
@@ -126,7 +126,7 @@ export const backupJobCreate = defineOperation(jobResource, 'create', {
   checks: (input, readings) => checksOf(input, readings),
   edits: settingsOf,
   steps: (_, __, write) => [write({ title: say('job.step'), undoSays: say('job.undo') })],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('job.costs') }),
+  impact: () => ({ ...noImpact, says: say('job.costs') }),
 })
 
 /**

@@ -3,6 +3,7 @@ import { defineOperation } from '../resource/operations.ts'
 import { say } from '../say.ts'
 import { JobId, jobName, storedJobReadings } from './job.ts'
 import { jobResource, updateJobSteps } from './resource.ts'
+import { noImpact } from '../define-runbook.ts'
 
 const Input = z.object({ id: JobId, paused: z.boolean().default(true) })
 
@@ -15,5 +16,5 @@ export const backupJobPause = defineOperation(jobResource, 'edit', {
     say(input.paused ? 'job.pause-title' : 'job.resume-title', { job: jobName(input, readings) }),
   edits: ({ paused }) => ({ enabled: paused ? '0' : '1' }),
   steps: updateJobSteps,
-  impact: ({ paused }) => ({ downtime: 'none', data: 'none', says: paused ? say('job.pause-costs') : null }),
+  impact: ({ paused }) => ({ ...noImpact, says: paused ? say('job.pause-costs') : null }),
 })

@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
@@ -82,7 +82,7 @@ export const corosyncEdit = defineRunbook<Input, CorosyncEditReadings>({
   title: () => say('corosync.title'),
   checks: corosyncEditChecks,
   steps: corosyncEditSteps,
-  impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
+  impact: () => ({ ...noImpact, says: say('corosync.costs') }),
   // No node can revert by itself: all need the former text with a higher version, even without quorum.
   revertRun: (_, { members }) =>
     members && {

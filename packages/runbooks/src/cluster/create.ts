@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok, warn } from '../define-runbook.ts'
 import { ownAddress, text, type FormContext } from '../form/fields.ts'
 import type { AddressNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -62,7 +62,7 @@ export const clusterCreate = defineRunbook<Input, Readings>({
         ? [ok('member', say('cluster.alone', { node: readings.node })), ...linkChecks(input, readings)]
         : [block('member', say('cluster.member', { node: readings.node, cluster: readings.member }))],
   steps: (input, { node }) => [createStep(input, node ?? '')],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('cluster.create-costs') }),
+  impact: () => ({ ...noImpact, says: say('cluster.create-costs') }),
   permissions: [],
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })

@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -72,7 +72,7 @@ export const qdeviceSetup = defineRunbook<Input, Readings>({
         block('address', say('qdevice.inside', input)),
     ),
   steps: setupSteps,
-  impact: () => ({ downtime: 'none', data: 'none', says: say('qdevice.setup-costs') }),
+  impact: () => ({ ...noImpact, says: say('qdevice.setup-costs') }),
   permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],
   declaration: (_, { members }) => say('qdevice.declares', { names: namesOf(members) }),
 })
@@ -91,11 +91,7 @@ export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
       : ok('qdevice', say('qdevice.there', { host: readings.host })),
   ],
   steps: (_, readings) => [removeStep(readings)],
-  impact: (_, { members }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: members.length % 2 === 0 ? say('qdevice.remove-costs') : null,
-  }),
+  impact: (_, { members }) => ({ ...noImpact, says: members.length % 2 === 0 ? say('qdevice.remove-costs') : null }),
   permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact } from '../define-runbook.ts'
 import { configLocks, configPermissions, rebootIfPending } from '../guest/config/config.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -43,7 +43,7 @@ export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuest
   steps: (_, readings, known) =>
     readings.creation ? creationSteps(readings.creation, readings, known) : settingsSteps(readings),
   effects: (_, readings) => [...(readings.creation?.effects ?? []), ...settingsEffects(readings)],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   next: rebootIfPending,
   savePointGuests: ({ vmid }, { guest, creation }) => (guest?.template || creation ? [] : [vmid]),
   permissions: [

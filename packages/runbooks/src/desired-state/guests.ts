@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { vmidReferenceChecks } from '../guest/clone/vmid-references.ts'
 import { vmidLocks } from '../guest/clone/vmid.ts'
 import { staticAddressesIn } from '../guest/config/config.ts'
@@ -76,7 +76,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     // PVE locks a container while it is cloned.
     atOnce: creationsIn(readings).some(({ template }) => template.kind === 'lxc') ? 1 : 2,
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'VM.Config' }],
 })
 

@@ -1,5 +1,5 @@
 import { hasCause } from '@steward/causes'
-import { defineRunbook, type Permission, type NextRun } from '../define-runbook.ts'
+import { defineRunbook, noImpact, type Permission, type NextRun } from '../define-runbook.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { attachStep } from '../guest/config/attach.ts'
@@ -75,7 +75,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
         ]),
   ],
   effects: spaceForImport,
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate', or: 'VM.Config.Disk' },
     (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),

@@ -1,7 +1,7 @@
 import type { PlannedStep, RunCheck, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
 import { commandText } from '../channel/command-text.ts'
-import { block, warn, type Permission, type Runbook } from '../define-runbook.ts'
+import { block, noImpact, warn, type Permission, type Runbook } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'
 import { toPlannedEffect, type Effect } from '../effect.ts'
@@ -205,7 +205,7 @@ function blockedPlan(book: Runbook, input: unknown, guest: GuestNow | null): Bui
     title: book.title(input, { guest }),
     checks: [],
     steps: [],
-    impact: { downtime: 'none', data: 'none', says: null },
+    impact: noImpact,
     confirm: null,
     declares: null,
     needsRoot: false,

@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
@@ -67,7 +67,7 @@ export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
       undo: 'nothing-to-undo',
     }))
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [execPrivilege, (_, { guests }) => guests.flatMap(execPermissions)],
 })
 

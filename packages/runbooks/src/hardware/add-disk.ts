@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact } from '../define-runbook.ts'
 import { takesSpace, type EffectGuest, type TakesSpace } from '../effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../form/fields.ts'
 import { bestStorage } from '../form/suggest.ts'
@@ -119,11 +119,7 @@ export const guestDiskAdd = defineRunbook<Input, Readings>({
     ]
   },
   effects: (input, readings) => [spaceForDisk(requireGuest(readings), input)],
-  impact: (_, { guest }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: guest?.kind === 'qemu' ? say('hardware.empty-disk') : null,
-  }),
+  impact: (_, { guest }) => ({ ...noImpact, says: guest?.kind === 'qemu' ? say('hardware.empty-disk') : null }),
   permissions: [
     { privilege: 'VM.Config.Disk', on: guestAclPath },
     ({ storage }) => [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }],

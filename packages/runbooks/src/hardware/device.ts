@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { PassthroughDevice } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
 import { configPermissions, type ConfigReadings } from '../guest/config/config.ts'
 import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
@@ -50,7 +50,7 @@ export const guestDeviceAdd = defineConfigRunbook({
   checks: (_, readings) => deviceChecks(readings),
   // Only root@pam may attach or detach a device without a mapping (qemu-server: src/PVE/API2/Qemu.pm).
   needsRoot: (_, { device }) => device?.nodes === null,
-  impact: () => ({ downtime: 'none', data: 'none', says: say('device.costs') }),
+  impact: () => ({ ...noImpact, says: say('device.costs') }),
   permissions: [
     { privilege: 'VM.Config.HWType' },
     configPermissions,

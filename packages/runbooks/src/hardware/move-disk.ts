@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -94,11 +94,7 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
       readings.guest && moveChecks(input, readings, readings.guest),
     ),
   steps: (input, readings) => [moveStep(input, readings)],
-  impact: (_, { guest }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: guest?.status === 'running' ? say('hardware.move-costs') : null,
-  }),
+  impact: (_, { guest }) => ({ ...noImpact, says: guest?.status === 'running' ? say('hardware.move-costs') : null }),
   permissions: [
     { privilege: 'VM.Config.Disk', on: guestAclPath },
     ({ storage }) => [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }],

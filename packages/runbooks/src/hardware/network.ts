@@ -1,6 +1,6 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks } from '../define-runbook.ts'
+import { block, listChecks, noImpact } from '../define-runbook.ts'
 import {
   bridge as bridgeField,
   choice,
@@ -142,5 +142,5 @@ export const guestNetworkRemove = defineConfigRunbook({
   form: { title: 'hardware.network-remove' },
   change: ({ nic }) => ({ remove: [nic] }),
   title: ({ nic }) => say('hardware.network-remove-title', { nic }),
-  impact: () => ({ downtime: 'none', data: 'none', says: say('hardware.network-gone') }),
+  impact: () => ({ ...noImpact, says: say('hardware.network-gone') }),
 })

@@ -1,6 +1,6 @@
 import { bootDevices, isPveTrue, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
 import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { writeConfigAct } from '../guest/config/config-change.ts'
@@ -41,11 +41,7 @@ export const guestDiskDetach = defineConfigRunbook({
   impact({ vmid, disk }, { before }) {
     const { volume } = parseDisk(disk, before[disk] ?? '')
     const isListed = volume === '' || becomesUnused(vmid, disk, volume)
-    return {
-      downtime: 'none',
-      data: 'none',
-      says: isListed ? say('hardware.stays') : say('put-back.dropped', { volumes: volume }),
-    }
+    return { ...noImpact, says: isListed ? say('hardware.stays') : say('put-back.dropped', { volumes: volume }) }
   },
 })
 

@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { getOwnProperty, parseNetworkDiff, type NodeInterface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -272,6 +272,6 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
       undo: { notPossible: say('network.discard-undo') },
     },
   ],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('network.discard-costs') }),
+  impact: () => ({ ...noImpact, says: say('network.discard-costs') }),
   permissions: [networkPermission],
 })

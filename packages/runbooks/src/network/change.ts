@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { getOwnProperty, dependentInterfaces } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type FormContext } from '../form/fields.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -110,7 +110,7 @@ export const networkEdit = defineRunbook<Input, NetworkReadings>({
       ? [saveInterfaceStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, readings) })]
       : []
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+  impact: () => ({ ...noImpact, says: say('network.waits') }),
   permissions: [networkPermission],
   next: ({ node }) => suggestNetworkApply(node),
 })
@@ -133,7 +133,7 @@ export const networkRemove = defineRunbook<Removing, NetworkReadings>({
     ]
   },
   steps: (input, readings) => [removeInterfaceStep(input, readings)],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+  impact: () => ({ ...noImpact, says: say('network.waits') }),
   permissions: [networkPermission],
   next: ({ node }) => suggestNetworkApply(node),
 })

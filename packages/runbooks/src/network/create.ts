@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, type Runbook } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, type Runbook } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../form/fields.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
@@ -45,7 +45,7 @@ function creating<Input extends { node: string }>(given: {
       )
     },
     steps: (input) => [saveInterfaceStep({ ...make(input), node: input.node, from: null })],
-    impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+    impact: () => ({ ...noImpact, says: say('network.waits') }),
     permissions: [networkPermission],
     next: ({ node }) => suggestNetworkApply(node),
   })

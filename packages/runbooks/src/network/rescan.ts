@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { defineRunbook } from '../define-runbook.ts'
+import { defineRunbook, noImpact } from '../define-runbook.ts'
 import type { NetworkNow } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
@@ -23,7 +23,7 @@ export const networkRescan = defineRunbook<z.infer<typeof Input>, NetworkReading
   title: (input) => say('network.rescan-title', input),
   checks: ({ node }, readings) => [nodeOnlineCheck(node, readings)],
   steps: ({ node }, before) => [reloadStep(node, 'pvedaemon'), reloadStep(node, 'pveproxy'), compareStep(node, before)],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('network.rescan-costs') }),
+  impact: () => ({ ...noImpact, says: say('network.rescan-costs') }),
   permissions: [networkPermission],
 })
 

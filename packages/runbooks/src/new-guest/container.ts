@@ -2,7 +2,7 @@ import { hasCause } from '@steward/causes'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
@@ -207,7 +207,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
     ...(input.start ? [startNewGuestStep({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
   ],
   effects: (input) => [spaceForGuest(input)],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate' },
     (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),

@@ -3,7 +3,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { privateHostRemark } from '../external-client.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/fields.ts'
@@ -249,7 +249,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
     ...(input.start ? [startNewGuestStep({ node: input.node, name: input.name, known })] : []),
   ],
   effects: (input) => [spaceForGuest(input)],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate' },
     (input, { download }) => {

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { Upid } from '../guest/power/end-task.ts'
 import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -25,7 +25,7 @@ export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Readings>({
   checks: (_, { task }) =>
     task ? [ok('task', say('end.lives', { type: task.type, user: task.user }))] : [block('task', say('end.gone'))],
   steps: ({ upid }) => [endStep(upid)],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('end.costs') }),
+  impact: () => ({ ...noImpact, says: say('end.costs') }),
   permissions: [({ upid }, { own }) => (own ? [] : [{ path: `/nodes/${nodeOf(upid)}`, privilege: 'Sys.Modify' }])],
 })
 

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, ok } from '../define-runbook.ts'
 import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -69,7 +69,7 @@ export const nodeNotes = defineRunbook<Input, Readings>({
       },
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 

@@ -1,7 +1,7 @@
 import { parseAptUpdateLog } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -70,7 +70,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
     enableFree(node),
     refreshPackagesStep(node),
   ],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 

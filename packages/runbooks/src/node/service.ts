@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
 import type { PveService } from '../channel/commands.ts'
 import { pveServices } from '../channel/services.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -39,7 +39,7 @@ export const nodeStartService = defineRunbook<Input, Readings>({
       memberServices.has(input.service) && haCheck(input),
     ),
   steps: (input, readings) => [startStep(input, readings)],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true }],
   // The most common reason for a failed start is the node's own copy of corosync.conf.
   alternatives: ({ node, service }) =>

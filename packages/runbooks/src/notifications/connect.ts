@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -69,7 +69,7 @@ export const pveNotifications = defineRunbook<Input, Readings>({
   title: () => say('notify.title'),
   checks: checksOf,
   steps: (input, readings) => [targetStep(input, readings), matcherStep(readings), testStep],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('notify.costs') }),
+  impact: () => ({ ...noImpact, says: say('notify.costs') }),
   permissions: [
     { privilege: 'Mapping.Modify', on: '/mapping/notifications' },
 

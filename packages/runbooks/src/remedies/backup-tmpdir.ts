@@ -1,7 +1,6 @@
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
-import { defineRunbook, warn } from '../define-runbook.ts'
-import { noImpact } from '../guest/power/actions.ts'
+import { defineRunbook, noImpact, warn } from '../define-runbook.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'

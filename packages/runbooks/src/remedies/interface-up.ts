@@ -1,7 +1,6 @@
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { noImpact } from '../guest/power/actions.ts'
+import { block, defineRunbook, noImpact, warn } from '../define-runbook.ts'
 import {
   findInterface,
   networkPermission,

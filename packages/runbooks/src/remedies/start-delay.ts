@@ -1,7 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, listChecks, warn } from '../define-runbook.ts'
-import { noImpact } from '../guest/power/actions.ts'
+import { defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'

@@ -1,7 +1,6 @@
 import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook } from '../define-runbook.ts'
-import { noImpact } from '../guest/power/actions.ts'
+import { block, defineRunbook, noImpact } from '../define-runbook.ts'
 import type { StorageConfigNow } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'

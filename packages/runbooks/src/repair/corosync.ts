@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { onNodes } from '../channel/manual-step.ts'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -55,7 +55,7 @@ export const corosyncRepair = defineRunbook<Input, Readings>({
   checks: checksFor,
   steps: (input, { members, files }) =>
     files ? bySsh(input, files, members ?? []) : [byHandStep(input, members ?? [])],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   confirm: ({ node }) => node,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { seemsOff } from '../shared/node/node-off.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -32,9 +32,8 @@ export const haClearError = defineRunbook<Input, GuestReadings>({
     listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: ({ wanted }, readings) => [disableStep(requireGuest(readings)), wantedStep(requireGuest(readings), wanted)],
   impact: ({ wanted }, { guest }) => ({
+    ...noImpact,
     downtime: guest?.status === 'running' ? (wanted === 'started' ? 'restart' : 'off') : 'none',
-    data: 'none',
-    says: null,
   }),
   permissions: [{ privilege: 'Sys.Console', on: '/' }],
 })

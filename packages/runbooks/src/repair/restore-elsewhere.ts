@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
 import { bestNode, fieldValueOf } from '../form/suggest.ts'
 import {
@@ -120,7 +120,7 @@ export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
       ),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('restore.costs') }),
+  impact: () => ({ ...noImpact, says: say('restore.costs') }),
   permissions: [
     { privilege: 'VM.Allocate' },
     ({ vmid }, { newid, backup, contents }) => [

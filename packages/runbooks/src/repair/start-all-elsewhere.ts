@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { formatGuestList } from '../cluster/guests-to-move.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { ConfiguredGuest, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -65,7 +65,7 @@ export const nodeStartElsewhere = defineRunbook<Input, Readings>({
     })),
     atOnce: 2,
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   confirm: ({ node }) => nodesOffDeclaration([node]).text,
   declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],

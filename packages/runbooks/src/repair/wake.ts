@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -33,7 +33,7 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
       undo: 'nothing-to-undo',
     },
   ],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath }],
 })
 
@@ -59,6 +59,6 @@ export const clusterWake = defineRunbook<z.infer<typeof SeveralInput>, null>({
     runs: nodes.map((node) => ({ runbook: 'node-wake', input: { node }, lanes: [`node/${node}`] })),
     atOnce: nodes.length,
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Sys.PowerMgmt' }],
 })

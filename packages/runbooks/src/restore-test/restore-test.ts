@@ -2,7 +2,7 @@ import type { RunCheck, RunLock } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
 import * as z from 'zod'
 import { protectionLock } from '../backup-file/backup-file.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { guest as guestField } from '../form/fields.ts'
 import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
@@ -53,7 +53,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
   },
   locks: (_, { backup }) => (backup ? [protectionLock(backup.volid)] : []),
   steps: testSteps,
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Backup', on: guestAclPath, beforeReading: true },
     (_, { backup, copy }) =>

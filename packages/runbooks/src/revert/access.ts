@@ -1,7 +1,7 @@
 import { aclByPath, parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -56,7 +56,7 @@ export const accessRevert = defineRunbook<Input, Readings>({
     )
   },
   steps: (input, { now }) => entriesOf(input, now).map((entry) => aclStep(input.path, entry)),
-  impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),
+  impact: () => ({ ...noImpact, says: say('put-back.acl-costs') }),
   // A link can open this plan, so a single click must not grant anything.
   confirm: ({ path }) => path,
   permissions: [{ privilege: 'Permissions.Modify', on: ({ path }) => path }],

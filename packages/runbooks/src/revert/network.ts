@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { interfaceSettingKeys, parseNodeInterface, type NodeInterface, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { isEditableInterfaceType, removeInterfaceChecks, removeInterfaceStep } from '../network/change.ts'
 import { withEdits } from '../resource/entries.ts'
@@ -36,7 +36,7 @@ export const networkRevert = defineRunbook<Input, NetworkReadings>({
   checks: (input, readings) =>
     listChecks(nodeOnlineCheck(input.node, readings), readings.online && checksOf(input, readings)),
   steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
-  impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+  impact: () => ({ ...noImpact, says: say('network.waits') }),
   permissions: [networkPermission],
   next: ({ node }) => suggestNetworkApply(node),
 })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { deleteSnapshotChecks, readSnapshots } from '../guest/snapshot/snapshot.ts'
 import { say } from '../say.ts'
@@ -81,7 +81,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
     atOnce: 2,
     runs: vmids.map((vmid) => ({ runbook: 'guest-snapshot-delete', input: { vmid, name } })),
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
+  impact: () => ({ ...noImpact, says: say('snapshot.delete-costs') }),
   permissions: [{ privilege: 'VM.Snapshot' }],
   isNeedless: (_, { vmids, later }) => vmids.length + later.length === 0,
 })

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
@@ -108,7 +108,7 @@ export const guestBindMount = defineConfigRunbook({
       readings.guest?.kind === 'lxc' && [...placeChecks(input, readings), ...ownerChecks(input, readings)],
     ),
   needsRoot: () => true,
-  impact: () => ({ downtime: 'none', data: 'none', says: say('setting.folder-costs') }),
+  impact: () => ({ ...noImpact, says: say('setting.folder-costs') }),
 })
 
 const plain = (path: string) => path.replace(/\/$/, '')

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisks, revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { readEntry } from '../resource/entries.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
@@ -84,11 +84,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
       },
     ]
   },
-  impact: ({ managed }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: say(managed ? 'setting.ha-costs' : 'setting.ha-ends'),
-  }),
+  impact: ({ managed }) => ({ ...noImpact, says: say(managed ? 'setting.ha-costs' : 'setting.ha-ends') }),
   permissions: [{ privilege: 'Sys.Console', on: '/' }, () => [{ path: '/', privilege: 'Sys.Audit' }]],
 })
 

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { readEnabledJobs } from '../backup-job/resource.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -76,7 +76,7 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
       },
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('setting.pool-costs') }),
+  impact: () => ({ ...noImpact, says: say('setting.pool-costs') }),
   // pve-manager: PVE/API2/Pool.pm, update_pool
   permissions: [
     { privilege: 'Pool.Allocate' },

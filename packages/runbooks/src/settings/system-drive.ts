@@ -1,6 +1,6 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { choice, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { bestStorage, fieldValueOf } from '../form/suggest.ts'
@@ -99,11 +99,7 @@ export const guestSystemDrive = defineRunbook<Input, Readings>({
     }),
   ],
   effects: ({ storage }, readings) => [takesSpace({ node: requireGuest(readings).node, storage }, 'disk', bytes)],
-  impact: (_, { guest }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: guest?.status === 'running' ? say('config.may-wait') : null,
-  }),
+  impact: (_, { guest }) => ({ ...noImpact, says: guest?.status === 'running' ? say('config.may-wait') : null }),
   permissions: [
     { privilege: 'VM.Config.Disk' },
     ({ vmid, storage, drive }) => [

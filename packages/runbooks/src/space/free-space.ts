@@ -1,7 +1,7 @@
 import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
 import * as z from 'zod'
 import { jobResource, readEnabledJobs } from '../backup-job/resource.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, storage as storageField } from '../form/fields.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { subjectOfEntry } from '../resource/define-resource.ts'
@@ -98,9 +98,7 @@ export const freeSpace = defineRunbook<Input, Readings>({
     ]
   },
   impact: (_, readings) =>
-    losesData(readings)
-      ? { downtime: 'none', data: 'lost', says: say('space.costs') }
-      : { downtime: 'none', data: 'none', says: null },
+    losesData(readings) ? { downtime: 'none', data: 'lost', says: say('space.costs') } : noImpact,
   next: (_, { exposed, blockedJobs }) => [
     ...exposed.map(
       ({ vmid, name }) => ({ title: say('fsck.title', { name }), runbook: 'container-fsck', input: { vmid } }) as const,

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { execPrivilege } from '../guest-update/access.ts'
 import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
 import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
@@ -57,7 +57,7 @@ export const guestGrowFilesystem = defineRunbook<Input, Readings>({
       log.find((line) => /Failed to update the container/.test(line)) ?? null
     return diskSteps.map((step) => ({ ...step, provenByTask: true, failedInLog }))
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('disk.undo') }),
+  impact: () => ({ ...noImpact, says: say('disk.undo') }),
   permissions: [
     { privilege: 'VM.Config.Disk', on: guestAclPath },
     (_, { growth }) =>

@@ -1,6 +1,6 @@
 import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { choice, node, storage } from '../form/fields.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -38,6 +38,6 @@ export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
     quorateCheck(readings),
   ],
   steps: ({ storage: id, content }, { content: before }) => allowContentSteps(id, before ?? [], [content]),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Datastore.Allocate', on: '/storage' }],
 })

@@ -8,7 +8,7 @@ import {
   isFileBasedStorage,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../external-client.ts'
 import { choice, node, storage, text, type FormContext } from '../form/fields.ts'
@@ -126,7 +126,7 @@ export const storageDownload = defineRunbook<DownloadInput, DownloadReadings>({
     readings.file ? say('storage.download-to', { file: readings.file, storage: to }) : say('storage.download-form'),
   checks: (input, readings) => [...downloadChecks(input, readings), quorateCheck(readings)],
   steps: downloadSteps,
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'Datastore.AllocateTemplate' }, downloadPermissions],
   next: (input, readings) => {
     const place = downloadLocation(input, readings)

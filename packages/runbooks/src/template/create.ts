@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, type Permission } from '../define-runbook.ts'
+import { defineRunbook, noImpact, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
@@ -92,8 +92,7 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
     takesSpace({ node, storage }, 'template', gib * 1024 ** 3),
   ],
   impact: ({ source: storage }, { source }) => ({
-    downtime: 'none',
-    data: 'none',
+    ...noImpact,
     says: source && isDownloadedImage(source) ? say('template.keeps', { storage }) : null,
   }),
   permissions: [

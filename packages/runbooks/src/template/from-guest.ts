@@ -1,6 +1,6 @@
 import { isAgentEnabled } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effect.ts'
 import { disksToCopy, cloneSourcePermissions } from '../guest/clone/clone.ts'
 import { cloneSourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
@@ -49,10 +49,7 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
   checks: (input, readings) => listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings)),
   steps: (input, readings, known) => fromGuestSteps({ input, readings, known, byHand: isByHand(input, readings) }),
   effects: effectsOf,
-  impact: ({ way }) =>
-    way === 'copy'
-      ? { downtime: 'none', data: 'none', says: null }
-      : { downtime: 'for-good', data: 'identity', says: null },
+  impact: ({ way }) => (way === 'copy' ? noImpact : { downtime: 'for-good', data: 'identity', says: null }),
   confirm: ({ way, vmid }, { guest: source }) => (way === 'itself' ? displayName(vmid, source) : null),
   permissions: [{ privilege: 'VM.Allocate' }, needsOf],
   next: ({ way, vmid, name }, { guest: source }) => [

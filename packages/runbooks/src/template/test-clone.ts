@@ -2,7 +2,7 @@ import { isSettingEnabled } from '@steward/pve-format'
 import { parseTemplateNotes } from '@steward/images'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
   addressChecks,
@@ -116,7 +116,7 @@ export const templateTest = defineRunbook<Input, Readings>({
       { kind: 'deletes-disks', guest: null, by: 'undo' },
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('template.test-costs') }),
+  impact: () => ({ ...noImpact, says: say('template.test-costs') }),
   next: ({ vmid }, { guest: template }) => [
     { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', guestTitleParams(vmid, template)), ask: true },
   ],

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
 import { refreshPackagesStep } from '../node/repositories.ts'
 import { say } from '../say.ts'
 
@@ -30,7 +30,7 @@ export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
       // One node without internet must not keep the others from their updates.
       branch: node,
     })),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'Sys.Modify' },
     (_, { nodes }) => nodes.map((node) => ({ path: `/nodes/${node}`, privilege: 'Sys.Modify' })),

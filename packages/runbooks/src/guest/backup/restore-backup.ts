@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import {
   backup as backupField,
   freeVmid,
@@ -195,7 +195,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
         : []),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate' },
     ({ archive, name }, { vmid, contents }) => [

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, isPveTrue, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type StartsGuest } from '../../effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../shared/age.ts'
@@ -163,7 +163,7 @@ export const guestRestore = defineRunbook<Input, Readings>({
   impact: ({ over }, { guest }) =>
     over
       ? { downtime: guest?.status === 'stopped' ? 'none' : 'restart', data: 'lost', says: say('restore.costs-over') }
-      : { downtime: 'none', data: 'none', says: null },
+      : noImpact,
   confirm: ({ vmid, over }, { guest }) => (over ? displayName(vmid, guest) : null),
   permissions: [
     { privilege: 'Datastore.AllocateSpace' },

@@ -17,7 +17,7 @@ import { pveAct, type PveAct } from '../../acts.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { detachAgentFileSteps } from '../config/detach-agent-file.ts'
 import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../config/move-cloud-init-drive.ts'
-import { defineRunbook, listChecks, type Permission } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
@@ -134,7 +134,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
     disksToCopy(readings.config).map(({ storage }) =>
       takesSpace({ node: requireGuest(readings).node, storage: full?.storage ?? storage }, 'growth', null),
     ),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [clonePermissions],
   next: ({ newid, name, lines, start }, { config }) =>
     start && staticIpv4Of({ ...config, ...lines }) !== null && imageIgnoringFirstAddress(config) !== null

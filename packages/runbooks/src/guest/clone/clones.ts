@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import type { VmidReferences, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
@@ -173,7 +173,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   }),
   remainder: remainingClones,
   next: ({ vmid }) => [{ runbook: 'guest-clones', input: { vmid }, title: say('clone.more'), ask: true }],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Clone' },
     (wanted, readings) => (readings.vmids.length > 0 ? clonePermissions(cloneOf(wanted, readings, 0), readings) : []),

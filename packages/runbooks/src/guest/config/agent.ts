@@ -1,7 +1,7 @@
 import { isAgentEnabled, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -48,9 +48,8 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
     listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: (_, readings) => (readings.guest?.kind === 'lxc' ? [] : stepsFor(readings, requireGuest(readings))),
   impact: (_, { guest, device }) => ({
+    ...noImpact,
     downtime: guest?.status === 'running' && !device ? 'restart' : 'none',
-    data: 'none',
-    says: null,
   }),
   permissions: [
     { privilege: 'VM.Config.Options' },

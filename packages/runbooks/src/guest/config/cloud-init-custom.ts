@@ -8,7 +8,7 @@ import {
   printProperty,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, toggle } from '../../form/fields.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import {
@@ -82,7 +82,7 @@ export const guestCloudInitCustom = defineRunbook<z.infer<typeof Input>, Reading
       configChangeStep(requireGuest(readings), readings),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network', on: guestAclPath },
     (_, readings) => [

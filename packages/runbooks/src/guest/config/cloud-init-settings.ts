@@ -7,7 +7,7 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../../define-runbook.ts'
 import * as field from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
@@ -175,7 +175,7 @@ export const guestCloudInitSettings = defineRunbook<Input, Readings>({
       regenerateCloudInitStep(guest),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
+  impact: () => ({ ...noImpact, says: say('cloudinit.costs') }),
   permissions: [
     { privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' },
     ({ vmid }, readings) => [

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, GuestLocation, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -35,7 +35,7 @@ export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
   checks: (_, readings) =>
     listChecks(guestExistsCheck(readings), readings.guest && checksFor(readings, readings.guest)),
   steps: (_, readings) => [regenerateCloudInitStep(requireGuest(readings))],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
+  impact: () => ({ ...noImpact, says: say('cloudinit.costs') }),
   permissions: [{ privilege: 'VM.Config.Cloudinit', on: guestAclPath }],
   next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })

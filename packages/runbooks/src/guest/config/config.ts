@@ -1,6 +1,6 @@
 import type { GuestKind, RunCheck, RunImpact, RunLock, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues } from '@steward/pve-format'
-import { listChecks, ok, warn, type NextRun, type Permission } from '../../define-runbook.ts'
+import { listChecks, noImpact, ok, warn, type NextRun, type Permission } from '../../define-runbook.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -65,7 +65,7 @@ export const configLocks = (_: unknown, readings: ConfigReadings): readonly RunL
 export function configImpact(_: unknown, { guest, wanted }: ConfigReadings): RunImpact {
   const mayWait =
     guest?.status === 'running' && Object.keys(wanted).some((key) => !appliesWhileRunning(guest.kind, key))
-  return { downtime: 'none', data: 'none', says: mayWait ? say('config.may-wait') : null }
+  return { ...noImpact, says: mayWait ? say('config.may-wait') : null }
 }
 
 export const rebootIfPending = (

@@ -5,6 +5,7 @@ import { say } from '../../say.ts'
 import { defineConfigRunbook } from './config-runbook.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 import { configChangeOf } from './lines.ts'
+import { noImpact } from '../../define-runbook.ts'
 
 const Input = z
   .object({
@@ -23,5 +24,5 @@ export const guestCpuLimit = defineConfigRunbook({
   title: () => say('cpu-limit.title'),
   // PVE changes the control group of a running guest (vmconfig_hotplug_pending of both kinds), so nothing waits for a
   // restart.
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
 })

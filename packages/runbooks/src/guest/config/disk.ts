@@ -10,7 +10,7 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, ok } from '../../define-runbook.ts'
+import { block, defineRunbook, noImpact, ok } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { disk as diskField, guest as guestField, size } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
@@ -79,11 +79,7 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
     ...growthChecks(growth, readings),
   ],
   steps: (growth, readings) => growthSteps(requireGuest(readings), growth, readings),
-  impact: (_, { guest }) => ({
-    downtime: 'none',
-    data: 'none',
-    says: guest?.kind === 'qemu' ? say('disk.inside') : null,
-  }),
+  impact: (_, { guest }) => ({ ...noImpact, says: guest?.kind === 'qemu' ? say('disk.inside') : null }),
   permissions: [
     { privilege: 'VM.Config.Disk', on: guestAclPath },
 

@@ -1,7 +1,7 @@
 import { isSettingEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, type Permission } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { lineDifferences, writeConfigAct, type ConfigLineChanges } from './config-change.ts'
@@ -100,6 +100,6 @@ export const guestCloudInitMove = defineRunbook<{ vmid: number }, Readings>({
       readings.isProtected && block('protection', say('snippet.move-protected')),
     ),
   steps: (_, readings) => (readings.move ? moveDriveSteps(requireGuest(readings), readings.move) : []),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [({ vmid }, { move }) => (move ? moveDrivePermissions(vmid, move) : [])],
 })

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block } from '../../define-runbook.ts'
+import { block, noImpact } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { Vmid } from '../../shared/guest/read-guest.ts'
 import { defineConfigRunbook } from './config-runbook.ts'
@@ -25,7 +25,7 @@ export const guestNotes = defineConfigRunbook({
   change: ({ notes }) => configChangeOf({ description: notes.trimEnd() || null }),
   title: () => say('notes.title'),
   checks: (input, { before }) => notesUnchangedChecks(input, before['description'] ?? ''),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
 })
 
 /**

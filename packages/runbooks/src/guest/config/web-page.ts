@@ -1,6 +1,6 @@
 import { normalizeWebPageUrl, setWebPageInNotes } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks } from '../../define-runbook.ts'
+import { block, listChecks, noImpact } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { Vmid } from '../../shared/guest/read-guest.ts'
 import { defineConfigRunbook } from './config-runbook.ts'
@@ -28,5 +28,5 @@ export const guestWebPage = defineConfigRunbook({
   title: ({ url }) => say(url === null ? 'web-page.remove' : 'web-page.title'),
   checks: (_, { wanted }) =>
     listChecks(!Notes.safeParse(wanted['description'] ?? '').success && block('notes', say('web-page.no-room'))),
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
 })

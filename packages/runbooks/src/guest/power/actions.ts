@@ -3,6 +3,7 @@ import type { GuestNow } from '../../pve-reader.ts'
 import type { PveWrite } from '../../pve-write.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { noImpact } from '../../define-runbook.ts'
 
 export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
 export type PowerAction = (typeof powerActions)[number]
@@ -35,7 +36,6 @@ const restarted = (guest: GuestNow, { at }: Before, now: number) =>
 export const hasStartedSince = (guest: GuestNow, before: Before, now: number) =>
   before.at > 0 && guest.status === 'running' && now - guest.uptime > before.at + 2
 const cannotGoBack = (key: RunMessageKey): Step['undo'] => ({ notPossible: say(key) })
-export const noImpact: RunImpact = { downtime: 'none', data: 'none', says: null }
 
 export const actionDefinitions: Readonly<Record<PowerAction, ActionDefinition>> = {
   start: {

@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn, type NextRun } from '../../define-runbook.ts'
 import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
 import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../shared/node/node-off.ts'
 import { say, type RunMessageKey } from '../../say.ts'
@@ -60,7 +60,7 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
       lockFileChecks(readings),
     ),
   steps: (_, readings) => [unlockGuestStep(readings, requireGuest(readings))],
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   confirm: (_, readings) => declarationOf(readings)?.text ?? null,
   declaration: (_, readings) => declarationOf(readings)?.says ?? null,
   permissions: [],

@@ -1,7 +1,7 @@
 import { keptDescription } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../../acts.ts'
-import { defineRunbook } from '../../define-runbook.ts'
+import { defineRunbook, noImpact } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -53,6 +53,6 @@ export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotRe
       },
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })

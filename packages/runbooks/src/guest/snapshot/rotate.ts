@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineRunbook, listChecks, ok } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, ok } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -98,6 +98,6 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
       })),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  impact: () => noImpact,
   permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isSnapshotName, parseDisks, suggestSnapshotName } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, text, toggle } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import { guestAclPath } from '../../permissions.ts'
@@ -257,7 +257,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
     say('snapshot.title-delete', { ...guestTitleParams(vmid, guest), snapshot: name }),
   checks: deleteSnapshotChecks,
   steps: (input, readings) => [deleteStep(requireGuest(readings), input)],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
+  impact: () => ({ ...noImpact, says: say('snapshot.delete-costs') }),
   permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })
 

@@ -1,7 +1,7 @@
 import { hasCause } from '@steward/causes'
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { pveshAct } from '../../acts.ts'
-import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
 import type { StorageConfigNow } from '../../pve-reader.ts'
 import { withEdits } from '../../resource/entries.ts'
 import { entryStep } from '../../resource/entry-step.ts'
@@ -74,7 +74,7 @@ export const storageAdd = defineOperation(storageResource, 'create', {
       ...others.map(({ name }) => ({ ...accessCheckStep(input.storage, name), branch: name })),
     ]
   },
-  impact: () => ({ downtime: 'none', data: 'none', says: say('storage-add.impact') }),
+  impact: () => ({ ...noImpact, says: say('storage-add.impact') }),
   next: ({ storage, content }) =>
     content.includes('backup')
       ? [{ title: say('storage-add.next-job'), runbook: 'backup-job-create', input: { storage }, ask: true }]
