@@ -13,7 +13,8 @@ const notes = {
   protection: 'Whether it and its disks are protected from removal',
   agent: 'Whether the guest agent of a VM is enabled',
   boot: 'The boot order, such as `["scsi0", "net0"]`',
-  networks: 'The network cards by key, such as `net0`',
+  networks:
+    'The network cards by key, such as `net0`. If given, a card that it leaves out is removed, and so is any option but `mac`, `model` and `name`',
   'networks.model': 'For a VM: the model, such as `virtio`',
   'networks.mac': 'The MAC address',
   'networks.name': 'For a container: the name of the interface inside, such as `eth0`',
@@ -29,7 +30,8 @@ const notes = {
   'networks.gw': 'For a container: the IPv4 gateway',
   'networks.ip6': 'For a container: the IPv6 address with its prefix length, `auto`, `dhcp` or `manual`',
   'networks.gw6': 'For a container: the IPv6 gateway',
-  disks: 'The disks and mount points by key, such as `scsi0`, `rootfs` or `mp0`',
+  disks:
+    'The disks and mount points by key, such as `scsi0`, `rootfs` or `mp0`. If given, a disk that it leaves out is detached',
   'disks.volume': 'The ID of an existing volume. A new disk has none',
   'disks.size': 'The size with its unit, such as `32G`. A disk can only grow',
   'disks.path': 'For a mount point: the path in the container',
@@ -39,7 +41,8 @@ const notes = {
   'disks.cache': '`none`, `writethrough`, `writeback`, `directsync` or `unsafe`',
   'disks.backup': 'Whether backups include it',
   'disks.replicate': 'Whether replication includes it',
-  cdroms: 'By drive, such as `ide2`: the volume ID of an ISO image, or `none`',
+  cdroms:
+    'By drive, such as `ide2`: the volume ID of an ISO image, or `none`. If given, a drive that it leaves out is removed',
   options: 'Other settings by key, in PVE’s format. An empty value restores PVE’s default',
 }
 

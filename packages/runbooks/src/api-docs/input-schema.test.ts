@@ -6,6 +6,7 @@ import { size } from '../form/fields.ts'
 import { runbooks } from '../registry.ts'
 import { describeInput, listFields } from './input-schema.ts'
 import { inputNotes } from './notes.ts'
+import { omissionNotesOf } from './omitted-fields.ts'
 
 const inputs = [...runbooks, adHocBatch].map((book) => ({ id: book.id, schema: describeInput(book) }))
 const fields = new Map(inputs.flatMap(({ id, schema }) => [[id, schema] as const, ...listFields(schema, `${id} `)]))
@@ -15,9 +16,22 @@ test('every runbook and field is described, by its form, by `.describe()` or in 
   expect(undescribed.map(([name]) => name)).toEqual([])
 })
 
+test('every optional field says what leaving it out means', () => {
+  const silent = inputs
+    .filter(({ schema }) => !schema.description?.includes('What is left out stays as it is'))
+    .flatMap(({ id, schema: { properties = {}, required = [] } }) =>
+      Object.keys(properties).flatMap((name) => {
+        const { description = '', deprecated, ...field } = fields.get(`${id} ${name}`) ?? {}
+        const isStated = 'default' in field || /Default:|required|leav(e|ing) it out/i.test(description)
+        return required.includes(name) || deprecated || isStated ? [] : `${id} ${name}`
+      }),
+    )
+  expect(silent).toEqual([])
+})
+
 test('every note and alias belongs to a field', () => {
   const named = inputs.flatMap(({ id }) =>
-    Object.keys({ ...inputNotes[id]?.[1], ...aliasesOf(id) }).map((path) => `${id} ${path}`),
+    Object.keys({ ...inputNotes[id]?.[1], ...omissionNotesOf(id), ...aliasesOf(id) }).map((path) => `${id} ${path}`),
   )
   expect(named.filter((name) => !fields.has(name))).toEqual([])
 })

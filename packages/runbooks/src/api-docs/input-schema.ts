@@ -2,10 +2,12 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { aliasesOf, apiNamesOf, type Aliases } from '../form/aliases.ts'
 import { fieldOf, type Field } from '../form/fields.ts'
+import { resources } from '../lists/resources.ts'
 import { describeConditions } from './conditions.ts'
 import { describeField, englishOf, joinSentences, unitOf } from './describe-field.ts'
 import { inputExamples } from './examples.ts'
 import { commonFieldNotes, inputNotes, type FieldNotes } from './notes.ts'
+import { omissionNotesOf } from './omitted-fields.ts'
 
 type JsonSchema = z.core.JSONSchema.JSONSchema
 
@@ -19,6 +21,8 @@ export function describeInput({ id, form, input }: Pick<Runbook, 'id' | 'form' |
   const schema = withAliases(converted, aliasesOf(id))
   const [summary, notes = {}] = inputNotes[id] ?? []
   addNotes(schema, notes)
+  addNotes(schema, omissionNotesOf(id))
+  addListDefaults(schema, id)
   const title = form && englishOf(form.title).replace('{{name}}', 'a guest')
   const description = joinSentences([summary ?? schema.description ?? title])
   const example = inputExamples[id]
@@ -58,12 +62,22 @@ function addFormRules({ properties = {}, required = [] }: JsonSchema, input: z.Z
     const isNullable = property.anyOf?.some(({ type }) => type === 'null')
     property.description = joinSentences([
       // A script cannot leave a field empty as a form can.
-      property.description?.replace(/\bEmpty(?::| for)/, isNullable ? '`null`:' : 'Default:'),
+      property.description?.replace(/\b(?:Leave e|E)mpty(?::| for)/, isNullable ? '`null`:' : 'Default:'),
       ...describeConditions(field, fields),
       isUnchanged && 'Default: the current value',
       isNullable && (field.current ?? field.clears) && '`null` removes the setting',
     ])
     for (const option of property.anyOf ?? []) delete option.description
+  }
+}
+
+/** A new entry of a list gets PVE's defaults. */
+function addListDefaults({ properties = {}, required = [] }: JsonSchema, id: string): void {
+  const list = resources.find(({ kind }) => id === `${kind}-create`)
+  for (const [name, field] of list ? Object.entries(properties) : []) {
+    if (typeof field !== 'object' || required.includes(name) || 'default' in field) continue
+    if (field.description?.includes('Default:')) continue
+    field.description = joinSentences([field.description, `Default: ${list?.defaults?.[name] ?? 'none'}`])
   }
 }
 

@@ -68,7 +68,11 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   'backup-protect-former': ['Protect the backups of a removed guest whose VMID another guest has now'],
   'backup-prune': [
     'Delete the backups on a storage that the `keep-…` rules do not keep. At least one rule is required',
-    { node: 'It must have access to the storage', vmids: 'Default: all guests' },
+    {
+      node: 'It must have access to the storage',
+      which: 'Default: `some` with `vmids`, otherwise `all`',
+      vmids: 'Default: all guests',
+    },
   ],
   'backup-restore': [
     'Restore a backup as a new guest, even if the original no longer exists',
@@ -106,7 +110,11 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   'corosync-repair': ['Copy the cluster’s corosync.conf to a node whose corosync does not start'],
   'disk-import': [
     'Import a disk image, an appliance or another guest’s disk into a new or an existing VM',
-    { unpackOn: 'The storage on which an appliance is unpacked. Default: chosen by free space' },
+    {
+      source: 'Required for a download',
+      file: 'Required unless Steward can download the `system`',
+      unpackOn: 'The storage on which an appliance is unpacked. Default: chosen by free space',
+    },
   ],
   'free-space': [
     'Free up space on a storage or a root disk',
@@ -122,7 +130,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'guest-cd': [
     'Insert an ISO image into a VM, or eject it',
-    { drive: 'The key of the CD drive, such as `ide2`. Default: chosen by the plan' },
+    {
+      source: 'It only lists the images in the form; leave it out',
+      drive: 'The key of the CD drive, such as `ide2`. Default: chosen by the plan',
+    },
   ],
   'guest-clear-lock': ['Remove a guest’s lock, if the task that set it has ended'],
   'guest-clone': [
@@ -144,7 +155,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       moveDrive: 'Moves the cloud-init drive of the clone off IDE',
       'moveDrive.from': 'Its current key, such as `ide2`',
       'moveDrive.to': 'Its new key, such as `scsi1`',
-      password: 'For the cloud-init user',
+      password: 'For the cloud-init user. Default: that of the source',
       gib: { text: 'The size of the boot disk, in GiB. Default: that of the source', unit: 'GiB' },
       start: 'Starts the clone',
       wait: 'With `start`: waits until the guest agent reports an address',
@@ -296,11 +307,11 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     'Remove the snapshot or backup that an update of a guest has made',
     { label: 'The time in the name of the snapshot, as `YYYYMMDD-HHMMSS`' },
   ],
-  'guest-wanted': ['Give one guest the described settings', desiredGuestNotes('')],
+  'guest-wanted': ['Give one guest the described settings. What is left out stays as it is', desiredGuestNotes('')],
   'guest-web-page': ['Set the link to a guest’s web page', { url: 'The address of the page. `null` removes the link' }],
   'guests-update': ['Update the packages in several guests', startedBy],
   'guests-wanted': [
-    'Give guests the described settings. The input is the YAML document of guests, as JSON',
+    'Give guests the described settings. The input is the YAML document of guests, as JSON. What is left out stays as it is',
     { guests: 'The settings of each guest, by VMID', ...desiredGuestNotes('guests.') },
   ],
   'ha-clear-error': ['Clear the HA error state of a guest', { wanted: 'The HA state to request afterwards' }],
@@ -379,8 +390,18 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     'Give a storage, an HA resource, a job or another object its former settings',
     { kind: 'The kind of object', id: 'Its ID, as in `listVersions`', lines: formerLines },
   ],
-  'storage-add': ['Add an NFS, SMB, Backup Server or directory storage', storageContent],
+  'storage-add': [
+    'Add an NFS, SMB, Backup Server or directory storage',
+    {
+      ...storageContent,
+      username: 'Required for `pbs`. Default: guest access',
+      password: 'Required for `pbs`. Default: none',
+      mountPoint: 'Default: `path`',
+      port: 'Default: 8007',
+    },
+  ],
   'storage-content': ['Allow another content type on a storage'],
+  'storage-download': ['Download a file to a storage', { name: 'Default: from the URL' }],
   'storage-edit': ['Edit a storage. What is left out stays as it is', storageContent],
   'storage-file-delete': [
     'Delete an unused image, ISO, container template or orphaned disk',
@@ -388,7 +409,16 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'storage-mount': ['Mount the disk of a directory storage'],
   'storage-remove': ['Remove a storage from the configuration. Its data stays'],
-  'template-create': ['Create a template from a cloud image'],
+  'template-create': [
+    'Create a template from a cloud image',
+    {
+      url: 'Required when `image` is `url`',
+      file: 'Required when `image` is `file`',
+      mirrorUrl: 'Required when `mirror` is `other`',
+      user: 'Default: the image’s own',
+    },
+  ],
   'template-test': ['Test a template with a temporary clone'],
   'thin-pool-repair': ['Rebuild the metadata of an LVM thin pool', { pool: 'The pool as `VG/LV`, such as `pve/data`' }],
+  'vm-create': ['Create a VM that is installed from an ISO image', { source: 'Required when `from` is `url`' }],
 }
