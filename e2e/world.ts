@@ -73,7 +73,7 @@ async function end(child: ChildProcess) {
 /** One host process is shared by all tests in this worker. */
 let host: ChildProcess | null = null
 
-async function tellHost(env: Record<string, string>): Promise<string> {
+async function sendToHost(env: Record<string, string>): Promise<string> {
   if (host?.exitCode !== null) {
     host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), { env: ownEnv, execArgv: [] })
     killChildOnExit(host)
@@ -117,9 +117,9 @@ export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator
 export async function openServer(simulator: Simulator): Promise<Omit<Server, 'output'>> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
   return {
-    url: await tellHost({ ...settings(dataDir), STEWARD_DEMO_CONTROL_URL: simulator.control }),
+    url: await sendToHost({ ...settings(dataDir), STEWARD_DEMO_CONTROL_URL: simulator.control }),
     async stop() {
-      await tellHost({})
+      await sendToHost({})
       rmSync(dataDir, { recursive: true, force: true })
     },
   }

@@ -55,11 +55,11 @@ export async function checkSystemAvailability(system: PrebuiltSystem, outside: E
 
 async function main(): Promise<void> {
   const outside = createWebClient()
-  for (const image of imageCatalog) tell(image.name, await checkImageAvailability(image, outside))
-  for (const system of prebuiltSystems) tell(system.name, await checkSystemAvailability(system, outside))
+  for (const image of imageCatalog) report(image.name, await checkImageAvailability(image, outside))
+  for (const system of prebuiltSystems) report(system.name, await checkSystemAvailability(system, outside))
 }
 
-function tell(name: string, wrong: readonly string[]): void {
+function report(name: string, wrong: readonly string[]): void {
   console.log(`${wrong.length === 0 ? 'ok     ' : 'MOVED  '} ${name}`)
   for (const line of wrong) console.log(`          ${line}`)
   if (wrong.length > 0) process.exitCode = 1

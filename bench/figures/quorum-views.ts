@@ -28,8 +28,8 @@ export const quorumViewsBenchmark: Benchmark = {
           for (;;) {
             const response = await fetch(`${steward.url}/api/clusters/${scenario}`, { headers: { cookie } })
             const { quorum }: ClusterStatus = JSON.parse(await response.text())
-            const isTold = quorum.views.every(({ notAsked }) => notAsked !== 'not-yet')
-            if (quorum.views.length === simulator.nodes.length && isTold) break
+            const isComplete = quorum.views.every(({ notAsked }) => notAsked !== 'not-yet')
+            if (quorum.views.length === simulator.nodes.length && isComplete) break
             await new Promise((done) => setTimeout(done, betweenLooksMs))
           }
           times.push(performance.now() - begin)

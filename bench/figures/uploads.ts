@@ -26,8 +26,8 @@ export const uploadBenchmark: Benchmark = {
       const straight: number[] = []
       const through: number[] = []
       const before = residentMib(steward.pid)
-      let most = before
-      const look = setInterval(() => (most = Math.max(most, residentMib(steward.pid))), 50)
+      let peak = before
+      const look = setInterval(() => (peak = Math.max(peak, residentMib(steward.pid))), 50)
       for (let round = 0; round < rounds; round += 1) {
         straight.push(await toSimulator(simulator, `straight-${round}.iso`))
         through.push(await throughSteward(steward, cookie, `through-${round}.iso`))
@@ -36,7 +36,7 @@ export const uploadBenchmark: Benchmark = {
       await steward.stop()
       return [
         resultWithMinimum('upload.throughput-ratio', median(straight) / median(through), 0.7),
-        resultWithMaximum('upload.memory-mib', most - before, 64, 'MiB'),
+        resultWithMaximum('upload.memory-mib', peak - before, 64, 'MiB'),
       ]
     }),
 }

@@ -41,7 +41,7 @@ async function readingTimes(folder: string) {
     await store.latest(
       'large',
       versionKinds.map((kind) => ({ kind })),
-      { before: undefined, most: 200 },
+      { before: undefined, limit: 200 },
     )
     number.push(between - start)
     all.push(performance.now() - between)

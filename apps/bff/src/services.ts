@@ -191,7 +191,7 @@ export async function createServices(deps: AppDeps) {
       shell: (node) => (command) => channel.ask(cluster, node, command),
       async versions(subject) {
         await versionKeeper.flush()
-        return versions.latest(cluster, [{ kind: 'guest', subject }], { before: undefined, most: 10 })
+        return versions.latest(cluster, [{ kind: 'guest', subject }], { before: undefined, limit: 10 })
       },
     }),
     damagedBackups: (cluster) => runs.restoreTests.damagedBackups(cluster),

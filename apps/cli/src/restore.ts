@@ -45,18 +45,18 @@ async function beforeUpdate(place: DataLocation) {
   ])
 }
 
-const mostShown = 40
+const maxShown = 40
 
 function lostLines({ lost }: DowngradeResult): string[] {
   if (lost === null) return ['That file is damaged, so what was done since cannot be listed.']
   if (lost.length === 0) return ['Nothing was changed since.']
   const lines = lost
-    .slice(0, mostShown)
+    .slice(0, maxShown)
     .map(
       ({ at, user, action, detail }) =>
         `  ${timeOf(at)}  ${toPrintableText(user)}  ${action}  ${toPrintableText(detail, 120)}`,
     )
-  if (lost.length > mostShown) lines.push(`  and ${lost.length - mostShown} more`)
+  if (lost.length > maxShown) lines.push(`  and ${lost.length - maxShown} more`)
   return ['These later changes exist only in that file:', ...lines]
 }
 

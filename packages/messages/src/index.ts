@@ -8,8 +8,8 @@ export const isLocale = (value: unknown): value is Locale => value === 'en' || v
  * The best language for a list of preferences such as `navigator.languages`. Simplified Chinese is used for all
  * variants of Chinese.
  */
-export function chooseLocale(wishes: readonly string[]): Locale {
-  for (const preferred of wishes) {
+export function chooseLocale(preferences: readonly string[]): Locale {
+  for (const preferred of preferences) {
     const language = preferred.toLowerCase().split('-')[0]
     if (language === 'zh') return 'zh-CN'
     if (language === 'en') return 'en'

@@ -338,7 +338,7 @@ planOf('node-update', {
   guest: stopped,
   'node.updates': [{ name: 'bash', from: '1', to: '2' }],
   'node.rebootNeeded': false,
-  'node.printed': printed('state none'),
+  'node.runCommand': printed('state none'),
 }).declares({
   confirm: 'alder',
   data: 'none',
@@ -357,7 +357,7 @@ planOf('node-retire', { input: { node }, guest: null }).declares({
 planOf('node-remove', {
   input: { node },
   ...nodeOff,
-  'node.mentions': { replications: [], storages: [], backups: [], orphans: [], services: [], rules: [], groups: [] },
+  'node.references': { replications: [], storages: [], backups: [], orphans: [], services: [], rules: [], groups: [] },
 }).declares({
   confirm: 'alder',
   data: 'none',
@@ -384,7 +384,7 @@ planOf('cluster-expected', { input: { node: 'beech' }, ...nodeOff, cedar: { onli
   { confirm: 'alder cedar', data: 'if-alive', needs: ['Sys.Modify /'], effects: [] },
 )
 
-planOf('corosync-repair', { input: { node }, ...nodeOff, 'node.printed': printed(corosyncText) }).declares({
+planOf('corosync-repair', { input: { node }, ...nodeOff, 'node.runCommand': printed(corosyncText) }).declares({
   confirm: 'alder',
   data: 'none',
   needs: ['Sys.Modify /'],

@@ -139,9 +139,9 @@ type Loose = { params?: Record<string, unknown>; query?: Record<string, unknown>
 
 export function buildPath(template: string, params: Record<string, unknown> = {}, query: Record<string, unknown> = {}) {
   const path = template.replace(/[:{](\w+)\}?/g, (_all, name: string) => encodeURIComponent(String(params[name])))
-  const asked = Object.entries(query).filter(([, value]) => value !== undefined)
-  if (asked.length === 0) return path
-  return `${path}?${new URLSearchParams(asked.map(([name, value]) => [name, String(value)])).toString()}`
+  const given = Object.entries(query).filter(([, value]) => value !== undefined)
+  if (given.length === 0) return path
+  return `${path}?${new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()}`
 }
 
 export function request<N extends RouteName>(name: N, args: Loose = {}, signal?: AbortSignal): Promise<Reply<N>> {

@@ -91,12 +91,12 @@ type Stream = {
   close: () => void
 }
 
-function openStream(address: string, tell: (news: StreamEvent) => void): Stream {
+function openStream(address: string, onEvent: (news: StreamEvent) => void): Stream {
   let state: StreamEvent = { state: 'connecting' }
   let hello: Hello | null = null
   let source: EventSource
   let timer: ReturnType<typeof setTimeout> | undefined
-  const change = (next: StreamEvent) => tell((state = next))
+  const change = (next: StreamEvent) => onEvent((state = next))
   const open = () => {
     source = new EventSource(address)
     source.addEventListener('open', () => change({ state: 'open' }))
@@ -106,7 +106,7 @@ function openStream(address: string, tell: (news: StreamEvent) => void): Stream 
       else if (message.type === 'read' && hello) hello = { ...hello, readAt: message.readAt }
       else if (message.type === 'patch' && hello)
         hello = { ...hello, versions: { ...hello.versions, [message.collection]: message.patch.version } }
-      tell({ message })
+      onEvent({ message })
     })
     source.addEventListener('error', () => {
       // A refusal closes the stream for good: browsers only reconnect after a lost connection.

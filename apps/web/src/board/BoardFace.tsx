@@ -90,9 +90,9 @@ type TileProps = {
 function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
   const { name, picture, since, help, backupAt, actions, pressed } = tile
   const state = pressed?.state === 'running' ? 'cared-for' : tile.state
-  const isTold = state !== 'works' && state !== 'unknown'
+  const hasTrouble = state !== 'works' && state !== 'unknown'
   const says = pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state]
-  const isSince = isTold && !pressed && since !== null
+  const isSince = hasTrouble && !pressed && since !== null
   const isHelped = state !== 'works' && help !== ''
   return (
     <li className="board-tile" data-state={state}>

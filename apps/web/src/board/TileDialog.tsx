@@ -61,9 +61,9 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
   )
 }
 
-type Told = PressReply | { result: 'no-answer' }
+type PressResult = PressReply | { result: 'no-answer' }
 
-function sayReply(reply: Told, { strings, locale }: Pick<Props, 'strings' | 'locale'>): string {
+function sayReply(reply: PressResult, { strings, locale }: Pick<Props, 'strings' | 'locale'>): string {
   switch (reply.result) {
     case 'wrong-pin':
       return strings.wrongPin(reply.triesLeft)

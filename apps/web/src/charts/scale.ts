@@ -4,10 +4,10 @@ const steps = [1, 2, 4, 6, 8, 10]
 
 /** A round top of the scale whose half is round too. Sizes are round in KiB, MiB and so on. */
 export function roundScaleMax({ values }: ChartTable, isBinary: boolean): number {
-  const most = Math.max(1, ...values.flat().map((value) => value ?? 0))
-  const unit = isBinary ? 1024 ** Math.floor(Math.log(most) / Math.log(1024)) : 1
-  const power = 10 ** Math.floor(Math.log10(most / unit))
-  const top = (steps.find((step) => step * power * unit >= most) ?? 10) * power
+  const highest = Math.max(1, ...values.flat().map((value) => value ?? 0))
+  const unit = isBinary ? 1024 ** Math.floor(Math.log(highest) / Math.log(1024)) : 1
+  const power = 10 ** Math.floor(Math.log10(highest / unit))
+  const top = (steps.find((step) => step * power * unit >= highest) ?? 10) * power
   return isBinary && top >= 1000 ? 1024 * unit : top * unit
 }
 

@@ -55,8 +55,8 @@ function usualStep(sorted: readonly ChartPoint[]): number {
     counts.set(distance, (counts.get(distance) ?? 0) + 1)
   }
   let usual = 0
-  let most = 0
-  for (const [distance, count] of counts) if (count > most) [usual, most] = [distance, count]
+  let highest = 0
+  for (const [distance, count] of counts) if (count > highest) [usual, highest] = [distance, count]
   return usual
 }
 

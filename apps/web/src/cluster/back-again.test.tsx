@@ -31,13 +31,13 @@ test('the warning that Steward may be off disappears when it is back', async () 
       </QueryClientProvider>
     </LocaleProvider>,
   )
-  const tell = (event: string) => act(() => void stream.dispatchEvent(new Event(event)))
+  const emit = (event: string) => act(() => void stream.dispatchEvent(new Event(event)))
   // The request may fail before the stream does, so an open stream proves nothing.
-  tell('open')
+  emit('open')
   expect(screen.queryByText(/Check that Steward is running/)).not.toBeNull()
-  tell('error')
+  emit('error')
   expect(screen.queryByText(/Check that Steward is running/)).not.toBeNull()
-  tell('open')
+  emit('open')
   expect(screen.queryByText(/Check that Steward is running/)).toBeNull()
   expect(screen.queryByText(/Connected again/)).not.toBeNull()
 })

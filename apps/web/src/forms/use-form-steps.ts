@@ -24,16 +24,16 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   const { runRequest, submit } = useAskedPlan({ form, way, state })
   const at = way.at === planStep ? form.steps.length : way.at
   const guestName = guestFieldName(form)
-  const askedIn = (index: number) =>
+  const fieldsIn = (index: number) =>
     (form.steps[index]?.fields ?? []).filter(
       (field) =>
         isShown(field, about) &&
         !(vmid !== undefined && field.name === guestName) &&
         !(field.given && fromAddress[field.name] !== undefined),
     )
-  const fields = askedIn(at)
+  const fields = fieldsIn(at)
   // A step without any applicable field is skipped.
-  const steps = [...form.steps.keys()].filter((index) => index === at || askedIn(index).length > 0)
+  const steps = [...form.steps.keys()].filter((index) => index === at || fieldsIn(index).length > 0)
   const after = steps.find((index) => index > at)
   const isRight = () =>
     trigger(
@@ -51,7 +51,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   })
   const list = form.steps.flatMap(({ title }, index): ListedStep[] =>
     steps.includes(index)
-      ? [{ index, title, fields: askedIn(index), state: index < at ? 'done' : index === at ? 'now' : 'later' }]
+      ? [{ index, title, fields: fieldsIn(index), state: index < at ? 'done' : index === at ? 'now' : 'later' }]
       : [],
   )
   return {

@@ -54,16 +54,16 @@ const containerCpu = ({ t, config: { cores } }: RowSource): SettingRow =>
   })
 
 function ballooning({ t, config }: RowSource): SettingRow {
-  const least = Number(config['balloon'] ?? configuredMemoryMib(config))
-  const isFixed = least >= Number(configuredMemoryMib(config))
+  const minMib = Number(config['balloon'] ?? configuredMemoryMib(config))
+  const isFixed = minMib >= Number(configuredMemoryMib(config))
   return settingRow(t, 'ballooning', {
-    value: t(least === 0 ? 'guestSettings:off' : 'guestSettings:on'),
+    value: t(minMib === 0 ? 'guestSettings:off' : 'guestSettings:on'),
     detail:
-      least === 0
+      minMib === 0
         ? ''
         : isFixed
           ? t('guestSettings:balloonReports')
-          : t('guestSettings:balloonLeast', { least: formatSize(least * bytesPerMib) }),
+          : t('guestSettings:balloonLeast', { least: formatSize(minMib * bytesPerMib) }),
     keys: ['balloon'],
     fields: ['ballooning', 'minMemory'],
     mayWait: true,

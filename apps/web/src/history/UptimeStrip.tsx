@@ -4,14 +4,14 @@ type Props = { spans: Availability['spans']; label: string }
 
 const height = 14
 /** The minimum width of an outage, so that a one-minute stop is visible in a year. */
-const least = 0.25
+const minWidthPercent = 0.25
 
 /** Uptime as a bar with gaps, hatched where it is unknown. Without colour, since a stop may be intended. */
 export function UptimeStrip({ spans, label }: Props) {
   const from = spans[0]?.from ?? 0
   const length = Math.max(1, (spans.at(-1)?.to ?? 1) - from)
   const place = (span: Availability['spans'][number]) => {
-    const width = Math.max(least, ((span.to - span.from) / length) * 100)
+    const width = Math.max(minWidthPercent, ((span.to - span.from) / length) * 100)
     return { x: `${Math.min(100 - width, ((span.from - from) / length) * 100)}%`, width: `${width}%` }
   }
   const of = (is: Availability['spans'][number]['is']) => spans.filter((span) => span.is === is)

@@ -4,7 +4,7 @@ import { formatDuration, formatDateTime } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 
 /** The shortest period for which an uptime percentage is meaningful. */
-const tellsSec = 3600
+const minObservedSec = 3600
 
 /** Formats a percentage with two decimals, never rounded up to 100 %. */
 const exactly = (fraction: number) => `${Math.floor(fraction * 10_000) / 100}\u00a0%`
@@ -21,7 +21,7 @@ export function describeUptime(
   return [
     known === 0 || !first
       ? t('history:noState')
-      : known < tellsSec
+      : known < minObservedSec
         ? t('history:recordedSince', { time: formatDateTime(first.from, locale, now) })
         : t(`history:up-${kind}`, { percent: exactly(upSec / known) }),
     stops > 0 && t('history:stops', { count: stops }),

@@ -106,13 +106,13 @@ function heightOf(homes: readonly Homed[], plan: Plan): number {
 
 /** Up to four nodes with at most 24 guests each, and room for names. */
 function namedPlan(homes: readonly Homed[], width: number): Plan | null {
-  const most = Math.max(0, ...homes.map((home) => home.guests.length))
-  if (homes.length > 4 || most > 24) return null
+  const maxGuests = Math.max(0, ...homes.map((home) => home.guests.length))
+  if (homes.length > 4 || maxGuests > 24) return null
   const stacked = width < 640
   const perRow = stacked ? 1 : Math.max(1, homes.length)
   const gap = 28
   const frame = Math.min(960, (width - gap * (perRow - 1)) / perRow)
-  if (frame < 236 || (stacked && homes.length > 1 && most > 12)) return null
+  if (frame < 236 || (stacked && homes.length > 1 && maxGuests > 12)) return null
   const inner = frame - 12 - 24
   const cols = Math.max(1, Math.min(5, Math.floor(inner / 148)))
   const tanks = Math.min(3, Math.max(0, ...homes.map((home) => home.tanks.length)))
@@ -131,14 +131,14 @@ function namedPlan(homes: readonly Homed[], width: number): Plan | null {
     size: 15,
     foot: 12 + tanks * storageGaugeHeight + (stacked ? 12 : 4),
   }
-  return Math.ceil(most / cols) * plan.stepY <= 520 ? plan : null
+  return Math.ceil(maxGuests / cols) * plan.stepY <= 520 ? plan : null
 }
 
 function cellsPlan(nodes: number, width: number, perCell: number, step: number): Plan {
   const narrow = width < 640
   const gap = narrow ? 10 : width < 1000 ? 14 : 20
-  const least = narrow ? 72 : 82
-  const fit = Math.max(1, Math.floor((width + gap) / ((width < 1000 ? least : 120) + gap)))
+  const minWidth = narrow ? 72 : 82
+  const fit = Math.max(1, Math.floor((width + gap) / ((width < 1000 ? minWidth : 120) + gap)))
   const lines = Math.ceil(nodes / fit)
   const perRow = Math.max(1, Math.ceil(nodes / Math.max(1, lines)))
   const frame = Math.min(420, (width - gap * (perRow - 1)) / perRow)

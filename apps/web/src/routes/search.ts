@@ -1,12 +1,12 @@
 /** Builds a validator that keeps the named search parameters, as short strings, and ignores all others. */
 const pickedUpTo =
-  (most: number) =>
+  (maxLength: number) =>
   <Name extends string>(...names: readonly Name[]) =>
   (search: Record<string, unknown>): { [N in Name]?: string } => {
     const found: { [N in Name]?: string } = {}
     for (const name of names) {
       const value = search[name]
-      if (typeof value === 'string' && value !== '' && value.length <= most) found[name] = value
+      if (typeof value === 'string' && value !== '' && value.length <= maxLength) found[name] = value
     }
     return found
   }

@@ -10,7 +10,7 @@ const gib = 1024 ** 3
 
 export const driveKeyPattern = /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate|mp)\d+|rootfs)$/
 
-interface Wanted {
+interface NewDrive {
   readonly key: string
   readonly storage: string
   readonly size: string
@@ -18,7 +18,7 @@ interface Wanted {
   readonly importFrom: string | undefined
 }
 
-function wanted(key: string, value: string): Wanted | undefined {
+function parseNewDrive(key: string, value: string): NewDrive | undefined {
   const [first = '', ...options] = value.split(',')
   const [, storage, size] = /^(?:file=|volume=)?([a-zA-Z][\w.-]*):(\d+(?:\.\d+)?|cloudinit)$/.exec(first) ?? []
   const importFrom = options.find((part) => part.startsWith('import-from='))?.slice(12)
@@ -32,7 +32,7 @@ export function checkDrives(call: ApiCall, config: Config): void {
     if (!driveKeyPattern.test(key)) continue
     const text = String(value)
     const source = /import-from=([^,]+)/.exec(text)?.[1]
-    const newDrive = wanted(key, text)
+    const newDrive = parseNewDrive(key, text)
     if (source?.startsWith('/') && call.authid !== 'root@pam')
       throw serverError('Only root can pass arbitrary filesystem paths. at /usr/share/perl5/PVE/Storage.pm line 651.')
     if (source !== undefined && newDrive?.size !== '0')
@@ -43,7 +43,7 @@ export function checkDrives(call: ApiCall, config: Config): void {
   }
 }
 
-function checkStorage(call: ApiCall, newDrive: Wanted): void {
+function checkStorage(call: ApiCall, newDrive: NewDrive): void {
   const storage = call.world.storage(newDrive.storage)
   if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
   if (newDrive.size === 'cloudinit') return
@@ -78,7 +78,7 @@ export function allocateDrives(
 ): Config {
   const result: Config = {}
   for (const [key, value] of Object.entries(config)) {
-    const newDrive = driveKeyPattern.test(key) ? wanted(key, String(value)) : undefined
+    const newDrive = driveKeyPattern.test(key) ? parseNewDrive(key, String(value)) : undefined
     result[key] = newDrive ? allocate(call, { ...guest, config: { ...guest.config, ...result } }, newDrive, log) : value
   }
   return result
@@ -87,7 +87,7 @@ export function allocateDrives(
 function allocate(
   call: ApiCall,
   guest: Pick<Guest, 'vmid' | 'config' | 'type' | 'node'>,
-  newDrive: Wanted,
+  newDrive: NewDrive,
   log: (line: string) => void,
 ): string {
   const storage = call.world.storage(newDrive.storage)
@@ -141,7 +141,7 @@ function announce(
     throw new Error(`unable to create image: qemu-img: ${path}: Could not write qcow2 header: No space left on device`)
 }
 
-function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, newDrive: Wanted): string {
+function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, newDrive: NewDrive): string {
   const there = drivesOf(guest.config).find((drive) => isCloudInitVolume(drive.volid))
   if (there && there.key !== newDrive.key)
     throw serverError(`${newDrive.key} - cloud-init drive is already attached at '${there.key}'`)

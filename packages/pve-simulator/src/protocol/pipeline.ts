@@ -45,7 +45,7 @@ export async function handleRequest(world: World, entry: Node, request: Incoming
   }
 }
 
-interface Asked {
+interface ParsedRequest {
   readonly request: IncomingMessage
   readonly method: string
   readonly path: string
@@ -53,7 +53,7 @@ interface Asked {
   readonly seen: { authid: string; key: string }
 }
 
-async function handle(world: World, entry: Node, requested: Asked): Promise<ApiResponse> {
+async function handle(world: World, entry: Node, requested: ParsedRequest): Promise<ApiResponse> {
   const { request, method, path, seen } = requested
   const upload = isUpload(method, path)
   checkFraming(request, upload)

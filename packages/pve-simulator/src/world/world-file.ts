@@ -45,27 +45,31 @@ export function readWorldFile(
   // In full, because a long path would lose the name of the file.
   const file = JSON.stringify(path)
   const whole = parse(readText(path), file)
-  const tell = (problem: WorldFileError) => warn(`${file}: ${formatWorldFileError(problem)}`)
-  const envelope = check(Envelope, whole, file, tell)
+  const onWarning = (problem: WorldFileError) => warn(`${file}: ${formatWorldFileError(problem)}`)
+  const envelope = check(Envelope, whole, file, onWarning)
   const [major] = envelope.version.split('.')
   if (Number(major) !== format.major)
     throw new UsageError(
       `${file} has version ${envelope.version} of the format. This Steward reads ${format.major}.x: use ${Number(major) > format.major ? 'a newer' : 'an older'} one.`,
     )
-  const description = checkWorld(envelope.world, file, tell)
+  const description = checkWorld(envelope.world, file, onWarning)
   const played = pve ?? nearest(envelope.pve)
   if (played === undefined)
     throw new UsageError(
       `${file}: pve: ${envelope.pve} cannot be simulated. The simulated versions are ${pveVersions.join(', ')}; choose one with --pve.`,
     )
   if (pve === undefined && !`${envelope.pve}.`.startsWith(`${played}.`))
-    tell({ path: ['pve'], text: `${envelope.pve} is played as ${played}` })
+    onWarning({ path: ['pve'], text: `${envelope.pve} is played as ${played}` })
   return { name: nameOf(path, taken), pve: played, description }
 }
 
 /** Validates a world, and throws a UsageError that lists all errors. */
-export function checkWorld(world: unknown, file: string, tell: (problem: WorldFileError) => void): WorldDescription {
-  const description = check(World, world, file, tell)
+export function checkWorld(
+  world: unknown,
+  file: string,
+  onWarning: (problem: WorldFileError) => void,
+): WorldDescription {
+  const description = check(World, world, file, onWarning)
   complain(file, findBrokenReferences(description))
   return description
 }
@@ -97,14 +101,14 @@ function check<Schema extends z.ZodType>(
   schema: Schema,
   value: unknown,
   file: string,
-  tell: (problem: WorldFileError) => void,
+  onWarning: (problem: WorldFileError) => void,
 ): z.infer<Schema> {
   const first = schema.safeParse(value)
   if (first.success) return first.data
   for (const issue of first.error.issues) {
     if (issue.code !== 'unrecognized_keys') continue
     for (const key of issue.keys) {
-      tell({ path: [...issue.path, key], text: 'is not known to this release and was left out' })
+      onWarning({ path: [...issue.path, key], text: 'is not known to this release and was left out' })
       remove(value, [...issue.path, key])
     }
   }

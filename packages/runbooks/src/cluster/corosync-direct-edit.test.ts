@@ -31,7 +31,7 @@ test('once quorum is back, no further node gets the newer file and no corosync r
   const results = async (quorate: boolean) => {
     const pve = {
       cluster: { membership: async () => ({ quorate }) },
-      node: { printed: async () => ({ output: text }) },
+      node: { runCommand: async () => ({ output: text }) },
     }
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     const reader = pve as unknown as PveReader

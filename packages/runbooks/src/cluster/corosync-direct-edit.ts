@@ -44,12 +44,12 @@ export async function readDirectEdit(
   members: readonly MemberNow[],
   pve: PveReader,
 ): Promise<DirectEditReadings> {
-  const lives = await Promise.all(members.map(async ({ name }) => ({ name, life: await pve.node.life(name) })))
+  const lives = await Promise.all(members.map(async ({ name }) => ({ name, life: await pve.node.liveness(name) })))
   const reached = lives.filter(({ life }) => !seemsOff(life)).map(({ name }) => name)
   const running = await Promise.all(reached.map((node) => runningVersion(pve, node)))
   const [shared, ...own] = await Promise.all([
-    pve.node.printed({ name: 'corosync-read' }, reached[0]),
-    ...reached.map((node) => pve.node.printed({ name: 'corosync-read', local: true }, node)),
+    pve.node.runCommand({ name: 'corosync-read' }, reached[0]),
+    ...reached.map((node) => pve.node.runCommand({ name: 'corosync-read', local: true }, node)),
   ])
   const version =
     1 + Math.max(0, ...running, ...[shared, ...own].map((output) => corosyncConfigVersion(output?.output ?? '') || 0))
@@ -129,7 +129,7 @@ export function directEditSteps(
 }
 
 export const hasCorosyncText = async (pve: PveReader, node: string, text: string): Promise<boolean> =>
-  (await pve.node.printed({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
+  (await pve.node.runCommand({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
 
 /** Writes the file that corosync reads on this node. */
 export const writeLocalCorosyncStep = ({ node, digest }: { node: string; digest: string }, text: string): Step => ({

@@ -19,7 +19,7 @@ const running = (version: number, list: LinkedMember[] = members): Situation => 
 })
 /** The cluster's file is `shared`, and each node's own has the node's name. */
 const files = (texts: Record<string, string> = {}): Situation => ({
-  'node.printed': (command, node = 'alder') => {
+  'node.runCommand': (command, node = 'alder') => {
     const name = 'local' in command && command.local ? node : 'shared'
     return { node, status: 0, output: texts[name] ?? corosyncText, digest: digestOf(name) }
   },
@@ -63,7 +63,7 @@ testSteps('corosync-edit', move, [
     },
     'write copied stop-alder restart-beech restart-cedar restart-alder quorate',
   ],
-  ['its node is cut off', { ...cedarOff, 'node.life': 'online' }, `write write-cedar copied ${restarts}`],
+  ['its node is cut off', { ...cedarOff, 'node.liveness': 'online' }, `write write-cedar copied ${restarts}`],
 ])
 testWrite(
   'corosync-edit',
@@ -88,7 +88,7 @@ testSteps('corosync-edit', direct, [
   ['quorum is lost', {}, 'write-alder write-beech restart-alder restart-beech quorate share'],
   [
     'one node also lacks SSH access',
-    { 'node.printed': (_, node) => (node === 'beech' ? null : printed(corosyncText)) },
+    { 'node.runCommand': (_, node) => (node === 'beech' ? null : printed(corosyncText)) },
     'write quorate share',
   ],
 ])
@@ -118,7 +118,7 @@ testWrite('corosync-edit', 'share', direct, { sends: replaceShared(textOf(4)), d
 const repair: Situation = { input: { node: 'cedar' }, ...cedarOff, ...files() }
 testSteps('corosync-repair', repair, [
   ['both files can be read', {}, 'shared local restart'],
-  ['only the broken node answers', { 'node.printed': { ...printed(corosyncText), node: 'cedar' } }, 'copy'],
+  ['only the broken node answers', { 'node.runCommand': { ...printed(corosyncText), node: 'cedar' } }, 'copy'],
 ])
 testWrite('corosync-repair', 'shared', repair, { sends: replaceShared(textOf(4)), done: files({ shared: textOf(4) }) })
 testWrite('corosync-repair', 'local', repair, {

@@ -11,10 +11,10 @@ const editCedar = (changes: Partial<LinkedMember>): Situation => ({
   input: { members: members.map((member) => (member.name === 'cedar' ? { ...member, ...changes } : member)) },
 })
 
-const edit: Situation = { ...editCedar({ votes: 2 }), 'node.printed': printed(corosyncText) }
+const edit: Situation = { ...editCedar({ votes: 2 }), 'node.runCommand': printed(corosyncText) }
 const fileEdited: Row = [
   'the file is edited',
-  { 'node.printed': printed(`${corosyncText}# edited`) },
+  { 'node.runCommand': printed(`${corosyncText}# edited`) },
   'corosync.changed',
 ]
 
@@ -28,7 +28,7 @@ testChecks('corosync-edit', edit, [
   ['two members would share an address', editCedar({ links: { 0: '192.0.2.1' } }), 'corosync.twice'],
   ['a member would lose link 0', editCedar({ links: { 1: '192.0.2.3' } }), 'corosync.bare'],
   ['a member lacks its new address', editCedar({ links: { 0: '192.0.2.9' } }), 'corosync.foreign'],
-  ['the file cannot be parsed', { 'node.printed': printed('totem {') }, 'corosync.unread'],
+  ['the file cannot be parsed', { 'node.runCommand': printed('totem {') }, 'corosync.unread'],
 ])
 
 testChecks('corosync-edit', { ...edit, ...editCedar({ links: { 0: 'cedar.example' } }) }, [
@@ -39,11 +39,11 @@ testGuard('corosync-edit', 'write', edit, [
   noQuorum,
   fileEdited,
   ['quorum is unknown', { quorate: null }, 'check.quorum-lost'],
-  ['the file cannot be read', { 'node.printed': null }, 'corosync.changed'],
+  ['the file cannot be read', { 'node.runCommand': null }, 'corosync.changed'],
 ])
 
 const withoutQuorum: Situation = { ...edit, ...editCedar({}), quorate: false, cedar: { online: false } }
-const written: Situation = { 'node.printed': printed(editCorosync(corosyncText, members) ?? '') }
+const written: Situation = { 'node.runCommand': printed(editCorosync(corosyncText, members) ?? '') }
 
 testChecks('corosync-edit', withoutQuorum, [
   ['votes would change without quorum', editCedar({ votes: 0 }), 'corosync-alone.votes'],

@@ -100,7 +100,7 @@ export async function readCorosyncEdit(input: Input, pve: PveReader): Promise<Co
     pve.cluster.sharedVersion(),
     sideWithQuorum(pve),
   ])
-  const printed = await pve.node.printed({ name: 'corosync-read' }, node)
+  const printed = await pve.node.runCommand({ name: 'corosync-read' }, node)
   const members = membership?.members.map((member) => ({ ...member })) ?? null
   const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
   const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
@@ -256,7 +256,7 @@ async function unchanged(pve: PveReader, file: File | null): Promise<Translatabl
   const quorate = file ? await pve.cluster.quorate(file.at) : (await sideWithQuorum(pve)).quorate
   if (quorate !== true) return say('check.quorum-lost')
   if (!file) return null
-  const now = await pve.node.printed({ name: 'corosync-read' }, file.at)
+  const now = await pve.node.runCommand({ name: 'corosync-read' }, file.at)
   return now?.digest === file.digest ? null : say('corosync.changed')
 }
 

@@ -9,7 +9,7 @@ const fingerprint = Array(32).fill('AB').join(':')
 
 const common: Situation = {
   guest: null,
-  'node.clock': now,
+  'node.clockOffset': now,
   'node.reaches': true,
 }
 const newcomer: Situation = {
@@ -17,7 +17,7 @@ const newcomer: Situation = {
   'cluster.membership': null,
   'cluster.ownName': 'cedar',
   'node.service': 'stopped',
-  'node.filedElsewhere': [],
+  'node.configuredElsewhere': [],
 }
 
 /** Changes the node that joins, cedar, instead of the cluster. */
@@ -42,7 +42,7 @@ const withAddress = (address: string) =>
     'node.addresses': [{ address, prefix: 24, on: 'vmbr0', gateway: true, changes: false }],
   })
 
-const leftBehind = await readerFor({}).node.filedGuests('alder')
+const leftBehind = await readerFor({}).node.configuredGuests('alder')
 
 const join: Situation = {
   ...common,
@@ -50,7 +50,7 @@ const join: Situation = {
   input: { address: '192.0.2.3', fingerprint, password, clusterPassword: password },
   entry: { address: '192.0.2.1', port: 8006, fingerprint: 'AA' },
   cedar: null,
-  'node.leftGuests': [],
+  'node.leftoverGuests': [],
 }
 
 testChecks('cluster-join', join, [
@@ -79,12 +79,12 @@ testChecks('cluster-join', join, [
   ],
   ['it runs corosync', onNewcomer({ 'node.service': 'running' }), 'join.corosync'],
   ['a member has its name', onNewcomer({ 'cluster.ownName': 'Beech' }), 'join.name-taken'],
-  ['a former node of its name left guests', { 'node.leftGuests': ['web'] }, 'join.name-left'],
+  ['a former node of its name left guests', { 'node.leftoverGuests': ['web'] }, 'join.name-left'],
   ['it has guests', onNewcomer({ guest: { node: 'cedar' } }), 'join.guests'],
-  ['it has guests under another node’s name', onNewcomer({ 'node.filedElsewhere': leftBehind }), 'join.filed'],
+  ['it has guests under another node’s name', onNewcomer({ 'node.configuredElsewhere': leftBehind }), 'join.filed'],
   ['it has another major version', onNewcomer({ cedar: { version: '8.4.1' } }), 'join.version-major'],
-  ['its clock is 60 s ahead', onNewcomer({ 'node.clock': now + 60 }), null],
-  ['its clock is 61 s behind', onNewcomer({ 'node.clock': now - 61 }), 'join.clock'],
+  ['its clock is 60 s ahead', onNewcomer({ 'node.clockOffset': now + 60 }), null],
+  ['its clock is 61 s behind', onNewcomer({ 'node.clockOffset': now - 61 }), 'join.clock'],
   ['it cannot reach the cluster', onNewcomer({ 'node.reaches': false }), 'join.reach-not'],
   ['the cluster cannot reach it', { 'node.reaches': false }, 'join.reach-not'],
   ['it is in another network', withAddress('198.51.100.3'), 'join.link-missing'],

@@ -93,13 +93,15 @@ export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinRe
   const arrivals: Arrival[] = []
   for (const other of [input, ...input.others.map((line) => ({ ...input, ...parseNodeLine(line) }))]) {
     const taken = arrivals.flatMap(({ joining }) => joining?.luggage?.passengers.map(({ vmid }) => vmid) ?? [])
-    const there = await withWords(async () => readJoining(other, { pve, peer, members, taken }))
+    const there = await orErrorMessage(async () => readJoining(other, { pve, peer, members, taken }))
     const name = typeof there === 'string' ? null : there.name
     arrivals.push({
       joining: typeof there === 'string' ? null : there,
       away: typeof there === 'string' ? there : null,
       left:
-        name === null || members.some((member) => member.name === name) ? [] : [...(await pve.node.leftGuests(name))],
+        name === null || members.some((member) => member.name === name)
+          ? []
+          : [...(await pve.node.leftoverGuests(name))],
     })
   }
   const [first = { joining: null, away: null, left: [] }, ...others] = arrivals
@@ -117,7 +119,7 @@ export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinRe
 }
 
 /** The result, or PVE's reason for refusing. */
-async function withWords<Answer>(read: () => Promise<Answer>): Promise<Answer | string> {
+async function orErrorMessage<Answer>(read: () => Promise<Answer>): Promise<Answer | string> {
   try {
     return await read()
   } catch (error) {
@@ -139,7 +141,7 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
   return {
     name,
     version: await there.node.version(name),
-    ahead: peer ? (await there.node.clock(name)) - (await pve.node.clock(peer.name)) : 0,
+    ahead: peer ? (await there.node.clockOffset(name)) - (await pve.node.clockOffset(peer.name)) : 0,
     member: member?.name ?? null,
     former:
       member !== null && !members.some((candidate) => candidate.name === name) && remembers(member.members, members),
@@ -147,7 +149,7 @@ async function readJoining(input: JoinInput, { pve, peer, members, taken }: From
     addresses,
     inHostsFile: addressesInHostsFile((await there.get('/nodes/{node}/hosts', { node: name })).data, name),
     guests: (await there.node.guests(name)).map(({ vmid, name: guest }) => ({ vmid, name: guest })),
-    filed: (await there.node.filedElsewhere(name)).map(({ vmid }) => vmid),
+    filed: (await there.node.configuredElsewhere(name)).map(({ vmid }) => vmid),
     luggage: input.bring ? await readGuestsToMove({ joining: there, cluster: pve, node: name, taken }) : null,
     ...storages,
     settings: lostSettings(await readLocalSettings(there), await readLocalSettings(pve)),
@@ -203,7 +205,7 @@ async function tryPassword(
 ): Promise<JoinReadings['password']> {
   const { entry } = pve
   if (!entry || entry.fingerprint !== peer?.fingerprint) return null
-  const words = await withWords(async () => {
+  const words = await orErrorMessage(async () => {
     await pve.at({ stranger: { ...entry, user: 'root@pam', password: clusterPassword } })
     return null
   })

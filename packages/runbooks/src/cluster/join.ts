@@ -214,7 +214,7 @@ async function checkAllMembers(
   for (const { name } of members) {
     const against = await isMember(await pve.at({ node: name }), node).catch(async (error: unknown) => {
       // A member that has failed meanwhile must not keep the node's guests from being restored.
-      if (error instanceof PveUnreachable && (await pve.node.life(name)) !== 'online') return null
+      if (error instanceof PveUnreachable && (await pve.node.liveness(name)) !== 'online') return null
       throw error
     })
     if (against) return say('join.not-seen', { node, member: name })

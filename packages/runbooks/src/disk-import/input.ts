@@ -29,7 +29,7 @@ const ownerOf = (about: FormContext): GuestRow | null =>
 const versionOf = (about: FormContext) => about.nodes.find(({ name }) => name === nodeOf(about))?.version ?? null
 
 const bootOf = ({ inside }: FormContext) => (inside?.boots ? (inside.boots === 'uefi' ? 'uefi' : 'bios') : 'auto')
-const bootWords = { bios: 'import.boots-bios', uefi: 'import.boots-uefi', both: 'import.boots-both' } as const
+const bootLabels = { bios: 'import.boots-bios', uefi: 'import.boots-uefi', both: 'import.boots-both' } as const
 
 /** A field with this check is only optional while it is hidden. */
 const needed = (value: string) => (value === '' ? say('rule.choose') : null)
@@ -193,7 +193,7 @@ export const ImportInput = z
           why(_, about) {
             const system = systemIn(about)
             if (system) return say('import.as-needed', { name: system.name })
-            return about.inside?.boots ? say(bootWords[about.inside.boots]) : null
+            return about.inside?.boots ? say(bootLabels[about.inside.boots]) : null
           },
           remark(value, { inside }) {
             const other =

@@ -193,12 +193,12 @@ async function ofGuest({ of = 0, disk = '' }: ImportInput, pve: PveReader): Prom
 function placeToUnpack(
   source: string | undefined,
   storages: readonly StorageNow[],
-  wished: string | undefined,
+  requested: string | undefined,
 ): string | null {
   const fitting = storages.filter(
     (storage) => storage.active && isFileBasedStorage(storage.kind) && storage.content.includes('images'),
   )
   if (fitting.some(({ storage }) => storage === source)) return null
   const best = fitting.toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || compareNames(a.storage, b.storage))[0]
-  return (fitting.find(({ storage }) => storage === wished) ?? best)?.storage ?? null
+  return (fitting.find(({ storage }) => storage === requested) ?? best)?.storage ?? null
 }

@@ -73,7 +73,7 @@ test.each<[string, Act, Situation, string[]]>([
   [
     'starts a guest of an offline node',
     request('started'),
-    { alder: { online: false }, 'guest.filed': guest as never },
+    { alder: { online: false }, 'guest.configured': guest as never },
     ['power.start-unchecked'],
   ],
   ['keeps a guest off', request('stopped'), { guest: stopped }, []],

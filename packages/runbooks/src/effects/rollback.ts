@@ -123,6 +123,6 @@ async function listOnZfs({ traits, volume }: StoredDisk, node: string, pve: PveR
   // The name of a linked clone begins with its base.
   const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`
   if (traits?.kind !== 'zfspool' || !isDataset(dataset)) return null
-  const printed = await pve.node.printed({ name: 'zfs-snapshots', dataset }, node)
+  const printed = await pve.node.runCommand({ name: 'zfs-snapshots', dataset }, node)
   return printed?.status === 0 ? printed.output.split('\n').flatMap((line) => line.split('@')[1] ?? []) : null
 }

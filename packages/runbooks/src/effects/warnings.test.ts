@@ -118,13 +118,13 @@ testFindings(rollback, [
     {
       fast: { kind: 'zfspool' },
       config: { scsi0: 'fast:base-900-disk-0/vm-101-disk-0' },
-      'node.printed': (command) =>
+      'node.runCommand': (command) =>
         'dataset' in command && command.dataset === 'tank/vm-101-disk-0' ? printed('a@before\na@hourly') : null,
     },
     '!safety.zfs-newer',
   ],
   ['ZFS cannot be asked', { fast: { kind: 'zfspool' } }, 'safety.zfs-unlisted'],
-  ['ZFS has no newer snapshot', { fast: { kind: 'zfspool' }, 'node.printed': printed('tank/vm-101-disk-0@before') }],
+  ['ZFS has no newer snapshot', { fast: { kind: 'zfspool' }, 'node.runCommand': printed('tank/vm-101-disk-0@before') }],
   [
     'ZFS over iSCSI has a newer one',
     {

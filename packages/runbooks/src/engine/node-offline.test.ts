@@ -13,7 +13,7 @@ const away = () => {
 
 function openWith(life: () => Promise<NodeLiveness>, step: Partial<Step> = {}): Toy {
   const toy: Toy = openToy([toyStep(() => toy, 1, { act: setTo(1, true), ...step })])
-  toy.ports.proof = readerWith({ node: { life }, cluster: { nodes: async () => [] } })
+  toy.ports.proof = readerWith({ node: { liveness: life }, cluster: { nodes: async () => [] } })
   toy.answers.push(() => ({ kind: 'task', upid: 'UPID:a' }))
   toy.onTask = away
   return toy

@@ -38,7 +38,7 @@ async function isOffline(node: string, step: Step | undefined, { proof }: Engine
   if (at && 'stranger' in at) return false
   try {
     const pve = at && 'cluster' in at ? await proof.at(at) : proof
-    return (await pve.node.life(node)) !== 'online'
+    return (await pve.node.liveness(node)) !== 'online'
   } catch (error) {
     if (wasNeverSent(error)) return false
     throw error
@@ -63,6 +63,6 @@ export async function assertShellNodeOnline({
   const { node } = act
   if ((await proof.cluster.nodes()).some(({ name, online }) => name === node && online)) return
   // An upgrade restarts the cluster's services, while the node keeps answering.
-  const life = await proof.node.life(node)
+  const life = await proof.node.liveness(node)
   if (life !== 'online' && life !== 'answers') throw new PveUnreachable(`${node} is offline`, { node })
 }

@@ -24,7 +24,7 @@ export async function completeStep(
   record.outputs = { ...record.outputs, ...(await readOutputs(step, record, ports)) }
   const over = state === 'done' ? undoDefinitionOf(step)?.overwrites : undefined
   if (over) record.left = await over.now(ports.proof)
-  if (record.end?.outcome === 'warnings') tellWarnings(record, record.end)
+  if (record.end?.outcome === 'warnings') recordWarnings(record, record.end)
   record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
   // The step is marked as done last: a failed check is repeated, but a finished step is never checked again.
   updateStep(record, { state, proven: true, endedAt: ports.now() })
@@ -65,7 +65,7 @@ async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof
 }
 
 /** PVE counts the task as done, and its log has the warnings (docs/dev/pve-behaviour.md §4.3). */
-function tellWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void {
+function recordWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void {
   record.problem ??= say('engine.warnings', { count: warnings })
   record.words ??= words
 }

@@ -8,7 +8,7 @@ export type ExportablePlan = {
   runbook: string
   input: unknown
   steps: readonly PlannedStep[]
-  words: (said: TranslatableMessage) => string
+  translate: (said: TranslatableMessage) => string
   /** The current configurations of the guests that the plan copies or changes, by VMID. */
   configs: Readonly<Record<string, ConfigValues>>
 }
@@ -22,9 +22,9 @@ export const commentLine = (text: string): string => `# ${text.replaceAll(/[\p{C
 /** Manual steps become comments, because they happen on another system than the one that runs the script. */
 export const manualStepLines = (
   act: Extract<PlannedAction, { kind: 'person' }>,
-  texts: ExportInput['words'],
+  translate: ExportInput['translate'],
 ): string[] => [
-  commentLine(texts(act.says)),
+  commentLine(translate(act.says)),
   ...act.commands.flatMap(({ on, lines }) => lines.map((line) => commentLine(`${on}: ${line}`))),
 ]
 

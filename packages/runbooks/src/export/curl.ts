@@ -58,10 +58,10 @@ run() {
 const encode = `encode() { printf %s "$1" | od -An -v -tx1 | tr -d '\\n' | tr ' ' %; }`
 
 /** Exports a plan as API calls with curl and a token. Calls that need a ticket of root are marked. */
-export function toCurl({ title, steps, words }: ExportInput): ExportResult {
+export function toCurl({ title, steps, translate }: ExportInput): ExportResult {
   const lines = [
     '#!/bin/sh',
-    commentLine(words(title)),
+    commentLine(translate(title)),
     'set -eu',
     ...requireSecretsLines(steps),
     ...connectionSuffixes(steps).map((end) => `: "\${PVE_URL${end}:?}" "\${PVE_TOKEN${end}:?}"`),
@@ -69,7 +69,7 @@ export function toCurl({ title, steps, words }: ExportInput): ExportResult {
     ...(placeholdersOf(steps).length > 0 ? [encode] : []),
     ...(steps.some(({ before }) => before) ? ['read_config() { call GET "$1"; }', shellConfigGuard] : []),
     '',
-    ...steps.flatMap((step, at) => [...toLines(step, words), ...promptForOutputsLines(steps, at + 1), '']),
+    ...steps.flatMap((step, at) => [...toLines(step, translate), ...promptForOutputsLines(steps, at + 1), '']),
   ]
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
@@ -81,11 +81,11 @@ export function toCurl({ title, steps, words }: ExportInput): ExportResult {
   }
 }
 
-function toLines(step: ExportedStep, texts: ExportInput['words']): string[] {
+function toLines(step: ExportedStep, translate: ExportInput['translate']): string[] {
   const { title, act } = step
-  const head = commentLine(texts(title))
+  const head = commentLine(translate(title))
   if (act.kind === 'look') return [head]
-  if (act.kind === 'person') return [head, ...manualStepLines(act, texts)]
+  if (act.kind === 'person') return [head, ...manualStepLines(act, translate)]
   if (act.kind === 'shell') return [head, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
   const fields = parameterPairs(act).map(
     ([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${shellArgument(value)}`,

@@ -10,7 +10,7 @@ import { commandText } from '../channel/command-text.ts'
 import type { ExportInput } from './common.ts'
 import { exportPlan } from './export.ts'
 
-const words = ({ key, params = {} }: TranslatableMessage) => `${key} ${Object.values(params).join(' ')}`
+const translate = ({ key, params = {} }: TranslatableMessage) => `${key} ${Object.values(params).join(' ')}`
 /** A hostile guest name, also used in notes. */
 const hostile = `it's "x" $(touch /tmp/owned) \`id\` \${path.module} {{ lookup('pipe','id') }} %{ if true }\n- rm -rf /`
 
@@ -18,7 +18,7 @@ const planOf = (runbook: string, input: unknown, ...steps: PlannedStep[]): Expor
   runbook,
   input,
   steps,
-  words,
+  translate,
   configs: {},
   title: { key: 'title', params: { name: hostile } },
 })

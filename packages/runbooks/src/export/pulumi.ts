@@ -14,13 +14,13 @@ import { commonNotes, providerNotes } from './notes.ts'
  * Exports a plan as a program for Pulumi's provider `@muhlba91/pulumi-proxmoxve`, which reads PVE's address from its
  * own variables.
  */
-export function toPulumi({ title, steps, words, configs }: ExportInput): ExportResult {
+export function toPulumi({ title, steps, translate, configs }: ExportInput): ExportResult {
   const lasting = declaredStateOf(steps)
   const resources = lasting && providerResourcesOf(lasting, configs)
   if (!lasting || !resources) return { text: null, notes: [say('export.state-cannot')] }
   const { images, vms, secrets } = resources
   const lines = [
-    `// ${words(title).replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ')}`,
+    `// ${translate(title).replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ')}`,
     "import * as proxmox from '@muhlba91/pulumi-proxmoxve'",
     ...(secrets.length > 0
       ? ["import * as pulumi from '@pulumi/pulumi'", '', 'const config = new pulumi.Config()']

@@ -160,16 +160,16 @@ print("changed" if changed else "nothing to change")`
  * are made in order.
  */
 export function toPython(plan: ExportInput): ExportResult {
-  const { title, steps, words } = plan
+  const { title, steps, translate } = plan
   const lasting = declaredStateOf(steps)
   const lines = [
     '#!/usr/bin/env python3',
-    commentLine(words(title)),
+    commentLine(translate(title)),
     head + (!lasting && steps.some(({ before }) => before) ? asBefore : ''),
     ...secretsOf(steps).map((name) => `${name} = os.environ["${name}"]`),
     ...(lasting
       ? [dataOf(lasting), ensure]
-      : steps.flatMap((step, at) => [...callOf(step, words), ...askFor(steps, at)])),
+      : steps.flatMap((step, at) => [...callOf(step, translate), ...askFor(steps, at)])),
   ]
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
@@ -188,11 +188,11 @@ const askFor = (steps: readonly PlannedStep[], at: number): string[] =>
     (blank) => `${placeholderVariable(blank)} = input("${placeholderVariable(blank)}: ")`,
   )
 
-function callOf(step: ExportedStep, texts: ExportInput['words']): string[] {
+function callOf(step: ExportedStep, translate: ExportInput['translate']): string[] {
   const { title, act } = step
-  const about = ['', commentLine(texts(title))]
+  const about = ['', commentLine(translate(title))]
   if (act.kind === 'look') return about
-  if (act.kind === 'person') return [...about, ...manualStepLines(act, texts)]
+  if (act.kind === 'person') return [...about, ...manualStepLines(act, translate)]
   if (act.kind === 'shell') return [...about, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
   const path = sum(act.path, (name) => `quote(${name}, safe="")`)
   const verb = act.method.toLowerCase()

@@ -18,7 +18,7 @@ async function exported(form: ExportForm, [runbook, situation]: Request) {
   const configs = Object.fromEntries(
     [...guestsWrittenBy(plan.steps), ...vmsClonedBy(plan.steps)].map(({ vmid }) => [vmid, config]),
   )
-  return exportPlan(form, { ...plan, runbook, input, configs, words: ({ key }) => `${key}\nINJECTED` }).text ?? ''
+  return exportPlan(form, { ...plan, runbook, input, configs, translate: ({ key }) => `${key}\nINJECTED` }).text ?? ''
 }
 const playOf = async (request: Request) => parse(await exported('ansible', request), { logLevel: 'error' })[0]
 

@@ -42,20 +42,20 @@ const helper = `api() {
  * `pct`, which only know the guests of their own node; a plan for several nodes runs on any of them, because `pvesh`
  * forwards each call.
  */
-export function toShell({ title, steps, words }: ExportInput): ExportResult {
+export function toShell({ title, steps, translate }: ExportInput): ExportResult {
   const here = steps.filter((step) => connectionSuffix(step) === '')
   const sent = here.flatMap(({ act }) => (act.kind === 'look' || act.kind === 'person' ? [] : [act]))
   const nodes = new Set(sent.flatMap((act) => placeOf(act) ?? []))
   const [only] = nodes
   const own = nodes.size === 1 && only !== undefined ? only : null
   const body = steps.flatMap((step, at) => [
-    ...toLines(step, { words, own }),
+    ...toLines(step, { translate, own }),
     ...promptForOutputsLines(steps, at + 1),
     '',
   ])
   const lines = [
     '#!/bin/sh',
-    commentLine(words(title)),
+    commentLine(translate(title)),
     'set -eu',
     ...requireSecretsLines(steps),
     ...(own === null ? [] : [onlyOn(own)]),
@@ -77,11 +77,14 @@ const placeOf = (act: Sent): string | null => (act.kind === 'shell' ? act.node :
 const onlyOn = (node: string): string =>
   `[ "$(hostname -s)" = ${shellWord(node)} ] || { echo ${shellWord(`Run this on ${node}.`)} >&2; exit 1; }`
 
-function toLines(step: ExportedStep, { words, own }: Pick<ExportInput, 'words'> & { own: string | null }): string[] {
+function toLines(
+  step: ExportedStep,
+  { translate, own }: Pick<ExportInput, 'translate'> & { own: string | null },
+): string[] {
   const { title, act } = step
-  const head = commentLine(words(title))
+  const head = commentLine(translate(title))
   if (act.kind === 'look') return [head]
-  if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
+  if (act.kind === 'person') return [head, ...manualStepLines(act, translate)]
   const line = lineOf(act, own)
   // A shell only reaches its own cluster.
   return [head, ...(connectionSuffix(step) === '' ? withConfigGuard(step, line) : [commentLine(line)])]

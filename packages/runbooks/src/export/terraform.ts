@@ -23,14 +23,14 @@ export function toTerraform(plan: ExportInput): ExportResult {
 }
 
 /** Everything that a plan creates, complete enough for `terraform apply`. */
-function newResources({ title, steps, words, configs }: ExportInput): ExportResult | null {
+function newResources({ title, steps, translate, configs }: ExportInput): ExportResult | null {
   const lasting = declaredStateOf(steps)
   const resources = lasting && providerResourcesOf(lasting, configs)
   if (!lasting || !resources) return null
   const { images, vms, secrets } = resources
   const printBlock = (head: string, given: ProviderArguments) => [`${head} {`, ...bodyOf(given, '  '), '}', '']
   const lines = [
-    commentLine(words(title)),
+    commentLine(translate(title)),
     'terraform {',
     '  required_providers {',
     '    proxmox = {',
@@ -103,7 +103,7 @@ function partOfResource(plan: ExportInput): ExportResult {
   const { node, vmid } = place
   const name = `vm${vmid}`
   const lines = [
-    commentLine(plan.words(plan.title)),
+    commentLine(plan.translate(plan.title)),
     'import {',
     `  to = proxmox_virtual_environment_vm.${name}`,
     `  id = ${quoted(`${node}/${vmid}`)}`,

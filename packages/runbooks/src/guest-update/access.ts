@@ -35,9 +35,9 @@ export async function accessObstacle(guest: GuestNow, pve: PveReader): Promise<T
 }
 
 async function containerObstacle(node: string, pve: PveReader): Promise<TranslatableMessage | null> {
-  const enabled = await pve.node.printed({ name: 'guest-updates-enabled' }, node)
+  const enabled = await pve.node.runCommand({ name: 'guest-updates-enabled' }, node)
   if (enabled) return enabled.output.trim() === 'yes' ? null : say('guest-update.not-enabled', { node })
   // Every dispatcher knows this command, so an answer means that only the newer ones are missing.
-  const hasSsh = (await pve.node.printed({ name: 'dispatcher-digest' }, node)) !== null
+  const hasSsh = (await pve.node.runCommand({ name: 'dispatcher-digest' }, node)) !== null
   return say(hasSsh ? 'guest-update.old-dispatcher' : 'guest-update.no-ssh', { node })
 }

@@ -41,7 +41,7 @@ testChecks('guest-update', update('schedule'), [
 const container: Situation = {
   guest: { kind: 'lxc' },
   'guestUpdate.mayEnterContainers': true,
-  'node.printed': printed('yes'),
+  'node.runCommand': printed('yes'),
 }
 const notRoot: Row = [
   'the user may not enter containers',
@@ -51,7 +51,7 @@ const notRoot: Row = [
 
 testChecks('guest-update', { ...update('user'), ...container }, [
   notRoot,
-  ['the node does not allow it', { 'node.printed': printed('no') }, 'guest-update.not-enabled'],
+  ['the node does not allow it', { 'node.runCommand': printed('no') }, 'guest-update.not-enabled'],
 ])
 
 const byBackup: Situation = {

@@ -38,10 +38,10 @@ export const isEmptyBaseline = ({ units, ports, containers, webPage }: Baseline)
 
 /** Names what a check compares, shortened for one sentence. */
 export function describeBaseline({ units, ports, containers, webPage, network, webPorts = [] }: Baseline): string {
-  const group = (prefix: string, names: readonly (string | number)[], most: number) =>
+  const group = (prefix: string, names: readonly (string | number)[], maxNames: number) =>
     names.length === 0
       ? []
-      : `${prefix}${names.slice(0, most).join('/')}${names.length > most ? ` +${names.length - most}` : ''}`
+      : `${prefix}${names.slice(0, maxNames).join('/')}${names.length > maxNames ? ` +${names.length - maxNames}` : ''}`
   const [containerNames, httpPorts] = [containers.map(({ name }) => name), webPorts.map(({ port }) => port)]
   return [
     group('', units, 1),

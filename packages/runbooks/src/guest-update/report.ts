@@ -30,9 +30,9 @@ export const hasInstallEnded = (report: UpdateReport): boolean =>
 export const wasCutOff = ({ install, disturbedAt }: UpdateReport): boolean =>
   install?.state === 'cut-off' || (install?.state === 'failed' && disturbedAt !== undefined)
 
-export function joinSome(names: readonly string[], most = 8): string {
-  const some = names.slice(0, most).join(', ')
-  return names.length > most ? `${some} +${names.length - most}` : some
+export function joinSome(names: readonly string[], maxNames = 8): string {
+  const some = names.slice(0, maxNames).join(', ')
+  return names.length > maxNames ? `${some} +${names.length - maxNames}` : some
 }
 
 /** What the update broke, as last seen before any rollback. */

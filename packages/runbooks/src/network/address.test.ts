@@ -59,7 +59,7 @@ test.each([
   [90, {}],
   [40, armed],
 ])('the rollback comes after %i s, before any watchdog', async (seconds, ha) => {
-  const timer = { 'node.printed': printed(`state none\nfile ${'a'.repeat(64)}`) }
+  const timer = { 'node.runCommand': printed(`state none\nfile ${'a'.repeat(64)}`) }
   expect(await plannedSteps('network-apply', combine(apply, timer, ha))).toMatchObject([
     { act: { command: { seconds } } },
     {},

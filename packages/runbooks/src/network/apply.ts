@@ -125,7 +125,7 @@ export const networkApply = defineRunbook<Input, Readings>({
   async read({ node }, pve) {
     const network = await readNetwork(node, pve)
     const timer = network.online && network.changes !== null ? await readRollbackTimer(node, pve) : null
-    const side = network.online && changesExisting(network) ? await pve.node.side(node) : null
+    const side = network.online && changesExisting(network) ? await pve.node.partition(node) : null
     const hasHa = side !== null && side.ha.length > 0 && side.members.length > 1
     // A watchdog stays armed for a while after the last resource is gone.
     const isArmed =

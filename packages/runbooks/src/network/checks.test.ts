@@ -65,7 +65,7 @@ testChecks('network-put-back', { input: { node: 'alder', lines: { 'vmbr1.mtu': '
 
 const [digest, otherDigest] = ['a'.repeat(64), 'b'.repeat(64)]
 const timer = (state: string, current = digest): Situation => ({
-  'node.printed': printed(`state ${state}\nfile ${current}`),
+  'node.runCommand': printed(`state ${state}\nfile ${current}`),
 })
 
 const pending = (name: string) => network([], `@@ -1,0 +1,1 @@\n+iface ${name} inet manual\n`)
@@ -115,5 +115,5 @@ testGuard('network-apply', 'apply', { ...apply, atStep: timer(`waiting ${digest}
   ['the timer has less than a minute left', timer(`waiting ${digest} 59`), 'network.hold-over'],
   ['the timer is stopped', timer(`kept ${digest}`), 'network.hold-over'],
   ['the timer would restore another file', timer(`waiting ${otherDigest} 60`), 'network.hold-over'],
-  ['the timer cannot be read', { 'node.printed': null }, 'network.hold-over'],
+  ['the timer cannot be read', { 'node.runCommand': null }, 'network.hold-over'],
 ])

@@ -22,7 +22,7 @@ const readerOf = (prints: Prints, diff = changes): ReaderOverrides => ({
   },
   node: {
     network: async () => ({ interfaces: [], changes: diff, address: null, guests: {} }),
-    printed: async ({ name }: ShellCommand) => {
+    runCommand: async ({ name }: ShellCommand) => {
       const output = prints[name]
       return output === undefined ? null : { node, status: 0, output, digest }
     },
@@ -63,7 +63,7 @@ test('a change that the node has kept counts as kept, although another one is pe
   const step = keepNetworkStep({ node, digest, seconds: 90, isApplied: async () => false })
   const isKept = (state: string) => {
     const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
-    return step.isAlreadyDone?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
+    return step.isAlreadyDone?.(readerWith({ node: { runCommand: async () => ({ node, status: 0, output, digest }) } }))
   }
   expect(await isKept(`kept ${digest}`)).toBe(true)
   expect(await isKept('none')).toBe(false)
@@ -74,7 +74,7 @@ test('with HA, the plan says that the node may be reset before it returns', asyn
   const warns = async (diff: string, ha: { sid: string; node: string }[]) => {
     const members = [node, 'birch'].map((name) => ({ node: name, votes: 1 }))
     const pve = readerWith(readerOf({}, diff), {
-      node: { side: async () => ({ quorate: true, members, online: [node, 'birch'], ha }) },
+      node: { partition: async () => ({ quorate: true, members, online: [node, 'birch'], ha }) },
     })
     const readings = await networkApply.read({ node }, pve)
     return networkApply.checks({ node }, readings).some(({ id }) => id === 'watchdog')

@@ -22,11 +22,11 @@ export type RollbackTimer = { digest: string; waits: boolean } | 'old' | null
 export async function readRollbackTimer(node: string, pve: PveReader): Promise<RollbackTimer> {
   const held = await readNetworkRollbackState(node, pve)
   if (held) return { digest: held.file, waits: held.state === 'waiting' || held.state === 'returning' }
-  return (await pve.node.printed({ name: 'interfaces-read' }, node)) === null ? null : 'old'
+  return (await pve.node.runCommand({ name: 'interfaces-read' }, node)) === null ? null : 'old'
 }
 
 export async function readNetworkRollbackState(node: string, pve: PveReader): Promise<NetworkRollbackState | null> {
-  const printed = await pve.node.printed({ name: 'interfaces-held' }, node)
+  const printed = await pve.node.runCommand({ name: 'interfaces-held' }, node)
   return printed === null ? null : parseNetworkRollbackState(printed.output)
 }
 

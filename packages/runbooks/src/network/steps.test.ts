@@ -61,7 +61,7 @@ testChecks('network-put-back', { input: { node: 'alder', lines: { 'vmbr1.type': 
 
 const [former, next] = ['a'.repeat(64), 'b'.repeat(64)]
 const timer = (state: string, current = next): Situation => ({
-  'node.printed': printed(`state ${state}\nfile ${current}`),
+  'node.runCommand': printed(`state ${state}\nfile ${current}`),
 })
 const diff = (lines: string) => `--- a\n+++ b\n@@ -1,1 +1,2 @@\n${lines}\n`
 const jumbo = { autostart: 1, mtu: 9000 }
@@ -86,13 +86,13 @@ testWrite('network-apply', 'keep', apply, {
   done: { ...network(jumbo), ...timer(`kept ${former}`) },
   notDone: {
     'the timer runs': timer(`waiting ${former} 60`),
-    'the timer cannot be read': { 'node.printed': null },
+    'the timer cannot be read': { 'node.runCommand': null },
     'another change was kept': { ...network({}), ...timer(`kept ${next}`) },
   },
 })
 testUndo('network-apply', 'apply', apply, [
   ['the node is still reloading', timer(`returning ${former}`, former), 'is undone'],
-  ['the change has cut off SSH', { ...network(jumbo), 'node.printed': null }, 'is undone'],
+  ['the change has cut off SSH', { ...network(jumbo), 'node.runCommand': null }, 'is undone'],
 ])
 
 test.each([

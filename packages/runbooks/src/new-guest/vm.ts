@@ -183,8 +183,8 @@ const downloadOf = ({ from, url = '', checksum, node, source = '' }: Input): Dow
 
 /** The volume that PVE puts into the CD drive. */
 function isoOf(input: Input, { download }: Readings): string | Output<'volume'> | undefined {
-  const asked = downloadOf(input)
-  const place = asked && download && downloadLocation(asked, download)
+  const downloadInput = downloadOf(input)
+  const place = downloadInput && download && downloadLocation(downloadInput, download)
   return place ? downloadedVolume(place) : input.iso
 }
 
@@ -254,14 +254,14 @@ export const vmCreate = defineRunbook<Input, Readings>({
     { privilege: 'VM.Allocate' },
     (input, { download }) => {
       const { newid, storage, bridge, from, start } = input
-      const asked = downloadOf(input)
+      const downloadInput = downloadOf(input)
       return permissionsAtVmid(newid, [
         ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
         ...(from === 'nothing' ? [] : [{ path: '/vms', privilege: 'VM.Config.CDROM' }]),
         ...(start ? [{ path: '/vms', privilege: 'VM.PowerMgmt' }] : []),
         { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
         { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
-        ...(asked && download ? downloadPermissions(asked, download) : []),
+        ...(downloadInput && download ? downloadPermissions(downloadInput, download) : []),
       ])
     },
   ],
@@ -281,13 +281,13 @@ export const vmCreate = defineRunbook<Input, Readings>({
 const diskSlot = ({ system, drivers }: Input) => (system === 'linux' || drivers !== undefined ? 'scsi0' : 'sata0')
 
 function isoChecks(input: Input, { download }: Readings): RunCheck[] {
-  const asked = downloadOf(input)
-  if (!asked || !download) return []
-  const checks = downloadChecks(asked, download)
+  const downloadInput = downloadOf(input)
+  if (!downloadInput || !download) return []
+  const checks = downloadChecks(downloadInput, download)
   // Without a checksum it is not possible to compare the files; a user who downloads one by its name expects that file.
   return checks.map((check) =>
-    isThereAlready(download, asked) && check.id === 'there'
-      ? warn('there', say('new.iso-there', { file: download.file ?? '', storage: asked.storage }))
+    isThereAlready(download, downloadInput) && check.id === 'there'
+      ? warn('there', say('new.iso-there', { file: download.file ?? '', storage: downloadInput.storage }))
       : check,
   )
 }
@@ -296,8 +296,8 @@ const isThereAlready = ({ isThere }: DownloadReadings, { checksum }: DownloadInp
   isThere && checksum === undefined
 
 function isoSteps(input: Input, { download }: Readings, known: OutputLookup): Step[] {
-  const asked = downloadOf(input)
-  return asked && download ? downloadSteps(asked, download, known) : []
+  const downloadInput = downloadOf(input)
+  return downloadInput && download ? downloadSteps(downloadInput, download, known) : []
 }
 
 function drivesOf(input: Input, readings: Readings): Record<string, ActText> {

@@ -88,7 +88,7 @@ export function maintenanceModeStep({ node, on }: Input): Step {
     isAlreadyDone: isAsRequested,
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('maintenance.not-yet', { node })),
     abortReason: async (pve) =>
-      (await pve.node.life(node)) === 'online' ? null : say('engine.node-offline', { node }),
+      (await pve.node.liveness(node)) === 'online' ? null : say('engine.node-offline', { node }),
     waitSec: 60,
     undo: { notPossible: say(on ? 'maintenance.undo' : 'maintenance.undo-end') },
   }

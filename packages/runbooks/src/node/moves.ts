@@ -23,16 +23,16 @@ export async function findMoves(
   guests: readonly GuestNow[],
   nodes: readonly NodeNow[],
   pve: PveReader,
-  wished: MigrationTargets = {},
+  requested: MigrationTargets = {},
 ): Promise<GuestMove[]> {
   const free = new Map(nodes.map(({ name, memoryFree }) => [name, memoryFree ?? 0]))
-  const wishes = guests.map((guest) => {
-    const order = beginningWith(wished[guest.vmid], nodesByFreeMemory(free))
+  const candidates = guests.map((guest) => {
+    const order = beginningWith(requested[guest.vmid], nodesByFreeMemory(free))
     const [first] = order
     if (first !== undefined && guest.status === 'running') free.set(first, (free.get(first) ?? 0) - guest.memory)
     return { guest, order }
   })
-  return Promise.all(wishes.map(({ guest, order }) => findMove(guest, order, pve)))
+  return Promise.all(candidates.map(({ guest, order }) => findMove(guest, order, pve)))
 }
 
 /** HA uses ordinary migrations, so a guest that PVE would not migrate stays on its node in maintenance mode too. */

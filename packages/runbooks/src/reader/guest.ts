@@ -130,7 +130,7 @@ export type GuestReader = {
   lxcValues(guest: GuestLocation, key: string): Promise<readonly string[]>
   /** Volumes that a guest's configuration names. */
   disks(guest: GuestLocation): Promise<readonly ConfiguredDisk[]>
-  filed(vmid: number): Promise<ConfiguredGuest | null>
+  configured(vmid: number): Promise<ConfiguredGuest | null>
   /** A VM's number of vCPUs according to the configuration that was last read; null if none was. */
   vcpus(vmid: number): Promise<number | null>
   pool(vmid: number): Promise<string | null>

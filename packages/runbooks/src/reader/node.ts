@@ -71,16 +71,16 @@ export type ClusterPartition = {
 export type NodeReader = {
   /** PVE's release, e.g. "9.2.1". */
   version(node: string): Promise<string | null>
-  life(node: string): Promise<NodeLiveness>
+  liveness(node: string): Promise<NodeLiveness>
   /** Seconds since the node was started; null when it does not answer. */
   uptime(node: string): Promise<number | null>
   /** By how many seconds the node's clock is ahead of Steward's. */
-  clock(node: string): Promise<number>
+  clockOffset(node: string): Promise<number>
   /** Devices and mappings that a VM can use and the user may see. */
   devices(node: string): Promise<readonly PassthroughDevice[]>
   /** The cluster as the node sees it; null while it does not answer. */
-  side(node: string): Promise<ClusterPartition | null>
-  mentions(node: string): Promise<NodeReferences>
+  partition(node: string): Promise<ClusterPartition | null>
+  references(node: string): Promise<NodeReferences>
 
   /** Running tasks of everybody whose tasks the user may see. */
   activeTasks(node: string): Promise<readonly LiveTask[]>
@@ -88,7 +88,7 @@ export type NodeReader = {
   /** The last error in a service's journal, or else its last line; null when it cannot be read. */
   lastLogLine(node: string, service: PveService): Promise<string | null>
   /** Runs a read-only command over SSH, on that node or on the first that answers; null without SSH access. */
-  printed(command: ShellCommand, node?: string): Promise<CommandOutput | null>
+  runCommand(command: ShellCommand, node?: string): Promise<CommandOutput | null>
 
   /** The available updates, according to the package lists that the node fetched last. */
   updates(node: string): Promise<readonly UpdateNow[]>
@@ -117,9 +117,9 @@ export type NodeReader = {
   /** A node's guests, without those that the user may not see. */
   guests(node: string): Promise<readonly GuestNow[]>
   /** Guests whose configuration is in the node's directory of /etc/pve, without those that the user may not see. */
-  filedGuests(node: string): Promise<readonly ConfiguredGuest[]>
+  configuredGuests(node: string): Promise<readonly ConfiguredGuest[]>
   /** Guests whose configuration is in the directory of any other node. */
-  filedElsewhere(node: string): Promise<readonly ConfiguredGuest[]>
+  configuredElsewhere(node: string): Promise<readonly ConfiguredGuest[]>
   /** Names of guests whose configuration is below a node's name, even if no such node is a member. */
-  leftGuests(node: string): Promise<readonly string[]>
+  leftoverGuests(node: string): Promise<readonly string[]>
 }

@@ -7,12 +7,12 @@ import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/table
 const failed = (input: object): Situation => ({ input: { ...input }, alder: { online: false } })
 
 const alive: Row[] = [
-  ['the node is online', { 'node.life': 'online' }, 'off.online'],
-  ['the node is cut off but answers', { 'node.life': 'answers' }, 'off.answers'],
+  ['the node is online', { 'node.liveness': 'online' }, 'off.online'],
+  ['the node is cut off but answers', { 'node.liveness': 'answers' }, 'off.answers'],
 ]
 const returns: Row[] = [
-  ['the node comes back', { 'node.life': 'online' }, 'off.back'],
-  ['the node answers, though cut off', { 'node.life': 'answers' }, 'off.back-alone'],
+  ['the node comes back', { 'node.liveness': 'online' }, 'off.back'],
+  ['the node answers, though cut off', { 'node.liveness': 'answers' }, 'off.back-alone'],
 ]
 const targetRows: Row[] = [
   noGuest,
@@ -88,10 +88,10 @@ testGuard('guest-discard', 'destroy', { ...discard, atStep: { guest: { node: 'be
 
 const minority: Situation = { ...failed({ node: 'beech' }), cedar: { online: false }, quorate: false }
 const secondNode = (life: 'online' | 'answers'): Situation => ({
-  'node.life': (node) => (node === 'cedar' ? life : 'silent'),
+  'node.liveness': (node) => (node === 'cedar' ? life : 'silent'),
 })
 
-const noSide: Row = ['the remaining node does not answer', { 'node.side': null }, 'expected.silent']
+const noSide: Row = ['the remaining node does not answer', { 'node.partition': null }, 'expected.silent']
 
 testChecks('cluster-expected', minority, [
   noSide,
@@ -104,7 +104,7 @@ testGuard('cluster-expected', 'expected', minority, [
   noSide,
   ...returns,
   ['one of the missing nodes answers', secondNode('answers'), 'off.back-alone'],
-  ['the node sees another member', { cedar: { online: true }, 'node.life': 'silent' }, 'expected.changed'],
+  ['the node sees another member', { cedar: { online: true }, 'node.liveness': 'silent' }, 'expected.changed'],
 ])
 
 const mentions = {
@@ -116,14 +116,14 @@ const mentions = {
   rules: [],
   groups: [],
 }
-const removal: Situation = { ...failed({ node: 'alder' }), 'node.mentions': mentions }
+const removal: Situation = { ...failed({ node: 'alder' }), 'node.references': mentions }
 const noMember: Row = ['the node is no member', { alder: null }, 'remove.no-member']
 
 testChecks('node-remove', removal, [
   noQuorum,
   noMember,
   ...alive,
-  ['HA still has guests there', { 'node.mentions': { ...mentions, services: ['vm:101'] } }, 'remove.ha'],
+  ['HA still has guests there', { 'node.references': { ...mentions, services: ['vm:101'] } }, 'remove.ha'],
 ])
 
 testGuard('node-remove', 'replication-101-0', removal, returns)
@@ -144,13 +144,17 @@ testChecks('node-folder-remove', directory, [
   isMember,
   ...alive,
   ['the members are unknown', { 'cluster.membership': null }, 'folder.member'],
-  ['there is no directory', { 'node.printed': printed('there is no folder') }, 'folder.none'],
+  ['there is no directory', { 'node.runCommand': printed('there is no folder') }, 'folder.none'],
   ['nothing shows that there is one', { guest: null }, 'folder.unseen'],
 ])
 
 testGuard('node-folder-remove', 'remove', directory, [isMember, ...returns])
 
-const repair: Situation = { input: { node: 'cedar' }, cedar: { online: false }, 'node.printed': printed(corosyncText) }
+const repair: Situation = {
+  input: { node: 'cedar' },
+  cedar: { online: false },
+  'node.runCommand': printed(corosyncText),
+}
 const moved = { address: '192.0.2.9', prefix: 24, on: 'vmbr0', gateway: true, changes: false }
 
 testChecks('corosync-repair', repair, [
@@ -158,7 +162,7 @@ testChecks('corosync-repair', repair, [
   ['the node is no member', { cedar: null }, 'remove.no-member'],
   ['the node is online', { cedar: { online: true } }, 'off.online'],
   ['no other node is online', { alder: { online: false }, beech: { online: false } }, 'corosync-repair.nobody'],
-  ['the file cannot be parsed', { 'node.printed': printed('totem {') }, 'corosync.unread'],
+  ['the file cannot be parsed', { 'node.runCommand': printed('totem {') }, 'corosync.unread'],
   ['the node has none of its links’ addresses', { 'node.addresses': [moved] }, 'corosync-repair.foreign'],
 ])
 
@@ -166,11 +170,11 @@ for (const step of ['shared', 'local'])
   testGuard('corosync-repair', step, repair, [['the node comes back', { cedar: { online: true } }, 'off.back']])
 
 const repaired = editCorosync(corosyncText, (await readerFor({}).cluster.membership())?.members ?? []) ?? ''
-testGuard('corosync-repair', 'restart', { ...repair, atStep: { 'node.printed': printed(repaired) } }, [
+testGuard('corosync-repair', 'restart', { ...repair, atStep: { 'node.runCommand': printed(repaired) } }, [
   [
     'only the other nodes have the new file',
-    { 'node.printed': (_, node) => printed(node === 'cedar' ? corosyncText : repaired) },
+    { 'node.runCommand': (_, node) => printed(node === 'cedar' ? corosyncText : repaired) },
     'corosync.changed',
   ],
-  ['the node has the old file again', { 'node.printed': printed(corosyncText) }, 'corosync.changed'],
+  ['the node has the old file again', { 'node.runCommand': printed(corosyncText) }, 'corosync.changed'],
 ])

@@ -62,8 +62,8 @@ export const corosyncRepair = defineRunbook<Input, Readings>({
 
 async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
   const [shared, own] = await Promise.all([
-    pve.node.printed({ name: 'corosync-read' }),
-    pve.node.printed({ name: 'corosync-read', local: true }, node),
+    pve.node.runCommand({ name: 'corosync-read' }),
+    pve.node.runCommand({ name: 'corosync-read', local: true }, node),
   ])
   if (shared?.status !== 0 || shared.node === node || !own || needsEditByHand(shared.output)) return null
   return { at: shared.node, digest: shared.digest, text: shared.output, own: own.status === 0 ? own.digest : 'none' }
@@ -124,7 +124,7 @@ function bySsh({ node }: Input, { at, digest, text, own }: Files, members: Membe
   const content = editCorosync(text, members)
   if (content === null) return []
   const hasNewText = async (pve: PveReader, local: boolean) =>
-    (await pve.node.printed({ name: 'corosync-read', local }, local ? node : at))?.output.trim() === content.trim()
+    (await pve.node.runCommand({ name: 'corosync-read', local }, local ? node : at))?.output.trim() === content.trim()
   const write = (id: string, local: boolean, act: Step['act'], title: TranslatableMessage): Step => ({
     id,
     title,

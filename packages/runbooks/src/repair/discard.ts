@@ -50,9 +50,9 @@ export const guestDiscard = defineRunbook<Input, Readings>({
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, by }, pve) {
-    const guest = await pve.guest.filed(vmid)
+    const guest = await pve.guest.configured(vmid)
     const [life, quorate, leaves] = await Promise.all([
-      guest ? pve.node.life(guest.node) : ('silent' as const),
+      guest ? pve.node.liveness(guest.node) : ('silent' as const),
       pve.cluster.quorate(by),
       guest ? isLastGuestOfRemovedNode(pve, guest) : false,
     ])

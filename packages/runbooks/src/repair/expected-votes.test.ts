@@ -11,7 +11,7 @@ async function planFor({ online, members = 3, device }: World) {
     ha: [],
   }
   const pve = {
-    node: { side: async () => side, life: async () => 'silent', filedGuests: async () => [] },
+    node: { partition: async () => side, liveness: async () => 'silent', configuredGuests: async () => [] },
     storage: { on: async () => [] },
     cluster: {
       nodes: async () => [],

@@ -35,15 +35,15 @@ export const clusterExpected = defineRunbook<Input, Readings>({
   input: Input,
   subject: () => membershipLock,
   async read({ node }, pve) {
-    const side = await pve.node.side(node)
+    const side = await pve.node.partition(node)
     if (!side) return { side, missing: [], votes: 0, shared: [], inMaintenance: null, movable: [] }
     const gone = missingFrom(side)
     const [lives, device, storages, nodes, guests] = await Promise.all([
-      Promise.all(gone.map((name) => pve.node.life(name))),
+      Promise.all(gone.map((name) => pve.node.liveness(name))),
       votesOfDevice(pve, node, side),
       pve.storage.on(node),
       pve.cluster.nodes(),
-      Promise.all(gone.map((name) => pve.node.filedGuests(name))),
+      Promise.all(gone.map((name) => pve.node.configuredGuests(name))),
     ])
     const shared = storages.filter((storage) => storage.shared).map(({ storage }) => storage)
     return {
@@ -142,7 +142,7 @@ export function expectedStep(
   planned: ClusterPartition,
 ): Step {
   const gone = missing.map((other) => other.node)
-  const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
+  const decides = async (pve: PveReader) => (await pve.node.partition(node))?.quorate === true
   return {
     id: 'expected',
     title: say('expected.step', { count: votes }),
@@ -165,7 +165,7 @@ function watchStep({ node }: Input, { online }: ClusterPartition): Step {
     id: 'watch',
     title: say('expected.watch'),
     act: null,
-    verify: async (pve) => ((await pve.node.side(node))?.quorate ? null : say('expected.still-none')),
+    verify: async (pve) => ((await pve.node.partition(node))?.quorate ? null : say('expected.still-none')),
     undo: 'nothing-to-undo',
     remark: () => Promise.resolve(say('expected.after', { nodes: online.join(', ') })),
   }
@@ -173,7 +173,7 @@ function watchStep({ node }: Input, { online }: ClusterPartition): Step {
 
 /** The expected votes depend on the nodes that are online, and are wrong if one has left or returned since. */
 async function sameSide(pve: PveReader, node: string, planned: ClusterPartition): Promise<TranslatableMessage | null> {
-  const now = await pve.node.side(node)
+  const now = await pve.node.partition(node)
   if (!now) return say('expected.silent', { node })
   return now.online.toSorted().join() === planned.online.toSorted().join() ? null : say('expected.changed')
 }

@@ -61,10 +61,10 @@ const setState = ({ kind, vmid }: GuestNow, state: string) => {
 /** HA does not recover a guest in its error state from a failed node, until that state is cleared. */
 async function onOfflineNode(pve: PveReader, vmid: number): Promise<GuestNow | null> {
   const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
-  const filed = offline.length === 0 ? null : await pve.guest.filed(vmid)
+  const filed = offline.length === 0 ? null : await pve.guest.configured(vmid)
   if (!filed || !offline.some(({ name }) => name === filed.node)) return null
   // A node whose statistics have stopped still answers.
-  return seemsOff(await pve.node.life(filed.node)) ? guestOnTarget(filed, filed.node) : null
+  return seemsOff(await pve.node.liveness(filed.node)) ? guestOnTarget(filed, filed.node) : null
 }
 const find = async (pve: PveReader, vmid: number) => (await onOfflineNode(pve, vmid)) ?? pve.guest.find(vmid)
 const stateOf = async (pve: PveReader, vmid: number) => (await find(pve, vmid))?.ha.state ?? null

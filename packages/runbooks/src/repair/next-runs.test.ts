@@ -9,7 +9,15 @@ const situations: Record<'cluster-expected' | 'node-remove', Situation> = {
   'node-remove': {
     input: { node: 'alder' },
     alder: off,
-    'node.mentions': { replications: [], storages: [], backups: [], rules: [], groups: [], services: [], orphans: [] },
+    'node.references': {
+      replications: [],
+      storages: [],
+      backups: [],
+      rules: [],
+      groups: [],
+      services: [],
+      orphans: [],
+    },
   },
 }
 const shared = { fast: { shared: true } }

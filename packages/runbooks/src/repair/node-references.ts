@@ -8,7 +8,9 @@ import type { Step } from '../step.ts'
 export function removeNodeReferenceSteps(node: string, references: NodeReferences): Step[] {
   function step(list: 'replication' | 'storage' | 'backup' | 'rule' | 'group', id: string, act: PveAct): Step {
     const isNamed = async (pve: PveReader) =>
-      (await pve.node.mentions(node))[`${list}s`].some((entry) => (typeof entry === 'string' ? entry : entry.id) === id)
+      (await pve.node.references(node))[`${list}s`].some(
+        (entry) => (typeof entry === 'string' ? entry : entry.id) === id,
+      )
     return {
       id: `${list}-${id}`,
       title: say(list === 'storage' && act.method === 'DELETE' ? 'remove.storage-only' : `remove.${list}`, { id }),

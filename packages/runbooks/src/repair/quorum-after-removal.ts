@@ -26,7 +26,7 @@ export async function readMinority(
   const votes = votesOf(side) + device
   const total = side.members.reduce((sum, member) => sum + (member.node === removed ? 0 : member.votes), device)
   if (votes > total / 2) return null
-  const missing = await Promise.all(others.map(async (node) => ({ node, life: await pve.node.life(node) })))
+  const missing = await Promise.all(others.map(async (node) => ({ node, life: await pve.node.liveness(node) })))
   return { side: { ...side }, votes, missing }
 }
 
@@ -46,7 +46,7 @@ export function restoreQuorumSteps(minority: Minority): Step[] {
     id: 'reload',
     title: say('remove.reload'),
     act: null,
-    verify: async (pve) => ((await pve.node.side(node))?.quorate === false ? null : say('remove.still-quorate')),
+    verify: async (pve) => ((await pve.node.partition(node))?.quorate === false ? null : say('remove.still-quorate')),
     optional: true,
     undo: 'nothing-to-undo',
   }

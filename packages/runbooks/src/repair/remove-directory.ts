@@ -43,10 +43,10 @@ export const nodeDirectoryRemove = defineRunbook<Input, Readings>({
     const [membership, quorate, life, folder, keys, left] = await Promise.all([
       pve.cluster.membership(),
       pve.cluster.quorate(),
-      pve.node.life(node),
+      pve.node.liveness(node),
       readFolder(pve, node),
       readKeys(pve, node),
-      pve.node.filedGuests(node),
+      pve.node.configuredGuests(node),
     ])
     return {
       isMember: membership?.members.some(({ name }) => name === node) ?? true,
@@ -78,7 +78,7 @@ export const nodeDirectoryRemove = defineRunbook<Input, Readings>({
 })
 
 async function readFolder(pve: PveReader, node: string): Promise<Folder | null> {
-  const printed = await pve.node.printed({ name: 'ghost-list', node })
+  const printed = await pve.node.runCommand({ name: 'ghost-list', node })
   if (!printed) return null
   const { node: at, output } = printed
   if (/there is no folder/.test(output)) return { at, files: [], digest: null }
@@ -88,7 +88,7 @@ async function readFolder(pve: PveReader, node: string): Promise<Folder | null> 
 }
 
 async function readKeys(pve: PveReader, node: string): Promise<number | null> {
-  const printed = await pve.node.printed({ name: 'ghost-keys', node })
+  const printed = await pve.node.runCommand({ name: 'ghost-keys', node })
   return printed?.status === 0 ? printed.output.split('\n').filter((line) => line.includes(' root@')).length : null
 }
 
@@ -110,7 +110,7 @@ function checksFor({ node }: Input, { isMember, quorate, life, folder, keys, lef
 
 function removeStep({ node }: Input, { folder }: Readings): Step {
   const isRemoved = async (pve: PveReader) =>
-    folder ? (await readFolder(pve, node))?.digest === null : (await pve.node.filedGuests(node)).length === 0
+    folder ? (await readFolder(pve, node))?.digest === null : (await pve.node.configuredGuests(node)).length === 0
   return {
     id: 'remove',
     title: say('folder.step', { node }),

@@ -46,13 +46,13 @@ export const nodeRemove = defineRunbook<Input, Readings>({
     const [membership, quorate, life, mentions, left, qdevice] = await Promise.all([
       pve.cluster.membership(),
       pve.cluster.quorate(),
-      pve.node.life(node),
-      pve.node.mentions(node),
-      pve.node.filedGuests(node),
+      pve.node.liveness(node),
+      pve.node.references(node),
+      pve.node.configuredGuests(node),
       pve.cluster.qdevice(),
     ])
     const other = membership?.members.find(({ online }) => online)
-    const side = other ? await pve.node.side(other.name) : null
+    const side = other ? await pve.node.partition(other.name) : null
     // These only select the next steps, so a storage that does not answer must not prevent the removal.
     const withoutDisks = await findWithoutDisks(pve, left, membership?.members ?? []).catch(() => [])
     const withoutBackup: number[] = []
@@ -220,7 +220,7 @@ function mentionedStep(node: string): Step {
     title: say('remove.lists', { node }),
     act: null,
     async verify(pve): Promise<TranslatableMessage | null> {
-      const found = removeNodeReferenceSteps(node, await pve.node.mentions(node))
+      const found = removeNodeReferenceSteps(node, await pve.node.references(node))
       return found[0] ? say('remove.mentioned', { node, count: found.length }) : null
     },
     undo: 'nothing-to-undo',

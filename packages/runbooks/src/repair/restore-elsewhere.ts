@@ -70,7 +70,7 @@ export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
   ],
   async read({ vmid, target: name, storage: to }, pve) {
     const [guest, nodes, quorate, newid] = await Promise.all([
-      pve.guest.filed(vmid),
+      pve.guest.configured(vmid),
       pve.cluster.nodes(),
       pve.cluster.quorate(name),
       pve.cluster.freeVmid(),

@@ -34,8 +34,8 @@ export const nodeStartElsewhere = defineRunbook<Input, Readings>({
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node }, pve) => ({
-    life: await pve.node.life(node),
-    left: (await pve.node.filedGuests(node))
+    life: await pve.node.liveness(node),
+    left: (await pve.node.configuredGuests(node))
       .filter(({ ran, template, ha }) => ran !== true && !template && !ha.managed)
       .map(({ vmid, name, ran }) => ({ vmid, name, ran })),
   }),

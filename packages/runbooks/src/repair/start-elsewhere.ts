@@ -112,13 +112,13 @@ export async function isLastGuestOfRemovedNode(pve: PveReader, { node: from }: C
   return (
     members !== undefined &&
     !members.some(({ name }) => name === from) &&
-    (await pve.node.filedGuests(from)).length === 1
+    (await pve.node.configuredGuests(from)).length === 1
   )
 }
 
 async function readForStart({ vmid, target: name }: Input, pve: PveReader): Promise<Readings> {
   const [guest, nodes, quorate] = await Promise.all([
-    pve.guest.filed(vmid),
+    pve.guest.configured(vmid),
     pve.cluster.nodes(),
     pve.cluster.quorate(name),
   ])
@@ -135,7 +135,7 @@ async function readForStart({ vmid, target: name }: Input, pve: PveReader): Prom
       leavesFolder: false,
     }
   const [life, missing, replicas, leaves, storages] = await Promise.all([
-    pve.node.life(guest.node),
+    pve.node.liveness(guest.node),
     guest.disks && missingOn(pve, guest, { node: name, disks: guest.disks }),
     pve.guest.replicas(vmid),
     isLastGuestOfRemovedNode(pve, guest),
@@ -256,7 +256,7 @@ export const guestOnTarget = (guest: ConfiguredGuest, target: string): GuestNow 
 
 /** The step that assigns a guest of a node that is off to another node. */
 export function moveConfigStep({ vmid, kind, node: from, name }: ConfiguredGuest, target: string): Step {
-  const isThere = async (pve: PveReader) => (await pve.guest.filed(vmid))?.node === target
+  const isThere = async (pve: PveReader) => (await pve.guest.configured(vmid))?.node === target
   return {
     id: 'move',
     title: say('elsewhere.move', { name, target }),
@@ -266,7 +266,7 @@ export function moveConfigStep({ vmid, kind, node: from, name }: ConfiguredGuest
     // Asking a node that is off takes seconds, in which the user may already run the command from the plan.
     guard: async (pve) => (await nodeBackReason(pve, [from])) ?? stillFiled(pve, vmid, [from, target]),
     verify: async (pve) => ((await isThere(pve)) ? null : say('elsewhere.not-moved', { node: from })),
-    isUnchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
+    isUnchanged: async (pve) => (await pve.guest.configured(vmid))?.node === from,
     undo: { notPossible: say('elsewhere.undo', { node: from }) },
   }
 }
@@ -280,18 +280,18 @@ function moveBack({ vmid, kind, node: home, name }: ConfiguredGuest, target: str
     says,
     act: () => ({ kind: 'person', says, commands: [onNodes([target], [`${isStopped} && ${move}`])] }),
     async guard(pve) {
-      if ((await pve.guest.filed(vmid))?.node === home) return null
+      if ((await pve.guest.configured(vmid))?.node === home) return null
       const now = await pve.guest.find(vmid)
       return now?.node === target && now.status === 'stopped' ? null : say('elsewhere.undo', { node: home })
     },
     verify: async (pve) =>
-      (await pve.guest.filed(vmid))?.node === home ? null : say('elsewhere.not-moved', { node: target }),
+      (await pve.guest.configured(vmid))?.node === home ? null : say('elsewhere.not-moved', { node: target }),
     untilDone: true,
   }
 }
 
 async function stillFiled(pve: PveReader, vmid: number, nodes: readonly string[]): Promise<TranslatableMessage | null> {
-  const now = await pve.guest.filed(vmid)
+  const now = await pve.guest.configured(vmid)
   if (!now) return say('power.gone')
   return nodes.includes(now.node) ? null : say('power.moved', { node: now.node })
 }

@@ -41,7 +41,7 @@ testSteps('guest-discard', failed({ vmid: 101, by: 'beech' }), [
 ])
 
 const mentions = (found: object): Situation => ({
-  'node.mentions': {
+  'node.references': {
     replications: [],
     storages: [],
     backups: [],

@@ -15,7 +15,7 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
   subject: ({ node }) => ({ kind: 'node', id: node }),
   // The wait for a node that stays off must not hold up the recovery of its guests.
   locksNothing: true,
-  read: async ({ node }, pve) => ({ life: await pve.node.life(node) }),
+  read: async ({ node }, pve) => ({ life: await pve.node.liveness(node) }),
   title: (input) => say('wake.title', input),
   checks: ({ node }, { life }) => [
     life === 'silent' ? ok('off', say('wake.silent', { node })) : block('off', say(`off.${life}`, { node })),
@@ -26,8 +26,8 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLivenes
       title: say('wake.step', { node }),
       // Another node sends the packet.
       act: pveAct('POST /nodes/{node}/wakeonlan', { path: { node }, node: null }),
-      verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
-      isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
+      verify: async (pve) => ((await pve.node.liveness(node)) === 'online' ? null : say('wake.not-yet', { node })),
+      isUnchanged: async (pve) => (await pve.node.liveness(node)) === 'silent',
       explainFailure: ({ words }) => (/no wake on LAN MAC/i.test(words) ? say('wake.no-address', { node }) : null),
       waitSec: 600,
       undo: 'nothing-to-undo',

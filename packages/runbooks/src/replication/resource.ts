@@ -27,7 +27,7 @@ export const jobFields = {
 
 export async function readJobContext(vmid: number, pve: PveReader) {
   // From the cluster's files, so that the jobs of an offline node can be edited too.
-  const [guest, nodes] = await Promise.all([pve.guest.filed(vmid), pve.cluster.nodes()])
+  const [guest, nodes] = await Promise.all([pve.guest.configured(vmid), pve.cluster.nodes()])
   const version = nodes.find(({ name }) => name === guest?.node)?.version ?? nodes.find((node) => node.version)?.version
   return {
     guest: guest && { name: guest.name, node: guest.node },

@@ -43,7 +43,7 @@ export function outcomeOfTest({ facts, steps, state, problem }: RunRecord): Test
   const stepOf = (id: string) => steps.find((step) => step.id === id)
   // A failed clean-up does not change what the test has shown.
   const failure = steps.find((step) => step.state === 'failed' && !step.always)
-  const says = stepOf('result')?.problem ?? withWords(failure) ?? (state === 'cancelled' ? null : problem)
+  const says = stepOf('result')?.problem ?? pveErrorOf(failure) ?? (state === 'cancelled' ? null : problem)
   const tested = Tested.safeParse(facts).data
   if (!tested || !says) return null
   const from = stepOf('restore')?.startedAt ?? null
@@ -60,7 +60,7 @@ export function outcomeOfTest({ facts, steps, state, problem }: RunRecord): Test
 }
 
 /** The engine's general messages need PVE's own words to say anything. */
-function withWords(step: RunRecord['steps'][number] | undefined): TranslatableMessage | null {
+function pveErrorOf(step: RunRecord['steps'][number] | undefined): TranslatableMessage | null {
   if (!step?.words || !step.problem?.key.startsWith('engine.')) return step?.problem ?? null
   return say('restore-test.pve-error', { words: step.words.slice(0, 300) })
 }

@@ -10,7 +10,7 @@ const ofContainer = (input: object): Situation => ({ ...request(input), guest: {
 const containerRows: Row[] = [
   ...guestRows,
   ['the guest is a VM', { guest: { kind: 'qemu' } }, 'setting.only-containers'],
-  ['the node lacks the path', { 'node.printed': printed('missing') }, 'power.no-path'],
+  ['the node lacks the path', { 'node.runCommand': printed('missing') }, 'power.no-path'],
 ]
 
 testChecks('guest-folder', ofContainer({ folder: '/srv/media', path: '/media' }), [

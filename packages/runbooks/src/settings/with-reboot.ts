@@ -8,7 +8,7 @@ import { readingsVersionOf, upgradeReadings } from '../stored-readings.ts'
 import type { Json } from '../text.ts'
 
 /** `reboot` is not in the form: a row offers it beside its fields. */
-const Asked = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
+const RebootInput = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
 
 /** A run stores one version for the readings of both the change and the reboot. */
 const version = 2
@@ -26,13 +26,13 @@ export function withReboot(book: Runbook): Runbook {
     throw new TypeError(
       `withReboot needs a new version of its readings, because those of ${book.id} or guest-power have one`,
     )
-  const power = (input: unknown) => ({ vmid: Asked.parse(input).vmid, action: 'reboot' })
+  const power = (input: unknown) => ({ vmid: RebootInput.parse(input).vmid, action: 'reboot' })
   return {
     ...book,
-    input: book.input.safeExtend({ reboot: Asked.shape.reboot }),
+    input: book.input.safeExtend({ reboot: RebootInput.shape.reboot }),
     async read(input, pve, overrides) {
       const readings = await book.read(input, pve, overrides)
-      if (!Asked.parse(input).reboot) return readings
+      if (!RebootInput.parse(input).reboot) return readings
       return { ...Object(readings), reboot: await guestPower.read(power(input), pve) }
     },
     stored: {

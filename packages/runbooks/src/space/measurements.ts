@@ -2,7 +2,7 @@ import type { PveReader } from '../pve-reader.ts'
 
 /** The words of each line of a report over SSH; none without SSH access, or with a dispatcher that lacks the command. */
 async function readReport(pve: PveReader, node: string, of: 'thin' | 'zfs' | 'root'): Promise<string[][]> {
-  const report = await pve.node.printed({ name: 'space-report', of }, node)
+  const report = await pve.node.runCommand({ name: 'space-report', of }, node)
   if (report?.status !== 0) return []
   return report.output.split('\n').map((line) => line.trim().split(of === 'thin' ? /\s+/ : '\t'))
 }

@@ -154,7 +154,7 @@ test.each<[string, Situation, string[]]>([
   ['a disk is unused', unused, ['unused ? only-copy']],
   [
     'SSH reports its size',
-    { ...unused, 'node.printed': printed(`  ssd/vm-101-disk-1 ${8 * gib} 25.00\n  ssd/root 99\n`) },
+    { ...unused, 'node.runCommand': printed(`  ssd/vm-101-disk-1 ${8 * gib} 25.00\n  ssd/root 99\n`) },
     ['unused 2 only-copy'],
   ],
   ['a snapshot has that disk', { ...unused, 'guest.snapshots': [snapshot('a')] }, []],
@@ -185,13 +185,13 @@ test('ZFS shows what snapshots and reservations hold', async () => {
     config: { ...vmConfig, parent: 'a' },
     'guest.snapshots': [snapshot('a')],
     storageConfigs: [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank' }, key: null }],
-    'node.printed': printed(
+    'node.runCommand': printed(
       `tank/vm-101-disk-0\t${90 * gib}\t${20 * gib}\t${40 * gib}\ntank/vm-101-disk-0@a\t${20 * gib}\t-\t-\n`,
     ),
   }
   expect(await parts('fast', zfs)).toEqual(['reserved 40', 'disks 30', 'snapshots 20', 'other 7'])
   const withoutSsh: Situation = {
-    'node.printed': null,
+    'node.runCommand': null,
     'storage.volume': { bytes: 60 * gib, used: 30 * gib, format: 'raw', path: '' },
   }
   expect(await parts('fast', zfs, withoutSsh)).toEqual(['disks 30', 'unmeasured 67'])
@@ -201,7 +201,7 @@ test('ZFS shows what snapshots and reservations hold', async () => {
 test('a root disk has its sizes over SSH, and only mount points count as hiding files', async () => {
   expect(await proposed(undefined)).toEqual(['packages ?', 'journal ? only-copy', 'covered ? only-copy'])
   const output = `${3 * gib}\tvar/log/journal\n4096\tvar/cache/apt/archives\n${60 * gib}\tmnt/pve/nas\n${gib}\tmnt/pve/local\n`
-  expect(await proposed(undefined, { 'node.printed': printed(output) })).toEqual([
+  expect(await proposed(undefined, { 'node.runCommand': printed(output) })).toEqual([
     'covered 60 only-copy',
     'journal 3 only-copy',
   ])

@@ -108,7 +108,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
   return {
     'guest.find': find,
     'guest.ownerOf': find,
-    'guest.filed': (wanted) => filed.find(({ vmid }) => vmid === wanted) ?? null,
+    'guest.configured': (wanted) => filed.find(({ vmid }) => vmid === wanted) ?? null,
     'guest.config': { digest: JSON.stringify(values), values, pending },
     'guest.disks': disks,
     'guest.atNextStart': values,
@@ -132,7 +132,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'guest.runningBeside': [],
     'node.activeTasks': (node) => (node === 'alder' ? tasks : []),
     'node.guests': (name) => guests.filter(({ node }) => node === name),
-    'node.filedGuests': (name) => filed.filter(({ node }) => node === name),
+    'node.configuredGuests': (name) => filed.filter(({ node }) => node === name),
     'backup.guests': guests.map((found) => ({ ...found, pool: null, isRunning: found.status === 'running' })),
     'space.guests': guests.map((found) => ({ ...found, state: found.qmp ?? found.status, values })),
     'space.configLines': guests
@@ -170,8 +170,8 @@ function nodeAnswers(situation: Situation): Answers {
     'cluster.qdevice': null,
     'GET /cluster/options': { mac_prefix: 'BC:24:11' },
     'cluster.haRulesOf': [],
-    'node.life': (node) => (online.includes(node) ? 'online' : 'silent'),
-    'node.side': {
+    'node.liveness': (node) => (online.includes(node) ? 'online' : 'silent'),
+    'node.partition': {
       quorate: quorate === true,
       members: nodes.map(({ name }) => ({ node: name, votes: 1 })),
       online,
@@ -185,7 +185,7 @@ function nodeAnswers(situation: Situation): Answers {
     'node.network': { interfaces: [], changes: null, address: null, guests: {} },
     'GET /nodes/{node}/hosts': ({ node }) => ({ data: `${find(node)?.address} ${node}`, digest: 'd1' }),
     'node.uptime': 9000,
-    'node.printed': null,
+    'node.runCommand': null,
     'GET /nodes/{node}/status': {},
     'GET /nodes/{node}/dns': { dns1: '192.0.2.53' },
     'safety.votes': { present: online.length, needed: Math.floor(nodes.length / 2) + 1, ofNode: {} },

@@ -11,7 +11,7 @@ const update: Situation = {
   ...outdated,
   input: { node: 'alder' },
   guest: stopped,
-  'node.printed': printed('state none'),
+  'node.runCommand': printed('state none'),
 }
 const majorRows: Row[] = [
   ['pve-manager has a new major version', waiting('pve-manager', '10.0.1'), 'safety.major-upgrade'],
@@ -48,7 +48,7 @@ testGuard('node-update', 'upgrade', update, [
   ['quorum is unknown', { quorate: null }, 'check.quorum-lost'],
 ])
 
-testGuard('node-update', 'upgrade', { ...update, 'node.printed': null }, majorRows)
+testGuard('node-update', 'upgrade', { ...update, 'node.runCommand': null }, majorRows)
 
 testGuard('node-update', 'away-101', { ...update, input: { node: 'alder', away: 'migrate' }, guest: { kind: 'lxc' } }, [
   ['a container’s storage fails on the target', { fast: { hasFailed: true } }, 'migrate.no-storage'],
@@ -73,6 +73,6 @@ test.each([
   ['Remv proxmox-ve [9.2.1]', 'update.removes-pve'],
 ])('an upgrade whose preview has "%s" is refused with %s', async (line, key) => {
   const step = await plannedStep('node-update', 'packages', update)
-  const pve = readerFor({ 'node.printed': printed(`${line}\ndigest ${'a'.repeat(64)}`) })
+  const pve = readerFor({ 'node.runCommand': printed(`${line}\ndigest ${'a'.repeat(64)}`) })
   expect((await step.verify(pve, null))?.key ?? null).toBe(key)
 })

@@ -92,7 +92,7 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
     quorate,
     updates,
     reboot,
-    ssh: online && (await pve.node.printed({ name: 'packages-state' }, name)) !== null,
+    ssh: online && (await pve.node.runCommand({ name: 'packages-state' }, name)) !== null,
     passengers: movingGuests,
     managed,
     pinned: managed.length > 0 ? staying.map(({ vmid }) => vmid) : [],

@@ -12,7 +12,7 @@ import {
 } from '../testing/step-tables.ts'
 
 const outdated: Situation = { 'node.updates': [{ name: 'bash', from: '1', to: '2' }], 'node.rebootNeeded': false }
-const update: Situation = { ...outdated, input: { node: 'alder' }, 'node.printed': printed('state none') }
+const update: Situation = { ...outdated, input: { node: 'alder' }, 'node.runCommand': printed('state none') }
 const shutdown = combine(update, { input: { guests: 'shutdown' } })
 const ceph = (changes = {}): Situation => ({
   'safety.ceph': { osds: [0], monitors: [], hosts: [...nodeNames], degraded: 0, noout: false, ...changes },
@@ -77,7 +77,7 @@ testFailureHandling('node-update', shutdown, [
 ])
 
 for (const step of ['off-101', 'noout', 'reboot'])
-  testSkipping('node-update', step, { ...shutdown, ...ceph(), 'node.printed': null }, [
+  testSkipping('node-update', step, { ...shutdown, ...ceph(), 'node.runCommand': null }, [
     ['no reboot is needed', {}, 'is skipped'],
     ['a reboot is needed', { 'node.rebootNeeded': true }, 'runs'],
     ['the need is unknown', { 'node.rebootNeeded': null }, 'runs'],
@@ -123,7 +123,7 @@ testChildRuns('cluster-update', outdated, [
   ],
 ])
 
-const reports = (output: string): Situation => ({ 'node.printed': printed(output) })
+const reports = (output: string): Situation => ({ 'node.runCommand': printed(output) })
 
 testVerify('node-update', 'upgrade', update, [
   ['apt has succeeded', reports('state ended 0'), 'succeeds'],

@@ -107,7 +107,7 @@ function off(guest: GuestNow, boots: (pve: PveReader) => Promise<boolean>): Step
 }
 
 const upgradeOn = async (node: string, pve: PveReader): Promise<UpgradeState | null> => {
-  const printed = await pve.node.printed({ name: 'packages-state' }, node)
+  const printed = await pve.node.runCommand({ name: 'packages-state' }, node)
   return printed === null ? null : parseUpgradeState(printed.output)
 }
 
@@ -117,7 +117,7 @@ const upgradeOn = async (node: string, pve: PveReader): Promise<UpgradeState | n
  */
 function listStep(node: string): Step {
   const list = async (pve: PveReader) =>
-    parsePackagePreview((await pve.node.printed({ name: 'packages-preview' }, node))?.output ?? '')
+    parsePackagePreview((await pve.node.runCommand({ name: 'packages-preview' }, node))?.output ?? '')
   let digest: string | null = null
   return {
     id: 'packages',

@@ -30,9 +30,9 @@ export const isListedVmidReused = (
 export const stopsSteward = ({ kind }: ScheduleAction, { runsSteward }: GuestRow): boolean =>
   runsSteward === true && (kind === 'shutdown' || kind === 'reboot')
 
-export function joinNames(guests: readonly Pick<GuestRow, 'name' | 'id'>[], most = 8): string {
-  const names = guests.slice(0, most).map(({ name, id }) => name ?? id)
-  return guests.length > most ? `${names.join(', ')} +${guests.length - most}` : names.join(', ')
+export function joinNames(guests: readonly Pick<GuestRow, 'name' | 'id'>[], maxNames = 8): string {
+  const names = guests.slice(0, maxNames).map(({ name, id }) => name ?? id)
+  return guests.length > maxNames ? `${names.join(', ')} +${guests.length - maxNames}` : names.join(', ')
 }
 
 /** The nodes, guests, tag or pool of an action; empty for all guests. */

@@ -56,7 +56,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   assertValidRecurrence(recurrence)
   await refreshUserAccess(cluster, user, cluster.api(actor.auth), deps.clock)
   const viewer = { ...actor, clusterView: cluster.clusterView(user) ?? actor.clusterView }
-  const times = timesBetween(recurrence, { after: unixSeconds(deps.clock), most: 5 })
+  const times = timesBetween(recurrence, { after: unixSeconds(deps.clock), limit: 5 })
   const checks = listChecks(
     ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
     times.length === 0 && block('times', say('schedule.never')),

@@ -160,7 +160,7 @@ export function runHandlers({
         }),
       )
       const configs = Object.fromEntries(read)
-      return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
+      return { form, ...exportPlan(form, { title, runbook, steps, translate: inEnglish, input, configs }) }
     },
     startRun: async ({ params, body: { root, ...body } }, { request, sentBody }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)

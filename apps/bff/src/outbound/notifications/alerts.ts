@@ -30,11 +30,11 @@ type Deps = {
 /** Notifies targets of new and resolved problems, and remembers which ones each target knows. */
 export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: TargetSender['send']) {
   async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, NotifiedProblem>> {
-    const known = recipient.told.get(cluster)
+    const known = recipient.notified.get(cluster)
     if (known) return known
-    const told = new Map((await store.told(recipient.id, cluster)).map((problem) => [problem.id, problem]))
-    recipient.told.set(cluster, told)
-    return told
+    const notified = new Map((await store.notified(recipient.id, cluster)).map((problem) => [problem.id, problem]))
+    recipient.notified.set(cluster, notified)
+    return notified
   }
 
   /** Sends the due messages of all clusters to a target, and returns whether all were delivered. */
@@ -46,7 +46,7 @@ export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: Tar
       const due = findDueNotifications({
         concerns: createProblemFilter({ target, route: choices.route, cluster }),
         choices,
-        told: known,
+        notified: known,
         rows: cluster.findings,
         now: unixSeconds(clock),
       })
@@ -85,7 +85,7 @@ export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: Tar
       const over = due.resolved.map(({ id }) => id)
       for (const id of over) known.delete(id)
       for (const problem of notified) known.set(problem.id, problem)
-      return { target, cluster: cluster.id, told: notified, over }
+      return { target, cluster: cluster.id, notified, over }
     })
   }
 

@@ -21,7 +21,7 @@ export type MessageDetail = 'full' | 'headline' | 'count'
 export type ClusterLink = { id: string; name: string; origin: string | null }
 
 /** How many problems a message names, and how many of them with their cause: nobody reads more on a phone. */
-const most = 12
+const maxLines = 12
 const maxDetailed = 5
 
 const speech = new Map<Locale, Promise<RuleTranslator>>()
@@ -95,8 +95,8 @@ export async function composeNotification(
     // A locked phone shows only the title, so it names the most severe problem.
     title: [...(first ? [titleOf(first)] : []), all.title].join(' · '),
     lines: [
-      ...lines.slice(0, most).flat(),
-      ...(lines.length > most ? [say('notification:more', { count: lines.length - most })] : []),
+      ...lines.slice(0, maxLines).flat(),
+      ...(lines.length > maxLines ? [say('notification:more', { count: lines.length - maxLines })] : []),
       cluster,
     ],
   }

@@ -11,20 +11,20 @@ const quietNight = { from: '22:00', to: '07:00', timeZone: 'UTC' }
 
 const row = (id: string, more: Partial<FindingRow> = {}): FindingRow =>
   testProblem(id, { firstSeenAt: noon - 60, since: noon - 60, confirmedAt: noon, ...more })
-const toldOf = (finding: FindingRow, at = noon): NotifiedProblem => ({ ...finding, at })
+const notifiedOf = (finding: FindingRow, at = noon): NotifiedProblem => ({ ...finding, at })
 
 type More = {
-  told?: NotifiedProblem[]
+  notified?: NotifiedProblem[]
   now?: number
   choices?: Partial<Parameters<typeof findDueNotifications>[0]['choices']>
   concerns?: ProblemFilter
 }
 function due(rows: FindingRow[], more: More = {}) {
-  const { told = [], now = noon, choices = {}, concerns = () => true } = more
+  const { notified = [], now = noon, choices = {}, concerns = () => true } = more
   const found = findDueNotifications({
     concerns,
     choices: { severity: 'warning', quiet: null, repeatHours: null, ...choices },
-    told: new Map(told.map((problem) => [problem.id, problem])),
+    notified: new Map(notified.map((problem) => [problem.id, problem])),
     rows: new Map(rows.map((other) => [other.id, other])),
     now,
   })
@@ -34,8 +34,8 @@ function due(rows: FindingRow[], more: More = {}) {
 test('each problem is reported once, the worst first, and again only when it gets worse', () => {
   const rows = [row('a'), row('b', { severity: 'critical' }), row('c', { severity: 'notice' })]
   expect(due(rows).problems).toEqual(['b', 'a'])
-  expect(due(rows, { told: [toldOf(row('a')), toldOf(row('b'))] }).problems).toEqual(['b'])
-  expect(due(rows, { told: rows.map((other) => toldOf(other)) }).problems).toEqual([])
+  expect(due(rows, { notified: [notifiedOf(row('a')), notifiedOf(row('b'))] }).problems).toEqual(['b'])
+  expect(due(rows, { notified: rows.map((other) => notifiedOf(other)) }).problems).toEqual([])
 })
 
 test('problems that are unconfirmed, follow from another, or are snoozed or ignored are not reported', () => {
@@ -58,8 +58,8 @@ test('a target that does not get the cause gets its consequences', () => {
 
 test('a recurring problem counts as resolved after half an hour without it', () => {
   const gone = row('a', { state: 'resolved', resolvedAt: noon, flaps: 1 })
-  expect(due([gone], { told: [toldOf(gone)], now: noon + 1700 }).resolved).toEqual([])
-  expect(due([gone], { told: [toldOf(gone)], now: noon + 1800 }).resolved).toEqual(['a'])
+  expect(due([gone], { notified: [notifiedOf(gone)], now: noon + 1700 }).resolved).toEqual([])
+  expect(due([gone], { notified: [notifiedOf(gone)], now: noon + 1800 }).resolved).toEqual(['a'])
 })
 
 test.each([
@@ -67,22 +67,27 @@ test.each([
   ['critical', 120, -600, ['a']],
   ['critical', 900, 120, []],
   ['warning', 900, -600, []],
-] as const)('a %s problem that is back for %i s, last reported at %i s, is due: %j', (severity, age, toldAt, ids) => {
-  const back = row('a', { severity, since: noon, flaps: 2 })
-  expect(due([back], { told: [toldOf(back, noon + toldAt)], now: noon + age }).problems).toEqual(ids)
-})
+] as const)(
+  'a %s problem that is back for %i s, last reported at %i s, is due: %j',
+  (severity, age, notifiedAt, ids) => {
+    const back = row('a', { severity, since: noon, flaps: 2 })
+    expect(due([back], { notified: [notifiedOf(back, noon + notifiedAt)], now: noon + age }).problems).toEqual(ids)
+  },
+)
 
 test('a resolved problem is reported when it stays resolved, only to targets that knew of it', () => {
   const gone = row('a', { state: 'resolved', resolvedAt: noon - 10 })
-  expect(due([gone], { told: [toldOf(gone)] }).resolved).toEqual([])
-  expect(due([gone], { told: [toldOf(gone)], now: noon + 60 }).resolved).toEqual(['a'])
+  expect(due([gone], { notified: [notifiedOf(gone)] }).resolved).toEqual([])
+  expect(due([gone], { notified: [notifiedOf(gone)], now: noon + 60 }).resolved).toEqual(['a'])
   expect(due([gone], { now: noon + 60 }).resolved).toEqual([])
 })
 
 test('a problem is only called resolved if it was seen to end', () => {
   const closed = row('a', { state: 'resolved', resolvedAt: noon - 600, unseenSince: noon - 600 })
-  expect(due([closed], { told: [toldOf(closed)] }).resolved).toEqual([])
-  expect(due([], { told: [toldOf(closed), toldOf(row('b', { rule: 'blind-away' }))] }).resolved).toEqual(['b'])
+  expect(due([closed], { notified: [notifiedOf(closed)] }).resolved).toEqual([])
+  expect(due([], { notified: [notifiedOf(closed), notifiedOf(row('b', { rule: 'blind-away' }))] }).resolved).toEqual([
+    'b',
+  ])
 })
 
 test('outages come first and pass quiet hours, and advice comes last', () => {
@@ -101,7 +106,7 @@ test('during quiet hours only critical problems are sent, the rest comes in the 
   const rows = [row('a'), row('b', { severity: 'critical' })]
   const choices = { quiet: quietNight }
   expect(due(rows, { now: night, choices }).problems).toEqual(['b'])
-  expect(due(rows, { now: night, told: [toldOf(row('old'))], choices }).resolved).toEqual([])
+  expect(due(rows, { now: night, notified: [notifiedOf(row('old'))], choices }).resolved).toEqual([])
   expect(due(rows, { now: night + 9 * 3600, choices }).problems).toEqual(['b', 'a'])
 })
 
@@ -119,11 +124,11 @@ test('existing problems of a new cluster are reported later, unless they are cri
 
 test('critical problems are repeated if the target is set up so', () => {
   const worst = row('a', { severity: 'critical' })
-  const known = [toldOf(worst), toldOf(row('b'))]
-  expect(due([worst, row('b')], { told: known, now: noon + 7 * 3600 }).problems).toEqual([])
-  expect(due([worst, row('b')], { told: known, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems).toEqual([
-    'a',
-  ])
+  const known = [notifiedOf(worst), notifiedOf(row('b'))]
+  expect(due([worst, row('b')], { notified: known, now: noon + 7 * 3600 }).problems).toEqual([])
+  expect(
+    due([worst, row('b')], { notified: known, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems,
+  ).toEqual(['a'])
 })
 
 test('a lasting problem that pages show at once is only reported after half a minute', () => {
@@ -142,7 +147,7 @@ test.each([
   [8, ['a']],
 ])('after the failed update R-7 was reported, R-%i is due as %j', (run, problems) => {
   const failed = row('a', { rule: 'guest-update-failed', params: { run: 7 } })
-  expect(due([{ ...failed, params: { run } }], { told: [toldOf(failed)] }).problems).toEqual(problems)
+  expect(due([{ ...failed, params: { run } }], { notified: [notifiedOf(failed)] }).problems).toEqual(problems)
 })
 
 const starting = (service: string): Partial<FindingRow> => ({
@@ -154,7 +159,7 @@ const starting = (service: string): Partial<FindingRow> => ({
 test('a cause that is found after its effect was sent is only news if it is worse, or has another repair', () => {
   const effect = row('effect', { under: 'cause', ...starting('pvestatd') })
   const dueWith = (cause: Partial<FindingRow>) =>
-    due([effect, row('cause', cause)], { told: [toldOf(effect)] }).problems
+    due([effect, row('cause', cause)], { notified: [notifiedOf(effect)] }).problems
   expect(dueWith(starting('pvestatd'))).toEqual([])
   expect(dueWith(starting('corosync'))).toEqual(['cause'])
   expect(dueWith({ ...starting('pvestatd'), severity: 'critical' })).toEqual(['cause'])
@@ -167,5 +172,7 @@ test.each<[string, Partial<FindingRow>, number, string[]]>([
   ['a worse problem is sent at once', { severity: 'critical' }, 1, ['b']],
 ])('after the end of a problem, %s', (_, other, seconds, ids) => {
   const ended = row('a', { state: 'resolved', resolvedAt: noon + 100 })
-  expect(due([ended, row('b', other)], { told: [toldOf(ended)], now: noon + 100 + seconds }).problems).toEqual(ids)
+  expect(due([ended, row('b', other)], { notified: [notifiedOf(ended)], now: noon + 100 + seconds }).problems).toEqual(
+    ids,
+  )
 })

@@ -33,7 +33,7 @@ export type DueQuery = {
   /** Whether the target gets this problem at all. */
   concerns: ProblemFilter
   choices: Pick<TargetSettings, 'severity' | 'quiet' | 'repeatHours'>
-  told: ReadonlyMap<string, NotifiedProblem>
+  notified: ReadonlyMap<string, NotifiedProblem>
   rows: ReadonlyMap<string, FindingRow>
   now: number
 }
@@ -43,7 +43,7 @@ export type DueQuery = {
  * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
 export function findDueNotifications(question: DueQuery): DueNotifications {
-  const { choices, told, rows, now } = question
+  const { choices, notified: told, rows, now } = question
   const fateOf = deliveryStatusResolver(question)
   const isQuiet = isInQuietHours(choices.quiet, now)
   const over = [...told.values()].filter(({ id }) => {
@@ -81,7 +81,7 @@ export type DeliveryStatus = {
 export function deliveryStatusResolver({
   concerns,
   choices,
-  told,
+  notified: told,
   rows,
   now,
 }: DueQuery): (row: FindingRow) => DeliveryStatus {

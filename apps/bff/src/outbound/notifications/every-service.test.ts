@@ -20,11 +20,11 @@ import { advanceClocks, advanceAndAwaitCheck, saveTarget, startMosquitto } from 
 const seed = 20261224
 const services = ['ntfy', 'mail', 'dingtalk'] as const
 type Service = (typeof services)[number]
-const told: Record<Service, string[]> = { ntfy: [], mail: [], dingtalk: [] }
+const received: Record<Service, string[]> = { ntfy: [], mail: [], dingtalk: [] }
 /** Services that refuse the next message. */
 const failing = new Set<Service>()
 const fails = (service: Service) => failing.delete(service)
-const note = (service: Service, title: string) => told[service].push(title.replace(/^\[Steward\] /, ''))
+const note = (service: Service, title: string) => received[service].push(title.replace(/^\[Steward\] /, ''))
 
 const web = createServer((request, response) => {
   void text(request).then((body) => (request.url === '/' ? ntfy : dingtalk)(JSON.parse(body), request, response))
@@ -144,10 +144,10 @@ function* randomNumbers(from: number): Generator<number, never> {
   }
 }
 
-async function allTold(title: string) {
-  for (let step = 0; step < 80 && !services.every((service) => told[service].includes(title)); step += 1)
+async function allReceived(title: string) {
+  for (let step = 0; step < 80 && !services.every((service) => received[service].includes(title)); step += 1)
     await advanceAndAwaitCheck(world, 15)
-  for (const service of services) expect(told[service].at(-1), `${service}, seed ${seed}`).toBe(title)
+  for (const service of services) expect(received[service].at(-1), `${service}, seed ${seed}`).toBe(title)
   if (mosquitto === null) return
   const expected = title.startsWith('Resolved') ? 'OFF' : 'ON'
   await eventually(async () => {
@@ -165,12 +165,12 @@ test('each service reports each fault and its end once, even if another service 
   for (const { title, begin, end } of order) {
     failing.add(services[numbers.next().value % services.length] ?? 'ntfy')
     await world.simulator.event(...begin)
-    await allTold(title)
+    await allReceived(title)
     failing.add(services[numbers.next().value % services.length] ?? 'mail')
     await world.simulator.event(...end)
-    await allTold(`Resolved: ${title}`)
+    await allReceived(`Resolved: ${title}`)
   }
   const expected = order.flatMap(({ title }) => [title, `Resolved: ${title}`])
-  expect(told).toEqual({ ntfy: expected, mail: expected, dingtalk: expected })
+  expect(received).toEqual({ ntfy: expected, mail: expected, dingtalk: expected })
   expect(failing.size).toBe(0)
 })

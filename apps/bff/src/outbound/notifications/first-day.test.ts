@@ -43,7 +43,7 @@ const addTarget = (name: string) =>
 const waiting = async (): Promise<ProblemGroup[]> =>
   (await world.root.call('listProblemFates')).filter(({ fate }) => fate === 'brought-along')
 const countIn = (message: string) => Number(/(\d+) problems/.exec(message)?.[1] ?? 0)
-const toldOf = (phrase: string) =>
+const notifiedOf = (phrase: string) =>
   eventually(async () => {
     await forward(10)
     return received.some((message) => message.includes(phrase))
@@ -54,7 +54,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
   await world.simulator.event('guest-set', { vmid: 101, state: 'stopped' })
   const failure = { node: 'dusty', taskType: 'qmstart', id: '101', seconds: 1, endsAs: 'no such disk' }
   await world.simulator.event('task-start', failure)
-  await toldOf('failed to start')
+  await notifiedOf('failed to start')
   expect(received.join()).not.toContain('VLAN')
   const [held] = await waiting()
   expect(held).toMatchObject({ cluster, until: expect.any(Number) })
@@ -69,7 +69,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
   expect(still?.count).toBeGreaterThan(5)
 
   await addTarget('tablet')
-  await toldOf('tablet')
+  await notifiedOf('tablet')
   expect(await waiting()).toHaveLength(2)
   expect(received.every((message) => countIn(message) <= 5)).toBe(true)
   await world.root.call('tellNow', { params })

@@ -74,29 +74,29 @@ async function runRound(notifier: Notifier, seconds = 120) {
 
 const ash = (more: Partial<FindingRow> = {}): FindingRow =>
   testProblem('node-offline:node/ash', { severity: 'critical', since: now(), firstSeenAt: now(), ...more })
-const tell = (...rows: FindingRow[]) => (findings = new Map(rows.map((row) => [row.id, row])))
+const setFindings = (...rows: FindingRow[]) => (findings = new Map(rows.map((row) => [row.id, row])))
 
 test('a problem that was snoozed and then resolved is not reported, not even after a restart', async () => {
   await save('phone')
-  tell(ash())
+  setFindings(ash())
   await runRound(await start())
   expect(sent).toEqual(['ntfy: ash is offline'])
   const snooze = { until: now() + 86_400, reason: '', by: 'root@pam' }
-  tell(ash({ snooze, state: 'resolved', resolvedAt: now() - 300 }))
+  setFindings(ash({ snooze, state: 'resolved', resolvedAt: now() - 300 }))
   await runRound(await start())
-  tell()
+  setFindings()
   await runRound(await start())
   expect(sent).toEqual(['ntfy: ash is offline'])
 })
 
 test('a new problem is not delayed by the message that another is resolved', async () => {
   await save('phone')
-  tell(ash())
+  setFindings(ash())
   const notifier = await start()
   await runRound(notifier)
-  tell({ ...ash(), state: 'resolved', resolvedAt: now() - 60 })
+  setFindings({ ...ash(), state: 'resolved', resolvedAt: now() - 60 })
   await runRound(notifier, 5)
-  tell(
+  setFindings(
     testProblem('storage-filling:storage/nas', {
       since: now(),
       rule: 'storage-filling',
@@ -112,7 +112,7 @@ test('a second problem is reported at once too; from the third on, problems with
   const notifier = await start()
   const names = ['nas', 'usb', 'tank', 'old', 'new']
   for (let count = 1; count <= names.length; count += 1) {
-    tell(
+    setFindings(
       ...names.slice(0, count).map((storage) =>
         testProblem(`storage-filling:storage/${storage}`, {
           since: now(),
@@ -132,7 +132,7 @@ test('a second problem is reported at once too; from the third on, problems with
 test('a target that fails is named until it accepts a message, also after a restart', async () => {
   await save('phone')
   refusing.set('ntfy', closed)
-  tell(ash())
+  setFindings(ash())
   let notifier = await start()
   const unchanged = notifier.failing()
   expect(unchanged.value).toEqual([])
@@ -155,11 +155,11 @@ test('after an outage without news, a message says that it is over, but not at n
   const quiet = { from: '00:00', to: '24:00', timeZone: 'UTC' }
   await save('phone', { quiet })
   refusing.set('ntfy', closed)
-  tell(ash())
+  setFindings(ash())
   const notifier = await start()
   await runRound(notifier)
   refusing.clear()
-  tell()
+  setFindings()
   await runRound(notifier)
   expect(sent).toEqual([])
   await save('phone')
@@ -183,7 +183,7 @@ test('a heartbeat is sent at its interval, as one entry, while Steward works and
 
   isWell = true
   refusing.set('ntfy', closed)
-  tell(ash())
+  setFindings(ash())
   for (let minute = 0; minute < 30; minute += 1) await runRound(notifier, 60)
   const before = sent.length
   for (let minute = 0; minute < 11; minute += 1) await runRound(notifier, 60)
@@ -236,7 +236,7 @@ test('a refused report is dropped, and neither clears a failure nor delays other
   const notifier = await start()
   await runRound(notifier, 1)
   expect(notifier.failing().value).toEqual([])
-  tell(ash())
+  setFindings(ash())
   for (let minute = 0; minute < 90; minute += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['ntfy: ash is offline'])
   expect(calls.filter((title) => title.startsWith('Monthly'))).toHaveLength(3)
@@ -249,11 +249,11 @@ test('a message that a service refuses for its form is shortened, and the next o
   await save('phone')
   const long = testProblem('guest-down:guest/1', { rule: 'guest-down-unexpectedly', params: { name: 'x'.repeat(90) } })
   refusing.set('ntfy', (title) => (title.includes('xxx') ? new DeliveryError('400 bad', { trouble: 'form' }) : null))
-  tell(long)
+  setFindings(long)
   const notifier = await start()
   for (let round = 0; round < 3; round += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['ntfy: 1 problem'])
-  tell(long, ash())
+  setFindings(long, ash())
   await runRound(notifier)
   expect(sent.slice(1)).toEqual(['ntfy: ash is offline'])
 })
@@ -264,7 +264,7 @@ test('Steward waits for as long as a service asks, even if the target was saved 
   refusing.set('ntfy', () =>
     (tries += 1) === 1 ? new DeliveryError('429', { trouble: 'limited', waitSec: 300 }) : null,
   )
-  tell(ash())
+  setFindings(ash())
   const notifier = await start()
   await runRound(notifier, 200)
   await notifier.reload()
@@ -281,7 +281,7 @@ test('a browser with an expired permission is tried once, and named until it is 
     tries += 1
     return new DeliveryError('410 gone', { trouble: 'gone' })
   })
-  tell(ash())
+  setFindings(ash())
   await runRound(await start())
   const notifier = await start()
   for (let hour = 0; hour < 5; hour += 1) await runRound(notifier, 3600)
@@ -298,7 +298,7 @@ test('a browser with an expired permission is tried once, and named until it is 
 test('a service that never answers delays neither the others nor the end of Steward', async () => {
   await save('slow', { kind: 'gotify' })
   await save('phone')
-  tell(ash())
+  setFindings(ash())
   const notifier = await start({ gotify: new Promise(() => undefined) })
   notifier.round()
   await expect.poll(() => sent).toEqual(['ntfy: ash is offline'])

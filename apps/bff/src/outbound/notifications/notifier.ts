@@ -132,7 +132,7 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
             target: recipient,
             isFailing,
             cluster,
-            told: known,
+            notified: known,
             now: unixSeconds(clock),
           }),
         )
@@ -201,7 +201,7 @@ async function recall(store: NotificationStore, target: string): Promise<Omit<Re
   const hasFailed = last?.state === 'failed' && last.id !== (await store.failedReport(target))
   const failure = hasFailed ? { notification: last.id, tries: last.tries, answer: last.answer } : null
   return {
-    told: new Map(),
+    notified: new Map(),
     isBusy: false,
     sentMs: 0,
     notedMs: 0,

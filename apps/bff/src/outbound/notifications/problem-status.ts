@@ -6,21 +6,21 @@ type RequestOptions = {
   target: Pick<StoredTarget, 'id' | 'choices'>
   isFailing: boolean
   cluster: ClusterProblems
-  told: ReadonlyMap<string, NotifiedProblem>
+  notified: ReadonlyMap<string, NotifiedProblem>
   now: number
 }
 
 /** The most problems named per group. The problems page lists them all. */
-const most = 20
+const maxProblems = 20
 const weight = { critical: 0, warning: 1, notice: 2 } as const
-const wouldBeTold = new Set<ProblemDeliveryState>(['due', 'quiet', 'brought-along', 'unconfirmed'])
+const pendingStates = new Set<ProblemDeliveryState>(['due', 'quiet', 'brought-along', 'unconfirmed'])
 
 /** The status of a cluster's open problems at one target, judged as for sending. */
 export function groupProblemsByDeliveryStatus({
   target: { id: target, choices },
   isFailing,
   cluster,
-  told,
+  notified,
   now,
 }: RequestOptions): ProblemGroup[] {
   if (isMachineReadTarget(choices.kind)) return []
@@ -28,15 +28,15 @@ export function groupProblemsByDeliveryStatus({
   const rows = [...cluster.findings.values()].filter(
     ({ state, rule }) => state !== 'resolved' && !rule.startsWith('blind-'),
   )
-  const question = { choices, told, now, rows: cluster.findings }
+  const question = { choices, notified, now, rows: cluster.findings }
   const fateOf = deliveryStatusResolver({
     ...question,
     concerns: createProblemFilter({ target, route: choices.route, cluster }),
   })
   const shownOf = ({ fate, at }: DeliveryStatus): DeliveryStatus =>
-    !choices.enabled && wouldBeTold.has(fate)
+    !choices.enabled && pendingStates.has(fate)
       ? { fate: 'disabled', at: null }
-      : choices.isExpired && wouldBeTold.has(fate)
+      : choices.isExpired && pendingStates.has(fate)
         ? { fate: 'expired', at: null }
         : isFailing && fate === 'due'
           ? { fate: 'failing', at: null }
@@ -51,6 +51,6 @@ export function groupProblemsByDeliveryStatus({
     problems: group
       .map(({ row: { id, rule, severity, params } }) => ({ id, rule, severity, params }))
       .toSorted((a, b) => weight[a.severity] - weight[b.severity])
-      .slice(0, most),
+      .slice(0, maxProblems),
   }))
 }

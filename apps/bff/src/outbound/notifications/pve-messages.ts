@@ -38,7 +38,7 @@ type Deps = { clock: Clock; store: PveMessageStore; sightOf: (cluster: string) =
 
 /** Within this time Steward has read everything itself, also after a restart. */
 const settleSec = 180
-const most = 100
+const maxMessages = 100
 
 /** The format that the run configures in PVE (packages/runbooks/src/notifications). */
 const Sent = z.object({
@@ -124,7 +124,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
     messages.delete(message.topic)
     messages.set(message.topic, message)
     inputs.delete(cluster)
-    const surplus = [...messages.keys()].slice(0, Math.max(0, messages.size - most))
+    const surplus = [...messages.keys()].slice(0, Math.max(0, messages.size - maxMessages))
     for (const topic of surplus) messages.delete(topic)
     await store.save(cluster, message)
     await store.drop(cluster, surplus)

@@ -36,7 +36,7 @@ type Failure = {
 /** A notification target with its in-memory delivery state. */
 export type Recipient = StoredTarget & {
   /** The problems that the target has been notified of, by cluster. */
-  told: Map<string, Map<string, NotifiedProblem>>
+  notified: Map<string, Map<string, NotifiedProblem>>
   isBusy: boolean
   /** When the last message was sent, and when one was last recorded (milliseconds). */
   sentMs: number

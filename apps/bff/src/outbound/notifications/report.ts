@@ -5,7 +5,7 @@ import { notificationTranslator, type NotificationMessage } from './compose.ts'
 /** A cluster's changes in a month, from its history. */
 export type MonthlyReport = { id: string; name: string; changes: RecentEvents }
 
-const most = 5
+const maxNames = 5
 const gib = 1024 ** 3
 
 /**
@@ -31,7 +31,7 @@ export async function composeMonthlyReport(
   const list = (key: string, names: readonly string[]) =>
     names.length === 0
       ? []
-      : [say(`notification:${key}`, { names: names.slice(0, most).join(', '), count: names.length })]
+      : [say(`notification:${key}`, { names: names.slice(0, maxNames).join(', '), count: names.length })]
   const restarted = guests
     .filter(({ what }) => what === 'restarted')
     .toSorted((a, b) => b.times - a.times)

@@ -12,8 +12,8 @@ export type TargetFieldValues = Readonly<Record<string, string>>
 const textOf = ({ title, lines, link }: NotificationMessage) =>
   [title, ...lines, ...(link === null ? [] : [link])].join('\n')
 /** The whole message as one text of limited length, in the service's own unit. */
-const textWithin = (most: number, measure: (text: string) => number) => (message: NotificationMessage) =>
-  textOf(truncateMessageToFit(message, (short) => measure(textOf(short)) <= most))
+const textWithin = (maxLength: number, measure: (text: string) => number) => (message: NotificationMessage) =>
+  textOf(truncateMessageToFit(message, (short) => measure(textOf(short)) <= maxLength))
 const charsOf = (text: string) => text.length
 
 /** Priority 5 in ntfy, and 8 and above in Gotify, ring even if the phone is silent. */

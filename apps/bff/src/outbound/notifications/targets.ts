@@ -45,7 +45,7 @@ type Deps = {
   clusterOf: (id: string) => Pick<Cluster, 'record' | 'tellNow'>
 }
 
-const most = 30
+const maxTargets = 30
 
 export function createTargetService({
   note,
@@ -105,9 +105,9 @@ export function createTargetService({
     async save(request, actor) {
       const target = await storedOf(request)
       const others = (await store.targets()).filter(({ id }) => id !== target.id)
-      if (others.length >= most)
-        throw new AppError('bad-input', `There can be ${most} notification targets at most.`, {
-          reason: { key: 'too-many-targets', params: { max: most } },
+      if (others.length >= maxTargets)
+        throw new AppError('bad-input', `There can be ${maxTargets} notification targets at most.`, {
+          reason: { key: 'too-many-targets', params: { max: maxTargets } },
         })
       await store.save(target)
       await notifier.reload()

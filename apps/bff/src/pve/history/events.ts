@@ -6,7 +6,7 @@ import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import type { HistoryDeps } from './read-history.ts'
 import { storageHistoryId } from './track-objects.ts'
 
-const most = 200
+const maxChanges = 200
 const maxStorages = 5
 /** Objects of a new cluster that appear within this time existed before. */
 const arrivingSec = 600
@@ -33,8 +33,8 @@ export async function listEvents(
   const isNews = ({ at, endedAt }: HistoryProblem) => at < since || at >= arrived || endedAt !== null
   return {
     since,
-    changes: changes.slice(0, most),
-    more: Math.max(0, changes.length - most),
+    changes: changes.slice(0, maxChanges),
+    more: Math.max(0, changes.length - maxChanges),
     problems: clusterView.view.access.seesAll ? (await store.problems(cluster, since)).filter(isNews) : null,
     storages: await growthOf({ store, cluster, sees, since, now }),
   }
@@ -151,7 +151,7 @@ async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<
       const values = timeSeriesFromBlocks(used.blocks, used.step, {
         from: since,
         to: now,
-        most: Number.POSITIVE_INFINITY,
+        maxPoints: Number.POSITIVE_INFINITY,
       }).values
       const read = values.filter((value) => value !== null)
       const [before] = read

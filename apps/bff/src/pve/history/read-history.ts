@@ -79,7 +79,7 @@ function seriesOf(
   { unit, name, step, max, blocks }: StoredSeries,
   { from, to, isGone }: { from: number; to: number; isGone: boolean },
 ): HistorySeries[] {
-  const run = timeSeriesFromBlocks(blocks, step, { from, to, most: maxPoints })
+  const run = timeSeriesFromBlocks(blocks, step, { from, to, maxPoints })
   if (run.values.every((value) => value === null)) return []
   const canFill = unit === 'used' && max !== null && !isGone
   return [{ unit, name, max, ...run, full: canFill ? trendOf({ step, blocks }, max, to) : null }]
@@ -89,7 +89,7 @@ function trendOf({ step, blocks }: Pick<StoredSeries, 'step' | 'blocks'>, max: n
   const { from, values } = timeSeriesFromBlocks(blocks, step, {
     from: to - trendSec,
     to,
-    most: Number.POSITIVE_INFINITY,
+    maxPoints: Number.POSITIVE_INFINITY,
   })
   return forecastDaysUntilFull(
     values.flatMap((used, index) => (used === null ? [] : [{ at: from + index * step, used }])),

@@ -20,14 +20,14 @@ const record = (change: Partial<RunRecord>) =>
 
 test('many saves become one message, with the runs and whether the list has changed', () => {
   const sent: LiveMessage[] = []
-  const tell = createRunUpdatePublisher((message) => void sent.push(message))
-  tell(record({}))
-  tell(record({ id: 8, parent: 3 }))
+  const publish = createRunUpdatePublisher((message) => void sent.push(message))
+  publish(record({}))
+  publish(record({ id: 8, parent: 3 }))
   vi.advanceTimersByTime(500)
-  tell(record({}))
-  tell(record({}))
+  publish(record({}))
+  publish(record({}))
   vi.advanceTimersByTime(500)
-  tell(record({ state: 'succeeded', endedAt: 1 }))
+  publish(record({ state: 'succeeded', endedAt: 1 }))
   vi.advanceTimersByTime(500)
   expect(sent.filter(({ type }) => type === 'runs')).toEqual([
     { type: 'runs', ids: [7, 8, 3], listed: true },

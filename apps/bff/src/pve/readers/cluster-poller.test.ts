@@ -174,28 +174,28 @@ test('with no page open, readings of single nodes and guests are published with 
 })
 
 describe('while no page is open', () => {
-  const events: Record<string, { change: Partial<Said>; isTold: (clusterState: ClusterState) => boolean }> = {
+  const events: Record<string, { change: Partial<Said>; isShown: (clusterState: ClusterState) => boolean }> = {
     'a guest that stops': {
       change: { guest: 'stopped' },
-      isTold: ({ guests }) => guests.get('101')?.state === 'stopped',
+      isShown: ({ guests }) => guests.get('101')?.state === 'stopped',
     },
     'a node that dies': {
       change: { birch: 'offline' },
-      isTold: ({ nodes, quorum }) =>
+      isShown: ({ nodes, quorum }) =>
         nodes.get('birch')?.state === 'offline' && quorum.views[0]?.online?.join() === 'alder',
     },
-    'a lost quorum': { change: { quorate: false }, isTold: ({ quorum }) => quorum.state === 'lost' },
+    'a lost quorum': { change: { quorate: false }, isShown: ({ quorum }) => quorum.state === 'lost' },
   }
-  test.each(Object.entries(events))('%s is known within 15 seconds, at any moment', async (_, { change, isTold }) => {
+  test.each(Object.entries(events))('%s is known within 15 seconds, at any moment', async (_, { change, isShown }) => {
     const { poller, said, readIn } = await setUp({ watched: false })
     const well: Said = { guest: 'running', birch: 'online', quorate: true }
     for (let moment = 0; moment < 60; moment += 11) {
       Object.assign(said, well)
       await readIn(60 + moment)
-      expect(isTold(poller.clusterState())).toBe(false)
+      expect(isShown(poller.clusterState())).toBe(false)
       Object.assign(said, change)
       await readIn(15)
-      expect(isTold(poller.clusterState())).toBe(true)
+      expect(isShown(poller.clusterState())).toBe(true)
     }
     await poller.stop()
   })

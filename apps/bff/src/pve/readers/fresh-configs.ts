@@ -29,7 +29,7 @@ type Deps = {
 /** How long a result is cached, so that one reading serves all checks of a plan. */
 const lifeMs = 2000
 /** This many guests are read whatever the budget says, because a user is waiting. */
-const alwaysAsked = 20
+const alwaysRead = 20
 const atOnce = 6
 /** The clocks of nodes differ a little. */
 const skewSec = 10
@@ -74,7 +74,7 @@ export function createFreshConfigReader({
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
     // Use half of the budget, leaving the rest for readings that become due meanwhile.
-    const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.monotonic()) / 2)))
+    const left = inTurn.slice(0, Math.max(alwaysRead, Math.floor(budget.room(clock.monotonic()) / 2)))
     const ask = async () => {
       for (let next = left.shift(); next; next = left.shift()) await readOne(next)
     }

@@ -8,7 +8,7 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   const done = new Set<Item>()
   const calls: Item[] = []
   const inFlight: string[] = []
-  let most = 0
+  let peak = 0
   const stop = new AbortController()
   const running = readDueConcurrently<Item>({
     clock: { now: () => 0, monotonic: () => 0, sleep: () => new Promise((wake) => setTimeout(wake, 20)) },
@@ -22,24 +22,24 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
       calls.push(item)
       expect(inFlight).not.toContain(item.node)
       inFlight.push(item.node)
-      most = Math.max(most, inFlight.length)
+      peak = Math.max(peak, inFlight.length)
       await new Promise((answer) => hanging.includes(item.node) || setTimeout(answer, 1))
       inFlight.splice(inFlight.indexOf(item.node), 1)
       done.add(item)
     },
     mayGoOn: () => true,
   })
-  return { running, asked: calls, done, stop, most: () => most }
+  return { running, asked: calls, done, stop, peak: () => peak }
 }
 
 const itemsOf = (nodes: number, each: number): Item[] =>
   Array.from({ length: nodes * each }, (_, id) => ({ node: `pve${id % nodes}`, id }))
 
 test('every node is asked one thing at a time, and a few nodes at once', async () => {
-  const { running, done, most } = setUp(itemsOf(8, 5))
+  const { running, done, peak } = setUp(itemsOf(8, 5))
   await running
   expect(done.size).toBe(40)
-  expect(most()).toBe(4)
+  expect(peak()).toBe(4)
 })
 
 test('a node that hangs is asked once and delays only itself', async () => {

@@ -112,13 +112,13 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
         ({ kind }) => kinds?.includes(kind) ?? true,
       )
       if (fresh) await keeper.refresh(asker.cluster, objects.filter(sees), about ? oneWithinSec : allWithinSec)
-      const search = async (most: number) => {
-        const stored = await store.latest(asker.cluster.record.id, objects, { before, most })
+      const search = async (maxRows: number) => {
+        const stored = await store.latest(asker.cluster.record.id, objects, { before, limit: maxRows })
         const seen = stored
           .filter((version) => sees(version) && belongsToCurrentObject(asker.clusterView, version))
           .flatMap(({ since: _since, ...version }): ObjectVersion[] => realChange(version.kind, version))
           .filter((version) => !request.hidesOwn || !isOwnAccessChange(version))
-        return { seen, hasOlder: stored.length === most }
+        return { seen, hasOlder: stored.length === maxRows }
       }
       const newest = await search(pageSize * 4)
       const { seen, hasOlder } = newest.hasOlder && newest.seen.length < pageSize ? await search(maxSearched) : newest

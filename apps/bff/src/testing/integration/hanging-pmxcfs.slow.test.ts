@@ -33,16 +33,16 @@ const blockedOn = async ({ simulator }: World): Promise<Record<string, number>> 
 async function browsePages(world: World, vmid: number) {
   const { steward, cluster, node, browsers } = world
   const paths = ['status', 'services', 'storage/local/content', `qemu/${vmid}/config`, 'storage']
-  const most: Record<string, number> = {}
+  const peaks: Record<string, number> = {}
   for (let second = 0; second < 120; second += 5) {
     // Requests of a page that was left are cancelled.
     for (const browser of browsers)
       for (const path of paths) void browser.get(`/api/clusters/${cluster}/pve/nodes/${node}/${path}`)
     for (let steps = 0; steps < 10; steps += 1) await advanceOneTick()
     steward.clock.jump(4.5)
-    for (const [name, count] of Object.entries(await blockedOn(world))) most[name] = Math.max(most[name] ?? 0, count)
+    for (const [name, count] of Object.entries(await blockedOn(world))) peaks[name] = Math.max(peaks[name] ?? 0, count)
   }
-  return most
+  return peaks
 }
 
 /** `everywhere`: each node has a known address; otherwise the first one forwards requests to the others. */
@@ -85,8 +85,8 @@ test.each([
     await simulator.event('pmxcfs-freeze', { node })
     const start = { runbook: 'guest-power', input, hash, key: 'stop-while-it-hangs' }
     void root.call('startRun', { params, body: start }).catch(() => null)
-    const most = await browsePages(world, vmid)
-    expect(most).toEqual(Object.fromEntries(simulator.nodes.map(({ name }) => [name, name === node ? 1 : 0])))
+    const peaks = await browsePages(world, vmid)
+    expect(peaks).toEqual(Object.fromEntries(simulator.nodes.map(({ name }) => [name, name === node ? 1 : 0])))
     for (const { name } of simulator.nodes.filter((candidate) => candidate.name !== node))
       expect((await root.get(`/api/clusters/${cluster}/pve/nodes/${name}/status`)).status, name).toBe(200)
 

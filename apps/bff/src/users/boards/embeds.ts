@@ -20,7 +20,7 @@ export type BoardEmbedService = {
   originsOf(id: string): Promise<readonly string[]>
 }
 
-const most = 30
+const maxEmbeds = 30
 /** The last visit is only shown to users; writing it at each visit would wear out a home server's disk. */
 const seenEverySec = 600
 
@@ -42,9 +42,9 @@ export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbe
     async create({ board, name, origins }, actor) {
       if (!(await store.list()).some(({ id }) => id === board))
         throw new AppError('not-found', 'There is no such board.')
-      if ((await store.embeds()).length >= most)
-        throw new AppError('bad-input', `Boards can be embedded in ${most} places at most.`, {
-          reason: { key: 'too-many-embeds', params: { max: most } },
+      if ((await store.embeds()).length >= maxEmbeds)
+        throw new AppError('bad-input', `Boards can be embedded in ${maxEmbeds} places at most.`, {
+          reason: { key: 'too-many-embeds', params: { max: maxEmbeds } },
         })
       const key = randomBytes(24).toString('base64url')
       const id = randomBytes(12).toString('hex')

@@ -21,11 +21,11 @@ export type NodeLayout = {
  * As many lines as fit into a window of 900 px. `most`: the number of guests on the fullest node. Below problems the
  * page scrolls anyway, so two rows of nodes need not be short.
  */
-export function nodeLayoutOf(nodes: number, most: number, isBelowProblems = false): NodeLayout {
+export function nodeLayoutOf(nodes: number, maxGuests: number, isBelowProblems = false): NodeLayout {
   const across = nodes === 2 || nodes === 4 ? nodes : nodes <= 1 ? 1 : 3
-  const columns = across === 1 ? 3 : across === 2 && most > 7 ? 2 : 1
+  const columns = across === 1 ? 3 : across === 2 && maxGuests > 7 ? 2 : 1
   const height = nodes > 4 && !isBelowProblems ? 3 : 9
-  return { across, columns, lines: height * columns, isDense: isBelowProblems || nodes > 4 || most > 7 * columns }
+  return { across, columns, lines: height * columns, isDense: isBelowProblems || nodes > 4 || maxGuests > 7 * columns }
 }
 
 /** By name. If not all fit, the last line is left for a link, and guests that need attention are never the ones cut. */

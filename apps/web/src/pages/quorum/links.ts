@@ -26,9 +26,9 @@ export type LinkRedundancy =
   | { kind: 'uneven'; fewer: string[] }
 
 export function linkRedundancyOf(nodes: readonly LinkedNode[]): LinkRedundancy {
-  const most = Math.max(0, ...nodes.map(({ links }) => links.size))
-  if (most === 0) return { kind: 'none' }
-  const fewer = nodes.filter(({ links }) => links.size < most).map(({ node }) => node)
+  const maxLinks = Math.max(0, ...nodes.map(({ links }) => links.size))
+  if (maxLinks === 0) return { kind: 'none' }
+  const fewer = nodes.filter(({ links }) => links.size < maxLinks).map(({ node }) => node)
   if (fewer.length > 0) return { kind: 'uneven', fewer }
-  return most === 1 ? { kind: 'one' } : { kind: 'many', count: most }
+  return maxLinks === 1 ? { kind: 'one' } : { kind: 'many', count: maxLinks }
 }

@@ -39,12 +39,12 @@ import { StartedAlready } from './StartedAlready.tsx'
 export function PlanPage() {
   return (
     <WithRunStrings fallback={<Loading rows={4} />}>
-      <Asked />
+      <RequestedPlan />
     </WithRunStrings>
   )
 }
 
-function Asked() {
+function RequestedPlan() {
   const t = useT()
   const cluster = useClusterId()
   const { runbook, input, action, guests, perNode, word, continues } = useSearch({ strict: false })

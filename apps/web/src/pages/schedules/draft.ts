@@ -87,9 +87,9 @@ function selectorOf({ target, vmids, tag, pool }: Draft): GuestSelector | null {
 }
 
 /** undefined for a text that is neither empty nor a number in the range. */
-function limitOf(text: string, most: number): number | null | undefined {
+function limitOf(text: string, max: number): number | null | undefined {
   if (text.trim() === '') return null
-  return Number.isInteger(Number(text)) && Number(text) >= 1 && Number(text) <= most ? Number(text) : undefined
+  return Number.isInteger(Number(text)) && Number(text) >= 1 && Number(text) <= max ? Number(text) : undefined
 }
 
 export type Missing = 'guests' | 'nodes' | 'keep' | 'time'

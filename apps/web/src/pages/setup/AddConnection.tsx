@@ -14,7 +14,7 @@ import { ReadingChoice } from './ReadingChoice.tsx'
 type Stage =
   | { at: 'connecting' }
   | { at: 'address' }
-  | { at: 'certificate'; probe: ProbeReply; told: string | null; isInstalled: boolean }
+  | { at: 'certificate'; probe: ProbeReply; expected: string | null; isInstalled: boolean }
   | { at: 'reading'; connection: Connection; address: string }
   | { at: 'done'; connection: Connection; check: PermissionCheck | null }
 
@@ -48,7 +48,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
     const information = isInstalled ? installed : parseJoinInformation(typed)
     const probe = await api.probeAddress({ body: { address: information?.address ?? typed } })
     if (isInstalled && information?.fingerprint === probe.certificate.fingerprint.toUpperCase()) await connect(probe)
-    else setStage({ at: 'certificate', probe, told: information?.fingerprint ?? null, isInstalled })
+    else setStage({ at: 'certificate', probe, expected: information?.fingerprint ?? null, isInstalled })
   })
   const hasBegun = useRef(false)
   const begin = useEffectEvent(() => {
@@ -79,7 +79,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
         <Section label={t('setup:certTitle')} small={step(2)}>
           <CertificateConfirm
             probe={stage.probe}
-            told={stage.told}
+            expected={stage.expected}
             isInstalled={stage.isInstalled}
             busy={create.busy}
             error={<FormError error={create.error} />}

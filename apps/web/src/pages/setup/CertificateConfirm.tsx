@@ -17,7 +17,7 @@ import {
 type Props = {
   probe: ProbeReply
   /** The expected fingerprint, if the user supplied one. */
-  told?: string | null
+  expected?: string | null
   /** The fingerprint is from the installer, not from PVE's join information. */
   isInstalled?: boolean
   busy: boolean
@@ -27,23 +27,31 @@ type Props = {
 }
 
 /** The details to check before a node is trusted: the certificate's owner, its validity and its fingerprint. */
-export function CertificateConfirm({ probe, told = null, isInstalled = false, busy, error, onTrust, onOther }: Props) {
+export function CertificateConfirm({
+  probe,
+  expected = null,
+  isInstalled = false,
+  busy,
+  error,
+  onTrust,
+  onOther,
+}: Props) {
   const { t, locale } = useLocale()
   const { certificate, compareCommand, host, port } = probe
   const day = (at: number) => formatDay(at, locale, 0)
   const range = t('setup:certRange', { from: day(certificate.validFrom), to: day(certificate.validTo) })
-  const isTold = told === certificate.fingerprint.toUpperCase()
+  const isExpected = expected === certificate.fingerprint.toUpperCase()
   const isExpired = certificate.validTo < serverNow()
   return (
     <div className="grid content-start gap-4">
       <p className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
         <UntrustedText text={`${host}:${port}`} />
       </p>
-      {told !== null && !isTold && (
+      {expected !== null && !isExpected && (
         <Notice tone="critical">{t(isInstalled ? 'setup:certNotInstalled' : 'setup:certNotTold')}</Notice>
       )}
       <p className="text-ink-2">
-        {isTold ? t('setup:certTold') : certificate.trusted ? t('setup:certTrusted') : t('setup:certLead')}
+        {isExpected ? t('setup:certTold') : certificate.trusted ? t('setup:certTrusted') : t('setup:certLead')}
       </p>
       <KeyValues
         rows={[
@@ -71,7 +79,7 @@ export function CertificateConfirm({ probe, told = null, isInstalled = false, bu
       />
       <CompareAndTrust
         command={compareCommand}
-        mustCompare={!isTold && (told !== null || !certificate.trusted)}
+        mustCompare={!isExpected && (expected !== null || !certificate.trusted)}
         busy={busy}
         error={error}
         onTrust={onTrust}

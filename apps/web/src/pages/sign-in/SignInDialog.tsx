@@ -23,7 +23,7 @@ export function SignInDialog({ cluster, user, hasEnded, onClose }: Props) {
   const from = useLocation({ select: ({ href }) => href })
   const [challenge, setChallenge] = useState<Challenge | null>(null)
   // Without a connection, the form stays as it is.
-  const tellOthers = useCrossTabSignIn(() => void refreshSession().catch(() => undefined))
+  const notifyOtherTabs = useCrossTabSignIn(() => void refreshSession().catch(() => undefined))
   const isSignedIn = state?.session?.clusters.includes(cluster) ?? false
   const [wasSignedIn] = useState(isSignedIn)
   const close = useEffectEvent(onClose)
@@ -31,7 +31,7 @@ export function SignInDialog({ cluster, user, hasEnded, onClose }: Props) {
     if (isSignedIn && !wasSignedIn) close()
   }, [isSignedIn, wasSignedIn])
   const onDone = async () => {
-    tellOthers()
+    notifyOtherTabs()
     await refreshSession()
     onClose()
   }

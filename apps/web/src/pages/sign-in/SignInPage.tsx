@@ -37,7 +37,7 @@ export function SignInPage() {
   }
   const [challenge, setChallenge] = useState<Challenge | null>(null)
   const [filled, setFilled] = useState<PrefilledAccount | null>(null)
-  const tellOthers = useCrossTabSignIn(() => {
+  const notifyOtherTabs = useCrossTabSignIn(() => {
     const before = state.data
     if (!before) return
     void refreshSession().then(
@@ -67,7 +67,7 @@ export function SignInPage() {
   const cluster = clusters.find(({ id }) => id === requested)?.id ?? currentCluster(clusters) ?? ''
 
   const signedIn = async (to: string | undefined, first: string) => {
-    tellOthers()
+    notifyOtherTabs()
     await enterAt(to, first)
   }
   const enter = (_session: Session) => signedIn(from, cluster)

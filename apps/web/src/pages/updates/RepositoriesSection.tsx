@@ -40,7 +40,7 @@ export function RepositoriesSection({ node: { name, version }, named = false }: 
       small={subscription && `${t('node:subscription')}: ${subscriptionLabel(subscription, t)}`}
     >
       <NodeQueryBoundary query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
-        {(reply) => <Repositories told={reply} subscription={subscription?.status} node={node} />}
+        {(reply) => <Repositories reply={reply} subscription={subscription?.status} node={node} />}
       </NodeQueryBoundary>
       {version !== null && (
         <div className="pt-3 text-sm">
@@ -65,14 +65,14 @@ function subscriptionLabel(subscription: Subscription, t: T): string {
   return t('node:subscriptionState', { status: sanitizeInlineName(subscription.status, 24) })
 }
 
-type RepositoriesProps = { told: Repositories; subscription: string | undefined; node: string }
+type RepositoriesProps = { reply: Repositories; subscription: string | undefined; node: string }
 
-function Repositories({ told, subscription, node }: RepositoriesProps) {
+function Repositories({ reply, subscription, node }: RepositoriesProps) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
-  const { issues, enabled } = checkRepositories(told, subscription?.toLowerCase())
-  const warnings = told.infos.filter(({ kind }) => kind === 'warning')
+  const { issues, enabled } = checkRepositories(reply, subscription?.toLowerCase())
+  const warnings = reply.infos.filter(({ kind }) => kind === 'warning')
   return (
     <ul className="grid content-start gap-2 text-sm">
       {enabled.length > 0 && (
@@ -92,7 +92,7 @@ function Repositories({ told, subscription, node }: RepositoriesProps) {
           </ButtonLink>
         </li>
       )}
-      {told.errors.map(({ path, error }) => (
+      {reply.errors.map(({ path, error }) => (
         <li key={`${path} ${error}`}>
           <StatusLabel mark="critical" tone="critical">
             <UntrustedText text={path} max={120} mono /> {t('node:repoError')}

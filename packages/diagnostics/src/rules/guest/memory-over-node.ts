@@ -23,9 +23,9 @@ export const memoryOverNode = defineRule({
   alsoRepairedBy: ['guest-config', 'guest-repair-start'],
   check: (facts) => {
     // A VM that fits on the smallest node fits on all, so most guests need no further check.
-    const least = Math.min(...facts.nodes.value.map((node) => node.memoryMax ?? 0).filter((bytes) => bytes > 0))
+    const smallest = Math.min(...facts.nodes.value.map((node) => node.memoryMax ?? 0).filter((bytes) => bytes > 0))
     return bytesOf(facts).flatMap(({ item, held: memory }) => {
-      const node = memory > least ? nodeOf(facts.nodes, item.guest) : undefined
+      const node = memory > smallest ? nodeOf(facts.nodes, item.guest) : undefined
       if (!node || node.memoryMax === null || node.memoryMax <= 0 || memory <= node.memoryMax) return []
       return [
         guestMatch(item, ['memory', 'balloon'], {

@@ -22,9 +22,9 @@ export const vcpusOverNode = defineRule({
   alsoRepairedBy: ['guest-config', 'guest-repair-start'],
   check: (facts) => {
     // A VM that fits on the smallest node fits on all, so most guests need no further check.
-    const least = Math.min(...facts.nodes.value.map((node) => node.cpuMax ?? 0).filter((count) => count > 0))
+    const smallest = Math.min(...facts.nodes.value.map((node) => node.cpuMax ?? 0).filter((count) => count > 0))
     return processors(facts).flatMap(({ item, held: vcpus }) => {
-      const node = vcpus > least ? nodeOf(facts.nodes, item.guest) : undefined
+      const node = vcpus > smallest ? nodeOf(facts.nodes, item.guest) : undefined
       if (!node || node.cpuMax === null || node.cpuMax <= 0 || vcpus <= node.cpuMax) return []
       return [
         guestMatch(item, ['cores', 'sockets'], {

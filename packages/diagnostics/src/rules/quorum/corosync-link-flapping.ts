@@ -2,7 +2,7 @@ import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
 
-const downsAtLeast = 4
+const minDowns = 4
 
 /** A link also goes down when the other node reboots, so it takes several times within an hour. */
 export const corosyncLinkFlapping = defineRule({
@@ -13,6 +13,6 @@ export const corosyncLinkFlapping = defineRule({
   repairs: [repairQuorum],
   check: ({ nodeJournals }) =>
     journalMatches(nodeJournals, ['corosync-link-down'], ({ times }) =>
-      times.slice(downsAtLeast - 1).some((at, first) => at - (times[first] ?? 0) <= 3600),
+      times.slice(minDowns - 1).some((at, first) => at - (times[first] ?? 0) <= 3600),
     ),
 })

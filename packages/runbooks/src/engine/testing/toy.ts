@@ -71,7 +71,7 @@ export const toyUndo = (toy: () => Toy, harmless = false): Partial<Step> => ({
 const noReader = readerWith({
   task: { log: async () => [] },
   cluster: { nodes: async () => [] },
-  node: { life: async () => 'online' },
+  node: { liveness: async () => 'online' },
 })
 
 /** `make` returns the same steps, with their outputs known. */

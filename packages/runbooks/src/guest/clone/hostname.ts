@@ -11,7 +11,7 @@ export function renameHostnameNotice(name: string, kind: GuestKind, config: Conf
   const host = name.split('.')[0] ?? name
   // PVE does not write into a container with an unknown system.
   if (kind === 'lxc') return say(config['ostype'] === 'unmanaged' ? 'rename.kept' : 'rename.container', { host })
-  const isTold = Object.values(config).some(isCloudInitDrive) && !/(^|,)user=/.test(config['cicustom'] ?? '')
-  if (isTold) return say('rename.cloud-init', { host })
+  const isSetByCloudInit = Object.values(config).some(isCloudInitDrive) && !/(^|,)user=/.test(config['cicustom'] ?? '')
+  if (isSetByCloudInit) return say('rename.cloud-init', { host })
   return (config['ostype'] ?? '').startsWith('w') ? say('rename.kept-windows') : say('rename.kept', { host })
 }

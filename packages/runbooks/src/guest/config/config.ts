@@ -75,22 +75,28 @@ export const rebootIfPending = (
 ): NextRun[] => (remarks.has('config.waits') ? suggestReboot(vmid, guest) : [])
 
 /** `next`: the lines at the next start. `taken`: the keys in use. A guest that does not exist is an empty VM. */
-export type GuestConfig = GuestReadings & { kind: GuestKind; now: ConfigNow; next: ConfigValues; taken: ConfigValues }
+export type GuestConfig = {
+  readings: GuestReadings
+  guest: GuestNow | null
+  kind: GuestKind
+  now: ConfigNow
+  next: ConfigValues
+  taken: ConfigValues
+}
 
 export async function readGuestConfig(vmid: number, pve: PveReader): Promise<GuestConfig> {
   const readings = await readGuest(vmid, pve)
   const { guest } = readings
   const now = guest ? await pve.guest.config(guest) : { digest: '', values: {}, pending: {} }
-  return { ...readings, kind: guest?.kind ?? 'qemu', now, next: linesAtNextStart(now), taken: configKeysInUse(now) }
+  return { readings, guest, kind: guest?.kind ?? 'qemu', now, next: linesAtNextStart(now), taken: configKeysInUse(now) }
 }
 
 /** Reads what the checks of this change need. */
 export async function readConfigChange(
-  { kind, now: config, next, taken: _, ...readings }: GuestConfig,
+  { readings, guest, kind, now: config, next }: GuestConfig,
   requested: Partial<ConfigChange>,
   pve: PveReader,
 ): Promise<ConfigReadings> {
-  const { guest } = readings
   const defaults = { ...readings, ...configReadingDefaults, memoryFree: null, hostname: null }
   if (!guest) return { ...defaults, ...readingsOfChange(kind, config, noChange) }
   const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === guest.node)

@@ -3,7 +3,7 @@ import type { ConfigNow } from '../../pve-reader.ts'
 
 export type Bus = 'scsi' | 'virtio' | 'sata' | 'ide'
 /** Maximum number of disks on each bus (qemu-server: src/PVE/QemuServer/Drive.pm). */
-const most: Readonly<Record<Bus, number>> = { scsi: 31, virtio: 16, sata: 6, ide: 4 }
+const slotCounts: Readonly<Record<Bus, number>> = { scsi: 31, virtio: 16, sata: 6, ide: 4 }
 const buses: readonly Bus[] = ['scsi', 'virtio', 'sata', 'ide']
 
 export const isWindows = (ostype: string): boolean => /^(win|w2k|wxp|wvista)/.test(ostype)
@@ -21,7 +21,7 @@ export const configKeysInUse = ({ values, pending }: Pick<ConfigNow, 'values' | 
   ...Object.fromEntries(Object.keys(pending).map((key) => [key, ''])),
 })
 
-export const freeSlots = (config: ConfigValues, bus: Bus): string[] => free(config, bus, most[bus])
+export const freeSlots = (config: ConfigValues, bus: Bus): string[] => free(config, bus, slotCounts[bus])
 
 /** A free mount point of a container; PVE allows 256. */
 export const freeMountSlot = (config: ConfigValues): string | undefined => free(config, 'mp', 256)[0]

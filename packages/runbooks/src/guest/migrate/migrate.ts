@@ -263,7 +263,7 @@ export function migrateStep(
     // HA's own task has ended by then, and PVE does not report its failed migration to the user.
     async abortReason(pve) {
       const isOnline = (await pve.cluster.nodes()).some(({ name, online }) => name === target && online)
-      return isOnline || (await pve.node.life(target)) === 'online'
+      return isOnline || (await pve.node.liveness(target)) === 'online'
         ? null
         : say('engine.node-offline', { node: target })
     },

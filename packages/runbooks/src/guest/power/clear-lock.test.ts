@@ -57,7 +57,7 @@ const targetOff: Situation = {
   beech: { online: false },
   'guest.stuck': verdict('cannot-tell', 'away-nodes'),
 }
-const answers: Row = ['the offline node answers', { 'node.life': 'answers' }, 'lock.unseen-away-nodes']
+const answers: Row = ['the offline node answers', { 'node.liveness': 'answers' }, 'lock.unseen-away-nodes']
 
 testChecks('guest-clear-lock', targetOff, [
   noQuorum,

@@ -83,7 +83,9 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockReadin
       ),
   )
   const offline = guest.lock === 'migrate' ? others.filter(({ online }) => !online) : []
-  const lives = await Promise.all(offline.map(async ({ name }) => ({ node: name, life: await pve.node.life(name) })))
+  const lives = await Promise.all(
+    offline.map(async ({ name }) => ({ node: name, life: await pve.node.liveness(name) })),
+  )
   return {
     ...readings,
     off: lives.filter(({ life }) => seemsOff(life)),

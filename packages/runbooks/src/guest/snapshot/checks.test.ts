@@ -54,7 +54,7 @@ testChecks('guest-rollback', existing, [
 ])
 
 const onZfs = (...names: string[]): Situation => ({
-  'node.printed': printed(names.map((name) => `tank/vm-101-disk-0@${name}`).join('\n')),
+  'node.runCommand': printed(names.map((name) => `tank/vm-101-disk-0@${name}`).join('\n')),
 })
 
 testChecks('guest-rollback', { ...existing, fast: { kind: 'zfspool' } }, [

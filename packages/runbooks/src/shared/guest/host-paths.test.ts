@@ -15,7 +15,7 @@ test.each<[Record<string, string>, string | null, string[]]>([
   const problems = await readHostPathProblems(
     'alder',
     lines,
-    readerFor({ 'node.printed': output === null ? null : printed(output) }),
+    readerFor({ 'node.runCommand': output === null ? null : printed(output) }),
   )
   expect(problems.map(({ says }) => says.key)).toEqual(keys)
 })

@@ -51,7 +51,7 @@ export async function readHostPathProblems(
   if (needed.length === 0) return []
   const types = await readTypes(
     needed.map(({ path }) => path),
-    (command) => pve.node.printed(command, node),
+    (command) => pve.node.runCommand(command, node),
   )
   const problems = needed.flatMap(({ key, path, type }, at): DeviceProblem[] => {
     const found = types?.[at]

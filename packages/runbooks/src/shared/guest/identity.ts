@@ -18,11 +18,11 @@ export function sharedIdentityProblem(config: ConfigValues, before: GuestIdentit
   return now.uuid !== null && now.uuid === before.uuid ? say('restore.same-uuid', { uuid: now.uuid }) : null
 }
 
-const telling = /^(name|hostname|smbios1|rootfs|((scsi|virtio|sata|ide|mp|unused|efidisk|tpmstate|net)\d+))$/
+const identifyingKeys = /^(name|hostname|smbios1|rootfs|((scsi|virtio|sata|ide|mp|unused|efidisk|tpmstate|net)\d+))$/
 
 /** Lines that identify a guest and its data, because VMIDs are reused. */
 export const identifyingLines = (config: ConfigValues): Record<string, string> =>
-  Object.fromEntries(Object.entries(config).filter(([key]) => telling.test(key)))
+  Object.fromEntries(Object.entries(config).filter(([key]) => identifyingKeys.test(key)))
 
 /** A guest at the moment when its removal was decided. */
 export type GuestFingerprint = { digest: string; lines: Readonly<Record<string, string>> }

@@ -56,7 +56,7 @@ async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = re
       bridges: async () => null,
       pciDevices: async () => ['0000:01:00.0', '0000:02:00.0'],
       hasMapping: async () => true,
-      printed: async () => null,
+      runCommand: async () => null,
     },
     storage: {
       on: async () => [
@@ -140,7 +140,7 @@ test('a PCI device that another running VM uses is not available', async () => {
 test('a path of the wrong type blocks a start, and one that does not respond is a warning', async () => {
   const lines = { mp0: '/srv/file,mp=/a', mp1: '/mnt/nas,mp=/b', dev0: '/dev/dri' }
   const printing = (output: string): ReaderOverrides => ({
-    node: { printed: async () => ({ node: 'alder', status: 0, output, digest: '' }) },
+    node: { runCommand: async () => ({ node: 'alder', status: 0, output, digest: '' }) },
   })
   expect(await missed(lines, printing('other\ndirectory\ndirectory\n'))).toEqual([
     ['mp0', 'power.not-a-directory', true],

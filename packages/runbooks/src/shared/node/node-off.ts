@@ -22,7 +22,7 @@ export function nodeOffCheck(node: string, life: NodeLiveness): RunCheck {
 /** Checks that the nodes are still off, right before each write that depends on that. */
 export async function nodeBackReason(pve: PveReader, nodes: readonly string[]): Promise<TranslatableMessage | null> {
   for (const node of nodes) {
-    const life = await pve.node.life(node)
+    const life = await pve.node.liveness(node)
     if (!seemsOff(life)) return say(life === 'online' ? 'off.back' : 'off.back-alone', { node })
   }
   return null
@@ -43,5 +43,5 @@ export const nodesOffDeclaration = (
 /** Ends a long wait that needs this node, when the node has failed. */
 export async function nodeFailedReason(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   if ((await pve.cluster.nodes()).some(({ name, online }) => name === node && online)) return null
-  return seemsOff(await pve.node.life(node)) ? say('engine.node-offline', { node }) : null
+  return seemsOff(await pve.node.liveness(node)) ? say('engine.node-offline', { node }) : null
 }

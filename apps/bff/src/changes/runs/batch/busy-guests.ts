@@ -22,7 +22,7 @@ export type BusyChildren = {
 
 const longestWaitMs = 3600_000
 /** Each attempt is a plan of several requests, so the pause grows with the wait. */
-const pauseMs = { least: 5000, most: 60_000 }
+const pauseMs = { min: 5000, max: 60_000 }
 
 export function createBusyChildren(clock: Pick<Clock, 'monotonic'>): BusyChildren {
   const waits = new Map<number, { sinceMs: number; retryAtMs: number }>()
@@ -34,7 +34,7 @@ export function createBusyChildren(clock: Pick<Clock, 'monotonic'>): BusyChildre
     postpone(child) {
       const nowMs = clock.monotonic()
       const sinceMs = waits.get(child)?.sinceMs ?? nowMs
-      waits.set(child, { sinceMs, retryAtMs: nowMs + Math.min(pauseMs.least + (nowMs - sinceMs) / 4, pauseMs.most) })
+      waits.set(child, { sinceMs, retryAtMs: nowMs + Math.min(pauseMs.min + (nowMs - sinceMs) / 4, pauseMs.max) })
       return nowMs - sinceMs < longestWaitMs
     },
   }

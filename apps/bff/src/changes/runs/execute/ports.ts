@@ -82,7 +82,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
   if (!cluster) throw new PveUnreachable('this cluster is not connected any more')
   const ways = waysOf(deps, cluster, taken)
   const { proof, pve, seen, forget } = readersOf(deps, cluster, { taken, ways })
-  const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
+  const publishRun = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
     now: () => unixSeconds(clock),
     monotonic: () => clock.monotonic() / 1000,
@@ -97,7 +97,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
       forget()
       overtaken.throwIfAborted()
       await store.save(run)
-      tell()
+      publishRun()
     },
     async note(run, line) {
       await store.note(run.id, unixSeconds(clock), run.user, line)
@@ -110,7 +110,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
         await deps.onEnd(run)
         await recountBatchResult(run, deps)
       }
-      tell()
+      publishRun()
     },
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }).finally(forget),

@@ -123,7 +123,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
 
   const all = () => [...held.values()].map(({ record }) => record)
 
-  function tell(record: RunRecord) {
+  function publishRun(record: RunRecord) {
     deps.findCluster(record.cluster)?.publishRun(record)
   }
 
@@ -148,7 +148,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       await store.save(record)
       await store.note(record.id, unixSeconds(clock), record.user, { step: null, kind: 'state', text: 'cancelled' })
       await auditEnd(record, stored.plan)
-      tell(record)
+      publishRun(record)
     },
     async close(record, plan) {
       release(record)

@@ -66,10 +66,10 @@ export function createTaskWatch(clock: Clock): TaskWatch {
         const node = waiter.offline()
         if (node !== null) waiter.fail(new PveUnreachable(`${node} is offline`, { node }))
       }
-      const most = alone ? fewMs : busyPollMs
+      const maxWaitMs = alone ? fewMs : busyPollMs
       const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
       const soon = Math.max(soonestMs, age * shareOfAge)
-      if (group.size > 0) await clock.sleep(group.size > handful ? most : Math.min(soon, most))
+      if (group.size > 0) await clock.sleep(group.size > handful ? maxWaitMs : Math.min(soon, maxWaitMs))
     }
     groups.delete(key)
   }

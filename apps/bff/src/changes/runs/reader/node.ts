@@ -31,16 +31,17 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
     version: async (node) => (await fetchData('nodeVersion', { node })).version ?? null,
-    life: async (node) => readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
+    liveness: async (node) =>
+      readNodeLiveness(api(), node, clusterState().quorum.views, context.cluster.record?.endpoints),
     uptime: (node) => readUptime(api(), node),
-    clock: async (node) => readClockOffset(api(), node, clock),
+    clockOffset: async (node) => readClockOffset(api(), node, clock),
     devices: async (node) => readDevices(api(), node),
-    side: async (node) => readClusterPartition(api(), node),
-    mentions: async (node) => readNodeReferences(api(), node),
+    partition: async (node) => readClusterPartition(api(), node),
+    references: async (node) => readNodeReferences(api(), node),
     activeTasks: async (node) => readActiveTasks(api(), node),
     service: (node, service) => readService(api(), { node, service }),
     lastLogLine: (node, service) => readLastLogLine({ api: api(), shell, node, service }),
-    printed: shell,
+    runCommand: shell,
     updates: async (node) => readUpdates(api(), node),
     rebootNeeded: async (node) => compareKernels(await fetchData('nodeAptVersions', { node })).rebootNeeded,
   }
@@ -49,7 +50,7 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
 const guestsOfNode = (
   context: ReaderContext,
   onGuest: Sources['onGuest'],
-): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
+): Pick<NodeReader, 'guests' | 'configuredGuests' | 'configuredElsewhere' | 'leftoverGuests'> => {
   const { api, clusterView, clusterState } = context
   const seenOn = (node: string) =>
     [...clusterState().guests.values()].filter(
@@ -63,9 +64,9 @@ const guestsOfNode = (
       )
       return guests.filter((guest) => guest !== null)
     },
-    filedGuests: async (node) => readGuestsConfiguredOn(api(), clusterView(), node),
-    filedElsewhere: async (node) => readGuestsConfiguredElsewhere(api(), clusterView(), node),
-    leftGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
+    configuredGuests: async (node) => readGuestsConfiguredOn(api(), clusterView(), node),
+    configuredElsewhere: async (node) => readGuestsConfiguredElsewhere(api(), clusterView(), node),
+    leftoverGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
   }
 }
 

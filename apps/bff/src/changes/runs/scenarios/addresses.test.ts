@@ -27,14 +27,14 @@ test("a node's address is refused wherever a guest can get an address", async ()
   const { nodes } = await world.simulator.ask<{ nodes: { name: string; ip: string }[] }>('/world')
   const [{ name, ip } = { name: '', ip: '' }] = nodes
   const address = `${ip}/24`
-  const asked: [string, Record<string, unknown>][] = [
+  const requests: [string, Record<string, unknown>][] = [
     ['guest-clones', { vmid: 900, name: 'db', keys: [publicKey], ip: address }],
     ['guest-cloudinit-settings', { vmid: 900, ip: address }],
     ['guest-config', { vmid: 900, set: { ipconfig0: `gw=192.168.1.1,ip=${address}` } }],
     ['template-test', { vmid: 900, address }],
     ['container-create', { ...container, address }],
   ]
-  for (const [runbook, input] of asked) {
+  for (const [runbook, input] of requests) {
     const { checks, blocked } = await world.plan(runbook, input)
     expect(blocked, runbook).toBe(true)
     expect(checks, runbook).toContainEqual({

@@ -20,17 +20,17 @@ function instantOf(local: number, timeZone: string): number {
   return at
 }
 
-type Range = { after: number; until?: number; most?: number }
+type Range = { after: number; until?: number; limit?: number }
 
 /** The times in a range, in Unix seconds. */
 export function timesBetween(
   { cron, timeZone }: Recurrence,
-  { after, until = Infinity, most = Infinity }: Range,
+  { after, until = Infinity, limit = Infinity }: Range,
 ): number[] {
   const pattern = patternOf(cron)
   const times: number[] = []
   let local = pattern.nextRun(new Date((after + offsetSec(timeZone, after)) * 1000))
-  for (; local && times.length < most; local = pattern.nextRun(local)) {
+  for (; local && times.length < limit; local = pattern.nextRun(local)) {
     const at = instantOf(local.getTime() / 1000, timeZone)
     if (at > until) break
     if (at > (times.at(-1) ?? after)) times.push(at)
@@ -39,7 +39,7 @@ export function timesBetween(
 }
 
 export const nextTime = (recurrence: Recurrence, after: number): number | null =>
-  timesBetween(recurrence, { after, most: 1 })[0] ?? null
+  timesBetween(recurrence, { after, limit: 1 })[0] ?? null
 
 const maxCounted = 100
 /** Steward may have been off for months, so the newest time is searched from the end. */
@@ -47,7 +47,7 @@ const lookBackSec = [3600, daySec, 8 * daySec, 32 * daySec, Infinity]
 
 /** The newest time that is due, given that `first` is, and how many have passed before it. */
 export function dueTimes(recurrence: Recurrence, first: number, now: number): { dueAt: number; missedBefore: number } {
-  const later = timesBetween(recurrence, { after: first, until: now, most: maxCounted })
+  const later = timesBetween(recurrence, { after: first, until: now, limit: maxCounted })
   if (later.length < maxCounted) return { dueAt: later.at(-1) ?? first, missedBefore: later.length }
   for (const sec of lookBackSec) {
     const dueAt = timesBetween(recurrence, { after: Math.max(first, now - sec), until: now }).at(-1)

@@ -47,7 +47,7 @@ test('a container that took the VMID of a removed one no longer has its versions
   expect(guest).toMatchObject({ since: 300, readAt: 400, settings: container('wiki', '02', '1024') })
   expect(guest.versions).toMatchObject([{ at: 400, changes: [{ key: 'memory', from: '512', to: '1024' }] }])
   expect(settingsBefore(guest, guest.versions[0]?.id ?? 0)).toEqual(container('wiki', '02'))
-  expect(await store.latest('home', [{ kind: 'guest' }], { before: undefined, most: 10 })).toMatchObject([{ at: 400 }])
+  expect(await store.latest('home', [{ kind: 'guest' }], { before: undefined, limit: 10 })).toMatchObject([{ at: 400 }])
   expect(await store.versions(formerId)).toMatchObject([{ at: 200, changes: [{ key: 'memory', to: '256' }] }])
 })
 

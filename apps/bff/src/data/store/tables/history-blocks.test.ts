@@ -16,7 +16,7 @@ test('values keep their place across the edge of a block', () => {
     { block: seriesBlockIndexOf(at), points: last },
     { block: 701, points: next },
   ]
-  expect(timeSeriesFromBlocks(blocks, step, { from: at, to: at + step, most: 100 })).toEqual({
+  expect(timeSeriesFromBlocks(blocks, step, { from: at, to: at + step, maxPoints: 100 })).toEqual({
     from: at,
     step,
     values: [7, 8],
@@ -25,13 +25,13 @@ test('values keep their place across the edge of a block', () => {
     timeSeriesFromBlocks(blocks, step, {
       from: seriesBlockSec * 701 - 2 * step,
       to: seriesBlockSec * 701 + step,
-      most: 100,
+      maxPoints: 100,
     }).values,
   ).toEqual([null, 9, 10, null])
 })
 
 test('of several values the highest is kept, and missing readings are a gap', () => {
   const points = withBlockValue(withBlockValue(null, { at, step, value: 3 }), { at: at + step, step, value: 5 })
-  const run = timeSeriesFromBlocks([{ block: 700, points }], step, { from: at, to: at + 3 * step, most: 2 })
+  const run = timeSeriesFromBlocks([{ block: 700, points }], step, { from: at, to: at + 3 * step, maxPoints: 2 })
   expect(run).toEqual({ from: at, step: 2 * step, values: [5, null] })
 })

@@ -26,12 +26,12 @@ export type TimeSeries = { from: number; step: number; values: (number | null)[]
 export function timeSeriesFromBlocks(
   blocks: readonly SeriesBlock[],
   step: number,
-  { from, to, most }: { from: number; to: number; most: number },
+  { from, to, maxPoints }: { from: number; to: number; maxPoints: number },
 ): TimeSeries {
   const byBlock = new Map(blocks.map(({ block, points }) => [block, unpackBlock(points)]))
   const first = Math.floor(from / step)
   const count = Math.floor(to / step) - first + 1
-  const every = Math.max(1, Math.ceil(count / most))
+  const every = Math.max(1, Math.ceil(count / maxPoints))
   const perBlock = seriesBlockSec / step
   const valueAt = (slot: number) => byBlock.get(Math.floor(slot / perBlock))?.[slot % perBlock] ?? Number.NaN
   const values = Array.from({ length: Math.ceil(count / every) }, (_, index) => {

@@ -23,7 +23,7 @@ export type StoredTarget = {
 export type NotifiedProblems = {
   target: string
   cluster: string
-  told: readonly NotifiedProblem[]
+  notified: readonly NotifiedProblem[]
   over: readonly string[]
 }
 
@@ -31,7 +31,7 @@ export type NotificationStore = {
   targets(): Promise<StoredTarget[]>
   save(target: StoredTarget): Promise<void>
   remove(target: string): Promise<void>
-  told(target: string, cluster: string): Promise<NotifiedProblem[]>
+  notified(target: string, cluster: string): Promise<NotifiedProblem[]>
   /** Saves a message and the target's new state in one write, so that after a crash no recorded message is sent twice. */
   note(attempt: Omit<Notification, 'id'> & { id: number | null }, learned: NotifiedProblems | null): Promise<number>
   /** Forgets problems that were resolved without a message, so that none is sent after a restart. */
@@ -51,7 +51,7 @@ export type NotificationStore = {
 const everything = { clusters: [], areas: [], tags: [] }
 const Choices = z.custom<TargetSettings>((value) => typeof value === 'object' && value !== null && 'kind' in value)
 const Secrets = z.record(z.string(), z.string())
-const ToldRow = z.object({
+const NotifiedRow = z.object({
   rule: z.string(),
   severity: z.enum(['critical', 'warning', 'notice']),
   params: z.custom<FindingRow['params']>((value) => typeof value === 'object' && value !== null),
@@ -80,8 +80,8 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
   const record: NotificationStore['note'] = ({ id, ...attempt }, learned) =>
     database.transaction().execute(async (transaction) => {
       if (learned) {
-        const { target, cluster, told, over } = learned
-        const gone = [...over, ...told.map((problem) => problem.id)]
+        const { target, cluster, notified, over } = learned
+        const gone = [...over, ...notified.map((problem) => problem.id)]
         for (const finding of gone)
           await transaction
             .deleteFrom('notification_told')
@@ -89,7 +89,7 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
             .where('cluster', '=', cluster)
             .where('finding', '=', finding)
             .execute()
-        for (const { id: finding, at, ...row } of told)
+        for (const { id: finding, at, ...row } of notified)
           await transaction
             .insertInto('notification_told')
             .values({ target, cluster, finding, at, row: JSON.stringify(row) })
@@ -146,14 +146,14 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
         await transaction.deleteFrom('settings').where('key', 'in', own).execute()
       })
     },
-    async told(target, cluster) {
+    async notified(target, cluster) {
       const rows = await database
         .selectFrom('notification_told')
         .selectAll()
         .where('target', '=', target)
         .where('cluster', '=', cluster)
         .execute()
-      return rows.map(({ finding, at, row }) => ({ id: finding, at, ...ToldRow.parse(JSON.parse(row)) }))
+      return rows.map(({ finding, at, row }) => ({ id: finding, at, ...NotifiedRow.parse(JSON.parse(row)) }))
     },
     async note(attempt, learned) {
       // The "disk is full" notification must be sent exactly once, so every delivery is queued. Of failed attempts,

@@ -59,7 +59,7 @@ export type RunStore = {
    * unless a child is waiting separately.
    */
   list(cluster: string): Promise<StoredRun[]>
-  newestChildren(cluster: string, most: number): Promise<StoredRun[]>
+  newestChildren(cluster: string, limit: number): Promise<StoredRun[]>
   childrenOf(parent: number): Promise<StoredRun[]>
   /** The newest run that does the remainder of this one. */
   continuationOf(run: Pick<RunRecord, 'cluster' | 'id'>): Promise<StoredRun | null>
@@ -256,9 +256,9 @@ export function runStore(database: Database): RunStore {
         .execute()
       return rows.map(read)
     },
-    async newestChildren(cluster, most) {
+    async newestChildren(cluster, limit) {
       const children = select().where('cluster', '=', cluster).where('parent', 'is not', null)
-      return (await children.orderBy('id', 'desc').limit(most).execute()).map(read)
+      return (await children.orderBy('id', 'desc').limit(limit).execute()).map(read)
     },
     async childrenOf(parent) {
       return (await select().where('parent', '=', parent).orderBy('id').execute()).map(read)

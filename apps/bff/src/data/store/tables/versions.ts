@@ -45,7 +45,7 @@ export type VersionStore = {
   latest(
     cluster: string,
     objects: readonly { kind: VersionKind; subject?: string }[],
-    page: { before: number | undefined; most: number },
+    page: { before: number | undefined; limit: number },
   ): Promise<(ObjectVersion & Pick<StoredSettings, 'since'>)[]>
   setAuthors(version: number, authors: VersionAuthors): Promise<void>
   /** Adds the `lxc.*` lines that an earlier release did not keep, without making a version. */
@@ -160,7 +160,7 @@ export function versionStore(database: Database): VersionStore {
         .execute()
       return rows.map(toVersion)
     },
-    async latest(cluster, objects, { before, most }) {
+    async latest(cluster, objects, { before, limit }) {
       // The unary "+" stops SQLite from using the index, with which it would sort the versions of all guests instead of
       // reading only the last ones.
       const isAboutMost = objects.some(({ kind, subject }) => kind === 'guest' && subject === undefined)
@@ -186,7 +186,7 @@ export function versionStore(database: Database): VersionStore {
           sql<boolean>`not exists (select 1 from version_subjects later where later.cluster = own.cluster and later.kind = own.kind and later.subject = own.subject and later.id > own.id)`,
         )
         .orderBy('versions.id', 'desc')
-        .limit(most)
+        .limit(limit)
         .execute()
       return rows.map((row) => ({
         ...toVersion(row),

@@ -166,10 +166,10 @@ test.each([
       ...emptyRoundResults(),
       answers: [],
     }
-    const asked: string[] = []
+    const sent: string[] = []
     const context = roundContext(
       async (name: string) => {
-        asked.push(name)
+        sent.push(name)
         return { data: [] }
       },
       { clusterState: buildClusterState({ ...readings, tasks: [] }, emptyClusterState) },
@@ -188,7 +188,7 @@ test.each([
     })
     await schedule.quick()
     while (budget.hasRoom(1e9, true)) budget.note(1e9, true)
-    asked.length = 0
+    sent.length = 0
     const task = {
       upid: 'UPID:alder:00000001:00000001:00000050:task::root@pam:',
       node: 'alder',
@@ -202,6 +202,6 @@ test.each([
     context.clusterState = buildClusterState({ ...readings, tasks: [task] }, context.clusterState)
     await schedule.quick()
     await schedule.quick()
-    expect(asked).toEqual(calls)
+    expect(sent).toEqual(calls)
   },
 )

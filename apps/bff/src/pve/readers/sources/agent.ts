@@ -91,7 +91,7 @@ async function unlessRefused<Result>(pending: Promise<{ data: { result: Result }
 
 /** Read-only images are always full. */
 const readOnly = new Set(['squashfs', 'erofs', 'cramfs', 'iso9660', 'udf', 'CDFS', 'UDF'])
-const most = 20
+const maxFileSystems = 20
 
 type Reported = {
   name: string
@@ -113,5 +113,5 @@ export function fillableFileSystems(reported: readonly Reported[]): FileSystem[]
     if (!held || mountpoint.length < held.mount.length)
       byDevice.set(name, { mount: mountpoint.slice(0, 120), used, max })
   }
-  return [...byDevice.values()].toSorted((a, b) => (a.mount < b.mount ? -1 : 1)).slice(0, most)
+  return [...byDevice.values()].toSorted((a, b) => (a.mount < b.mount ? -1 : 1)).slice(0, maxFileSystems)
 }

@@ -76,6 +76,9 @@ export async function findLeakedDetails(world: BoardWorld, answers: readonly unk
     ...storages.flatMap((row) => ('storage' in row ? [row.storage] : [])),
   ]
   const address = /\b\d{1,3}(\.\d{1,3}){3}\b/.exec(published)
-  const isTold = (text: string) => published.split(/[^\w.-]+/).includes(text)
-  return [...secrets.filter((text): text is string => typeof text === 'string' && isTold(text)), ...(address ?? [])]
+  const isPublished = (text: string) => published.split(/[^\w.-]+/).includes(text)
+  return [
+    ...secrets.filter((text): text is string => typeof text === 'string' && isPublished(text)),
+    ...(address ?? []),
+  ]
 }

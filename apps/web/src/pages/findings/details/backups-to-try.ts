@@ -3,7 +3,7 @@ import { isDamagedBackup } from '@steward/verdicts'
 type Backup = Pick<StorageVolume, 'volid' | 'ctime' | 'verification' | 'failedRestoreTest'>
 
 /** The number of backups that are offered. */
-const most = 5
+const maxBackups = 5
 
 /** Orders the backups to offer: newest first, but the one that has just failed last. Other damaged ones are left out. */
 export function backupsToTry(all: readonly Backup[], failed: string): (Backup & { hasFailed: boolean })[] {
@@ -12,7 +12,7 @@ export function backupsToTry(all: readonly Backup[], failed: string): (Backup & 
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))
     .map((backup) => ({ ...backup, hasFailed: backup.volid === failed }))
   return [
-    ...newest.filter(({ hasFailed }) => !hasFailed).slice(0, most),
+    ...newest.filter(({ hasFailed }) => !hasFailed).slice(0, maxBackups),
     ...newest.filter(({ hasFailed }) => hasFailed),
   ]
 }

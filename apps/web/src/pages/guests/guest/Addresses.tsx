@@ -75,10 +75,10 @@ function Answer({ guest }: { guest: GuestRow }) {
     ...once,
     enabled: kind === 'lxc',
   })
-  const asked = kind === 'qemu' ? agent : container
-  const refusal = asked.error ? agentRefusalOf(toApiError(asked.error)) : null
+  const query = kind === 'qemu' ? agent : container
+  const refusal = query.error ? agentRefusalOf(toApiError(query.error)) : null
   const again = (
-    <Button size="small" icon="restart" busy={asked.isFetching} onClick={() => void asked.refetch()}>
+    <Button size="small" icon="restart" busy={query.isFetching} onClick={() => void query.refetch()}>
       {t('again')}
     </Button>
   )
@@ -97,7 +97,7 @@ function Answer({ guest }: { guest: GuestRow }) {
   const show = (data: AgentInterfaces | readonly GuestInterface[]) => {
     const reported = parseReportedInterfaces(data)
     if (reported === 'blocked') return <UnknownValue why={t('guest:agentNo-blocked')} />
-    return <ToldList told={reported} />
+    return <InterfaceList reported={reported} />
   }
   return (
     <>
@@ -110,19 +110,19 @@ function Answer({ guest }: { guest: GuestRow }) {
           {show}
         </PveQueryBoundary>
       )}
-      {asked.data && (
+      {query.data && (
         <div className="flex flex-wrap items-center gap-2">
           {again}
-          <time className="text-xs text-ink-3">{formatClock(asked.data.readAt, true)}</time>
+          <time className="text-xs text-ink-3">{formatClock(query.data.readAt, true)}</time>
         </div>
       )}
     </>
   )
 }
 
-function ToldList({ told }: { told: readonly ReportedInterface[] }) {
+function InterfaceList({ reported }: { reported: readonly ReportedInterface[] }) {
   const t = useT()
-  const found = told.filter(({ addresses }) => addresses.length > 0)
+  const found = reported.filter(({ addresses }) => addresses.length > 0)
   if (found.length === 0) return <p className="text-sm text-ink-2">{t('guest:askedNone')}</p>
   return (
     <KeyValues

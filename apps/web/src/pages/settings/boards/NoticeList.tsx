@@ -3,7 +3,7 @@ import { fromDateField, toDateField } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, Entries, Entry, IconButton, TextField } from '../../../ui/index.ts'
 
-const most = 5
+const maxNotices = 5
 
 type Props = { notices: readonly BoardNotice[]; onChange: (notices: BoardNotice[]) => void }
 
@@ -52,7 +52,7 @@ export function NoticeList({ notices, onChange }: Props) {
           ))}
         </Entries>
       )}
-      {notices.length < most && (
+      {notices.length < maxNotices && (
         <div>
           <Button icon="plus" onClick={() => onChange([...notices, { text: '', from: null, until: null }])}>
             {t('boards:addNotice')}

@@ -24,9 +24,9 @@ export function DeliveryFields({
           onChange({ severity: value === 'critical' || value === 'notice' ? value : 'warning' })
         }
       >
-        {(['critical', 'warning', 'notice'] as const).map((least) => (
-          <option key={least} value={least}>
-            {t(`notifications:least-${least}`)}
+        {(['critical', 'warning', 'notice'] as const).map((minSeverity) => (
+          <option key={minSeverity} value={minSeverity}>
+            {t(`notifications:least-${minSeverity}`)}
           </option>
         ))}
       </SelectField>

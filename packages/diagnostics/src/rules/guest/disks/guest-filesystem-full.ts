@@ -9,13 +9,13 @@ import { gib, percentOf, roundPercent } from '../../../helpers/numbers.ts'
 import { absenceAtUsage } from '../../../helpers/usage-drop.ts'
 
 /** The lowest threshold that a user can set. Emptier file systems are filtered out once per reading of the agents. */
-const least = 50
+const minPercent = 50
 
 const fillingOf = memoizeByObject((agents: RuleInput['agents']) =>
   [...agents.read].flatMap(([id, agent]: [string, InputReading<GuestAgentStatus>]) =>
     (agent.value.fileSystems ?? []).flatMap((system) => {
       const percent = percentOf(system.used, system.max)
-      return percent !== null && percent >= least ? [{ id, agent, ...system, percent }] : []
+      return percent !== null && percent >= minPercent ? [{ id, agent, ...system, percent }] : []
     }),
   ),
 )
@@ -27,7 +27,7 @@ export const guestFilesystemFull = defineRule({
   severity: 'warning',
   needs: ['guests', 'agents'],
   settings: {
-    filling: { unit: 'percent', home: 90, production: 85, min: least, max: 99 },
+    filling: { unit: 'percent', home: 90, production: 85, min: minPercent, max: 99 },
     nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
   },
   fix: 'free-guest-disk',

@@ -38,7 +38,7 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
     ownerOf: async (vmid) => vmids.ownerOf(vmid),
     config: async (guest) => readConfig(api(), guest),
     disks: async (guest) => disksOfConfig((await readConfig(api(), guest)).values),
-    filed: async (vmid) => readConfiguredGuest(api(), clusterView(), vmid),
+    configured: async (vmid) => readConfiguredGuest(api(), clusterView(), vmid),
     vcpus: async (vmid) => {
       const read = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
       return read ? vcpusOf(read.value) : null
@@ -60,7 +60,7 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
       const stuck = await readStuckDiagnosis({
         clusterView: isTestVmid(vmid) ? await viewWithCopy(context, vmid) : clusterView(),
         api: api(),
-        permissions: permissions,
+        permissions,
         vmid: String(vmid),
         clock,
       })

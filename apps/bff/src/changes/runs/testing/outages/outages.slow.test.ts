@@ -11,7 +11,7 @@ const only = process.env['STEWARD_OUTAGE']
 const first = Number(only ?? process.env['STEWARD_FIRST_OUTAGE'] ?? 2002)
 const minutes = Number(process.env['STEWARD_OUTAGE_MINUTES'] ?? 0)
 /** One for each kind of outage; two interrupt a change to guests, and two a change to a node. */
-const least = only === undefined ? 4 : 1
+const minTrials = only === undefined ? 4 : 1
 /** Most of a trial is waiting. */
 const lanes = 2
 
@@ -24,7 +24,7 @@ test(
     let next = first
     await Promise.all(
       Array.from({ length: lanes }, async () => {
-        while (next < first + least || Date.now() < endMs) {
+        while (next < first + minTrials || Date.now() < endMs) {
           const seed = next
           next += 1
           const { story, broken } = await tryOutage(seed)

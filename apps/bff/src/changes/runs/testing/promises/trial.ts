@@ -63,7 +63,7 @@ export async function tryAndRecord(
   request: RandomRequest,
   world: Pick<BrokenPromise, 'seed' | 'pve'>,
 ): Promise<void> {
-  const outcome = await tryWish(trial, request).catch((error: unknown): Outcome => {
+  const outcome = await tryRandomRequest(trial, request).catch((error: unknown): Outcome => {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
     return { kind: 'crash', broken: [text.split('\n').slice(0, 4).join(' | ')] }
   })
@@ -100,7 +100,7 @@ function differenceOf(before: string, after: string): string {
   return `${before.slice(Math.max(0, at - 40), at + 60)} → ${after.slice(Math.max(0, at - 40), at + 60)}`
 }
 
-async function tryWish(place: Trial, request: RandomRequest): Promise<Outcome> {
+async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<Outcome> {
   const { rig, before, draw, tally } = place
   const single = await singleOf(place, request)
   if (!single) return exempt(place, 'a batch is blocked or empty')
