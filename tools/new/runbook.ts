@@ -15,13 +15,12 @@ export function newRunbook({ create, before, refuseTexts }: SourceEditor, [id = 
     `${folder}/guest/config/${file}.ts`,
     `import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { defineRunbook, listChecks, noImpact } from '../../define-runbook.ts'
+import { defineRunbook, noImpact } from '../../define-runbook.ts'
 import { guest, text } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
-import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -39,7 +38,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
     return { ...readings, notes: readings.guest ? ((await pve.guest.config(readings.guest)).values['description'] ?? '') : '' }
   },
   title: ({ vmid }, { guest: found }) => say('${file}.title', guestTitleParams(vmid, found)),
-  checks: (_, readings) => listChecks(guestExistsCheck(readings), quorateCheck(readings), unlockedChecks(readings)),
+  checks: (_, readings) => editableGuestChecks(readings),
   steps({ notes }, readings) {
     const found = requireGuest(readings)
     const { node, kind, vmid } = found

@@ -15,17 +15,15 @@ import {
   defaultDiskOptions,
 } from '../guest/config/slots.ts'
 import {
-  guestExistsCheck,
+  editableGuestChecks,
   notTemplateChecks,
   qemuRespondsChecks,
-  unlockedChecks,
   unprotectedChecks,
 } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),
@@ -97,9 +95,7 @@ export const guestDiskAdd = defineRunbook<Input, Readings>({
   title: ({ vmid, gib }, { guest }) => say('hardware.add-disk-title', { ...guestTitleParams(vmid, guest), gib }),
   checks: (input, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       qemuRespondsChecks(readings),
       notTemplateChecks(readings),
       unprotectedChecks(readings.isProtected && readings.guest?.kind === 'lxc'),

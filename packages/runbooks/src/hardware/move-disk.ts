@@ -7,12 +7,11 @@ import { takesSpace } from '../effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { needsQcow2 } from '../guest/config/slots.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 import { snapshotsContainingVolume } from './remove-disk.ts'
@@ -87,9 +86,7 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
     }),
   checks: (input, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       qemuRespondsChecks(readings),
       readings.guest && moveChecks(input, readings, readings.guest),
     ),

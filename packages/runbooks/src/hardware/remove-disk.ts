@@ -6,7 +6,7 @@ import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { writeConfigAct } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../shared/guest/drive-line.ts'
 import { bootBusOf, freeSlots, defaultDiskOptions } from '../guest/config/slots.ts'
-import { guestExistsCheck, unlockedChecks, unprotectedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks, unprotectedChecks } from '../shared/guest/checks.ts'
 import {
   displayName,
   requireGuest,
@@ -18,7 +18,6 @@ import {
 import { guestAclPath } from '../permissions.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 
 /** Detaches a disk, which stays on its storage with its data and is listed as unused. */
@@ -91,9 +90,7 @@ export const guestDiskDelete = defineRunbook<z.infer<typeof UnusedDisk>, DeleteR
   title: ({ vmid }, { guest, volume }) => say('hardware.delete-title', { ...guestTitleParams(vmid, guest), volume }),
   checks: ({ disk }, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       unprotectedChecks(readings.isProtected),
       readings.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
       readings.usedBy.length > 0 &&

@@ -8,12 +8,11 @@ import { attachStep } from '../guest/config/attach.ts'
 import { suggestReboot } from '../guest/config/config.ts'
 import { linesAtNextStart } from '../guest/config/config-change.ts'
 import { formatOptionFor, freeSlots, configKeysInUse } from '../guest/config/slots.ts'
-import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks, guestExistsCheck, notTemplateChecks } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { newDiskStorageChecks } from '../hardware/add-disk.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 
 const Input = z.object({
   vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template, needsConfig: true }),
@@ -78,9 +77,7 @@ export const guestSystemDrive = defineRunbook<Input, Readings>({
     if (readings.guest?.kind !== 'qemu')
       return [readings.guest ? block('kind', say('power.not-for-containers')) : guestExistsCheck(readings)]
     return listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       notTemplateChecks(readings),
       newDiskStorageChecks(input, readings.to),
       readings.hasOne && block('drive', say('setting.has-drive')),

@@ -4,11 +4,10 @@ import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt, receiptPermission } from '../channel/receipt.ts'
 import { block, defineRunbook, listChecks } from '../define-runbook.ts'
 import { guestMovedReason, powerStep } from '../guest/power/step.ts'
-import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks, notTemplateChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, Vmid, type GuestReadings } from '../shared/guest/read-guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 import { receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 
@@ -35,9 +34,7 @@ export const containerFsck = defineRunbook<Input, Readings>({
   title: ({ vmid }, { guest }) => say('fsck.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       notTemplateChecks(readings),
       readings.guest && readings.disks.length === 0 && block('disks', say('fsck.no-disks')),
     ),

@@ -5,12 +5,11 @@ import { pveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { execPrivilege } from '../guest-update/access.ts'
 import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, Vmid, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { FileSystemNow, GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { growInside } from '../guest/config/grow-inside.ts'
 import { gibibyte, percent, targetShare } from './limits.ts'
@@ -40,9 +39,7 @@ export const guestGrowFilesystem = defineRunbook<Input, Readings>({
     say('grow-fs.title', { ...guestTitleParams(vmid, guest), mount: found?.mount ?? mount }),
   checks: (input, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       qemuRespondsChecks(readings),
       readings.guest && fileSystemChecks(input, readings),
     ),

@@ -18,12 +18,11 @@ import { hasUnsharableDisk, linkedStorages, supportsLinkedClones } from '../gues
 import { allocatedVmid } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, readVmid, vmidChecks, vmidField, vmidLocks, type VmidReadings } from '../guest/clone/vmid.ts'
 import { usesKvm } from '../shared/guest/kvm.ts'
-import { guestExistsCheck, unlockedChecks } from '../shared/guest/checks.ts'
+import { editableGuestChecks } from '../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { needsRootToCopy } from '../shared/guest/vm-privileges.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { output, text, type OutputLookup } from '../text.ts'
@@ -87,9 +86,7 @@ export const templateTest = defineRunbook<Input, Readings>({
   title: ({ vmid }, { guest: template }) => say('template.test-title', guestTitleParams(vmid, template)),
   checks: (input, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       vmidChecks(input.newid, readings.number),
       readings.kvm === false && warn('kvm', say('kvm.slow')),
       readings.guest &&

@@ -21,13 +21,12 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import { stopTaskAct } from '../../shared/stop-task.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { type Json } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../../shared/guest/network-devices.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { readSnapshotObstacles } from '../snapshot/snapshot-storages.ts'
 import { diskStoragesOf } from './backup-contents.ts'
@@ -137,9 +136,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   title: ({ vmid }, { guest }) => say('backup.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       qemuRespondsChecks(readings),
       storageChecks(input.storage, readings),
       readings.refused.length > 0 && block('disks', say('backup.refused', { storages: readings.refused.join(', ') })),

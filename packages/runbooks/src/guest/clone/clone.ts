@@ -14,7 +14,6 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import { detachAgentFileSteps } from '../config/detach-agent-file.ts'
 import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../config/move-cloud-init-drive.ts'
 import { defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
@@ -29,7 +28,7 @@ import { lineDifferences, writeConfigAct } from '../config/config-change.ts'
 import { privilegeForKey } from '../config/config-keys.ts'
 import { fileSystemNotGrownRemark, growAct, readDiskGib, diskGibOf } from '../config/disk.ts'
 import { isDataDisk } from '../../shared/guest/drive-line.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
   bridgePermissions,
@@ -101,9 +100,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
     say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
   checks: ({ newid }, { conflicts, ...readings }) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       qemuRespondsChecks(readings),
       conflicts
         ? vmidChecks(newid, conflicts.vmid, readings.guest?.kind)

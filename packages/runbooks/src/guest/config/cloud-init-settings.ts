@@ -12,7 +12,6 @@ import * as field from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import {
@@ -24,7 +23,7 @@ import {
   type AddressReadings,
 } from '../clone/addresses.ts'
 import { allowsSignIn, withPassword } from '../clone/clone.ts'
-import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { regenerateCloudInitStep } from './cloud-init.ts'
 import { suggestReboot } from './config.ts'
@@ -158,9 +157,7 @@ export const guestCloudInitSettings = defineRunbook<Input, Readings>({
   title: ({ vmid }, { guest }) => say('cloudinit.title-settings', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       readings.guest && !readings.drive && block('drive', say('cloudinit.no-drive')),
       readings.custom !== '' && warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) })),
       readings.addresses && addressChecks(readings.addresses),

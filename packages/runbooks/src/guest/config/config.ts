@@ -3,10 +3,9 @@ import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues
 import { listChecks, noImpact, ok, warn, type NextRun, type Permission } from '../../define-runbook.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import { addressChecks, addressLocks, readAddressConflicts, type AddressReadings } from '../clone/addresses.ts'
 import { renameHostnameNotice } from '../clone/hostname.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../../shared/guest/checks.ts'
 import { readGuest, guestTitleParams, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
   readingsOfChange,
@@ -135,9 +134,7 @@ export const staticAddressesIn = (lines: ConfigLineChanges): string[] =>
 
 export const configChecks = (readings: ConfigReadings): RunCheck[] =>
   listChecks(
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    unlockedChecks(readings),
+    editableGuestChecks(readings),
     Object.keys(readings.wanted).some(isHotplugged) && qemuRespondsChecks(readings),
     impossibleChecks(readings),
     changesNothing(readings) && ok('same', say('config.same')),

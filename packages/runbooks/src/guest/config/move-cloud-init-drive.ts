@@ -3,11 +3,10 @@ import * as z from 'zod'
 import type { PveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import { lineDifferences, writeConfigAct, type ConfigLineChanges } from './config-change.ts'
 import { isCloudInitDrive } from '../../shared/guest/drive-line.ts'
 import { configKeysInUse, freeSlots } from './slots.ts'
-import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks } from '../../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -92,9 +91,7 @@ export const guestCloudInitMove = defineRunbook<{ vmid: number }, Readings>({
   title: ({ vmid }, { guest }) => say('snippet.move-title', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>
     listChecks(
-      guestExistsCheck(readings),
-      quorateCheck(readings),
-      unlockedChecks(readings),
+      editableGuestChecks(readings),
       readings.guest && !readings.move && block('drive', say('fix.nothing')),
       readings.guest && readings.guest.status !== 'stopped' && block('runs', say('snippet.move-runs')),
       readings.isProtected && block('protection', say('snippet.move-protected')),

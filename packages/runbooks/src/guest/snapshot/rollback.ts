@@ -7,11 +7,10 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
 import { readJobContext, replicationPermission } from '../../replication/resource.ts'
 import { say } from '../../say.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { powerStep } from '../power/step.ts'
-import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks } from '../../shared/guest/checks.ts'
 import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import { displayName, nameWithVmid, requireGuest, Vmid } from '../../shared/guest/read-guest.ts'
 import { guestTargetState } from '../../shared/guest/target-state.ts'
@@ -63,9 +62,7 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
 
 export const rollbackChecks = ({ name }: { name: string }, readings: RollbackReadings): RunCheck[] =>
   listChecks(
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    unlockedChecks(readings),
+    editableGuestChecks(readings),
     noTemplateSnapshotChecks(readings),
     snapshotExistsCheck(readings, name),
     readings.snapshots.some((snapshot) => snapshot.name === name && snapshot.state !== null) &&

@@ -8,12 +8,11 @@ import { refinementError } from '../../form/form.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { timeParameter, say } from '../../say.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../../shared/guest/network-devices.ts'
 import { readMissingDisks } from '../../shared/guest/next-start.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { editableGuestChecks, qemuRespondsChecks } from '../../shared/guest/checks.ts'
 import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { readSnapshotObstacles, snapshotObstacleMessage, whyNoSnapshot } from './snapshot-storages.ts'
@@ -114,9 +113,7 @@ export async function readForSnapshot({ vmid, memory, within }: Take, pve: PveRe
 
 export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] =>
   listChecks(
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    unlockedChecks(readings),
+    editableGuestChecks(readings),
     qemuRespondsChecks(readings),
     noTemplateSnapshotChecks(readings),
     readings.able === false && notAble(readings),
@@ -219,9 +216,7 @@ export const deleteSnapshotChecks = (
   readings: Readings,
 ): RunCheck[] =>
   listChecks(
-    guestExistsCheck(readings),
-    quorateCheck(readings),
-    unlockedChecks(readings),
+    editableGuestChecks(readings),
     qemuRespondsChecks(readings),
     snapshotExistsCheck(readings, name),
     force && warn('force', say('snapshot.force')),

@@ -1,7 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { quorateCheck } from '../quorum.ts'
 import type { GuestReadings } from './read-guest.ts'
 
 /** Checks that the guest exists, and that the user may see it. */
@@ -26,6 +27,10 @@ export const unlockedChecks = (readings: GuestReadings, allowed: readonly string
   ...configLockChecks(readings, allowed),
   ...lockFileChecks(readings),
 ]
+
+/** The guest exists, and neither quorum nor a lock keeps PVE from writing its configuration. */
+export const editableGuestChecks = (readings: GuestReadings): RunCheck[] =>
+  listChecks(guestExistsCheck(readings), quorateCheck(readings), unlockedChecks(readings))
 
 /** Every change to a guest takes its lock file, and fails after waiting ten seconds (docs/dev/pve-behaviour.md §5.2). */
 export function lockFileChecks({ guest, lockFile }: GuestReadings): RunCheck[] {
