@@ -32,7 +32,6 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
   id: '${id}',
   input: Input,
   form: { title: '${file}.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     return { ...readings, notes: readings.guest ? ((await pve.guest.config(readings.guest)).values['description'] ?? '') : '' }

@@ -51,7 +51,11 @@ export type RequiredPrivilege<Input> = Pick<Permission, 'privilege' | 'or'> & {
  * The definition of a change. Only `read` calls PVE. All other members are pure functions of the input and the
  * readings, so that a plan can be shown, compared, and rebuilt after a restart.
  */
-export type Runbook<Input = unknown, Readings extends Json = Json, Id = RunbookId> = Definition<Input, Id> &
+export type Runbook<Input = unknown, Readings extends Json = Json, Id = RunbookId> = Members<Input, Readings, Id> & {
+  subject(input: Input): RunSubject
+}
+
+type Members<Input, Readings, Id> = Definition<Input, Id> &
   Planning<Input, Readings> &
   Execution<Input, Readings> &
   FollowUps<Input, Readings>
@@ -69,7 +73,8 @@ type Definition<Input, Id> = {
     /** Initial values for a guest that is modelled on an existing one. */
     like?: (source: SourceGuest) => Readonly<Record<string, FieldValue>>
   }
-  subject(input: Input): RunSubject
+  /** What the run is about, and locks. By default the guest of the input's `vmid`, or else the node of its `node`. */
+  subject?(input: Input): RunSubject
   /** What pages and the server read again when a run ends. Guests, nodes and storages are kept current anyway. */
   changes?: readonly ChangeTopic[]
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
@@ -192,10 +197,16 @@ export type NextRun = { title: TranslatableMessage } & (
 )
 
 /** Lets each runbook keep its own types while the registry is a plain list. Callers use `InputOf<Id>`. */
-export function defineRunbook<Input, Readings extends Json>(book: Runbook<Input, Readings, string>): Runbook {
+export function defineRunbook<Input, Readings extends Json>(book: Members<Input, Readings, string>): Runbook {
   // The engine parses every input with the runbook's own schema, and passes readings only to the runbook that read them.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return book as unknown as Runbook
+  return { subject: subjectOfInput, ...book } as unknown as Runbook
+}
+
+function subjectOfInput({ vmid, node }: { vmid?: number; node?: string }): RunSubject {
+  if (vmid !== undefined) return { kind: 'guest', id: String(vmid) }
+  if (node !== undefined) return { kind: 'node', id: node }
+  throw new TypeError('a runbook without `vmid` and `node` needs a `subject`')
 }
 
 export const vmidsOf = (runs: readonly ChildRun[]): number[] => [

@@ -19,7 +19,6 @@ type Readings = {
 export const backupProtectFormer = defineRunbook<Input, Readings>({
   id: 'backup-protect-former',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,
   title: ({ vmid }) => say('former.title', { vmid }),
   checks: ({ vmid }, { backups, unlisted }) => [

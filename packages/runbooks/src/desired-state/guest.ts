@@ -26,7 +26,6 @@ export type DesiredGuestReadings = DesiredStateReadings & { creation?: Creation 
 export const guestDesiredState = defineRunbook<DesiredGuestRequest, DesiredGuestReadings>({
   id: 'guest-wanted',
   input: DesiredGuestInput,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readDesiredGuest,
   stored: { version: 2, upgrade: upgradeDesiredState },
   title: ({ vmid }, { guest, creation }) =>

@@ -4,13 +4,7 @@ import { backupPermissions, deleteBackupStep, locate } from '../backup-file/back
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { guestTitleParams, requireGuest } from '../shared/guest/read-guest.ts'
-import {
-  deleteSnapshotChecks,
-  deleteStep,
-  guestSubject,
-  readSnapshots,
-  type SnapshotReadings,
-} from '../guest/snapshot/snapshot.ts'
+import { deleteSnapshotChecks, deleteStep, readSnapshots, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say, timeParameter } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -51,7 +45,6 @@ const isNeedless = (_: Input, { hasSnapshot, backup, isKept }: Readings): boolea
 export const guestUpdateCleanUp = defineRunbook<Input, Readings>({
   id: 'guest-update-clean-up',
   input: Input,
-  subject: guestSubject,
   read,
   title: ({ vmid }, { guest, backup }) =>
     say(

@@ -1,7 +1,6 @@
 import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
 import { defineRunbook, type NextRun } from '../define-runbook.ts'
 import { displayName, guestTitleParams, requireGuest } from '../shared/guest/read-guest.ts'
-import { guestSubject } from '../guest/snapshot/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -22,7 +21,6 @@ import { reportOf, type Update } from './update-context.ts'
 export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'guest-update',
   input: UpdateInput,
-  subject: guestSubject,
   read: readForUpdate,
   stored: upgradeWithDefaults(2, { canResume: false }),
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),

@@ -39,7 +39,6 @@ type Readings = LockReadings &
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings

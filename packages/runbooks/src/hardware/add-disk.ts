@@ -71,7 +71,6 @@ export const guestDiskAdd = defineRunbook<Input, Readings>({
   id: 'guest-disk-add',
   input: Input,
   form: { title: 'hardware.add-disk' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, storage, bus }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings

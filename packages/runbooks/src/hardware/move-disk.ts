@@ -52,7 +52,6 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
   id: 'guest-disk-move',
   input: Input,
   form: { title: 'hardware.move-disk' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: (_, { from, to }) =>
     [...new Set([from, to?.storage ?? null])].flatMap((id) =>
       id === null ? [] : [{ kind: 'storage' as const, id, shared: true }],

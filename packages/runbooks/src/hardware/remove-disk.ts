@@ -73,7 +73,6 @@ type DeleteReadings = GuestReadings & {
 export const guestDiskDelete = defineRunbook<z.infer<typeof UnusedDisk>, DeleteReadings>({
   id: 'guest-disk-delete',
   input: UnusedDisk,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
     const readings = await readGuest(vmid, pve)
     if (!readings.guest) return { ...readings, digest: '', volume: '', usedBy: [], isProtected: false }

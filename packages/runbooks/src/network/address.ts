@@ -51,7 +51,6 @@ export const nodeAddress = defineRunbook<Input, Readings>({
   id: 'node-address',
   input: Input,
   form: { title: 'address.form' },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: () => [membershipLock],
   read,
   title: ({ node, cidr: address }) => say('address.title', { node, address }),

@@ -121,7 +121,6 @@ const formerOf = ({ timer }: Readings): string | null =>
 export const networkApply = defineRunbook<Input, Readings>({
   id: 'network-apply',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
     const network = await readNetwork(node, pve)
     const timer = network.online && network.changes !== null ? await readRollbackTimer(node, pve) : null
@@ -252,7 +251,6 @@ function applyStep(node: string, readings: Readings): Step {
 export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   id: 'network-discard',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('network.discard-title', { node }),
   checks({ node }, readings) {

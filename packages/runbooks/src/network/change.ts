@@ -83,7 +83,6 @@ export const networkEdit = defineRunbook<Input, NetworkReadings>({
   id: 'network-edit',
   input: Input,
   form: { title: 'network.edit-form' },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node, name }) => say('network.edit-title', { node, name }),
   checks(input, readings) {
@@ -121,7 +120,6 @@ type Removing = z.infer<typeof RemoveInput>
 export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   id: 'network-remove',
   input: RemoveInput,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node, name }) => say('network.remove-title', { node, name }),
   checks(input, readings) {

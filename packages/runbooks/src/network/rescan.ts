@@ -18,7 +18,6 @@ export const networkRescan = defineRunbook<z.infer<typeof Input>, NetworkReading
   id: 'network-rescan',
   changes: ['network'],
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: (input) => say('network.rescan-title', input),
   checks: ({ node }, readings) => [nodeOnlineCheck(node, readings)],

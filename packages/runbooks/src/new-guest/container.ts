@@ -162,7 +162,6 @@ export const containerCreate = defineRunbook<Input, Readings>({
       { title: 'new.ct-network', fields: ['bridge', 'network', 'address', 'gateway', 'start'] },
     ],
   },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node, newid, network, address }) => [
     { kind: 'node', id: node, shared: true },
     ...vmidLocks(newid),

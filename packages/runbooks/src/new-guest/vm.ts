@@ -204,7 +204,6 @@ export const vmCreate = defineRunbook<Input, Readings>({
       },
     ],
   },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidLocks(newid)],
   async read(input, pve) {
     const place = await readPlacement(input, pve)

@@ -33,7 +33,6 @@ type Input = z.infer<typeof DrainInput>
 export const nodeDrain = defineRunbook<Input, DrainReadings>({
   id: 'node-empty',
   input: DrainInput,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readDrain,
   resolveInput: (input, { moves }) => ({ ...input, targets: migrationTargetsOf(moves) }),
   title: ({ node }) => say('empty.title', { node }),
@@ -94,7 +93,6 @@ type BackReadings = { online: boolean; moves: readonly GuestMove[] }
 export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>({
   id: 'node-refill',
   input: BackInput,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node, guests }, pve) {
     const there = (await pve.cluster.nodes()).filter(({ name }) => name === node)
     const now = await Promise.all(guests.map((vmid) => pve.guest.find(vmid)))

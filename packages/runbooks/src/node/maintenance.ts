@@ -30,7 +30,6 @@ type Readings = {
 export const nodeMaintenance = defineRunbook<Input, Readings>({
   id: 'node-maintenance',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, on }, pve) {
     const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
     const node = nodes.find((candidate) => candidate.name === name) ?? null

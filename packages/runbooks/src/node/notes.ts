@@ -21,7 +21,6 @@ type Readings = { now: string; digest: string; quorate: boolean | null }
 export const nodeNotes = defineRunbook<Input, Readings>({
   id: 'node-notes',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node }) => [{ kind: 'node', id: node, shared: true }],
   async read({ node }, pve) {
     const { notes, digest } = await readNotes(node, pve)

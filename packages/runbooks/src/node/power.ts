@@ -36,7 +36,6 @@ type Readings = {
 export const nodePower = defineRunbook<Input, Readings>({
   id: 'node-power',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, command }, pve) {
     const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === name) ?? null
     if (!node?.online)

@@ -42,7 +42,6 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   id: 'node-free-repositories',
   input: Input,
   form: { title: 'sources.form' },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
     const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
     const now = online ? await readRepositories(node, pve) : null

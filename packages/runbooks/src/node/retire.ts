@@ -18,7 +18,6 @@ type Readings = DrainReadings & {
 export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
   id: 'node-retire',
   input: DrainInput,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read(input, pve) {
     const [emptying, shutdown] = await Promise.all([
       readDrain(input, pve),

@@ -23,7 +23,6 @@ type Readings = { node: NodeNow | null; state: ServiceNow; /** Last error of its
 export const nodeStartService = defineRunbook<Input, Readings>({
   id: 'node-start-service',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, service }, pve) {
     const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === name) ?? null
     if (!node) return { node, state: 'unknown', log: null }

@@ -18,7 +18,6 @@ export const certificateRenew = defineRunbook<Input, Readings>({
   id: 'certificate-renew',
   changes: ['certificates'],
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node, file }, pve) => ({
     expiresAt: await readExpiry({ node, file }, pve),
     usesAcme: Object.entries(await pve.get('/nodes/{node}/config', { node })).some(

@@ -22,7 +22,6 @@ export const networkInterfaceUp = defineRunbook<z.infer<typeof Input>, NetworkRe
   id: 'network-interface-up',
   changes: ['network'],
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: (input) => say('interface-up.title', input),
   checks({ node, name }, readings) {

@@ -27,7 +27,6 @@ export const networkOffloadingOff = defineRunbook<Input, NetworkReadings>({
   id: 'network-offloading-off',
   changes: ['journal'],
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: (input) => say('offloading.title', input),
   checks(input, readings) {

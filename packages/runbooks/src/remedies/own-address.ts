@@ -51,7 +51,6 @@ export const guestOwnAddress = defineRunbook<Input, Readings>({
   id: 'guest-own-address',
   changes: ['addresses'],
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,
   title: ({ vmid }, { guest }) => say('own-address.title', guestTitleParams(vmid, guest)),
   checks: ({ other }, readings) =>

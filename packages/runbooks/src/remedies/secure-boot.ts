@@ -20,7 +20,6 @@ const isEnrollmentError = (line: string): boolean => /efidisk0: enrolling .* fai
 export const guestSecureBootCertificates = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-secure-boot-certificates',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const config = await readGuestConfig(vmid, pve)
     const { efidisk0, ostype = '', tpmstate0 } = config.now.values

@@ -26,7 +26,6 @@ const readDelay = async (node: string, pve: PveReader) =>
 export const nodeStartDelay = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'node-start-delay',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: (_, { guests }) => guests.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ node, vmids }, pve) {
     const found = await Promise.all([...new Set(vmids)].map((vmid) => pve.guest.find(vmid)))

@@ -48,7 +48,6 @@ const configFileOf = ({ node, kind, vmid }: GuestLocation): string =>
 export const guestDiscard = defineRunbook<Input, Readings>({
   id: 'guest-discard',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, by }, pve) {
     const guest = await pve.guest.configured(vmid)
     const [life, quorate, leaves] = await Promise.all([

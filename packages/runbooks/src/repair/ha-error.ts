@@ -22,7 +22,6 @@ export const haClearError = defineRunbook<Input, GuestReadings>({
   id: 'ha-clear-error',
   input: Input,
   replaces: ['guest-power'],
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const guest = await onOfflineNode(pve, vmid)
     return guest ? { guest, quorate: await pve.cluster.quorate(), self: false, stuck: null } : readGuest(vmid, pve)

@@ -34,7 +34,6 @@ type Readings = {
 export const nodeDirectoryRemove = defineRunbook<Input, Readings>({
   id: 'node-folder-remove',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node }) => [
     { kind: 'node', id: node },
     { ...membershipLock, shared: true },

@@ -63,7 +63,6 @@ export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
   id: 'guest-restore-elsewhere',
   input: Input,
   form: { title: 'restore.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ vmid }, { newid }) => [
     { kind: 'guest', id: String(vmid) },
     { kind: 'guest', id: String(newid) },

@@ -32,7 +32,6 @@ const startedOf = ({ guests }: Input, { left }: Readings): Input['guests'] =>
 export const nodeStartElsewhere = defineRunbook<Input, Readings>({
   id: 'node-start-elsewhere',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node }, pve) => ({
     life: await pve.node.liveness(node),
     left: (await pve.node.configuredGuests(node))

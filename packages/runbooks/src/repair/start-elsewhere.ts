@@ -52,7 +52,6 @@ export const guestStartElsewhere = defineRunbook<Input, Readings>({
   id: 'guest-start-elsewhere',
   input: Input,
   form: { title: 'elsewhere.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForStart,
   stored: {
     version: 2,

@@ -12,7 +12,6 @@ const Input = z.object({ node: nodeName })
 export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLiveness }>({
   id: 'node-wake',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   // The wait for a node that stays off must not hold up the recovery of its guests.
   locksNothing: true,
   read: async ({ node }, pve) => ({ life: await pve.node.liveness(node) }),

@@ -5,6 +5,7 @@ import { disk, now } from '../testing/samples.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
 import { testCalls } from '../testing/step-tables.ts'
 import { planIn, plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { replicationCreate } from './create.ts'
 import { replicationResource } from './resource.ts'
 
 const job = (changes = {}): Situation => ({
@@ -100,4 +101,8 @@ test.each([
   const polled = { guests: [{ vmid: 101, node: 'alder' }], nodes: [{ name: 'alder', state: 'online' }], storages: [] }
   const [row] = (await describeList(replicationResource, { ...pve, ...polled } as never))?.rows ?? []
   expect([row?.state?.mark, row?.actions[0]?.title.key]).toEqual([mark, verb])
+})
+
+test('a new job locks its guest, although its ID is not in the input', () => {
+  expect(replicationCreate.subject({ vmid: 101, target: 'beech' })).toEqual({ kind: 'guest', id: '101' })
 })

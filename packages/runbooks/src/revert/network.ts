@@ -30,7 +30,6 @@ type Change = { name: string; from: NodeInterface | null; to: NodeInterface | nu
 export const networkRevert = defineRunbook<Input, NetworkReadings>({
   id: 'network-put-back',
   input: Input,
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('put-back.title-network', { node }),
   checks: (input, readings) =>

@@ -37,7 +37,6 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-ha',
   input: Input,
   form: { title: 'setting.ha-form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, managed }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings

@@ -26,7 +26,6 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-pool',
   input: Input,
   form: { title: 'setting.pool-form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, pool }, pve) {
     const readings = await readGuest(vmid, pve)
     const from = readings.guest && (await pve.guest.pool(vmid))

@@ -55,7 +55,6 @@ export const guestSystemDrive = defineRunbook<Input, Readings>({
   id: 'guest-system-drive',
   input: Input,
   form: { title: 'setting.drive-form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, drive, storage }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings

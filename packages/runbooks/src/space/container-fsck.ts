@@ -23,7 +23,6 @@ const starts = ({ start }: Input, readings: Readings): boolean => start ?? wasRu
 export const containerFsck = defineRunbook<Input, Readings>({
   id: 'container-fsck',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     const all = readings.guest?.kind === 'lxc' ? parseDisks((await pve.guest.config(readings.guest)).values) : []

@@ -31,7 +31,6 @@ export const guestGrowFilesystem = defineRunbook<Input, Readings>({
   id: 'guest-grow-filesystem',
   changes: ['agent'],
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read,
   resolveInput: (input, { found, growth }) =>
     found && growth ? { vmid: input.vmid, mount: found.mount, gib: growth.gib } : input,

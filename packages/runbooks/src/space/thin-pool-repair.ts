@@ -25,7 +25,6 @@ export const thinPoolRepair = defineRunbook<Input, Readings>({
   id: 'thin-pool-repair',
   changes: ['disk-pools'],
   input: Input,
-  subject: ({ node: id }) => ({ kind: 'node', id }),
   async read({ node, pool }, pve) {
     const here = new Set((await pve.storage.on(node)).map(({ storage }) => storage))
     const storages = (await readStorageConfigs(pve)).flatMap(({ id, settings }) =>

@@ -58,7 +58,6 @@ function usersCheck({ users }: Readings): RunCheck[] {
 export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-file-delete',
   input: Input,
-  subject: ({ node: id }) => ({ kind: 'node', id }),
   locks: (input) => [
     { kind: 'node', id: input.node, shared: true },
     { kind: 'storage', id: ofInput(input).storage, shared: true },

@@ -115,7 +115,6 @@ export const storageDownload = defineRunbook<DownloadInput, DownloadReadings>({
   id: 'storage-download',
   input: Input,
   form: { title: 'storage.download-form' },
-  subject: ({ node: id }) => ({ kind: 'node', id }),
   locks: ({ node: id, storage: to }) => [
     { kind: 'node', id, shared: true },
     { kind: 'storage', id: to, shared: true },

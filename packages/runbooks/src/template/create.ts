@@ -48,7 +48,6 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
       },
     ],
   },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   // Other runs may use the node too, but must not restart it meanwhile.
   locks: ({ node, source, newid }) => [
     { kind: 'node', id: node, shared: true },

@@ -21,7 +21,6 @@ export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings
   id: 'template-from-guest',
   input: FromGuestSchema,
   form: { title: 'convert.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ way, newid }) => vmidLocks(way === 'copy' ? newid : undefined),
   async read({ vmid, way, newid }, pve) {
     const readings = await readGuest(vmid, pve)

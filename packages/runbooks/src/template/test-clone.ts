@@ -56,7 +56,6 @@ export const templateTest = defineRunbook<Input, Readings>({
   id: 'template-test',
   input: Input,
   form: { title: 'template.test-form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ vmid, newid, address }) => [
     { kind: 'guest', id: String(vmid), shared: true },
     ...vmidLocks(newid),

@@ -17,7 +17,6 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   changes: ['packages'],
   input: UpdateForm,
   form: { title: 'update.form-node' },
-  subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readUpdate,
   resolveInput: (input, { passengers: movingGuests }) => ({
     ...input,

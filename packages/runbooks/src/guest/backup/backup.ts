@@ -94,7 +94,6 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   changes: ['backups'],
   input: Input,
   form: { title: 'backup.title' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, storage, mode }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings

@@ -73,7 +73,6 @@ type Readings = GuestReadings & {
 export const guestRestore = defineRunbook<Input, Readings>({
   id: 'guest-restore',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ vmid, over }, { newid }) => [
     { kind: 'guest', id: String(vmid) },
     ...(over ? [] : [{ kind: 'guest' as const, id: String(newid) }]),

@@ -78,7 +78,6 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       { title: 'clone.step-access', fields: ['ip', 'gateway', ...more] },
     ],
   },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: (wanted, { vmids }) => [
     { kind: 'guest', id: String(wanted.vmid), shared: true },
     ...vmids.map((id) => ({ kind: 'guest' as const, id: String(id) })),

@@ -41,7 +41,6 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-agent',
   changes: ['agent'],
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),
   title: ({ vmid }, { guest }) => say('agent.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>

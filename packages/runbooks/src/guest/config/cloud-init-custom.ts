@@ -51,7 +51,6 @@ export const guestCloudInitCustom = defineRunbook<z.infer<typeof Input>, Reading
   id: 'guest-cloudinit-custom',
   input: Input,
   form: { title: 'snippet.title' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: (_, { snippet }) => (snippet ? [{ kind: 'storage', id: snippet.storage, shared: true }] : []),
   async read(input, pve) {
     const readings = { ...(await readGuest(input.vmid, pve)), impossible: [] }

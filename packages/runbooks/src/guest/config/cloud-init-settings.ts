@@ -130,7 +130,6 @@ export const guestCloudInitSettings = defineRunbook<Input, Readings>({
   id: 'guest-cloudinit-settings',
   input: Input,
   form: { title: 'cloudinit.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ ip }) => addressLocks([ip]),
   async read(wanted, pve) {
     const readings = await readGuest(wanted.vmid, pve)

@@ -20,7 +20,6 @@ type Readings = GuestReadings & { drive: string | null; waiting: readonly string
 export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-cloudinit',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings

@@ -47,7 +47,6 @@ export function defineConfigRunbook<Input extends { vmid: number }, Own = unknow
 ): Runbook {
   const { privilege } = definition
   return defineRunbook<Input, ConfigReadings & Own>({
-    subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
     stored: { version: 2, upgrade: (old: ConfigReadings & Own) => ({ ...configReadingDefaults, ...old }) },
     permissions: privilege === undefined ? [configPermissions] : [{ privilege }, configPermissions],
     locks: configLocks,

@@ -62,7 +62,6 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-disk-grow',
   input: Input,
   form: { title: 'disk.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
     const readings = await readGuest(vmid, pve)
     if (!readings.guest) return { ...readings, inside: null, size: null, storage: '', digest: '' }

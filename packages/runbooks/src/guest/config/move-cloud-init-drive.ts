@@ -81,7 +81,6 @@ type Readings = GuestReadings & { move: DriveMove | null; isProtected: boolean }
 export const guestCloudInitMove = defineRunbook<{ vmid: number }, Readings>({
   id: 'guest-cloudinit-move',
   input: z.object({ vmid: Vmid }),
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     const config = readings.guest && (await pve.guest.config(readings.guest))

@@ -67,7 +67,6 @@ export const guestMigrate = defineRunbook<Input, Readings>({
   id: 'guest-migrate',
   input: Input,
   form: { title: 'migrate.form' },
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, target, storage }, pve) {
     const readings = await readGuest(vmid, pve)
     const nodes = await pve.cluster.nodes()

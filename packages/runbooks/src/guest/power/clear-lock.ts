@@ -49,7 +49,6 @@ export const lockReadingDefaults = { off: [] } satisfies Partial<LockReadings>
 export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>({
   id: 'guest-clear-lock',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readLock(vmid, pve),
   stored: upgradeWithDefaults(2, lockReadingDefaults),
   title: ({ vmid }, { guest }) => say('lock.title', guestTitleParams(vmid, guest)),

@@ -62,7 +62,6 @@ export const guestEndTask = defineRunbook<Input, Readings>({
   id: 'guest-end-task',
   input: Input,
   replaces: ['guest-power', 'guest-backup', 'guest-migrate'],
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readTask,
   title: ({ vmid, upid }, { guest }) =>
     say('end.title', { ...guestTitleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),

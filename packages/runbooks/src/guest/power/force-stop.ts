@@ -44,7 +44,6 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-rescue',
   input: Input,
   replaces: ['guest-power', 'guest-agent'],
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForceStop,
   title: ({ vmid }, { guest }) => say('rescue.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) =>

@@ -28,7 +28,6 @@ type Readings = GuestReadings & { digest: string; volume: string | null }
 export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-discard-hibernation',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     if (readings.guest?.lock !== 'suspended') return { ...readings, digest: '', volume: null }

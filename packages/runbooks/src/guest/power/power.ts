@@ -23,7 +23,6 @@ const Input = z.object({
 export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-power',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, action, awaitPage }, pve) {
     const readings = await readGuest(vmid, pve)
     const asks = action === 'shutdown' || action === 'reboot'

@@ -45,7 +45,6 @@ type Readings = ConfigReadings & { after: ConfigValues; prepared: Prepared | nul
 export const guestRepairStart = defineRunbook<Input, Readings>({
   id: 'guest-repair-start',
   input: Input,
-  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, changes, prepare }, pve) {
     const change = configChangeOf(Object.fromEntries(changes.map(({ key, to }) => [key, to])))
     const found = await readGuestConfig(vmid, pve)

@@ -8,7 +8,7 @@ import { say } from '../../say.ts'
 import { guestExistsCheck, unlockedChecks } from '../../shared/guest/checks.ts'
 import { guestTitleParams, requireGuest, Vmid } from '../../shared/guest/read-guest.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
-import { guestSubject, readSnapshots, snapshotExistsCheck, SnapshotName, type SnapshotReadings } from './snapshot.ts'
+import { readSnapshots, snapshotExistsCheck, SnapshotName, type SnapshotReadings } from './snapshot.ts'
 
 const Input = z.object({ vmid: Vmid, name: SnapshotName })
 
@@ -17,7 +17,6 @@ export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotRe
   id: 'guest-snapshot-keep',
   changes: ['save-points'],
   input: Input,
-  subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-keep', { ...guestTitleParams(vmid, guest), snapshot: name }),

@@ -15,7 +15,6 @@ import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import { displayName, nameWithVmid, requireGuest, Vmid } from '../../shared/guest/read-guest.ts'
 import { guestTargetState } from '../../shared/guest/target-state.ts'
 import {
-  guestSubject,
   noTemplateSnapshotChecks,
   readSnapshots,
   snapshotExistsCheck,
@@ -81,7 +80,6 @@ function replicationChecks({ replication }: RollbackReadings): RunCheck[] {
 export const guestRollback = defineRunbook<Input, RollbackReadings>({
   id: 'guest-rollback',
   input: Input,
-  subject: guestSubject,
   read: ({ vmid }, pve) => readRollback(vmid, pve),
   stored: upgradeWithDefaults(2, rollbackReadingDefaults),
   title: ({ vmid, name }, { guest }) =>

@@ -4,14 +4,7 @@ import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { requireGuest, guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
-import {
-  deleteStep,
-  guestSubject,
-  readForSnapshot,
-  takeSnapshotChecks,
-  takeStep,
-  type SnapshotReadings,
-} from './snapshot.ts'
+import { deleteStep, readForSnapshot, takeSnapshotChecks, takeStep, type SnapshotReadings } from './snapshot.ts'
 
 const Input = z
   .object({
@@ -61,7 +54,6 @@ const snapshotOf = (input: Input) => ({
 export const guestSnapshotRotate = defineRunbook<Input, Readings>({
   id: 'guest-snapshot-rotate',
   input: Input,
-  subject: guestSubject,
   async read(input, pve) {
     const readings = await readForSnapshot(snapshotOf(input), pve)
     return { ...readings, expired: expiredSnapshots(readings.snapshots, input, pve.now()) }

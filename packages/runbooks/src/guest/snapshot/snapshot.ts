@@ -67,7 +67,6 @@ export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readi
   return { ...readings, ...snapshotReadingDefaults, snapshots: snapshots.map((snapshot) => ({ ...snapshot })) }
 }
 
-export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
 /** Whether a snapshot is complete: its creation or removal is neither running nor was aborted. */
 const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((snapshot) => snapshot.name === name && snapshot.state === null)
@@ -128,7 +127,6 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
   id: 'guest-snapshot',
   input: Take,
   form: { title: 'snapshot.form' },
-  subject: guestSubject,
   read: readForSnapshot,
   stored: upgradeWithDefaults(2, snapshotReadingDefaults),
   title: ({ vmid, name }, { guest }) =>
@@ -245,7 +243,6 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   id: 'guest-snapshot-delete',
   changes: ['save-points'],
   input: Delete,
-  subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
   stored: upgradeWithDefaults(2, snapshotReadingDefaults),
   title: ({ vmid, name }, { guest }) =>
