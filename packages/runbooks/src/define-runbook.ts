@@ -200,13 +200,20 @@ export type NextRun = { title: TranslatableMessage } & (
 export function defineRunbook<Input, Readings extends Json>(book: Members<Input, Readings, string>): Runbook {
   // The engine parses every input with the runbook's own schema, and passes readings only to the runbook that read them.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return { subject: subjectOfInput, ...book } as unknown as Runbook
+  return { ...book, subject: book.subject ?? defaultSubject(book) } as unknown as Runbook
 }
 
-function subjectOfInput({ vmid, node }: { vmid?: number; node?: string }): RunSubject {
-  if (vmid !== undefined) return { kind: 'guest', id: String(vmid) }
-  if (node !== undefined) return { kind: 'node', id: node }
-  throw new TypeError('a runbook without `vmid` and `node` needs a `subject`')
+function defaultSubject({
+  id,
+  input,
+}: {
+  id: string
+  input: z.ZodType
+}): (input: Record<string, unknown>) => RunSubject {
+  const fields: object = Object(Reflect.get(input, 'shape'))
+  if ('vmid' in fields) return ({ vmid }) => ({ kind: 'guest', id: String(vmid) })
+  if ('node' in fields) return ({ node }) => ({ kind: 'node', id: String(node) })
+  throw new TypeError(`${id} needs a subject, because its input has neither vmid nor node`)
 }
 
 export const vmidsOf = (runs: readonly ChildRun[]): number[] => [
