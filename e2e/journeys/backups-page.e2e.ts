@@ -34,6 +34,7 @@ test('last night is read, a backup is protected, a job is edited and a removed g
   await job.getByLabel('Schedule').fill('03:15')
   // The runs are shown in the browser's time zone, which is whole hours from the nodes'.
   await expect(job.getByText(/^Next runs: [^,]*:15,/)).toBeVisible()
+  await expect(job.getByRole('row', { name: /^Schedule \d\d:\d\d 03:15$/ })).toBeVisible()
   expect(await fitsViewportWidth(page)).toBe(true)
   await job.getByRole('button', { name: 'Save job' }).click()
   await expect(job).toContainText('daily 03:15 to nas', { timeout: 30_000 })

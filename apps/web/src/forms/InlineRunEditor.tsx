@@ -2,10 +2,9 @@ import { type RunbookId, type RunPlan, uncheckedRequest } from '@steward/contrac
 import type { ConfigValues } from '@steward/pve-format'
 import { useState } from 'react'
 import { useT } from '../messages/index.ts'
-import { EditorFrame, RowPlan } from '../row-editor/index.ts'
-import { cx } from '../ui/index.ts'
+import { BeforeAndAfter, EditorFrame, RowPlan } from '../row-editor/index.ts'
 import type { FormValues } from './form-context.ts'
-import { RowForm, type RowFormState } from './RowForm.tsx'
+import { RowForm } from './RowForm.tsx'
 
 export type InlineRunEditorProps = {
   runbook: RunbookId
@@ -75,30 +74,4 @@ function withValuesOf(plan: RunPlan | null, config: ConfigValues): ConfigValues 
     if (from === null) delete values[what]
     else values[what] = from
   return values
-}
-
-function BeforeAndAfter({ changes }: Pick<RowFormState, 'changes'>) {
-  const t = useT()
-  return (
-    <table className="w-full table-fixed wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
-      <thead className="text-xs text-ink-3">
-        <tr>
-          {(['setting', 'before', 'after'] as const).map((key) => (
-            <th key={key} scope="col">
-              {t(`resources:${key}`)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {changes.map(({ label, before, after }) => (
-          <tr key={label} className={cx('border-t border-line', before === after && 'max-lg:hidden')}>
-            <th scope="row">{label}</th>
-            <td className="text-ink-3">{before}</td>
-            <td className={before === after ? 'text-ink-3' : 'font-semibold'}>{after}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  )
 }

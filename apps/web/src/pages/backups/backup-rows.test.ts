@@ -1,9 +1,10 @@
 import type { BackupAttempt, BackupJobRow, GuestBackup, GuestBackupHistory } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { loadPageStrings, loadStartupStrings } from '../../messages/index.ts'
+import { loadPageStrings, loadRunStrings, loadStartupStrings } from '../../messages/index.ts'
 import { groupBackupRows } from './backup-rows.ts'
 import { backupHeadline } from './headline.ts'
+import { describeJobChanges } from './jobs/job-changes.ts'
 import { toEditInput, toJobValues } from './jobs/job-values.ts'
 import { lastNightShown, nightOf, nightState } from './nights.ts'
 
@@ -135,4 +136,16 @@ test('an edit sends only what was changed', () => {
     allExcept: [],
     keep: { 'keep-last': 3 },
   })
+})
+
+test('an open job shows its edits, beside what somebody else has changed meanwhile', async () => {
+  const [t] = await Promise.all([loadStartupStrings('en'), loadPageStrings('en'), loadRunStrings('en')])
+  const opened = toJobValues(job('nas', [102, 101]))
+  const changes = describeJobChanges(t, [{ vmid: 101, name: 'web' }], {
+    opened,
+    now: { ...opened, schedule: '04:00' },
+    edited: { ...opened, selection: 'all', excluded: [101] },
+  })
+  expect(changes).toContainEqual({ label: 'Schedule', before: '04:00', after: '04:00' })
+  expect(changes).toContainEqual({ label: 'Guests', before: '102, web', after: 'All except web' })
 })

@@ -111,6 +111,7 @@ export const backups = {
   'selection-all': 'All, also future ones',
   'selection-some': 'Selected guests',
   'selection-pool': 'Guests of a pool',
+  allExcept: 'All except {{names}}',
   notFound: 'not found',
   chooseGuest: 'Select at least one guest',
   retention: 'Retention',

@@ -105,6 +105,7 @@ export const backups = translationOf<typeof english>()({
   'selection-all': '全部，包括以后创建的',
   'selection-some': '选定的客户机',
   'selection-pool': '资源池中的客户机',
+  allExcept: '除 {{names}} 外的全部',
   notFound: '不存在',
   chooseGuest: '请至少选择一台客户机',
   retention: '保留策略',

@@ -1,8 +1,10 @@
 import type { BackupHistory, BackupJobRow, RunPlan } from '@steward/contracts'
 import { useState } from 'react'
 import { serverNow } from '../../../api/index.ts'
+import { useGuests } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { EditorFrame, RowPlan } from '../../../row-editor/index.ts'
+import { BeforeAndAfter, EditorFrame, RowPlan } from '../../../row-editor/index.ts'
+import { describeJobChanges } from './job-changes.ts'
 import { invalidFields, rulesOf, toEditInput, toJobValues } from './job-values.ts'
 import { JobFields } from './JobFields.tsx'
 import { RetentionPreview } from './RetentionPreview.tsx'
@@ -16,8 +18,13 @@ export function JobEditor({ job, history, onClose }: Props) {
   const [values, setValues] = useState(before)
   const changed = toEditInput(job.id, before, values)
   const rules = rulesOf(values) ?? (values.storage === job.storage ? job.storageKeep : null)
+  const changes = describeJobChanges(t, useGuests().rows, { opened: before, now: toJobValues(job), edited: values })
   return (
-    <EditorFrame fields={<JobFields values={values} onChange={setValues} />} onClose={onClose}>
+    <EditorFrame
+      fields={<JobFields values={values} onChange={setValues} />}
+      comparison={<BeforeAndAfter changes={changes} />}
+      onClose={onClose}
+    >
       {(frame) =>
         invalidFields(values).size > 0 ? (
           <>
