@@ -169,4 +169,6 @@ export const about = {
   newListConflicts:
     'If another user changes a job, storage or pool while you review a plan for it, Steward asks again instead of overwriting their change.',
   newCloneNames: 'Plans for clones warn of names that are already in use.',
+  newJobChanges: 'While you edit a backup job, each changed value is shown before and after.',
+  newApiDefaults: 'The API document says what leaving out each optional field means.',
 } as const

@@ -150,4 +150,6 @@ export const about = translationOf<typeof english>()({
   newEditableLists: '可以添加、编辑和移除资源池。资源池和复制作业已纳入“版本”和搜索。',
   newListConflicts: '查看计划期间若其他用户修改了该作业、存储或资源池，Steward 会再次请你确认，而不会覆盖对方的修改。',
   newCloneNames: '克隆计划会提示已被使用的名称。',
+  newJobChanges: '编辑备份作业时，会显示每项更改前后的值。',
+  newApiDefaults: 'API 文档说明了省略每个可选字段的含义。',
 })
