@@ -74,7 +74,7 @@ type Definition<Input, Id> = {
     like?: (source: SourceGuest) => Readonly<Record<string, FieldValue>>
   }
   /** What the run is about, and locks. By default the guest of the input's `vmid`, or else the node of its `node`. */
-  subject?(input: Input): RunSubject
+  subject?: (input: Input) => RunSubject
   /** What pages and the server read again when a run ends. Guests, nodes and storages are kept current anyway. */
   changes?: readonly ChangeTopic[]
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
