@@ -17,7 +17,7 @@ import {
 import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Disclosure, Loading, SearchBox, WithRunStrings } from '../../ui/index.ts'
+import { Disclosure, Loading, SearchBox, sortRows, WithRunStrings } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { Row } from './Row.tsx'
 
@@ -63,7 +63,7 @@ function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind
   )
   const [label, plural] = [resourceLabel(t, kind, 0), { noun: resourceNoun(t, kind, 0) }]
   const add = t('resources:add', { noun: resourceNoun(t, kind) })
-  const shown = rows.filter(({ id, name, note }) =>
+  const shown = sortRows(rows, ({ id }) => id, false).filter(({ id, name, note }) =>
     `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
   )
   const own = shown.filter(({ isOwn }) => isOwn)
