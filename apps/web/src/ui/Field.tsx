@@ -121,7 +121,10 @@ export function SelectField({ label, hint, error, children, ...rest }: SelectPro
         {...rest}
         {...aria}
         id={id}
-        className={cx(innerInputClass, '-me-5.5 min-h-8.5 cursor-pointer appearance-none pe-5.5 touch:min-h-10.5')}
+        className={cx(
+          innerInputClass,
+          '-me-5.5 min-h-8.5 cursor-pointer appearance-none truncate pe-5.5 touch:min-h-10.5',
+        )}
       >
         {children}
       </select>

@@ -116,7 +116,7 @@ export const backups = {
   chooseGuest: 'Select at least one guest',
   retention: 'Retention',
   'retention-own': 'Keep these numbers',
-  'retention-storage': 'As set on the storage',
+  'retention-storage': 'As on the storage',
   'retention-all': 'Keep all backups',
   'keep-last': 'Newest',
   'keep-hourly': 'Hourly',

@@ -102,7 +102,7 @@ export const backups = translationOf<typeof english>()({
   scheduleEmpty: '请输入计划',
   storage: '存储',
   pool: '资源池',
-  'selection-all': '全部，包括以后创建的',
+  'selection-all': '全部，含以后新建',
   'selection-some': '选定的客户机',
   'selection-pool': '资源池中的客户机',
   allExcept: '除 {{names}} 外的全部',
