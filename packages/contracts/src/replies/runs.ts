@@ -77,7 +77,7 @@ export const RunRow = z.object({
   user: z.string().describe('The user or API token that the run belongs to.'),
   token: z.string().exactOptional().describe('The ID of the API token that acts on behalf of `user`.'),
   startedAt: z.number(),
-  endedAt: z.number().nullable().describe('null until the run has reached a final state.'),
+  endedAt: z.number().nullable().describe('null until the run has reached a final state, and again during an undo.'),
   changes: z.array(z.enum(changeTopics)).exactOptional().describe('What to read again once the run has ended.'),
   stepsDone: z.int().describe('The steps that are done or were skipped, including those of child runs.'),
   stepsTotal: z.int().describe('The number of steps in the plan, including those of child runs.'),

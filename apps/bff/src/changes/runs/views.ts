@@ -55,7 +55,8 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     user: ownerOf(record),
     ...(ownerOf(record) !== record.user && { token: record.user }),
     startedAt: record.startedAt,
-    endedAt: record.endedAt,
+    // During an undo the record keeps its former end, which holds again if the undo is abandoned.
+    endedAt: hasRunEnded(record) ? record.endedAt : null,
     stepsDone: children ? countBatchStepsDone(record, children) : record.steps.filter(isStepDone).length,
     stepsTotal: record.steps.length,
     told: record.state === 'succeeded' ? (lastNeededStep(record)?.problem ?? null) : (record.left ?? problemOf(record)),

@@ -54,7 +54,10 @@ test('the undo of a download does not remove a disc that is in a drive', async (
       return run.state === wanted ? run : null
     }, `run ${id} to be ${wanted}`)
   await undo()
-  expect((await inState('needs-attention')).problem).toMatchObject({ key: 'storage.in-use', params: { vmids: '101' } })
+  const stopped = await inState('needs-attention')
+  expect(stopped.problem).toMatchObject({ key: 'storage.in-use', params: { vmids: '101' } })
+  // Scripts take `endedAt` as the end of the undo.
+  expect(stopped.endedAt).toBeNull()
   await drive('none,media=cdrom')
   world.steward.clock.jump(3)
   await undo()
