@@ -141,7 +141,9 @@ export type Undo =
   | {
       says: TranslatableMessage
       /** The write that undoes the step, or null if there is nothing to undo. `digest` comes from `overwrites`. */
-      act(before: Json, digest?: string | null): Act | null
+      act(before: Json, digest?: string | null, latest?: Json): Act | null
+      /** Reads `latest`, for a write that depends on the state right before the undo. */
+      read?(pve: PveReader): Promise<Json>
       /** Returns null once the former state is back, or what still differs. */
       verify(pve: PveReader, before: Json): Promise<TranslatableMessage | null>
       /** The settings that the step overwrites. Without this, only the step's `verify` can detect a later edit. */

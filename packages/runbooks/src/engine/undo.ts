@@ -71,7 +71,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
       record.back || record.proven || !step.createsGuest ? null : await targetChangedReason({ step, record, ports })
     const forbidden = record.back ? null : (other ?? (await undo.guard?.(ports.proof)) ?? null)
     if (forbidden) return failUndo(taking, forbidden)
-    const act = undo.act(record.before, digest)
+    const act = undo.act(record.before, digest, record.back ? null : await undo.read?.(ports.proof))
     const shut = record.back || act === null ? null : ports.gate(run, act)
     if (shut) {
       await pauseRun(run, shut, ports)

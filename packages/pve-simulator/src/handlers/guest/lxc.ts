@@ -151,8 +151,8 @@ function checkChange(guest: Guest, set: Row, remove: readonly string[]): void {
  */
 async function put(call: ApiCall): Promise<null> {
   const set = configOf(call)
-  const remove = call.list('delete')
-  if (Object.keys(set).length + remove.length === 0) throw serverError('no options specified')
+  const [remove, revert] = [call.list('delete'), call.list('revert')]
+  if (Object.keys(set).length + remove.length + revert.length === 0) throw serverError('no options specified')
   checkContainerNetworkCards(set)
   const { lock: _lock, ...judged } = set
   const guest = call.lxc()
@@ -160,7 +160,7 @@ async function put(call: ApiCall): Promise<null> {
   requireContainerConfigPrivileges(
     call,
     judged,
-    remove.filter((key) => key !== 'lock'),
+    [...remove, ...revert].filter((key) => key !== 'lock'),
     how,
   )
   checkDrives(call, set)
@@ -175,6 +175,10 @@ async function put(call: ApiCall): Promise<null> {
         ? undefined
         : findNetworkCardFault(call.world.node(guest.node), value)
       if (fault) throw badParamsError({ [key]: `unable to hotplug ${key}: ${fault.text}` })
+    }
+    for (const key of revert) {
+      delete guest.pending[key]
+      guest.pendingDelete.delete(key)
     }
     for (const key of remove) {
       if (guest.config[key] !== undefined && !canHotplugChange(guest, key, null)) guest.pendingDelete.add(key)

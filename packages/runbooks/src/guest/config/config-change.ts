@@ -23,6 +23,7 @@ import { path, type ActText, type Json } from '../../text.ts'
 import { normalizeConfigText } from '../clone/new-guest.ts'
 import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import { bridgePermissions, uniquePermissions } from '../../shared/guest/vm-privileges.ts'
+import { keysToRevert, shortenedBootOrder } from './removals.ts'
 import { isDrive, privilegeForKey, isSettableKey } from './config-keys.ts'
 import { isCdrom, isCloudInitDrive, isDriveOption, driveOptionOf } from '../../shared/guest/drive-line.ts'
 
@@ -69,6 +70,10 @@ export type ChangeReadings = {
   wanted: ConfigLineChanges
   /** Requested settings that do not exist, or have another type. */
   impossible: readonly string[]
+  /** How PVE itself changes the boot order. The undo restores it. */
+  boot?: { from: string; to: string | null }
+  /** Removed keys that are only pending. */
+  reverts?: readonly string[]
 }
 
 export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: ConfigChange): ChangeReadings {
@@ -86,7 +91,16 @@ export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: Con
     if (isCdrom(line) && !isCloudInitDrive(line)) wanted[drive] = 'none,media=cdrom'
     else impossible.push(drive)
   }
-  return { digest: config.digest, before, wanted, impossible: [...new Set(impossible)] }
+  const boot = shortenedBootOrder(linesAtNextStart(config), wanted)
+  const reverts = keysToRevert(kind, config).filter((key) => wanted[key] === null)
+  return {
+    digest: config.digest,
+    before,
+    wanted,
+    impossible: [...new Set(impossible)],
+    ...(boot && { boot }),
+    ...(reverts.length > 0 && { reverts }),
+  }
 }
 
 const keysOf = ({ set, remove, drives, eject }: ConfigChange): string[] => [
@@ -158,8 +172,8 @@ export function asRootStep(step: Step): Step {
     act: { ...act, asRoot: true },
     undo: {
       ...undo,
-      act: (before, digest) => {
-        const back = undo.act(before, digest)
+      act: (...given) => {
+        const back = undo.act(...given)
         return back?.kind === 'pve' ? { ...back, asRoot: true } : back
       },
     },
@@ -171,10 +185,11 @@ export function asRootStep(step: Step): Step {
  * that a running guest cannot apply waits for its next start and counts as written.
  */
 export function configChangeStep(guest: GuestNow, readings: ChangeReadings, { isFirst = true } = {}): Step {
-  const { before: planned, wanted } = readings
+  const { before: planned, wanted, boot, reverts } = readings
   // An earlier step has changed the configuration: then the lines themselves must be as planned.
   const digest = isFirst ? readings.digest : null
-  const keys = Object.keys(wanted)
+  const written = { ...wanted, ...(boot && { boot: boot.to }) }
+  const keys = Object.keys(written)
   const check = async (pve: PveReader, lines: ConfigLineChanges) => {
     const other = await lineDifferences(pve, guest, lines)
     return other.length === 0 ? null : say('config.not-so', { keys: other.join(', ') })
@@ -182,8 +197,11 @@ export function configChangeStep(guest: GuestNow, readings: ChangeReadings, { is
   return {
     id: 'change',
     title: say('config.step'),
-    act: writeConfigAct(guest, wanted, digest),
-    change: keys.flatMap((key) => shownChange(key, planned[key] ?? null, wanted[key] ?? null)),
+    act: writeConfigAct(guest, wanted, digest, reverts),
+    change: [
+      ...Object.entries(wanted).flatMap(([key, line]) => shownChange(key, planned[key] ?? null, line)),
+      ...(boot ? [{ what: 'boot', ...boot }] : []),
+    ],
     isAlreadyDone: async (pve) => (await check(pve, wanted)) === null,
     async guard(pve) {
       const isAsPlanned = isFirst
@@ -207,9 +225,11 @@ export function configChangeStep(guest: GuestNow, readings: ChangeReadings, { is
     },
     undo: {
       says: say('config.undo'),
-      act: (before, now = null) => writeConfigAct(guest, textsOf(before), now),
+      read: async (pve) => keysToRevert(guest.kind, await pve.guest.config(guest)),
+      act: (before, now = null, latest) =>
+        writeConfigAct(guest, textsOf(before), now, Array.isArray(latest) ? latest.map(String) : []),
       verify: (pve, before) => check(pve, textsOf(before)),
-      overwrites: overwrittenConfigLines(guest, wanted, textsOf),
+      overwrites: overwrittenConfigLines(guest, written, textsOf),
     },
   }
 }
@@ -321,19 +341,18 @@ export function writeConfigAct(
   { node, kind, vmid }: GuestNow,
   wanted: Readonly<Record<string, ActText | null>>,
   digest: string | null,
+  reverts: readonly string[] = [],
 ): PveAct {
   const set = Object.entries(wanted).flatMap(([key, line]): [string, ActText][] => (line === null ? [] : [[key, line]]))
   const gone = Object.keys(wanted).filter((key) => wanted[key] === null)
-  const parameters = {
-    ...Object.fromEntries(set),
-    ...(gone.length > 0 && { delete: gone.join(',') }),
-    ...(digest !== null && { digest }),
+  const removals = {
+    delete: gone.filter((key) => !reverts.includes(key)),
+    revert: gone.filter((key) => reverts.includes(key)),
   }
+  for (const [how, keys] of Object.entries(removals)) if (keys.length > 0) set.push([how, keys.join(',')])
+  const parameters = { ...Object.fromEntries(set), ...(digest !== null && { digest }) }
   const isVm = kind === 'qemu'
-  const options = [
-    ...set.flatMap(([key, line]) => [`--${key}`, line]),
-    ...(gone.length > 0 ? ['--delete', gone.join(',')] : []),
-  ]
+  const options = set.flatMap(([key, line]) => [`--${key}`, line])
   const to = path`/nodes/${node}/${kind}/${vmid}/config`
   // `qm set` reads keys from a file; `pvesh` accepts the same values as the API.
   const shell =

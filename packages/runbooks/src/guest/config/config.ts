@@ -103,6 +103,8 @@ export async function readConfigChange(
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
   const lines = readingsOfChange(kind, config, { ...change, set })
+  // Otherwise PVE would refuse the whole undo to a user who may only change network cards.
+  if (lines.boot && !pve.may(`/vms/${guest.vmid}`, 'VM.Config.Disk')) delete lines.boot
   const after = kind === 'qemu' ? { ...next, ...lines.wanted } : {}
   const fixed = newAddresses(lines)
   const name = lines.wanted[kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name

@@ -47,6 +47,39 @@ describe('on PVE 9.2', () => {
     expect(blocks(await world.plan('guest-config', { vmid: 111, memory: 4096, reboot: true }))).toEqual(['state'])
   })
 
+  const linesOf = async (vmid: number) => {
+    const { guests } = await world.simulator.ask<{ guests: { vmid: number; config: object; pending: object }[] }>(
+      '/world',
+    )
+    const guest = guests.find((candidate) => candidate.vmid === vmid)
+    return { ...guest?.config, ...guest?.pending } as Record<string, string>
+  }
+  const undo = async ({ id }: { id: number }) => {
+    await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'undo' } })
+    return (await world.settled(id)).state
+  }
+
+  test.each([
+    ['guest-disk-detach', { disk: 'scsi0' }, 'order=net0'],
+    ['guest-network-remove', { nic: 'net0' }, 'order=scsi0'],
+  ])('%s shows the shorter boot order, and its undo restores the former one', async (runbook, input, shorter) => {
+    await world.simulator.event('guest-set', { vmid: 111, config: { boot: 'order=scsi0;net0' } })
+    expect(written(await world.plan(runbook, { vmid: 111, ...input }))).toContain(`boot: ${shorter}`)
+    const run = await world.run(runbook, { vmid: 111, ...input })
+    expect((await linesOf(111))['boot']).toBe(shorter)
+    expect(await undo(run)).toBe('undone')
+    expect((await linesOf(111))['boot']).toBe('order=scsi0;net0')
+  })
+
+  test('a new setting that waits for the next start of a container can be undone, or removed', async () => {
+    const input = { vmid: 107, set: { searchdomain: 'example.org' } }
+    expect(await undo(await world.run('guest-config', input))).toBe('undone')
+    expect(await linesOf(107)).not.toHaveProperty('searchdomain')
+    expect((await world.run('guest-config', input)).told).toMatchObject({ key: 'config.waits' })
+    expect((await world.run('guest-config', { vmid: 107, remove: ['searchdomain'] })).state).toBe('succeeded')
+    expect(await linesOf(107)).not.toHaveProperty('searchdomain')
+  })
+
   test('a stopped guest stays stopped when it is added to HA', async () => {
     expect(written(await world.plan('guest-ha', { vmid: 111, managed: true }))).toEqual(['vm:111: stopped'])
   })

@@ -171,4 +171,6 @@ export const about = {
   newCloneNames: 'Plans for clones warn of names that are already in use.',
   newJobChanges: 'While you edit a backup job, each changed value is shown before and after.',
   newApiDefaults: 'The API document says what leaving out each optional field means.',
+  newUndoFixes:
+    'Undoing the removal of a disk or network card restores the boot order. A container’s pending settings can be undone, and the command line waits for the end of an undo.',
 } as const
