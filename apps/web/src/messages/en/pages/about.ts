@@ -172,5 +172,5 @@ export const about = {
   newJobChanges: 'While you edit a backup job, each changed value is shown before and after.',
   newApiDefaults: 'The API document says what leaving out each optional field means.',
   newUndoFixes:
-    'Undoing the removal of a disk or network card restores the boot order. A container’s pending settings can be undone, and the command line waits for the end of an undo.',
+    'Undoing the removal of a disk or network card restores the boot order. A container’s pending settings can be undone, and steward follow waits for the end of an undo.',
 } as const

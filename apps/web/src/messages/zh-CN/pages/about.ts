@@ -152,5 +152,5 @@ export const about = translationOf<typeof english>()({
   newCloneNames: '克隆计划会提示已被使用的名称。',
   newJobChanges: '编辑备份作业时，会显示每项更改前后的值。',
   newApiDefaults: 'API 文档说明了省略每个可选字段的含义。',
-  newUndoFixes: '撤销移除磁盘或网卡时会恢复引导顺序。容器待生效的设置可以撤销，命令行会等待撤销结束。',
+  newUndoFixes: '撤销移除磁盘或网卡时会恢复引导顺序。容器待生效的设置可以撤销，steward follow 会等待撤销结束。',
 })
