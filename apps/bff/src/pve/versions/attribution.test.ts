@@ -75,3 +75,16 @@ test('a user who has removed a lock is not named for a later change by hand', ()
   const change = { after: 100, at: 200, changes: [{ key: 'mp0', from: '/srv/bind,mp=/data', to: null }] }
   expect(attributeChange({ kind: 'guest', subject: '201' }, change, { tasks: [], runs, last: null })).toBeNull()
 })
+
+test('a pending setting that was removed with revert has its author', () => {
+  const parameters = { revert: 'tags' }
+  const act = { kind: 'pve', method: 'PUT', path: '/nodes/pve/lxc/201/config', parameters }
+  const runs = JSON.parse(JSON.stringify([{ id: 10, steps: [{ intent: { act, at: 1100, user: 'lena@pve' } }] }]))
+  expect(attributeChange({ kind: 'guest', subject: '201' }, change('tags'), { tasks: [], runs, last: null })).toEqual({
+    user: 'lena@pve',
+    at: 1100,
+    run: 10,
+  })
+  const log = [entry('mia@pve', 1200, 'update VM 101: -delete onboot -revert tags')]
+  expect(findAuthorsInClusterLog(log, '101', change('tags'))).toMatchObject({ by: { user: 'mia@pve' } })
+})

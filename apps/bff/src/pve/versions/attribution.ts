@@ -73,7 +73,9 @@ function explains(act: Act, { kind, subject }: Target, { key, from, to }: Settin
   // The commands for a guest or for HA only remove a lock, move a file or set a node's mode.
   if (act.kind !== 'pve') return kind === 'packages'
   const { method, parameters } = act
-  const removed = typeof parameters['delete'] === 'string' ? parameters['delete'].split(',') : []
+  const removed = [parameters['delete'], parameters['revert']].flatMap((keys) =>
+    typeof keys === 'string' ? keys.split(',') : [],
+  )
   const sent = parameters[key]
   if (kind === 'guest') {
     if (restoresOver(act)) return true
@@ -167,7 +169,9 @@ export function findAuthorsInClusterLog(
     .filter(({ msg, time }) => msg.startsWith(`update VM ${vmid}: `) && time >= after - skewSec && time <= at + skewSec)
     .toSorted((a, b) => b.time - a.time)
   const sets = (msg: string, { key, to }: SettingChange) =>
-    to === null ? (/ -delete (\S+)/.exec(msg)?.[1] ?? '').split(',').includes(key) : msg.includes(` -${key} `)
+    to === null
+      ? [...msg.matchAll(/ -(?:delete|revert) (\S+)/g)].some(([, keys]) => keys?.split(',').includes(key))
+      : msg.includes(` -${key} `)
   // An entry just outside of the two readings may belong to the next change, so those between them come first.
   const inTurn = [...entries.filter(({ time }) => time >= after && time <= at), ...entries]
   const named = changes.flatMap((change) => {

@@ -71,7 +71,7 @@ function notStored(act: PveAct, later: readonly PveAct[], { guests }: SimulatorS
     const wanted = value === true ? '1' : value === false ? '0' : String(value)
     return isSame(wanted, String(stored[key] ?? '')) ? [] : [`${key} is ${String(stored[key])}, not ${wanted}`]
   })
-  const removed = textOf(act.parameters['delete'])
+  const removed = `${textOf(act.parameters['delete'])},${textOf(act.parameters['revert'])}`
     .split(/[,;\s]+/)
     .filter((key) => key !== '' && !writtenLater.has(key))
   const left = removed.flatMap((key) =>
