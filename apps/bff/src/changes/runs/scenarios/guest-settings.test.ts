@@ -73,8 +73,11 @@ describe('on PVE 9.2', () => {
 
   test('a new setting that waits for the next start of a container can be undone, or removed', async () => {
     const input = { vmid: 107, set: { searchdomain: 'example.org' } }
-    expect(await undo(await world.run('guest-config', input))).toBe('undone')
-    expect(await linesOf(107)).not.toHaveProperty('searchdomain')
+    await world.simulator.event('guest-set', { vmid: 102, config: { features: null } })
+    const before = await linesOf(102)
+    expect(before).not.toHaveProperty('features')
+    expect(await undo(await world.run('guest-features', { vmid: 102, fuse: true }))).toBe('undone')
+    expect(await linesOf(102)).toEqual(before)
     expect((await world.run('guest-config', input)).told).toMatchObject({ key: 'config.waits' })
     expect((await world.run('guest-config', { vmid: 107, remove: ['searchdomain'] })).state).toBe('succeeded')
     expect(await linesOf(107)).not.toHaveProperty('searchdomain')
