@@ -41,6 +41,8 @@ export type ConfigReadings = GuestReadings &
     cpusAfter: ConfigValues
     /** Reasons why a VM may no longer start or boot. */
     machine: DeviceProblem[]
+    /** The user may not write the boot order that the change shortens. */
+    losesBootOrder?: true
   }
 
 /** The readings of a configuration change that version 1 may lack, and that a missing guest does not have. */
@@ -104,13 +106,15 @@ export async function readConfigChange(
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
   const lines = readingsOfChange(kind, config, { ...change, set })
   // Otherwise PVE would refuse the whole undo to a user who may only change network cards.
-  if (lines.boot && !pve.may(`/vms/${guest.vmid}`, 'VM.Config.Disk')) delete lines.boot
+  const losesBootOrder = lines.boot !== undefined && !pve.may(`/vms/${guest.vmid}`, 'VM.Config.Disk')
+  if (losesBootOrder) delete lines.boot
   const after = kind === 'qemu' ? { ...next, ...lines.wanted } : {}
   const fixed = newAddresses(lines)
   const name = lines.wanted[kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
   return {
     ...defaults,
     ...lines,
+    ...(losesBootOrder && { losesBootOrder }),
     memoryFree: node?.memoryFree ?? null,
     cpus: node?.cpus ?? null,
     memoryAfter: settingsOf(memoryKeys, after),
@@ -141,6 +145,7 @@ export const configChecks = (readings: ConfigReadings): RunCheck[] =>
     impossibleChecks(readings),
     changesNothing(readings) && ok('same', say('config.same')),
     lineWarnings(readings),
+    readings.losesBootOrder && { ...warn('boot-order', say('config.boot-not-undone')), advisory: true },
     memoryCheck(readings),
     memorySettingChecks(readings),
     coresCheck(readings),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { testWarnings } from '../../testing/step-tables.ts'
 import { plannedStep } from '../../testing/tables.ts'
 import { shortenedBootOrder } from './removals.ts'
 
@@ -23,3 +24,11 @@ test.each([
   const step = await plannedStep('guest-network-remove', 'change', { input: { vmid: 101, nic: 'net0' }, config, may })
   expect(step.change?.map(({ what }) => what)).toEqual(keys)
 })
+
+testWarnings('guest-network-remove', { input: { vmid: 101, nic: 'net0' }, config }, [
+  [
+    'its undo may not restore the boot order',
+    { may: (_, name) => name !== 'VM.Config.Disk' },
+    'config.boot-not-undone',
+  ],
+])

@@ -14,6 +14,8 @@ export const config = {
   'config.changed': 'The configuration has changed since the plan was made. Review the new plan.',
   'config.vcpus-over-cores':
     'The VM cannot start: its “vcpus” setting ({{vcpus}}) is higher than sockets × cores ({{total}})',
+  'config.boot-not-undone':
+    'The device also leaves the boot order. Without VM.Config.Disk, an undo cannot put it back there.',
   'config.unprotected': 'Without protection the guest and its disks can be removed',
   'config.not-so': 'Not set according to PVE: {{keys}}',
   'config.not-plugged':

@@ -15,6 +15,7 @@ export const config = translationOf<typeof english>()({
   'config.not-of-it': '没有这些选项或磁盘：{{keys}}',
   'config.changed': '执行计划生成后，配置已被更改。请查看新的执行计划。',
   'config.vcpus-over-cores': '虚拟机无法启动：其“vcpus”设置（{{vcpus}}）大于插槽数 × 核心数（{{total}}）',
+  'config.boot-not-undone': '该设备也会从引导顺序中移除。没有 VM.Config.Disk 权限时，撤销无法将其放回引导顺序。',
   'config.unprotected': '取消保护后，客户机及其磁盘可被删除',
   'config.not-so': 'PVE 显示以下选项未生效：{{keys}}',
   'config.not-plugged':
