@@ -17,9 +17,9 @@ type Obj = { [key: string]: Json }
 
 /** API areas that the simulator does not implement. Everything else under these roots is included. */
 const left = [
-  /^\/cluster\/(acme|ceph\/flags|ceph\/metadata|sdn\/|notifications\/(endpoints\/(gotify|sendmail|smtp)|matcher-field)|firewall\/(groups|ipset|aliases|rules)|metrics\/server|jobs\/realm|qemu)/,
-  /^\/nodes\/\{node\}\/(ceph|sdn|firewall\/rules|scan|certificates\/acme|capabilities\/qemu\/migration|execute$)/,
-  /^\/nodes\/\{node\}\/(qemu|lxc)\/\{vmid\}\/(firewall\/(rules|aliases|ipset|log|refs)|mtunnel|remote_migrate|spiceproxy|dbus-vmstate|rrd$|sendkey)/,
+  /^\/cluster\/(acme|ceph\/flags|ceph\/metadata|sdn\/|notifications\/(endpoints\/(gotify|sendmail|smtp)|matcher-field)|metrics\/server|jobs\/realm|qemu)/,
+  /^\/nodes\/\{node\}\/(ceph|sdn|scan|certificates\/acme|capabilities\/qemu\/migration|execute$)/,
+  /^\/nodes\/\{node\}\/(qemu|lxc)\/\{vmid\}\/(mtunnel|remote_migrate|spiceproxy|dbus-vmstate|rrd$|sendkey)/,
   /^\/nodes\/\{node\}\/disks\/(initgpt|wipedisk|directory|lvm\/)/,
 ]
 const exceptions = new Set([

@@ -4,11 +4,12 @@ import { resources, revertRulesOf } from '@steward/runbooks'
 export function resourceCatalog(): string {
   const kindsOf = (some: typeof resources) => JSON.stringify(some.map(({ kind }) => kind))
   const entries = resources.map((resource) => {
-    const { kind, idKey, noun, list } = resource
+    const { kind, idKey, noun, list, versionedAs } = resource
     const summary = {
       idKey,
       noun,
       list: list ? { page: list.page, audit: list.audit } : null,
+      hasVersions: !versionedAs,
       revert: revertRulesOf(resource),
     }
     return `  '${kind}': ${JSON.stringify(summary)},`

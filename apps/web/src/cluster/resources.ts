@@ -15,7 +15,7 @@ export function resourceNoun(t: T, kind: ResourceKind, count = 1): string {
 export const resourceLabel = (t: T, kind: ResourceKind, count = 1): string =>
   resourceNoun(t, kind, count).replace(/^./, (first) => first.toUpperCase())
 
-export const resourceQuery = (cluster: string, kind: ResourceKind) => ({
-  ...apiQuery('listEntries', { params: { cluster, kind } }),
+export const resourceQuery = (cluster: string, kind: ResourceKind, scope?: string) => ({
+  ...apiQuery('listEntries', { params: { cluster, kind }, query: { scope } }),
   staleTime: 10_000,
 })

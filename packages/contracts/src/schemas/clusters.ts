@@ -48,6 +48,13 @@ export const clusters = {
     summary: 'List the entries of an editable list, such as replication jobs, with their state and possible changes',
     access: 'token',
     params: cluster.extend({ kind: z.enum(resourceKinds.filter((kind) => resourceCatalog[kind].list)) }),
+    query: z.object({
+      scope: z
+        .string()
+        .max(200)
+        .optional()
+        .describe('For the lists of the firewall: `datacenter` (the default), `node/NAME` or `guest/VMID`.'),
+    }),
     response: (r) => r.ResourceRows,
   },
   listBackups: {

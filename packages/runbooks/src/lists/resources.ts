@@ -19,7 +19,7 @@ export const findResource = (kind: string): Resource | null =>
 
 /** PVE's code for each call that a resource sends. */
 export const resourceSources: Readonly<Record<string, string>> = Object.fromEntries(
-  resources.flatMap(({ path, entryPath, source }) =>
-    [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`].map((call) => [call, source]),
+  resources.flatMap(({ path, entryPath, calls, source }) =>
+    (calls ?? [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`]).map((call) => [call, source]),
   ),
 )

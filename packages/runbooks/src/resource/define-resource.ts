@@ -34,13 +34,15 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
     titles: { create: RunMessageKey; edit: RunMessageKey }
     id: z.ZodString
     /** By PVE's names, as the form for a new entry has them. */
-    fields: { readonly [Key in keyof PveWrites[`PUT ${Path}`]]?: z.ZodType }
+    fields: { readonly [Key in keyof PveWrites[`PUT ${Path}` & keyof PveWrites]]?: z.ZodType }
   }
   /** Inputs by runbook ID that succeed in a scenario of the simulator. They become harness cases. */
   examples?: { scenario: string; inputs: Readonly<Record<string, JsonObject>> }
   list?: ListView
   /** What Put back may write, and whether it also adds and removes entries. By default the form's fields, and yes. */
   revert?: { keys: readonly string[]; addsAndRemoves: boolean }
+  /** The kind of version that already contains the entries. The list then has no versions of its own. */
+  versionedAs?: string
   /** What its runs lock; by default the entry. */
   subject?(id: string): RunSubject
   /** Further readings for `checks` and `permissions`. They are stored with the run. */
@@ -59,6 +61,7 @@ export type ListContext = Pick<PveReader, 'get'> & {
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
+  scope?: string | undefined
 }
 
 type RowParts = Partial<Omit<ResourceRow, 'id' | 'settings'>>

@@ -4,15 +4,19 @@ import type { PveReader } from '../pve-reader.ts'
 import type { PveWrite } from '../pve-write.ts'
 
 type PathsOf<Method extends string, Call = PveWrite> = Call extends `${Method} ${infer Path}` ? Path : never
-export type EntryPath = PathsOf<'PUT'> & PathsOf<'DELETE'>
+export type EntryPath = PathsOf<'PUT'> | PathsOf<'DELETE'>
 
 /** Where PVE keeps a list, and how it spells the entries. */
 export type PveList<Path extends EntryPath = EntryPath> = {
   /** GET lists the entries, and POST adds one. */
-  path: PathsOf<'POST'> & ReadPath
+  path: ReadPath
   /** PUT edits an entry, and DELETE removes it. If the path has no place for the ID, that is sent as a parameter. */
   entryPath: Path
   idKey: string
+  /** Replaces the GET of `path`. Each row needs `idKey`. It may leave out rows that `wanted` does not ask for. */
+  readRows?(pve: Reader, wanted: Wanted): Promise<readonly Row[]>
+  /** The calls that change the list, if they are not POST on `path` with PUT and DELETE on `entryPath`. */
+  calls?: readonly PveWrite[]
   /** PVE's values for settings that are not set. */
   defaults?: StoredSettings
   /** Keys that PVE lists with an entry, but that are not settings. */
@@ -33,6 +37,8 @@ export type SettingEdits = Readonly<Record<string, string | null | undefined>>
 
 type Row = Readonly<Record<string, unknown>>
 type Reader = Pick<PveReader, 'get'>
+/** `scope` selects one of several lists of a kind, such as the firewall rules of one guest. */
+type Wanted = { id?: string; scope?: string | undefined }
 
 const getRows = async (pve: Reader, path: string, args = {}): Promise<Row[]> =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- paths are checked where the list is defined
@@ -42,16 +48,17 @@ const getRows = async (pve: Reader, path: string, args = {}): Promise<Row[]> =>
 const withSortedKeys = (row: Row): Row =>
   Object.fromEntries(Object.entries(row).toSorted(([a], [b]) => (a < b ? -1 : 1)))
 
-export async function readEntries({ path, idKey, computed = [] }: PveList, pve: Reader): Promise<Entry[]> {
+export async function readEntries(list: PveList, pve: Reader, wanted: Wanted = {}): Promise<Entry[]> {
+  const { path, idKey, computed = [] } = list
   const omitted = new RegExp(`^(${[idKey, 'digest', ...computed].join('|')})$`)
-  return (await getRows(pve, path)).map((row) => ({
+  return (await (list.readRows?.(pve, wanted) ?? getRows(pve, path))).map((row) => ({
     id: String(row[idKey]),
     settings: storableSettingsOf(withSortedKeys(row), omitted),
   }))
 }
 
 export const readEntry = async (list: PveList, id: string, pve: Reader): Promise<StoredSettings | null> =>
-  (await readEntries(list, pve)).find((entry) => entry.id === id)?.settings ?? null
+  (await readEntries(list, pve, { id })).find((entry) => entry.id === id)?.settings ?? null
 
 export async function readDigest(list: PveList, id: string, pve: Reader): Promise<string | null> {
   if (!list.digestFrom) return null

@@ -11,7 +11,7 @@ export const rowAction = (title: RunMessageKey, runbook: string, input: JsonObje
   opensForm: false,
 })
 
-const editAction = (runbook: string, input: JsonObject): ResourceAction => ({
+export const editAction = (runbook: string, input: JsonObject): ResourceAction => ({
   ...rowAction('resource.verb-edit', runbook, input),
   opensForm: true,
 })
@@ -51,7 +51,9 @@ const unreadRow = (): Pick<ResourceRow, 'state'> => ({
 export async function describeList(resource: Resource, context: ListContext): Promise<ResourceRows | null> {
   const { kind, idKey, list, form } = resource
   if (!list) return null
-  const entries = (await readEntries(resource, context)).toSorted((a, b) => compareNames(a.id, b.id))
+  const entries = (await readEntries(resource, context, { scope: context.scope })).toSorted((a, b) =>
+    compareNames(a.id, b.id),
+  )
   const rows = entries.map(async ({ id, settings }) => ({
     id,
     settings,

@@ -6,7 +6,12 @@ import { AppError } from '../../runtime/app-error.ts'
 import PQueue from 'p-queue'
 
 /** An editable list in words, read with the user's own credentials. */
-export async function listEntries(kind: string, api: PveApi, { view }: ClusterView): Promise<ResourceRows> {
+export async function listEntries(
+  kind: string,
+  api: PveApi,
+  { view }: ClusterView,
+  scope?: string,
+): Promise<ResourceRows> {
   const replies = new Map<string, Promise<unknown>>()
   // A list may ask PVE about each entry, and a node has only three workers.
   const calls = new PQueue({ concurrency: 3 })
@@ -21,7 +26,13 @@ export async function listEntries(kind: string, api: PveApi, { view }: ClusterVi
     return replies.get(key) as Promise<never>
   }
   const resource = findResource(kind)
-  const context = { get, guests: view.rows('guests'), nodes: view.rows('nodes'), storages: view.rows('storages') }
+  const context = {
+    get,
+    scope,
+    guests: view.rows('guests'),
+    nodes: view.rows('nodes'),
+    storages: view.rows('storages'),
+  }
   const list = resource && (await describeList(resource, context))
   if (!list) throw new AppError('not-found', `There is no list of the kind "${kind}".`)
   return list

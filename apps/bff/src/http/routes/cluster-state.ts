@@ -106,9 +106,9 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       })
       return { vmid }
     },
-    async listEntries({ params }, { request }) {
+    async listEntries({ params, query }, { request }) {
       const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
-      return listEntries(params.kind, cluster.api(auth), clusterView)
+      return listEntries(params.kind, cluster.api(auth), clusterView, query.scope)
     },
     async listBackups({ params }, { request }) {
       const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)

@@ -151,6 +151,6 @@ test('a pool has versions with their author, and is put back after its removal',
   expect((await newest('lab')).by).toMatchObject({ user: 'root@pam', run: added.id })
   await byHand('DELETE', '/pools', { poolid: 'lab' })
   await succeeds('settings-put-back', { kind: 'pool', id: 'lab', lines: linesOf(await newest('lab')) })
-  const { rows } = await world.root.call('listEntries', { params: { cluster, kind: 'pool' } })
+  const { rows } = await world.root.call('listEntries', { params: { cluster, kind: 'pool' }, query: {} })
   expect(rows).toMatchObject([{ id: 'lab', note: 'Tests' }])
 })

@@ -32,9 +32,12 @@ export const ResourceLists = ({ page }: { page: string }) => (
   </WithRunStrings>
 )
 
-function ResourceList({ kind }: { kind: ResourceKind }) {
+type Props = { kind: ResourceKind; scope?: string | undefined }
+
+/** Needs the run strings. `scope` is also passed to the form for a new entry. */
+export function ResourceList({ kind, scope }: Props) {
   const query = useQuery({
-    ...resourceQuery(useClusterId(), kind),
+    ...resourceQuery(useClusterId(), kind, scope),
     refetchInterval: 30_000,
     refetchOnMount: 'always',
     select: (data) => ({ data }),
@@ -45,14 +48,14 @@ function ResourceList({ kind }: { kind: ResourceKind }) {
       {(list) => (
         <>
           {query.error && <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />}
-          <Rows kind={kind} list={list} />
+          <Rows kind={kind} scope={scope} list={list} />
         </>
       )}
     </PveQueryBoundary>
   )
 }
 
-function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind; list: ResourceRows }) {
+function Rows({ kind, scope, list: { rows, rules, unavailable } }: Props & { list: ResourceRows }) {
   const t = useT()
   const now = useNow()
   const editor = useOpenEditor()
@@ -100,7 +103,9 @@ function Rows({ kind, list: { rows, rules, unavailable } }: { kind: ResourceKind
           </button>
         )}
       </div>
-      {create && editor.open === kind && <InlineRun title={add} runbook={create} label={add} onClose={editor.close} />}
+      {create && editor.open === kind && (
+        <InlineRun title={add} runbook={create} given={scope ? { scope } : {}} label={add} onClose={editor.close} />
+      )}
       {shown.length === 0 ? (
         <p className="py-3 text-ink-2">
           {rows.length > 0

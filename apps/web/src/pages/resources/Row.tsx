@@ -35,7 +35,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
           title={name}
           runbook={edit.request.runbook}
           config={row.settings}
-          given={{ [resourceCatalog[kind].idKey]: row.id }}
+          given={Object.fromEntries(Object.entries(edit.input).map(([field, value]) => [field, String(value)]))}
           label={t('guestSettings:apply')}
           onClose={editor.close}
         />
@@ -48,7 +48,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
       onChoose: () => (opensForm ? editor.setOpen(key) : void startOrConfirm(cluster, request, named(label))),
     }
   })
-  if (isAdmin)
+  if (isAdmin && resourceCatalog[kind].hasVersions)
     others.push({
       label: t('resources:versions'),
       onChoose: () => void navigate(paths.versions(cluster, kind, row.id)),
