@@ -1,4 +1,5 @@
 import type {
+  ComparisonRow,
   InputOf,
   RunbookId,
   RunCheck,
@@ -97,6 +98,8 @@ type Planning<Input, Readings> = {
   /** Effects that belong to no single step, such as the space for all new disks. Not called for a blocked plan. */
   effects?(input: Input, readings: Readings): readonly Effect[]
   impact(input: Input, readings: Readings): RunImpact
+  /** What is true before and after the run, in words. Also called for a blocked plan. */
+  compare?(input: Input, readings: Readings): ComparisonRow[]
   /** Decides who is offered the runbook, and which permissions its plans need. */
   permissions: readonly PermissionRule<Input, Readings>[]
   /** The text that the user must type to start the run. */

@@ -3,6 +3,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { BeforeAndAfter, EditorFrame, RowPlan } from '../row-editor/index.ts'
+import { PlanComparison } from '../runs/index.ts'
 import type { FormValues } from './form-context.ts'
 import { RowForm } from './RowForm.tsx'
 
@@ -41,9 +42,19 @@ export function InlineRunEditor({
       first={{}}
     >
       {({ fields, input, isTouched, changes }) => (
-        <EditorFrame fields={fields} comparison={config && <BeforeAndAfter changes={changes} />} onClose={onClose}>
+        <EditorFrame
+          fields={fields}
+          comparison={
+            input && plan?.comparison ? (
+              <PlanComparison plan={plan} />
+            ) : (
+              config && changes.length > 0 && <BeforeAndAfter changes={changes} />
+            )
+          }
+          onClose={onClose}
+        >
           {(frame) =>
-            input && (isTouched || !config) ? (
+            input && (isTouched || !config || changes.length === 0) ? (
               <RowPlan
                 runRequest={uncheckedRequest({ runbook, input })}
                 label={label}

@@ -24,7 +24,7 @@ export function useResourceResults(enabled: boolean, other: T): SearchResult[] {
   return listed.flatMap(({ kind, page, tab }, index) => {
     const list = lists[index]?.data
     const link = (page === 'cluster' ? tabsOfCluster : tabsOfBackups)(t, cluster).find(({ key }) => key === tab)?.link
-    if (!list || !link) return []
+    if (!list || list.absent || !link) return []
     const entries = list.rows.map(({ id, name }): SearchResult => ({
       key: `${kind} ${id}`,
       kind: 'page',

@@ -66,7 +66,11 @@ export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails,
       {view.isOther && view.startError?.code !== 'run-plan-changed' && (
         <Notice tone="warn">{t('run:planChanged')}</Notice>
       )}
-      <PlanSummary plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)} showsValues={view.isOther && !onPlan} />
+      <PlanSummary
+        plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)}
+        showsValues={view.isOther && !onPlan}
+        showsComparison={!onPlan}
+      />
       {renderDetails?.(plan)}
       {isPreview ? (
         <p className="-ms-2">{cancel}</p>

@@ -1,3 +1,3 @@
-export { BeforeAndAfter } from './BeforeAndAfter.tsx'
+export { BeforeAndAfter } from '../runs/index.ts'
 export { EditorFrame, useEditorControls } from './EditorFrame.tsx'
 export { RowPlan } from './RowPlan.tsx'

@@ -19,7 +19,7 @@ export const ResourceRow = z.object({
   guests: z.array(z.int()).describe('The VMIDs of the guests that it is about.'),
   state: z
     .object({
-      mark: z.enum(['ok', 'off', 'busy', 'critical', 'unknown']),
+      mark: z.enum(['ok', 'off', 'busy', 'warn', 'critical', 'unknown']),
       says: TranslatableMessage,
       succeededAt: z.number().nullable().describe('When a job last succeeded (Unix seconds).'),
       error: z.string().nullable().describe("PVE's own message."),
@@ -33,6 +33,10 @@ export type ResourceRow = z.infer<typeof ResourceRow>
 
 export const ResourceRows = z.object({
   purpose: TranslatableMessage,
+  headline: TranslatableMessage.exactOptional().describe('The state of the whole list, in one sentence.'),
+  lead: TranslatableMessage.exactOptional().describe('A second sentence for the headline.'),
+  addLabel: TranslatableMessage.exactOptional().describe('What adding an entry is called.'),
+  absent: z.literal(true).exactOptional().describe('This version of PVE has no such list.'),
   unavailable: TranslatableMessage.nullable().describe('Why nothing can be added in this cluster.'),
   rules: z.array(z.string()).describe('The rules that report problems of these entries.'),
   rows: z.array(ResourceRow),

@@ -210,6 +210,13 @@ export const RunImpact = z
   .describe("How a run affects the guest's users and its data.")
 export type RunImpact = z.infer<typeof RunImpact>
 
+export const ComparisonRow = z.object({
+  label: TranslatableMessage,
+  before: z.array(TranslatableMessage),
+  after: z.array(TranslatableMessage),
+})
+export type ComparisonRow = z.infer<typeof ComparisonRow>
+
 export const RunPlan = z
   .object({
     runbook: RunbookName,
@@ -223,6 +230,7 @@ export const RunPlan = z
     checks: z.array(RunCheck),
     steps: z.array(PlannedStep),
     impact: RunImpact,
+    comparison: z.array(ComparisonRow).exactOptional().describe('What is true before and after the run, in words.'),
     confirm: z
       .string()
       .nullable()

@@ -17,6 +17,8 @@ const valueFormats: Partial<Record<Field['kind'], string>> = {
   certificate: 'Its SHA-256 fingerprint, with colons',
   device: '`usb:VENDOR:PRODUCT`, `pci:ADDRESS`, `usb-mapping:NAME` or `pci-mapping:NAME`',
   disk: 'Its key in the configuration, such as `scsi0` or `rootfs`',
+  entries: 'IDs from `listEntries`',
+  entry: 'An `id` from `listEntries`',
   file: 'A volume ID: `STORAGE:iso/FILE`, `STORAGE:vztmpl/FILE` or `STORAGE:import/FILE`',
   guest: 'A VMID',
   guests: 'A list of VMIDs',

@@ -119,6 +119,7 @@ export function planFromReadings(
   const planned = toSteps(steps)
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
   const impact = book.impact(input, readings)
+  const comparison = book.compare?.(input, readings) ?? []
   const saves = blocked ? [] : [...(book.savePointGuests?.(input, readings) ?? [])]
   return {
     runbook: book.id,
@@ -127,6 +128,7 @@ export function planFromReadings(
     checks: [...checks, ...manualNotices(steps, wayOf)],
     steps: planned,
     impact,
+    ...(comparison.length > 0 && { comparison }),
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
     declares: book.declaration?.(input, readings) ?? null,
     ...(rollback && { rollback: rollback.says }),

@@ -1,4 +1,11 @@
-import type { GuestRow, NodeRow, RememberedChoices, TranslatableMessage, StorageRow } from '@steward/contracts'
+import type {
+  GuestRow,
+  NodeRow,
+  RememberedChoices,
+  ResourceRow,
+  TranslatableMessage,
+  StorageRow,
+} from '@steward/contracts'
 import { imageCatalog } from '@steward/images'
 import {
   isHostAddress,
@@ -69,6 +76,16 @@ export type UploadPlace = {
   disk?: boolean
 }
 
+type EntrySource = {
+  /** The kinds of the editable lists whose entries are offered. */
+  of: readonly string[]
+  scope?: (about: FormContext) => string
+  /** The value for an entry, by default its ID; null leaves the entry out. */
+  toValue?: (row: ResourceRow, kind: string, about: FormContext) => string | null
+  /** Offered before the entries. */
+  more?: readonly Choice[]
+}
+
 /** The control of a field, with its choices. */
 export type FieldKind =
   /** `scan`: PVE can list the values that the server in the form offers. */
@@ -77,6 +94,7 @@ export type FieldKind =
   | { kind: 'secret'; holds?: 'backup-key' }
   /** Any number of the options. One without a label shows its value. */
   | { kind: 'checklist'; options: (about: FormContext) => readonly { value: string; label?: RunMessageKey }[] }
+  | ({ kind: 'entry' | 'entries' } & EntrySource)
   | { kind: 'name' | 'keys' | 'switch' | 'tags' | 'pool' | 'vmid' }
   /** The gateway is suggested from another address, if a node has one in the same network. */
   | { kind: 'address'; gatewayOf?: (about: FormContext) => { node: string | null; address: string } }
@@ -223,6 +241,20 @@ export const checklist = ({ item, min = 0, options, ...common }: Checklist & Fie
     { kind: 'checklist', options },
     say('rule.checklist'),
     common,
+  )
+
+type EntryOptions = EntrySource & FieldOptions & { pattern: RegExp }
+
+/** One entry of an editable list, such as a user. */
+export const entry = ({ pattern, of, ...options }: EntryOptions) =>
+  register(z.string().max(200).regex(pattern), { kind: 'entry', of }, say('rule.choose'), options)
+
+export const entries = ({ pattern, of, min = 0, ...options }: EntryOptions & { min?: number }) =>
+  register(
+    z.array(z.string().max(200).regex(pattern)).min(min).max(1000),
+    { kind: 'entries', of },
+    say('rule.checklist'),
+    options,
   )
 
 type Fits<Row> = { fits?: (row: Row, about: FormContext) => boolean }

@@ -1,7 +1,9 @@
 import type {
+  ComparisonRow,
   GuestRow,
   NodeRow,
   ResourceRow,
+  ResourceRows,
   RunCheck,
   RunSubject,
   StorageRow,
@@ -49,6 +51,8 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
   read?(id: string, pve: PveReader): Promise<Context>
   /** Apply to every change of an entry, also to Put back. */
   checks?(change: EntryChange, context: Context): RunCheck[]
+  /** The effect of a change in words, for its plan. */
+  compare?(change: EntryChange, context: Context): ComparisonRow[]
   permissions?(change: EntryChange, context: Context): Permission[]
   /** The names of what uses an entry. While there are any, it is not removed, also not by an undo. */
   usedBy?(id: string, pve: PveReader): Promise<readonly string[]>
@@ -64,6 +68,7 @@ export type ListContext = Pick<PveReader, 'get'> & {
   scope?: string | undefined
 }
 
+type Headline = Pick<ResourceRows, 'headline' | 'lead'>
 type RowParts = Partial<Omit<ResourceRow, 'id' | 'settings'>>
 
 /** How `ResourceList` and search show the entries. */
@@ -74,6 +79,12 @@ export type ListView = {
   audit: Permission
   /** What the list is for, in one sentence. */
   purpose: RunMessageKey
+  /** Replaces "Add" with the noun. */
+  addLabel?: RunMessageKey
+  /** Answers the question of the tab whose first list this is. By default, the entries are counted. */
+  headline?(rows: readonly ResourceRow[], context: ListContext): Headline | Promise<Headline>
+  /** False hides the list, as does a call that this version of PVE lacks. */
+  exists?(context: ListContext): boolean | Promise<boolean>
   /** The rules whose problems are shown above the list. */
   rules?: readonly string[]
   /** Why nothing can be added in this cluster. */

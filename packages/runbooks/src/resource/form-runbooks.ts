@@ -21,7 +21,9 @@ export const editableFields = ({ defaults }: Resource, fields: Fields): Fields =
       function current(settings: ConfigValues) {
         const value = settings[key] ?? defaults?.[key] ?? ''
         if (kind === 'switch') return isPveTrue(value)
-        return kind === 'checklist' || kind === 'guests' ? value.split(',').filter(Boolean) : value
+        return kind === 'checklist' || kind === 'guests' || kind === 'entries'
+          ? value.split(',').filter(Boolean)
+          : value
       }
       const edited =
         schema instanceof z.ZodOptional

@@ -1,5 +1,6 @@
 import {
   resourceKinds,
+  type ComparisonRow,
   type RunCheck,
   type RunSubject,
   type TranslatableMessage,
@@ -43,6 +44,7 @@ type Operation<Input, Known, Own, Readings = Known & NoInfer<Own>> = {
   /** For a write that needs more than the default, or further steps. */
   steps?(input: NoInfer<Input>, readings: Readings, write: (options?: EntryStepOptions) => Step): Step[]
   impact?(input: Input, readings: Readings): RunImpact
+  compare?(input: Input, readings: Readings): ComparisonRow[]
   confirm?(input: Input, readings: Readings): string | null
   declaration?(input: Input, readings: Readings): TranslatableMessage | null
   next?(input: Input): readonly NextRun[]
@@ -158,6 +160,10 @@ export function defineOperation<Context, Input extends object, Own = unknown>(
     subject: (input) => subjectOfEntry(resource, idIn(input)),
     impact: () => ({ downtime: 'none', data: verb === 'remove' ? 'settings' : 'none', says: null }),
     changes: resourceKinds.filter((kind) => kind === resource.kind),
+    compare: (input, readings) =>
+      (verb === 'create') === (readings.entry === null)
+        ? (resource.compare?.(changeOf(input, readings), readings) ?? [])
+        : [],
     ...others,
     ...(stored && {
       stored: {

@@ -1,7 +1,7 @@
 import type { ResourceAction, ResourceRows, ResourceRow } from '@steward/contracts'
 import { compareNames } from '../form/suggest.ts'
 import { say, type RunMessageKey } from '../say.ts'
-import type { JsonObject, ListContext, Resource } from './define-resource.ts'
+import type { JsonObject, ListContext, ListView, Resource } from './define-resource.ts'
 import { readEntries } from './entries.ts'
 
 export const rowAction = (title: RunMessageKey, runbook: string, input: JsonObject): ResourceAction => ({
@@ -11,8 +11,13 @@ export const rowAction = (title: RunMessageKey, runbook: string, input: JsonObje
   opensForm: false,
 })
 
-export const editAction = (runbook: string, input: JsonObject): ResourceAction => ({
-  ...rowAction('resource.verb-edit', runbook, input),
+/** Opens the runbook's form in the row. `input` has the values that get no field. */
+export const editAction = (
+  runbook: string,
+  input: JsonObject,
+  title: RunMessageKey = 'resource.verb-edit',
+): ResourceAction => ({
+  ...rowAction(title, runbook, input),
   opensForm: true,
 })
 
@@ -47,14 +52,23 @@ const unreadRow = (): Pick<ResourceRow, 'state'> => ({
   state: { mark: 'unknown', says: say('resource.state-unread'), succeededAt: null, error: null },
 })
 
+export const absentList = ({ purpose }: ListView): ResourceRows => ({
+  purpose: say(purpose),
+  absent: true,
+  unavailable: null,
+  rules: [],
+  rows: [],
+})
+
 /** A list in words; null for a resource that has no list of its own. */
 export async function describeList(resource: Resource, context: ListContext): Promise<ResourceRows | null> {
   const { kind, idKey, list, form } = resource
   if (!list) return null
+  if ((await list.exists?.(context)) === false) return absentList(list)
   const entries = (await readEntries(resource, context, { scope: context.scope })).toSorted((a, b) =>
     compareNames(a.id, b.id),
   )
-  const rows = entries.map(async ({ id, settings }) => ({
+  const described = entries.map(async ({ id, settings }) => ({
     id,
     settings,
     name: id,
@@ -72,10 +86,13 @@ export async function describeList(resource: Resource, context: ListContext): Pr
       : [],
     ...(await (async () => list.describe({ id, settings }, context))().catch(unreadRow)),
   }))
+  const rows = await Promise.all(described)
   return {
     purpose: say(list.purpose),
+    ...(await list.headline?.(rows, context)),
+    ...(list.addLabel && { addLabel: say(list.addLabel) }),
     unavailable: list.whyUnavailable?.(context) ?? null,
     rules: [...(list.rules ?? [])],
-    rows: await Promise.all(rows),
+    rows,
   }
 }

@@ -103,6 +103,7 @@ export const settingsRevert = defineRunbook<Input, Readings>({
     return sayAbout(resourceOf(input), wasAdded(input) ? 'resource.remove' : 'resource.put-back', id)
   },
   checks: checksOf,
+  compare: (input, readings) => resourceOf(input).compare?.(changeOf(input, readings), readings) ?? [],
   steps(input, readings) {
     const change = changeOf(input, readings)
     const { id, from, to } = change

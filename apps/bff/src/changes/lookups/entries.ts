@@ -1,6 +1,6 @@
 import type { ResourceRows } from '@steward/contracts'
-import { readPath, type PveApi } from '@steward/pve-client'
-import { describeList, findResource, type ListContext } from '@steward/runbooks'
+import { PveError, readPath, type PveApi } from '@steward/pve-client'
+import { absentList, describeList, findResource, type ListContext } from '@steward/runbooks'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import PQueue from 'p-queue'
@@ -33,7 +33,13 @@ export async function listEntries(
     nodes: view.rows('nodes'),
     storages: view.rows('storages'),
   }
-  const list = resource && (await describeList(resource, context))
+  const list =
+    resource &&
+    (await describeList(resource, context).catch((error: unknown) => {
+      if (resource.list && error instanceof PveError && error.kind === 'not-in-this-version')
+        return absentList(resource.list)
+      throw error
+    }))
   if (!list) throw new AppError('not-found', `There is no list of the kind "${kind}".`)
   return list
 }

@@ -26,6 +26,7 @@ import {
   storageOptions,
   withCurrentValueOption,
 } from './choices.ts'
+import { EntryField } from './EntryField.tsx'
 import { GatewayField } from './GatewayField.tsx'
 import { ImageField } from './ImageField.tsx'
 import { KeysField } from './KeysField.tsx'
@@ -198,6 +199,9 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       return <ChoiceField {...choosing} options={nodeOptions(field, about, t)} />
     case 'storage':
       return <ChoiceField {...choosing} takesFirst options={storageOptions(field, about, t)} />
+    case 'entry':
+    case 'entries':
+      return <EntryField {...choosing} field={field} about={about} />
     case 'pool':
       return <PoolField {...choosing} />
     case 'boot-order':

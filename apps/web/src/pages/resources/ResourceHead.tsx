@@ -14,7 +14,7 @@ export function ResourceHead({ kind, page }: { kind: ResourceKind; page: string 
   const key = total === 0 ? 'none' : failed > 0 ? 'failed' : 'total'
   const lead = (
     <p className="min-h-lh">
-      <WithRunStrings>{data && <Message says={data.purpose} />}</WithRunStrings>
+      <WithRunStrings>{data && <Message says={data.lead ?? data.purpose} />}</WithRunStrings>
     </p>
   )
   return (
@@ -25,7 +25,15 @@ export function ResourceHead({ kind, page }: { kind: ResourceKind; page: string 
         lead={lead}
         size={resourceCatalog[kind].list?.page.startsWith('cluster/') ? 'headline' : 'title'}
       >
-        {data ? t(`resources:${key}`, counts) : resourceLabel(t, kind, 0)}
+        {data?.headline ? (
+          <WithRunStrings fallback={resourceLabel(t, kind, 0)}>
+            <Message says={data.headline} />
+          </WithRunStrings>
+        ) : data ? (
+          t(`resources:${key}`, counts)
+        ) : (
+          resourceLabel(t, kind, 0)
+        )}
       </PageHead>
     </>
   )

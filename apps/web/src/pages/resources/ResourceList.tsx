@@ -43,6 +43,7 @@ export function ResourceList({ kind, scope }: Props) {
     select: (data) => ({ data }),
   })
   useAfterChanges([kind], () => void query.refetch())
+  if (query.data?.data.absent) return null
   return (
     <PveQueryBoundary query={query} right={resourceCatalog[kind].list?.audit ?? clusterAuditPermission}>
       {(list) => (
@@ -55,7 +56,7 @@ export function ResourceList({ kind, scope }: Props) {
   )
 }
 
-function Rows({ kind, scope, list: { rows, rules, unavailable } }: Props & { list: ResourceRows }) {
+function Rows({ kind, scope, list: { rows, rules, unavailable, addLabel } }: Props & { list: ResourceRows }) {
   const t = useT()
   const now = useNow()
   const editor = useOpenEditor()
@@ -65,7 +66,7 @@ function Rows({ kind, scope, list: { rows, rules, unavailable } }: Props & { lis
     (row) => rules.includes(row.rule) && findingDisplayState(row, now) === 'open',
   )
   const [label, plural] = [resourceLabel(t, kind, 0), { noun: resourceNoun(t, kind, 0) }]
-  const add = t('resources:add', { noun: resourceNoun(t, kind) })
+  const add = addLabel ? translateRunMessage(t, addLabel) : t('resources:add', { noun: resourceNoun(t, kind) })
   const shown = sortRows(rows, ({ id }) => id, false).filter(({ id, name, note }) =>
     `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
   )

@@ -1,5 +1,6 @@
 import { resourceCatalog, uncheckedRequest, type ResourceKind, type ResourceRow } from '@steward/contracts'
 import { Link, useNavigate } from '@tanstack/react-router'
+import { useState } from 'react'
 import { useIsClusterAdmin, useNow } from '../../api/index.ts'
 import { GuestLinks, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
@@ -27,25 +28,37 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
   const actions = row.actions
     .map((action) => ({ ...action, request: uncheckedRequest(action) }))
     .filter(({ request }) => offered.has(request.runbook))
-  const edit = actions.find(({ opensForm }) => opensForm)
+  const [chosen, setChosen] = useState<(typeof actions)[number] | null>(null)
+  const edit = chosen ?? actions.find(({ opensForm }) => opensForm)
+  const ownLabel = edit && edit.title.key !== 'resource.verb-edit' ? translateRunMessage(t, edit.title) : null
   if (edit && editor.open === key)
     return (
       <li>
         <InlineRun
-          title={name}
+          title={ownLabel ? named(ownLabel) : name}
           runbook={edit.request.runbook}
           config={row.settings}
-          given={Object.fromEntries(Object.entries(edit.input).map(([field, value]) => [field, String(value)]))}
-          label={t('guestSettings:apply')}
+          given={Object.fromEntries(
+            Object.entries(edit.input).map(([field, value]) => [
+              field,
+              typeof value === 'boolean' ? value : String(value),
+            ]),
+          )}
+          label={ownLabel ?? t('guestSettings:apply')}
           onClose={editor.close}
         />
       </li>
     )
-  const [verb, ...others] = actions.map(({ title, opensForm, request }) => {
+  const [verb, ...others] = actions.map((action) => {
+    const { title, opensForm, request } = action
     const label = translateRunMessage(t, title)
     return {
       label,
-      onChoose: () => (opensForm ? editor.setOpen(key) : void startOrConfirm(cluster, request, named(label))),
+      onChoose: () => {
+        if (!opensForm) return void startOrConfirm(cluster, request, named(label))
+        setChosen(action)
+        return editor.setOpen(key)
+      },
     }
   })
   if (isAdmin && resourceCatalog[kind].hasVersions)
@@ -111,7 +124,11 @@ export function RowState({
   const age = succeededAt === null ? null : formatAge(Math.max(0, now - succeededAt), locale)
   return (
     <>
-      <StatusLabel mark={hasProblem && mark === 'ok' ? 'warn' : mark} {...(mark === 'critical' && { tone: mark })} wrap>
+      <StatusLabel
+        mark={hasProblem && mark === 'ok' ? 'warn' : mark}
+        {...((mark === 'critical' || mark === 'warn') && { tone: mark })}
+        wrap
+      >
         {translateRunMessage(t, says)}
         {age !== null && ` · ${t(mark === 'ok' ? 'resources:ago' : 'resources:succeeded', { age })}`}
       </StatusLabel>

@@ -7,6 +7,7 @@ import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
   includedGuestsOf,
   Checks,
+  PlanComparison,
   PlanImpact,
   PlanNotes,
   type PlanView,
@@ -119,7 +120,10 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
   const steps = plan.steps.length > 0 && <PlannedSteps plan={plan} />
   // New values are read before the button that writes them. Longer plans would push it off the screen.
   const showsValues =
-    plan.steps.length <= 2 && plan.impact.data === 'none' && plan.steps.some(({ change }) => change.length > 0)
+    !plan.comparison &&
+    plan.steps.length <= 2 &&
+    plan.impact.data === 'none' &&
+    plan.steps.some(({ change }) => change.length > 0)
   return (
     <>
       <RunCrumbs subject={plan.subject} />
@@ -131,6 +135,11 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
       <Section label={t('run:checks')} action={again} heavy>
         <Checks checks={plan.checks} {...includedGuestsOf(plan)} />
       </Section>
+      {plan.comparison && (
+        <Section label={t('resources:effect')}>
+          <PlanComparison plan={plan} />
+        </Section>
+      )}
       {showsValues && steps}
       <Section label={t('run:impact')}>
         <div className="grid content-start gap-4">

@@ -3,12 +3,15 @@ import { useT } from '../../messages/index.ts'
 import { CodeLines, Disclosure, sanitizeInlineName } from '../../ui/index.ts'
 import { formatPlannedText } from '../run-strings.ts'
 import { StepCall } from '../StepCall.tsx'
+import { PlanComparison } from './BeforeAndAfter.tsx'
 import { Checks } from './Checks.tsx'
 import { includedGuestsOf } from './group-checks.ts'
 import { PlanImpact, PlanNotes } from './PlanNotes.tsx'
 
+type Props = { plan: RunPlan; showsValues?: boolean; showsComparison?: boolean }
+
 /** A plan in a dialog or an open row: loss, checks and commands. Its steps are on the plan's page. */
-export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; showsValues?: boolean }) {
+export function PlanSummary({ plan, showsValues = false, showsComparison = true }: Props) {
   const t = useT()
   const { impact, steps } = plan
   const commands = steps.flatMap(({ act }) =>
@@ -21,7 +24,8 @@ export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; show
   return (
     <div className="grid grid-cols-1 content-start gap-3 text-sm">
       {(impact.data !== 'none' || impact.downtime !== 'none' || impact.says) && <PlanImpact impact={impact} />}
-      {showsValues && values.length > 0 && (
+      {showsComparison && <PlanComparison plan={plan} />}
+      {showsValues && !plan.comparison && values.length > 0 && (
         <ul className="grid gap-0.5 wrap-anywhere">
           {values.map(({ what, from, to }) => (
             <li key={what}>

@@ -8,6 +8,8 @@ export const fields = {
   'field.secret': 'Password',
   'field.switch': 'Enabled',
   'field.tags': 'Tags',
+  'field.entry': 'Entry',
+  'field.entries': 'Entries',
   'field.pool': 'Resource pool',
   'field.user': 'User',
   'field.vmid': 'VMID',

@@ -10,6 +10,8 @@ export const fields = translationOf<typeof english>()({
   'field.secret': '密码',
   'field.switch': '启用',
   'field.tags': '标签',
+  'field.entry': '条目',
+  'field.entries': '条目',
   'field.pool': '资源池',
   'field.user': '用户',
   'field.vmid': 'VMID',

@@ -9,6 +9,7 @@ export const resources = {
   succeeded: 'last success {{age}} ago',
   versions: 'Versions',
   setting: 'Setting',
+  effect: 'Effect',
   before: 'Before',
   after: 'After',
   yes: 'yes',

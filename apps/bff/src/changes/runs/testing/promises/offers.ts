@@ -300,6 +300,8 @@ function choose(field: FormField, draw: SeededRandom, { world, about }: Choosing
       return chooseText(field, draw)
     case 'boot-order':
       return draw.one(parseDisks(about.config ?? {}).filter(isDataDisk)).key
+    case 'entry':
+    case 'entries':
     case 'listed-template':
     case 'ports':
     case 'interface':
