@@ -6,7 +6,7 @@ const layers: Readonly<Record<string, string>> = {
     'version.ts config.ts installation.ts < runtime < data < pve < users < changes < outbound < demo < http < *',
   'packages/runbooks/src': `* generated messages channel reader form < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init < guest < hardware < settings < template < new-guest
-    < disk-import < desired-state < notifications < cluster < network < repair < node < access ha firewall
+    < disk-import < desired-state < notifications < cluster < network < repair < node < access ha firewall system
     < lists < revert < save-point
     < guest-update < restore-test < updates < space < remedies < export api-docs
     < ad-hoc-batch.ts catalogue.ts offer-titles.ts registry.ts upgrade-run.ts forms.ts index.ts`,

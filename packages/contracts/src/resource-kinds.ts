@@ -19,5 +19,6 @@ export const changeTopics = [
   'packages',
   'permissions',
   'save-points',
+  'system',
 ] as const
 export type ChangeTopic = (typeof changeTopics)[number]

@@ -5,7 +5,6 @@ export const versionKinds = [
   'network',
   'packages',
   ...resourceKinds,
-  'ha-rule',
   'user',
   'group',
   'role',
@@ -20,7 +19,7 @@ export const versionGroups = {
   guests: ['guest'],
   nodes: ['network', 'packages'],
   storages: ['storage'],
-  cluster: [...resourceKinds.filter((kind) => kind !== 'storage'), 'ha-rule', 'options', 'corosync'],
+  cluster: [...resourceKinds.filter((kind) => kind !== 'storage'), 'options', 'corosync'],
   permissions: ['user', 'group', 'role', 'acl'],
 } as const satisfies Record<string, readonly VersionKind[]>
 export type VersionGroup = keyof typeof versionGroups

@@ -71,6 +71,11 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'PUT /nodes/{node}/storage/{storage}/content/{volume}':
     'pve-storage: src/PVE/API2/Storage/Content.pm, updateattributes',
   'PUT /cluster/ceph/flags/{flag}': 'pve-manager: PVE/API2/Cluster/Ceph.pm, update_flag',
+  'POST /cluster/ha/status/arm-ha': 'pve-ha-manager: src/PVE/API2/HA/Status.pm, arm-ha',
+  'POST /cluster/ha/status/disarm-ha': 'pve-ha-manager: src/PVE/API2/HA/Status.pm, disarm-ha',
+  'PUT /cluster/options': 'pve-manager: PVE/API2/Cluster.pm, set_options',
+  'PUT /nodes/{node}/dns': 'pve-manager: PVE/API2/Nodes.pm, update_dns',
+  'PUT /nodes/{node}/time': 'pve-manager: PVE/API2/Nodes.pm, set_timezone',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',
   'PUT /nodes/{node}/apt/repositories': 'pve-manager: PVE/API2/APT.pm, add_repository',
   'PUT /nodes/{node}/certificates/acme/certificate': 'pve-manager: PVE/API2/ACME.pm, renew_certificate',

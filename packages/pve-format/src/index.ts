@@ -43,6 +43,14 @@ export { isDataDisk, isDiskKey, isHostPath, parseDisk, parseDisks, type Disk, ty
 export { reachableAgentAddresses, staticIpv4Of, staticIpsOf } from './guest/guest-address.ts'
 export { defaultAppUrl } from './guest/known-apps.ts'
 export { guessWebPageFromNotes, normalizeWebPageUrl, findWebPageInNotes, setWebPageInNotes } from './guest/web-page.ts'
+export { addressesInHostsFile, findHostsFileError, normalizeHostsFile } from './hosts-file.ts'
+export {
+  datacenterLinesOf,
+  datacenterSettingsOf,
+  otherDatacenterLines,
+  withDatacenterSettings,
+  type DatacenterSetting,
+} from './datacenter-options.ts'
 export { getOwnProperty } from './own-property.ts'
 export { diskMaySpinDown } from './node-disks.ts'
 export type { BackupMarks } from './backup-marks.ts'

@@ -14,6 +14,7 @@ import type { TaskReader } from './reader/task.ts'
 
 export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
+export type * from './reader/failover.ts'
 export type * from './reader/guest.ts'
 export type * from './reader/guest-update.ts'
 export type * from './reader/node.ts'

@@ -146,6 +146,8 @@ export type Undo =
       read?(pve: PveReader): Promise<Json>
       /** Returns null once the former state is back, or what still differs. */
       verify(pve: PveReader, before: Json): Promise<TranslatableMessage | null>
+      /** How long `verify` is polled, in seconds; 20 by default. */
+      waitSec?: number
       /** The settings that the step overwrites. Without this, only the step's `verify` can detect a later edit. */
       overwrites?: OverwrittenSettings
       /** The last check before the undo. A message stops it, whatever the user has confirmed. */

@@ -20,3 +20,4 @@ export {
 } from './storage.ts'
 export { acceptsGuests, expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
 export { armedNodes, hasArmedWatchdog, isHaDisarmed, nodesResetWithout, resetWithinSec } from './fencing.ts'
+export { diskAccessOn } from './disk-access.ts'

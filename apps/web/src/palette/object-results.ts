@@ -16,12 +16,13 @@ import { cleanText, sanitizeInlineName, type PageTab } from '../ui/index.ts'
 import { pveResultsOf } from './pve-results.ts'
 import type { SearchResult, SearchSource, ObjectResult } from './result.ts'
 import { synonymsOf } from './synonyms.ts'
+import { nodeSettingResults } from './setting-results.ts'
 
-type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[]; inPve?: () => SearchResult[] }
+type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[]; links?: () => SearchResult[] }
 
 function moreOf(
   { key, kind, name, about, also: [id = name] }: SearchResult,
-  { actions, tabs, inPve }: Lists,
+  { actions, tabs, links }: Lists,
   source: SearchSource,
 ): ReturnType<NonNullable<ObjectResult['more']>> {
   const { context, other } = source
@@ -55,7 +56,7 @@ function moreOf(
           : { target: choice.target }),
       }))
     }),
-    ...(inPve?.() ?? []).map((result) => ({ ...result, verb: '' })),
+    ...(links?.() ?? []).map((result) => ({ ...result, verb: '' })),
     ...tabs(t).flatMap(({ key: tab, label, link }, index) =>
       tab === 'summary'
         ? []
@@ -138,7 +139,7 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
     thing(guestResult(t, cluster, guest), {
       actions: (context) => guestActions(guest, context),
       tabs: (say) => pagesOfGuest(say, cluster, guest),
-      inPve: () => pveResultsOf(source, { ...guest, name: guest.name ?? guest.id }),
+      links: () => pveResultsOf(source, { ...guest, name: guest.name ?? guest.id }),
     }),
   )
   const webPages = guests.flatMap((guest) => webPageOf(guest, source))
@@ -164,7 +165,10 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
       thing(nodeResult(cluster, node), {
         actions: (context) => nodeActions(node, context),
         tabs: (say) => tabsOfNode(say, cluster, node.name),
-        inPve: () => pveResultsOf(source, { kind: 'node', id: node.name, node: node.name, name: node.name }),
+        links: () => [
+          ...nodeSettingResults(source, node.name),
+          ...pveResultsOf(source, { kind: 'node', id: node.name, node: node.name, name: node.name }),
+        ],
       }),
     ),
     ...storages.filter(({ storage, node }) => distinct.has(`${node}/${storage}`)).map(ofStorage),

@@ -7,6 +7,7 @@ import { toPlanSearch } from '../runs/index.ts'
 import type { IconName, PageTab } from '../ui/index.ts'
 import type { SearchResult, SearchSource } from './result.ts'
 import { synonymsOf } from './synonyms.ts'
+import { optionResults } from './setting-results.ts'
 
 export type PaletteUser = { administers: boolean; isFrozen: boolean }
 
@@ -65,6 +66,8 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     page(`${t('shell:backups')} › ${t('backupFiles:title')}`, 'paper', paths.backupFiles(cluster, {})),
     ...run('backup-job-run', t('backups:searchRun'), paths.backups(cluster)),
     ...run('backup-job-edit', t('backups:searchEdit'), paths.backups(cluster)),
+    ...run('ha-arm', t('system:ha-arm'), paths.planRun(cluster, toPlanSearch({ runbook: 'ha-arm', input: {} }))),
+    ...run('ha-disarm', t('system:ha-disarm'), paths.askRun(cluster, { runbook: 'ha-disarm' })),
     ...run('backup-prune', t('backups:prune'), paths.askRun(cluster, { runbook: 'backup-prune' })),
     ...run(
       'cluster-update',
@@ -90,8 +93,9 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
 /** The search results for pages, tabs, settings, and the actions that need no object. */
 export function pageResultsOf(source: SearchSource, user: PaletteUser): SearchResult[] {
   const translated = listIn(source.other, source, user)
-  return listIn(source.context.t, source, user).map((result, index) => ({
+  const pages = listIn(source.context.t, source, user).map((result, index) => ({
     ...result,
     also: [translated[index]?.name ?? '', ...result.also],
   }))
+  return [...pages, ...optionResults(source)]
 }

@@ -1,13 +1,10 @@
+import { pveTabSuffix } from '../actions/index.ts'
 import type { SearchResult, SearchSource } from './result.ts'
 import { synonymsOf } from './synonyms.ts'
 
-/**
- * What only PVE's own interface does, by the names of its tabs. `slot` is the place of that kind's tab in the address,
- * after the object (pve-manager: www/manager6/StateProvider.js).
- */
+/** What only PVE's own interface does, by the names of its tabs. */
 const places = {
   root: {
-    slot: 8,
     tabs: [
       'users',
       'permissions',
@@ -22,9 +19,9 @@ const places = {
       'resources',
     ],
   },
-  node: { slot: 2, tabs: ['firewall', 'ceph', 'zfs', 'lvmthin', 'dns', 'time', 'certificates', 'support'] },
-  qemu: { slot: 6, tabs: ['firewall', 'permissions'] },
-  lxc: { slot: 7, tabs: ['firewall', 'permissions'] },
+  node: { tabs: ['firewall', 'ceph', 'zfs', 'lvmthin', 'certificates', 'support'] },
+  qemu: { tabs: ['firewall', 'permissions'] },
+  lxc: { tabs: ['firewall', 'permissions'] },
 } as const
 
 type Place = { kind: keyof typeof places; id: string; node: string; name: string }
@@ -44,10 +41,10 @@ export function pveResultsOf(source: SearchSource, place?: Place): SearchResult[
     other,
   } = source
   if (hasOwnGuests) return []
-  const { slot, tabs } = places[place?.kind ?? 'root']
+  const { tabs } = places[place?.kind ?? 'root']
   const id = place ? `${place.kind}/${place.id}` : 'root'
   return tabs.map((tab) => ({
-    ...linkTo(source, place?.node ?? '', id, `${':'.repeat(slot)}=${tab}`),
+    ...linkTo(source, place?.node ?? '', id, pveTabSuffix(place?.kind ?? 'root', tab)),
     key: `pve ${id} ${tab}`,
     name: t(`palette:pve-${tab}`),
     about: place?.name ?? t('palette:datacenter'),

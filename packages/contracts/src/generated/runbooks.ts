@@ -24,6 +24,7 @@ export type RunbookInputs = {
   'container-fsck': { vmid: number; start?: boolean | undefined }
   'corosync-edit': { members: ReadonlyArray<{ name: string; votes: number; links: { [key: string]: string } }> }
   'corosync-repair': { node: string }
+  'datacenter-options': { keyboard?: string | null | undefined; language?: string | null | undefined; console?: "default" | "html5" | "xtermjs" | "vv" | undefined; emailFrom?: string | null | undefined; httpProxy?: string | null | undefined; maxWorkers?: number | null | undefined; macPrefix?: string | null | undefined; lowerVmid?: number | null | undefined; upperVmid?: number | null | undefined; migrationType?: "secure" | "insecure" | undefined; migrationNetwork?: string | null | undefined; shutdownPolicy?: "conditional" | "migrate" | "failover" | "freeze" | undefined; scheduler?: "basic" | "static" | "dynamic" | undefined; defaultLimit?: number | null | undefined; migrationLimit?: number | null | undefined; restoreLimit?: number | null | undefined; cloneLimit?: number | null | undefined; moveLimit?: number | null | undefined }
   'disk-import': { to?: "new" | "existing" | undefined; vmid?: number | undefined; node?: string | undefined; from?: "file" | "system" | "url" | "guest" | undefined; appliance?: "haos" | "talos" | "freebsd" | "openwrt" | undefined; url?: string | undefined; checksum?: string | undefined; source?: string | undefined; file?: string | undefined; of?: number | undefined; disk?: string | undefined; storage: string; name?: string | undefined; newid?: number | undefined; system?: "linux" | "windows" | "other" | undefined; cores?: number | undefined; memory?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; bridge?: string | undefined; gib?: number | undefined; bus?: "auto" | "scsi" | "virtio" | "sata" | "ide" | undefined; boot?: boolean | undefined; unpackOn?: string | undefined }
   'free-space': { node: string; storage?: string | undefined; proposals: ReadonlyArray<string> }
   'guest-agent': { vmid: number }
@@ -86,7 +87,18 @@ export type RunbookInputs = {
   'guest-web-page': { vmid: number; url: string | null }
   'guests-update': { vmids: ReadonlyArray<number>; by?: "batch" | "schedule" | undefined }
   'guests-wanted': { guests: { [key: string]: { clone?: { template: number; copy?: "linked" | "full" | undefined; storage?: string | number | undefined; pool?: string | undefined; keys?: ReadonlyArray<string> | undefined; start?: boolean | undefined } | undefined; digest?: string | number | undefined; node?: string | number | undefined; name?: string | number | undefined; description?: string | number | undefined; tags?: ReadonlyArray<string> | null | undefined; cores?: number | null | undefined; sockets?: number | undefined; memory?: number | string | undefined; swap?: number | string | undefined; onboot?: boolean | undefined; protection?: boolean | undefined; agent?: boolean | undefined; boot?: ReadonlyArray<string | number> | undefined; networks?: { [key: string]: { model?: string | number | undefined; mac?: string | number | undefined; name?: string | number | undefined; bridge?: string | number | undefined; tag?: string | number | undefined; firewall?: boolean | undefined; link_down?: boolean | undefined; rate?: string | number | undefined; mtu?: string | number | undefined; queues?: string | number | undefined; trunks?: string | number | undefined; ip?: string | number | undefined; gw?: string | number | undefined; ip6?: string | number | undefined; gw6?: string | number | undefined } } | undefined; disks?: { [key: string]: { volume?: string | number | undefined; storage?: string | number | undefined; size?: string | number | undefined; path?: string | number | undefined; discard?: "on" | "ignore" | undefined; ssd?: boolean | undefined; iothread?: boolean | undefined; cache?: "none" | "writethrough" | "writeback" | "directsync" | "unsafe" | undefined; backup?: boolean | undefined; replicate?: boolean | undefined } } | undefined; cdroms?: { [key: string]: string | number } | undefined; options?: { [key: string]: string | number } | undefined } } }
+  'ha-arm': {  }
   'ha-clear-error': { vmid: number; wanted: "started" | "stopped" }
+  'ha-create': { vmid: number }
+  'ha-disarm': { mode?: "freeze" | "ignore" | undefined }
+  'ha-edit': { sid: string; usesGroups?: boolean | undefined; state?: "started" | "stopped" | "disabled" | "ignored" | undefined; group?: string | null | undefined; failback?: boolean | undefined; max_restart?: number | null | undefined; max_relocate?: number | null | undefined; comment?: string | null | undefined }
+  'ha-group-create': { group: string; nodes: ReadonlyArray<string>; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; nofailback?: boolean | undefined; comment?: string | undefined }
+  'ha-group-edit': { group: string; nodes?: ReadonlyArray<string> | undefined; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; nofailback?: boolean | undefined; comment?: string | null | undefined }
+  'ha-group-remove': { group: string }
+  'ha-remove': { sid: string }
+  'ha-rule-create': { vmids: ReadonlyArray<number>; keep?: "nodes" | "together" | "apart" | undefined; nodes?: ReadonlyArray<string> | undefined; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; rule: string; comment?: string | undefined }
+  'ha-rule-edit': { rule: string; vmids?: ReadonlyArray<number> | undefined; keep?: "together" | "apart" | undefined; nodes?: ReadonlyArray<string> | undefined; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; comment?: string | null | undefined; enabled?: boolean | undefined }
+  'ha-rule-remove': { rule: string }
   'journal-access': {  }
   'many': { runs: ReadonlyArray<{ runbook: string; input: unknown; stage?: number | undefined }>; perNode?: number | undefined }
   'network-apply': { node: string }
@@ -101,10 +113,12 @@ export type RunbookInputs = {
   'network-rescan': { node: string }
   'network-vlan': { node: string; device: string; tag: number; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
   'node-address': { node: string; name: string; cidr: string; gateway?: string | undefined }
+  'node-dns': { node: string; servers?: string | undefined; search?: string | undefined }
   'node-empty': { node: string; targets?: { [key: string]: string } | undefined }
   'node-end-task': { upid: string }
   'node-folder-remove': { node: string }
   'node-free-repositories': { node: string }
+  'node-hosts': { node: string; data?: string | undefined; digest?: string | undefined }
   'node-maintenance': { node: string; on: boolean }
   'node-notes': { node: string; notes: string; before: string }
   'node-power': { node: string; command: "reboot" | "shutdown"; empty?: true | undefined }
@@ -114,6 +128,8 @@ export type RunbookInputs = {
   'node-start-delay': { node: string; vmids?: ReadonlyArray<number> | undefined }
   'node-start-elsewhere': { node: string; guests: ReadonlyArray<{ vmid: number; target: string }> }
   'node-start-service': { node: string; service: "pvestatd" | "pvedaemon" | "pveproxy" | "pvescheduler" | "pve-ha-lrm" | "pve-ha-crm" | "corosync" | "corosync-qdevice" | "pve-cluster" | "pve-firewall" | "qmeventd" | "chrony" }
+  'node-time-sync': { node: string }
+  'node-time-zone': { node: string; timezone?: string | undefined }
   'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
   'node-wake': { node: string }
   'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number> }
@@ -132,7 +148,7 @@ export type RunbookInputs = {
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
   'save-point-remove': { name: string; vmids: ReadonlyArray<number>; evenIfKept?: boolean | undefined }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }
-  'settings-put-back': { kind: "storage" | "ha" | "job" | "replication" | "pool"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'settings-put-back': { kind: "storage" | "ha" | "ha-rule" | "ha-group" | "job" | "replication" | "pool"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'storage-add': { type: "nfs" | "cifs" | "pbs" | "dir"; server?: string | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | undefined; export?: string | undefined; share?: string | undefined; subdir?: string | undefined; datastore?: string | undefined; nfs4?: boolean | undefined; path?: string | undefined; separateDisk?: boolean | undefined; mountPoint?: string | undefined; encrypt?: boolean | undefined; key?: string | { secret: string; id: string } | undefined; storage: string; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; domain?: string | undefined; namespace?: string | undefined; port?: number | undefined }
   'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
   'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }

@@ -27,6 +27,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   guestConfigs: 'lasting',
   haResources: 'lasting',
   newestBackups: 'lasting',
+  nodeHosts: 'lasting',
   nodeCertificates: 'lasting',
   nodeDisks: 'lasting',
   nodeJournals: 'lasting',

@@ -251,6 +251,7 @@ export type RuleInput = {
   nodeZfs: KeyedReadings<readonly ZfsPoolStatus[]>
   nodeThinPools: KeyedReadings<readonly ThinPool[]>
   nodeNetwork: KeyedReadings<NodeNetwork>
+  nodeHosts: KeyedReadings<{ data: string }>
   nodeCertificates: KeyedReadings<readonly Certificate[]>
   nodePackages: KeyedReadings<readonly Package[]>
   nodeRepositories: KeyedReadings<Repositories>

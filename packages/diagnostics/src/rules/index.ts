@@ -132,6 +132,7 @@ import { nodeKernelsDiffer } from './version/node-kernels-differ.ts'
 import { nodeMaintenanceLong } from './node/node-maintenance-long.ts'
 import { nodeMemoryHigh } from './node/node-memory-high.ts'
 import { nodeMemoryOvercommitted } from './node/node-memory-overcommitted.ts'
+import { nodeMissingFromHosts } from './network/node-missing-from-hosts.ts'
 import { nodeOffline } from './node/node-offline.ts'
 import { nodeRebootedLately } from './node/node-rebooted-lately.ts'
 import { nodeReset } from './node/node-reset.ts'
@@ -345,6 +346,7 @@ export const rules: readonly AnyRule[] = [
   nodeMaintenanceLong,
   nodeMemoryHigh,
   nodeMemoryOvercommitted,
+  nodeMissingFromHosts,
   nodeOffline,
   nodeRebootedLately,
   nodeReset,

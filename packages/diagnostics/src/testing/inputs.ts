@@ -116,6 +116,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'nodeZfs',
     'nodeThinPools',
     'nodeNetwork',
+    'nodeHosts',
     'nodeCertificates',
     'nodePackages',
     'nodeRepositories',

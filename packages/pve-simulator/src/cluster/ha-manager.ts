@@ -8,6 +8,7 @@ import { isRunning, type Guest } from '../world/guest.ts'
 import { isServiceRunning, type Node } from '../world/node.ts'
 import type { HaService, World } from '../world/world.ts'
 import { powerOff, powerOn } from './boot.ts'
+import { selectNode } from './ha-placement.ts'
 
 /** Seconds between rounds of the HA manager and the local agents (pve-ha-manager: src/PVE/HA/Manager.pm, LRM.pm). */
 const managerStep = 10
@@ -73,11 +74,21 @@ function decide(world: World, leader: Node, service: HaService): void {
   service.node = guest.node
   if (node.maintenance) return leaveMaintenance(world, node, service)
   returnFromMaintenance(world, service, guest)
+  followRules(world, leader, service)
   if (service.target !== undefined && service.target !== guest.node) return become(world, service, 'migrate')
   const wants = service.request === 'started' || service.request === 'enabled'
   if (wants) return become(world, service, 'started')
   become(world, service, isRunning(guest) ? 'request_stop' : 'stopped')
   if (service.crm === 'stopped') service.timeout = undefined
+}
+
+const usableNodes = (world: World, { members }: Node): string[] =>
+  world.members().flatMap(({ name, maintenance }) => (members.has(name) && !maintenance ? name : []))
+
+function followRules(world: World, leader: Node, service: HaService): void {
+  if (service.crm !== 'started' || service.request !== 'started') return
+  const wanted = selectNode(world, service, usableNodes(world, leader))
+  if (wanted !== service.node) service.target ??= wanted
 }
 
 /** Guests that were moved away for maintenance return automatically. */
@@ -89,14 +100,12 @@ function returnFromMaintenance(world: World, service: HaService, guest: Guest): 
 }
 
 function leaveMaintenance(world: World, node: Node, service: HaService): void {
-  const other = world
-    .members()
-    .find((node) => node.name !== service.node && !node.maintenance && isServiceRunning(node, 'corosync'))
+  const other = selectNode(world, service, usableNodes(world, node))
   // The local agent must first confirm the maintenance mode.
   if (world.age(node.maintenanceSince) < 15) return
   if (!other || service.request !== 'started') return
   service.maintenanceNode = service.node
-  service.target = other.name
+  service.target = other
   become(world, service, 'migrate')
 }
 
@@ -109,8 +118,8 @@ function loseNode(world: World, leader: Node, service: HaService, guest: Guest):
   const age = world.age(node?.lostAt ?? world.now())
   if (age < fenceAfter) return
   if (age < recoverAfter) return become(world, service, 'fence')
-  const next = world.members().find((member) => leader.members.has(member.name) && !member.maintenance)
-  if (!next) return
+  const next = selectNode(world, service, usableNodes(world, leader))
+  if (!next) return become(world, service, service.request === 'disabled' ? 'stopped' : 'recovery')
   if (
     [
       'backup',
@@ -125,9 +134,9 @@ function loseNode(world: World, leader: Node, service: HaService, guest: Guest):
     ].includes(String(guest.config.lock))
   )
     delete guest.config.lock
-  guest.node = next.name
+  guest.node = next
   world.touch()
-  service.node = next.name
+  service.node = next
   service.failures = 0
   become(world, service, 'started')
 }

@@ -20,9 +20,11 @@ import { moveDiskHandlers } from './guest/move-disk.ts'
 import { qemuPowerHandlers } from './guest/power-qemu.ts'
 import { snapshotHandlers } from './guest/snapshots.ts'
 import { haResourceHandlers } from './ha-resources.ts'
+import { haRuleHandlers } from './ha-rules.ts'
 import { haStatusHandlers } from './ha-status.ts'
 import { journalHandlers } from './journal.ts'
 import { nodeAdminHandlers } from './node-admin.ts'
+import { nodeSystemHandlers } from './node-system.ts'
 import { nodeDetailHandlers } from './node-details.ts'
 import { nodeNetworkHandlers } from './node-network.ts'
 import { nodeStatusHandlers } from './node-status.ts'
@@ -60,6 +62,7 @@ export const handlers: Handlers = {
   ...createHandlers,
   ...guestReadHandlers,
   ...haResourceHandlers,
+  ...haRuleHandlers,
   ...haStatusHandlers,
   ...journalHandlers,
   ...lxcHandlers,
@@ -69,6 +72,7 @@ export const handlers: Handlers = {
   ...nodeAdminHandlers,
   ...nodeNetworkHandlers,
   ...nodeDetailHandlers,
+  ...nodeSystemHandlers,
   ...nodeStatusHandlers,
   ...notificationHandlers,
   ...openIdHandlers,

@@ -2,6 +2,7 @@ import { requireListDigest, sha1OfJson } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, noQuorumError } from '../protocol/errors.ts'
 import type { HaService } from '../world/world.ts'
+import { usesHaGroups } from '../cluster/ha-placement.ts'
 
 type Row = Record<string, unknown>
 
@@ -12,14 +13,16 @@ function sidOf(call: ApiCall): string {
   return `${call.world.guests.get(Number(given))?.type === 'lxc' ? 'ct' : 'vm'}:${given}`
 }
 
-const digestOf = ({ world }: ApiCall): string =>
-  sha1OfJson([...world.services.values()].map(({ sid, request, comment }) => [sid, request, comment]))
+const digestOf = ({ world }: ApiCall): string => sha1OfJson([...world.services.values()].map(settingsOf))
 
-const row = (call: ApiCall, service: HaService): Row => ({
+const row = (call: ApiCall, service: HaService): Row => ({ ...settingsOf(service), digest: digestOf(call) })
+
+const settingsOf = (service: HaService): Row => ({
   sid: service.sid,
   type: service.sid.split(':')[0],
   state: service.request,
-  digest: digestOf(call),
+  ...(service.group === undefined ? {} : { group: service.group }),
+  ...(service.failback === undefined ? {} : { failback: service.failback }),
   ...(service.comment === undefined ? {} : { comment: service.comment }),
   ...(service.maxRestart === undefined ? {} : { max_restart: service.maxRestart }),
   ...(service.maxRelocate === undefined ? {} : { max_relocate: service.maxRelocate }),
@@ -33,6 +36,13 @@ function serviceOf(call: ApiCall): HaService {
 
 function needWritable(call: ApiCall): void {
   if (!call.world.isWritable(call.node)) throw noQuorumError()
+}
+
+function placementOf(call: ApiCall): Pick<HaService, 'group' | 'failback'> {
+  const group = call.text('group')
+  if (group !== undefined && !usesHaGroups(call.world))
+    throw serverError("invalid parameter 'group': ha groups have been migrated to rules")
+  return { ...(group && { group }), ...('failback' in call.params && { failback: Number(call.flag('failback')) }) }
 }
 
 function add(call: ApiCall): null {
@@ -53,6 +63,7 @@ function add(call: ApiCall): null {
     comment: call.text('comment'),
     maxRestart: call.number('max_restart'),
     maxRelocate: call.number('max_relocate'),
+    ...placementOf(call),
     since: world.now(),
     timeout: undefined,
     target: undefined,
@@ -73,14 +84,16 @@ const stateOf = (call: ApiCall, otherwise: string): string => {
 function update(call: ApiCall): null {
   const service = serviceOf(call)
   requireListDigest(call, digestOf(call))
-  if (service.crm === 'error' && call.text('state') !== 'disabled' && call.text('state') !== undefined)
+  if (service.crm === 'error' && call.text('state') !== 'disabled')
     throw serverError(`service '${service.sid}' in error state, must be disabled and fixed first`)
   needWritable(call)
+  Object.assign(service, placementOf(call))
   service.request = stateOf(call, service.request)
   service.comment = call.text('comment') ?? service.comment
   service.maxRestart = call.number('max_restart') ?? service.maxRestart
   service.maxRelocate = call.number('max_relocate') ?? service.maxRelocate
   for (const key of call.list('delete')) {
+    if (key === 'group' || key === 'failback') delete service[key]
     if (key === 'comment') service.comment = undefined
     if (key === 'max_restart') service.maxRestart = undefined
     if (key === 'max_relocate') service.maxRelocate = undefined
@@ -124,6 +137,7 @@ function disarm(call: ApiCall): null {
   const { world } = call
   needWritable(call)
   world.scheduler.after(2, () => {
+    world.haDisarmMode = call.needed('resource-mode')
     world.haArmed = 'disarming'
     // Services in error cannot be frozen, and the manager drops them until HA is armed again.
     for (const service of world.services.values()) if (service.crm !== 'error') service.crm = 'freeze'
@@ -144,30 +158,6 @@ function arm(call: ApiCall): null {
   return null
 }
 
-function rules(call: ApiCall): Row[] {
-  return call.world.haRules.map((rule, order) => ({ ...rule, order, digest: sha1OfJson(call.world.haRules) }))
-}
-
-function ruleOf(call: ApiCall): Record<string, string | number> {
-  const rule = call.world.haRules.find((candidate) => candidate.rule === call.text('rule'))
-  if (!rule) throw serverError(`no such ha rule '${call.needed('rule')}'`)
-  return rule
-}
-
-function setRule(call: ApiCall, rule: Record<string, string | number>): null {
-  needWritable(call)
-  for (const key of call.list('delete')) delete rule[key]
-  for (const [key, value] of Object.entries(call.params))
-    if (key !== 'delete' && key !== 'digest')
-      rule[key] = typeof value === 'number' ? value : typeof value === 'boolean' ? Number(value) : String(value)
-  return null
-}
-
-const groups = (call: ApiCall): Row[] => {
-  if (call.world.pve !== '8.4') throw serverError('cannot index groups: ha groups have been migrated to rules')
-  return []
-}
-
 export const haResourceHandlers: Handlers = {
   'GET /cluster/ha/resources': (call) =>
     [...call.world.services.values()].filter((service) => !service.deleted).map((service) => row(call, service)),
@@ -177,21 +167,6 @@ export const haResourceHandlers: Handlers = {
   'DELETE /cluster/ha/resources/{sid}': remove,
   'POST /cluster/ha/resources/{sid}/migrate': move,
   'POST /cluster/ha/resources/{sid}/relocate': move,
-  'GET /cluster/ha/groups': groups,
-  'GET /cluster/ha/rules': rules,
-  'GET /cluster/ha/rules/{rule}': (call) => ({ ...ruleOf(call), digest: sha1OfJson(call.world.haRules) }),
-  'POST /cluster/ha/rules': (call) => {
-    const rule = {}
-    setRule(call, rule)
-    call.world.haRules.push(rule)
-    return null
-  },
-  'PUT /cluster/ha/rules/{rule}': (call) => setRule(call, ruleOf(call)),
-  'DELETE /cluster/ha/rules/{rule}': (call) => {
-    const rule = ruleOf(call)
-    call.world.haRules = call.world.haRules.filter((candidate) => candidate !== rule)
-    return null
-  },
   'POST /cluster/ha/status/disarm-ha': disarm,
   'POST /cluster/ha/status/arm-ha': arm,
 }

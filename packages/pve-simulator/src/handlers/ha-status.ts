@@ -63,7 +63,7 @@ function serviceRow(service: HaService): Row {
     state,
     status: `${service.sid} (${service.node}, ${state})`,
     request_state: service.request,
-    failback: 1,
+    failback: service.failback ?? 1,
     ...(service.crm === 'queued' || service.crm === 'ignored' ? {} : { crm_state: service.crm }),
     ...serviceNumbers(service),
     ...(service.comment === undefined ? {} : { comment: service.comment }),
@@ -79,7 +79,7 @@ function verboseState(service: HaService): string {
 }
 
 function fencing(world: World, node: Node): Row {
-  if (world.services.size === 0)
+  if (world.services.size === 0 && world.haArmed === 'armed')
     return {
       id: 'fencing',
       type: 'fencing',
@@ -97,8 +97,8 @@ function fencing(world: World, node: Node): Row {
     }
   const text = {
     armed: 'armed (CRM watchdog active)',
-    disarming: 'disarming, resource mode: freeze (CRM watchdog active)',
-    disarmed: 'disarmed, resource mode: freeze (CRM watchdog released)',
+    disarming: `disarming, resource mode: ${world.haDisarmMode} (CRM watchdog active)`,
+    disarmed: `disarmed, resource mode: ${world.haDisarmMode} (CRM watchdog released)`,
   }[world.haArmed]
   return {
     id: 'fencing',
@@ -106,7 +106,7 @@ function fencing(world: World, node: Node): Row {
     node: node.name,
     status: text,
     'armed-state': world.haArmed,
-    ...(world.haArmed === 'armed' ? {} : { resource_mode: 'freeze' }),
+    ...(world.haArmed === 'armed' ? {} : { resource_mode: world.haDisarmMode }),
   }
 }
 
@@ -139,7 +139,7 @@ const masterWorks = (world: World): boolean =>
 function masterRow(world: World, master: Node): Row {
   const at = masterOf(world) ? world.now() : (world.lastMaster?.at ?? 0)
   const state = masterWorks(world) ? 'active' : 'old timestamp - dead?'
-  const more = world.haArmed === 'armed' ? '' : ` - ${world.haArmed}, resource mode: freeze`
+  const more = world.haArmed === 'armed' ? '' : ` - ${world.haArmed}, resource mode: ${world.haDisarmMode}`
   const status = `${master.name} (${state}, ${perlTime(at)})${more}`
   return { id: 'master', type: 'master', node: master.name, timestamp: Math.floor(at / 1000), status }
 }
@@ -162,7 +162,7 @@ function managerStatus(call: ApiCall): Row {
           .map((service) => [service.sid, serviceStatus(service)]),
       ),
       ...requests(world),
-      ...(world.haArmed === 'armed' ? {} : { disarm: { mode: 'freeze', state: world.haArmed } }),
+      ...(world.haArmed === 'armed' ? {} : { disarm: { mode: world.haDisarmMode, state: world.haArmed } }),
     },
     lrm_status: Object.fromEntries(members.map((member) => [member.name, lrmState(world, member)])),
   }

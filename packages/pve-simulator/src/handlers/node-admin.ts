@@ -85,6 +85,7 @@ function control(call: ApiCall, verb: 'start' | 'stop' | 'restart' | 'reload'): 
 export function setServiceState(world: World, node: Node, service: string, state: 'running' | 'dead' | 'failed'): void {
   node.services.set(service, state)
   logService(world, node, service)
+  if (service === 'chrony' && state === 'running') node.description = { ...node.description, clockAhead: 0 }
   if (service === 'corosync') scheduleMembershipUpdate(world)
   if (service === 'pve-cluster' && state === 'running') {
     node.ringIp ??= node.ip

@@ -1,12 +1,10 @@
 import { createHash } from 'node:crypto'
 import { X509Certificate } from 'node:crypto'
-import { resolveOwnName } from '../cluster/addresses.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { hash, seededHex } from '../sim/random.ts'
 import type { DiskDescription, ZfsDescription } from '../world/description.ts'
 import type { Node } from '../world/node.ts'
-import type { World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
@@ -214,34 +212,6 @@ function renewAcmeCertificate({ world, node, authid }: ApiCall): string {
 
 const colons = (text: string): string => text.toUpperCase().match(/../g)?.join(':') ?? ''
 
-const time = async (call: ApiCall): Promise<Row> => {
-  await call.world.scheduler.arrived()
-  const seconds = call.world.seconds() + (call.node.description.clockAhead ?? 0)
-  return { time: seconds, localtime: seconds, timezone: call.node.description.timezone ?? 'Etc/UTC' }
-}
-
-export const hostsFileOf = (world: World, node: Node): string =>
-  node.hostsFile ??
-  [
-    '127.0.0.1 localhost.localdomain localhost',
-    ...(node.member ? world.members() : [node]).map(({ ip, name }) => `${ip} ${name}.home.arpa ${name}`),
-    '',
-  ].join('\n')
-
-const hosts = (call: ApiCall): Row => {
-  const data = hostsFileOf(call.world, call.node)
-  return { data, digest: createHash('sha1').update(data).digest('hex') }
-}
-
-function writeHosts(call: ApiCall): null {
-  const digest = call.text('digest')
-  if (digest !== undefined && digest !== hosts(call).digest)
-    throw serverError('detected modified configuration - file changed by other user? Try again.')
-  call.node.hostsFile = call.needed('data')
-  if (!call.world.cluster) resolveOwnName(call.node)
-  return null
-}
-
 const digestOfNode = ({ config }: Node): string => createHash('sha1').update(JSON.stringify(config)).digest('hex')
 
 function setConfig(call: ApiCall): null {
@@ -270,10 +240,6 @@ export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/disks/lvmthin': thin,
   'GET /nodes/{node}/certificates/info': certificates,
   'PUT /nodes/{node}/certificates/acme/certificate': renewAcmeCertificate,
-  'GET /nodes/{node}/time': time,
-  'GET /nodes/{node}/dns': (call) => ({ search: 'home.arpa', dns1: '192.168.1.1', ...call.node.description.dns }),
-  'GET /nodes/{node}/hosts': hosts,
-  'POST /nodes/{node}/hosts': writeHosts,
   'GET /nodes/{node}/hardware/pci': (call) => call.node.description.pci ?? [],
   'GET /nodes/{node}/hardware/usb': (call) => call.node.description.usb ?? [],
   'GET /nodes/{node}/config': ({ node }) => ({ ...node.config, digest: digestOfNode(node) }),

@@ -27,6 +27,7 @@ const dusty = homeNode('dusty', {
   uptime: 300 * day,
   cpus: 12,
   memory: 64 * gib,
+  hosts: '127.0.0.1 localhost\n',
   timezone: 'Europe/Berlin',
   repositories: {
     noSubscription: true,

@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { hostsFileOf } from '../handlers/node-details.ts'
+import { hostsFileOf } from '../handlers/node-system.ts'
 import { authorizedKeysText } from '../shell/root-directory.ts'
 import type { Guest } from '../world/guest.ts'
 import { liveInterfaces, renderInterfacesFile } from '../world/interfaces.ts'

@@ -110,6 +110,7 @@ function addHa(world: World, description: WorldDescription): void {
   world.haArmed = disarmed ? 'disarmed' : 'armed'
   const first = world.members()[0]
   if (first) world.lastMaster = { node: first.name, at: world.now() - masterGoneFor * 1000 }
+  world.haGroups = (description.ha?.groups ?? []).map((group) => ({ ...group }))
   world.haRules = (description.ha?.rules ?? []).map((rule) => ({ ...rule }))
   for (const given of description.ha?.resources ?? []) {
     const vmid = Number(given.sid.split(':')[1])
@@ -121,6 +122,7 @@ function addHa(world: World, description: WorldDescription): void {
       crm: given.crm ?? (disarmed ? 'freeze' : request),
       node: world.guests.get(vmid)?.node ?? '',
       comment: given.comment,
+      ...(given.group && { group: given.group }),
       maxRestart: given.max_restart,
       maxRelocate: given.max_relocate,
       since: world.now(),

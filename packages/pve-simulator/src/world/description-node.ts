@@ -163,6 +163,8 @@ export const Node = z.strictObject({
   /** The options in /etc/vzdump.conf. */
   vzdumpDefaults: z.record(z.string(), z.string()).exactOptional(),
   timezone: z.string().exactOptional(),
+  /** The text of /etc/hosts. By default it has all members. */
+  hosts: z.string().exactOptional(),
   dns: z.record(z.string(), z.string()).exactOptional(),
   /** Seconds since the beginning of the maintenance. */
   maintenanceFor: nonNegativeNumber.exactOptional(),

@@ -293,6 +293,7 @@ const HaResource = z.strictObject({
   state: z.string().exactOptional(),
   crm: z.string().exactOptional(),
   comment: z.string().exactOptional(),
+  group: z.string().exactOptional(),
   max_restart: nonNegativeNumber.exactOptional(),
   max_relocate: nonNegativeNumber.exactOptional(),
 })
@@ -303,6 +304,8 @@ const Ha = z.strictObject({
   /** Seconds since the last manager was active, if there is none. */
   masterGoneFor: nonNegativeNumber.exactOptional(),
   resources: z.array(HaResource).exactOptional(),
+  /** With groups, PVE 9 refuses rules, as in a cluster that is half upgraded. */
+  groups: z.array(optionValuesSchema).exactOptional(),
   rules: z.array(optionValuesSchema).exactOptional(),
 })
 

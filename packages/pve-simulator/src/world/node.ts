@@ -49,7 +49,7 @@ export interface PublishedMetrics {
 
 export interface Node {
   readonly name: string
-  readonly description: NodeDescription
+  description: NodeDescription
   readonly seed: number
   /** The content of /etc/pve/nodes/…/config: notes, and the delay before guests start. */
   config: Readonly<Record<string, string>>

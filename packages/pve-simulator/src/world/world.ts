@@ -60,6 +60,8 @@ export interface HaService {
   crm: string
   node: string
   comment: string | undefined
+  group?: string
+  failback?: number
   maxRestart: number | undefined
   maxRelocate: number | undefined
   /** When the current state began, in milliseconds. */
@@ -110,6 +112,8 @@ export class World {
   readonly matchers = new Map<string, Matcher>()
   replications: ReplicationJob[] = []
   haRules: Record<string, string | number>[] = []
+  haGroups: Record<string, string | number>[] = []
+  haDisarmMode = 'freeze'
   haArmed: 'armed' | 'disarming' | 'disarmed' = 'armed'
   haArmedSince = 0
   /** The time at which an HA manager was last active in milliseconds, and its node. */

@@ -1,5 +1,5 @@
+import { addressesInHostsFile } from '@steward/pve-format'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
-import { addressesInHostsFile } from '../shared/node/hosts-file.ts'
 import type { AddressNow, MemberNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import {

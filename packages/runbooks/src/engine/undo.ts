@@ -170,7 +170,7 @@ async function problemOf(
   { record, undo, ports }: TakeBack,
   against: TranslatableMessage | null,
 ): Promise<TranslatableMessage | null> {
-  const until = ports.monotonic() + (against === null ? seenSec : 0)
+  const until = ports.monotonic() + (against === null ? (undo.waitSec ?? seenSec) : 0)
   for (;;) {
     const problem = await undo.verify(ports.proof, record.before)
     if (problem === null) return null

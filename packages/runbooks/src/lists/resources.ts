@@ -1,7 +1,9 @@
 import { jobResource } from '../backup-job/resource.ts'
 import { replicationResource } from '../replication/resource.ts'
 import type { Resource } from '../resource/define-resource.ts'
-import { haResource } from '../settings/ha-resource.ts'
+import { haGroupResource } from '../ha/groups.ts'
+import { haResource } from '../ha/resource.ts'
+import { haRuleResource } from '../ha/rules.ts'
 import { storageResource } from '../storage/config/resource.ts'
 import { poolResource } from './pool.ts'
 
@@ -9,6 +11,8 @@ import { poolResource } from './pool.ts'
 export const resources: readonly Resource[] = [
   storageResource,
   haResource,
+  haRuleResource,
+  haGroupResource,
   jobResource,
   replicationResource,
   poolResource,

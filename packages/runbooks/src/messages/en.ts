@@ -9,6 +9,8 @@ import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { fixes } from './en/fixes.ts'
 import { guestUpdate } from './en/guest-update.ts'
+import { system } from './en/system.ts'
+import { ha } from './en/ha.ts'
 import { hardware } from './en/hardware.ts'
 import { imported } from './en/import.ts'
 import { lock } from './en/lock.ts'
@@ -72,6 +74,8 @@ export const en = {
     ...replication,
     ...resources,
     ...hardware,
+    ...system,
+    ...ha,
     ...notify,
     ...newGuest,
     ...template,

@@ -9,6 +9,8 @@ import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { fixes } from './zh-CN/fixes.ts'
 import { guestUpdate } from './zh-CN/guest-update.ts'
+import { system } from './zh-CN/system.ts'
+import { ha } from './zh-CN/ha.ts'
 import { hardware } from './zh-CN/hardware.ts'
 import { imported } from './zh-CN/import.ts'
 import { lock } from './zh-CN/lock.ts'
@@ -71,6 +73,8 @@ export const zhCN = {
     ...replication,
     ...resources,
     ...hardware,
+    ...system,
+    ...ha,
     ...notify,
     ...newGuest,
     ...template,

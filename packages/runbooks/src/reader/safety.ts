@@ -2,6 +2,7 @@ import type { EffectKind, FindingSubject, PlannedGuest } from '@steward/contract
 import type { ConfigValues } from '@steward/pve-format'
 import type { VotesNow } from './cluster.ts'
 import type { GuestNow, GuestLocation } from './guest.ts'
+import type { FailoverFacts } from './failover.ts'
 
 /** An effect with the objects that it touches. */
 export type EffectTarget = { kind: EffectKind; node: string; vmid: number | null; storages: readonly string[] }
@@ -82,6 +83,8 @@ export type SafetyReader = {
   /** The cluster's votes, counted again because the QDevice is rarely polled. `fresh`: throws if that fails. */
   votes(options?: { fresh: boolean }): Promise<VotesNow | null>
   ha(): Promise<HaNow | null>
+  /** From the last poll. Sends no request. */
+  failover(): Promise<FailoverFacts>
   /** The nodes that Steward can send calls to directly. */
   entryNodes(): Promise<readonly string[]>
   /** Ceph as seen from a node; `none` if the node has no Ceph. */

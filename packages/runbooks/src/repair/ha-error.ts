@@ -21,6 +21,7 @@ type Input = z.infer<typeof Input>
 export const haClearError = defineRunbook<Input, GuestReadings>({
   id: 'ha-clear-error',
   input: Input,
+  changes: ['ha'],
   replaces: ['guest-power'],
   async read({ vmid }, pve) {
     const guest = await onOfflineNode(pve, vmid)

@@ -12,7 +12,7 @@ import type {
 import type * as z from 'zod'
 import type { Permission } from '../define-runbook.ts'
 import type { PveWrites } from '../generated/pve-writes.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { FailoverFacts, PveReader } from '../pve-reader.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import type { Json } from '../text.ts'
 import type { Entry, EntryChange, EntryPath, PveList } from './entries.ts'
@@ -45,6 +45,8 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
   revert?: { keys: readonly string[]; addsAndRemoves: boolean }
   /** The kind of version that already contains the entries. The list then has no versions of its own. */
   versionedAs?: string
+  /** Other lists whose entries or rows change with this one. */
+  alsoChanges?: readonly string[]
   /** What its runs lock; by default the entry. */
   subject?(id: string): RunSubject
   /** Further readings for `checks` and `permissions`. They are stored with the run. */
@@ -64,6 +66,7 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
 export type ListContext = Pick<PveReader, 'get'> & {
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
+  failover(): FailoverFacts
   storages: readonly StorageRow[]
   scope?: string | undefined
 }

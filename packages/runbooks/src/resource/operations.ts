@@ -159,7 +159,7 @@ export function defineOperation<Context, Input extends object, Own = unknown>(
     id: `${resource.kind}-${verb}`,
     subject: (input) => subjectOfEntry(resource, idIn(input)),
     impact: () => ({ downtime: 'none', data: verb === 'remove' ? 'settings' : 'none', says: null }),
-    changes: resourceKinds.filter((kind) => kind === resource.kind),
+    changes: resourceKinds.filter((kind) => kind === resource.kind || resource.alsoChanges?.includes(kind)),
     compare: (input, readings) =>
       (verb === 'create') === (readings.entry === null)
         ? (resource.compare?.(changeOf(input, readings), readings) ?? [])

@@ -13,6 +13,7 @@ import type {
 import { readerWith } from '../reader/testing.ts'
 import type { Outputs } from '../text.ts'
 import { backup, containerConfig, gib, nic, nodeNames, now, vmConfig } from './samples.ts'
+import { ReadRefused } from '../reader/errors.ts'
 
 type Group = Exclude<keyof PveReader, 'get' | 'at' | 'may' | 'user' | 'entry' | 'trustFor' | 'self' | 'now'>
 type Call = { [G in Group]: `${G}.${keyof PveReader[G] & string}` }[Group]
@@ -78,7 +79,13 @@ const synchronous = new Set([
 ])
 
 export function readerFor(situation: Situation): PveReader {
-  const answers = { ...guestAnswers(situation), ...nodeAnswers(situation), ...storageAnswers(situation), ...situation }
+  const answers = {
+    ...guestAnswers(situation),
+    ...nodeAnswers(situation),
+    ...storageAnswers(situation),
+    ...haAnswers(situation),
+    ...situation,
+  }
   const methods = Object.entries(answers).flatMap(([call, answer]: [string, unknown]) => {
     const [group = '', name] = call.split('.')
     const method = async (...args: unknown[]) => (typeof answer === 'function' ? answer(...args) : answer)
@@ -95,11 +102,13 @@ export function readerFor(situation: Situation): PveReader {
   return readerWith(...methods, { get, at, may, self, entry, user: 'lena@pve', now: () => now + elapsedSec })
 }
 
+const guestsOf = (guest: Situation['guest'], other: Situation['other']): GuestNow[] => [
+  ...(guest === null ? [] : [{ ...runningVm, ...guest }]),
+  ...(other ? [{ ...runningVm, vmid: 102, name: 'mail', ...other }] : []),
+]
+
 function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situation): Answers {
-  const guests = [
-    ...(guest === null ? [] : [{ ...runningVm, ...guest }]),
-    ...(other ? [{ ...runningVm, vmid: 102, name: 'mail', ...other }] : []),
-  ]
+  const guests = guestsOf(guest, other)
   const usual = guest?.kind === 'lxc' ? containerConfig : vmConfig
   const values = Object.fromEntries(Object.entries({ ...usual, ...config }).filter(([, line]) => line !== null))
   const disks = parseDisks(values).map(({ key, volume, role }) => ({ key, volid: volume, cdrom: role === 'cdrom' }))
@@ -152,11 +161,12 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
   }
 }
 
+const healthyNode = { online: true, memoryFree: 16 * gib, cpus: 8, version: '9.2.1', maintenance: false, hvm: true }
+
 function nodeAnswers(situation: Situation): Answers {
   const { quorate = true } = situation
-  const healthy = { online: true, memoryFree: 16 * gib, cpus: 8, version: '9.2.1', maintenance: false, hvm: true }
   const nodes = nodeNames.flatMap((name, at) =>
-    situation[name] === null ? [] : [{ name, address: `192.0.2.${at + 1}`, ...healthy, ...situation[name] }],
+    situation[name] === null ? [] : [{ name, address: `192.0.2.${at + 1}`, ...healthyNode, ...situation[name] }],
   )
   const find = (node: string) => nodes.find(({ name }) => name === node)
   const online = nodes.flatMap((node) => (node.online ? [node.name] : []))
@@ -195,6 +205,38 @@ function nodeAnswers(situation: Situation): Answers {
     'safety.forecast': () => [],
     'safety.problemsOf': [],
     'safety.problems': { open: [], unchecked: [] },
+  }
+}
+
+function haAnswers(situation: Situation): Answers {
+  const { guest, other } = situation
+  const sid = `${guest?.kind === 'lxc' ? 'ct' : 'vm'}:101`
+  const names = nodeNames.filter((name) => situation[name] !== null)
+  const up = names.filter((name) => situation[name]?.online !== false)
+  return {
+    'GET /cluster/ha/groups': () => {
+      throw new ReadRefused('cannot index groups: ha groups have been migrated to rules')
+    },
+    'GET /cluster/ha/rules': [],
+    'GET /cluster/ha/status/current': [
+      { type: 'fencing', 'armed-state': 'armed' },
+      { type: 'service', sid, state: guest?.ha?.state ?? 'started' },
+    ],
+    'safety.failover': {
+      syncedJobs: ['101-0'],
+      failingJobs: [],
+      nodes: names.map((name) => ({
+        name,
+        ...healthyNode,
+        ...situation[name],
+        isQuorateWithout: up.filter((node) => node !== name).length > names.length / 2,
+        storages: storageNames.flatMap((storage) =>
+          situation[storage] === null ? [] : { storage, ...storageKinds[storage], ...situation[storage] },
+        ),
+        interfaces: [nic('vmbr0', 'bridge')],
+      })),
+      guests: guestsOf(guest, other).map((found) => ({ ...found, isRunning: found.status === 'running', config: {} })),
+    },
   }
 }
 

@@ -4,12 +4,13 @@ import { absentList, describeList, findResource, type ListContext } from '@stewa
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import PQueue from 'p-queue'
+import { polledFailoverFacts } from '../runs/reader/failover.ts'
 
 /** An editable list in words, read with the user's own credentials. */
 export async function listEntries(
   kind: string,
   api: PveApi,
-  { view }: ClusterView,
+  { view, poller }: ClusterView,
   scope?: string,
 ): Promise<ResourceRows> {
   const replies = new Map<string, Promise<unknown>>()
@@ -31,6 +32,7 @@ export async function listEntries(
     scope,
     guests: view.rows('guests'),
     nodes: view.rows('nodes'),
+    failover: () => polledFailoverFacts({ view, poller }),
     storages: view.rows('storages'),
   }
   const list =

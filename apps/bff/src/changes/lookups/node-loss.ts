@@ -2,7 +2,7 @@ import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contrac
 import type { PveApi } from '@steward/pve-client'
 import { isDamagedBackup } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
-import { hasStorageFailed } from '@steward/verdicts'
+import { diskAccessOn, hasStorageFailed } from '@steward/verdicts'
 import { disksOfConfig, createWasRunningLookup, readNodeLiveness, readReplicas } from '../runs/reader/offline-nodes.ts'
 import { readGuestConfigSummaries } from '../../pve/readers/sources/job-volumes.ts'
 import type { RenumberedGuest } from '../../pve/clusters/renumbered.ts'
@@ -117,15 +117,12 @@ function lostGuest(row: GuestRow, { disks, ran, alive, storages, replicas, backu
   const isShared = (disk: ConfiguredDisk) =>
     storages.some((storage) => storage.storage === storageOf(disk) && storage.shared)
   const local = disks?.filter((disk) => !isShared(disk)) ?? null
-  const reaches = (node: string) =>
-    (disks ?? []).every((disk) =>
-      storages.some((storage) => storage.node === node && storage.storage === storageOf(disk)),
-    )
   const targets = alive.flatMap((node): LostGuest['targets'] => {
-    if (local === null || !reaches(node)) return []
-    if (local.length === 0) return [{ node, replica: null }]
     const replica = replicas.find(({ target }) => target === node)
-    return replica ? [{ node, replica: { syncedAt: replica.syncedAt } }] : []
+    const there = { storages: storages.filter((storage) => storage.node === node), hasReplica: replica !== undefined }
+    const access = disks?.map((disk) => diskAccessOn(there, storageOf(disk)))
+    if (!access || access.includes('local') || access.includes('no-storage')) return []
+    return [{ node, replica: replica && access.includes('replica') ? { syncedAt: replica.syncedAt } : null }]
   })
   return {
     id: row.id,

@@ -33,6 +33,8 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
 /** The subjects of all runs that may change an object, also in passing. `%` stands for any text. */
 export function runSubjectsFor({ kind, subject }: Target): string[] {
   if (kind === 'job') return ['cluster/job %', 'storage/%']
+  // A guest that leaves HA also leaves its rules.
+  if (kind === 'ha-rule') return [runSubjectOf(kind, subject), 'guest/%']
   const own = findResource(kind)?.subject?.(subject)
   if (own) return [`${own.kind}/${own.id}`]
   return [runSubjectOf(kind, subject), ...(kind === 'ha' ? [`guest/${subject.replace(/^\w+:/, '')}`] : [])]

@@ -18,7 +18,7 @@ export function settingsRelatedTo(about: string | undefined, poller: ClusterPoll
   if (of === 'node') return [...ofNode(id), ...all('corosync')]
   if (of === 'storage') return [{ kind: 'storage', subject: id }]
   if (of !== 'guest')
-    return all('corosync', 'network', 'job', 'ha', 'ha-rule', 'options', 'user', 'group', 'role', 'acl')
+    return all('corosync', 'network', 'job', 'ha', 'ha-rule', 'ha-group', 'options', 'user', 'group', 'role', 'acl')
   const guest = poller.clusterState().guests.get(id)
   const disks = parseDisks(poller.gathered().inputs.guestConfigs.read.get(id)?.value.values ?? {})
   const storages = [...new Set(disks.flatMap(({ storage }) => storage ?? []))]

@@ -32,6 +32,7 @@ import { firstBackup } from './pages/first-backup.ts'
 import { resources } from './pages/resources.ts'
 import { backupFiles } from './pages/backup-files.ts'
 import { storageSetup } from './pages/storage-setup.ts'
+import { system } from './pages/system.ts'
 import { templates } from './pages/templates.ts'
 import { updates } from './pages/updates.ts'
 import { webPage } from './pages/web-page.ts'
@@ -64,6 +65,7 @@ export const pages = {
   backupFiles,
   storageSetup,
   activity,
+  system,
   templates,
   health,
   updates,

@@ -56,7 +56,6 @@ export const versions = {
   'kind-guest': 'Guest {{name}}',
   'kind-network': 'Network of {{name}}',
   'kind-packages': 'Packages of {{name}}',
-  'kind-ha-rule': 'HA rule {{name}}',
   'kind-user': 'User {{name}}',
   'kind-group': 'Group {{name}}',
   'kind-role': 'Role {{name}}',

@@ -59,7 +59,6 @@ export const versions = translationOf<typeof english>()({
   'kind-guest': '客户机 {{name}}',
   'kind-network': '{{name}} 的网络',
   'kind-packages': '{{name}} 的软件包',
-  'kind-ha-rule': 'HA 规则 {{name}}',
   'kind-user': '用户 {{name}}',
   'kind-group': '群组 {{name}}',
   'kind-role': '角色 {{name}}',

@@ -6,7 +6,7 @@ import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
 import { HealthTab } from '../health/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
-import { HaSection } from './HaSection.tsx'
+import { HaTab } from './HaTab.tsx'
 import { OptionsSection } from './OptionsSection.tsx'
 import { VersionsSection } from './VersionsSection.tsx'
 
@@ -36,7 +36,7 @@ function Page({ tab }: { tab: ClusterTab }) {
       )}
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
       <Tab tab={tab} clusterStatus={clusterStatus} />
-      {firstList && <ResourceLists page={`cluster/${tab}`} />}
+      {firstList && tab !== 'ha' && <ResourceLists page={`cluster/${tab}`} />}
     </WithLazyStrings>
   )
 }
@@ -57,7 +57,7 @@ function Tab({ tab, clusterStatus }: { tab: ClusterTab; clusterStatus: ClusterSt
         </HealthTab>
       )
     case 'ha':
-      return <HaSection />
+      return <HaTab />
     case 'options':
       return <OptionsSection name={clusterStatus.name} />
     default:

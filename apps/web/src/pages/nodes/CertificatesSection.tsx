@@ -1,5 +1,6 @@
 import type { Certificate } from '@steward/pve-format'
 import { useMemo } from 'react'
+import { PveLinks } from '../../actions/index.ts'
 import { serverNow } from '../../api/index.ts'
 import { NodeQueryBoundary } from '../../cluster/index.ts'
 import { formatDay } from '../../format/index.ts'
@@ -23,6 +24,7 @@ export function CertificatesSection({ queries, node }: { queries: NodeQueries; n
           />
         )}
       </NodeQueryBoundary>
+      {queries.certificates.isFetched && <PveLinks tabs={['certificates']} node={node} />}
     </Section>
   )
 }

@@ -1,6 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
+import { PveLinks } from '../../actions/index.ts'
 import { pveQuery } from '../../api/index.ts'
 import { ClusterFrame, useClusterId, useNodes, useFindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
@@ -34,6 +35,7 @@ import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
 import { NodeCharts } from './usage/NodeCharts.tsx'
 import { type NodeQueries, useNodeQueries } from './use-node-queries.ts'
+import { SystemSettings } from './SystemSettings.tsx'
 
 export function NodePage() {
   const t = useT()
@@ -156,19 +158,29 @@ function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'su
   const name = sanitizeInlineName(node.name)
   switch (tab) {
     case 'disks':
-      return <DisksSection queries={queries} node={name} />
+      return (
+        <>
+          <DisksSection queries={queries} node={name} />
+          {queries.disks.isFetched && <PveLinks tabs={['ceph']} node={node.name} />}
+        </>
+      )
     case 'network':
-      return <NetworkSection queries={queries} node={name} name={node.name} />
+      return (
+        <>
+          <NetworkSection queries={queries} node={name} name={node.name} />
+          {queries.network.isFetched && <PveLinks tabs={['sdn']} />}
+        </>
+      )
     case 'system':
       // The sections appear in order, so that a late response does not shift what is already shown.
       return (
-        <>
+        <SystemSettings node={node.name}>
           <ServicesSection queries={queries} node={name} name={node.name} />
           {queries.services.isFetched && <CertificatesSection queries={queries} node={name} />}
           {queries.services.isFetched && queries.certificates.isFetched && (
             <SoftwareSection queries={queries} node={name} />
           )}
-        </>
+        </SystemSettings>
       )
     case 'updates':
       return <NodeUpdates node={node} />

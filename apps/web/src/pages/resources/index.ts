@@ -1,3 +1,3 @@
 export { ResourceHead } from './ResourceHead.tsx'
 export { ResourceList, ResourceLists } from './ResourceList.tsx'
-export { RowState } from './Row.tsx'
+export { Row, RowState } from './Row.tsx'

@@ -3,7 +3,7 @@ import { storableSettingsOf, type StorageConfig } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
-import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
+import { SettingRows, useAfterChanges } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useOfferedRunbooks } from '../../runs/index.ts'
 import { sanitizeInlineName, Section, UntrustedText } from '../../ui/index.ts'
@@ -39,51 +39,15 @@ export function StorageSettings({ row }: { row: StorageRow }) {
 function Settings({ found }: { found: StorageConfig }) {
   const t = useT()
   const mayEdit = useOfferedRunbooks().has('storage-edit')
-  const { open, setOpen, close } = useOpenEditor()
   const settings = storableSettingsOf(found, /^(storage|digest)$/)
+  const rows = storageSettingRows(settings, found['encryption-key'], t).map((row) => ({
+    ...row,
+    code: row.key === row.label ? undefined : row.key,
+    value: <UntrustedText text={row.value} max={200} />,
+  }))
   return (
     <>
-      <ul className="text-sm">
-        {storageSettingRows(settings, found['encryption-key'], t).map(({ key, label, value, fields }) =>
-          fields && open === key ? (
-            <li key={key}>
-              <InlineRun
-                title={label}
-                runbook="storage-edit"
-                names={fields}
-                config={settings}
-                given={{ storage: found.storage }}
-                label={t('guestSettings:apply')}
-                onClose={close}
-              />
-            </li>
-          ) : (
-            <li
-              key={key}
-              className="grid min-h-10 grid-cols-[6.5rem_minmax(0,1fr)_auto] items-center gap-x-4 border-t border-line py-1 first:border-t-0 md:grid-cols-[10rem_minmax(0,1fr)_8rem_3rem] touch:min-h-12"
-            >
-              <span className="wrap-anywhere text-ink-3">
-                <UntrustedText text={label} max={60} />
-              </span>
-              <span className="wrap-anywhere">
-                <UntrustedText text={value} max={200} />
-              </span>
-              <code className="truncate font-mono text-xs text-ink-3 max-md:hidden">{key !== label && key}</code>
-              {fields && mayEdit && (
-                <button
-                  type="button"
-                  data-edit={key}
-                  className="tap cursor-pointer text-end link-action"
-                  aria-label={t('guestSettings:verbOf', { verb: t('storage:edit'), label })}
-                  onClick={() => setOpen(key)}
-                >
-                  {t('storage:edit')}
-                </button>
-              )}
-            </li>
-          ),
-        )}
-      </ul>
+      <SettingRows runbook="storage-edit" config={settings} given={{ storage: found.storage }} rows={rows} />
       {mayEdit && <p className="pt-2.5 text-sm text-ink-3">{t('storage:fixedNote')}</p>}
     </>
   )

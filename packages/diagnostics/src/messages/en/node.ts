@@ -163,6 +163,10 @@ export const node = {
   'node-address-foreign.detail':
     'The other nodes call {{node}} at {{address}}, which is on none of its interfaces. Likely cause: its /etc/hosts.',
   'node-address-foreign.cost': 'Migrations to this node and requests through other nodes fail',
+  'node-missing-from-hosts.title': 'Node name missing from /etc/hosts',
+  'node-missing-from-hosts.says': '{{node}}: /etc/hosts has no address for its name',
+  'node-missing-from-hosts.detail': 'PVE only starts if the name {{node}} resolves to an address other than loopback',
+  'node-missing-from-hosts.cost': 'Unless DNS resolves the name, neither PVE nor its guests start after a reboot',
   'node-address-by-dhcp.title': 'Node address from DHCP',
   'node-address-by-dhcp.says': '{{node}}: {{iface}} gets its address by DHCP',
   'node-address-by-dhcp.detail': '{{iface}} on {{node}} has no static IP address',

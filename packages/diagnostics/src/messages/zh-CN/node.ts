@@ -145,6 +145,10 @@ export const node = translationOf<typeof english>()({
   'node-address-foreign.detail':
     '其他节点通过 {{address}} 访问 {{node}}，但它的网络接口都没有该地址。可能原因：它的 /etc/hosts 有误。',
   'node-address-foreign.cost': '迁移到该节点以及经其他节点转发的请求会失败',
+  'node-missing-from-hosts.title': '/etc/hosts 中缺少节点名称',
+  'node-missing-from-hosts.says': '{{node}} 的 hosts 文件缺少自身地址',
+  'node-missing-from-hosts.detail': '只有名称 {{node}} 解析到非回环地址时，PVE 才能启动',
+  'node-missing-from-hosts.cost': '除非 DNS 能解析该名称，否则重启后 PVE 及其客户机都无法启动',
   'node-address-by-dhcp.title': '节点通过 DHCP 获取地址',
   'node-address-by-dhcp.says': '{{node}} 的 {{iface}} 通过 DHCP 获取地址',
   'node-address-by-dhcp.detail': '{{node}} 的 {{iface}} 没有静态 IP 地址',

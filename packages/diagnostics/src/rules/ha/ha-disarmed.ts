@@ -1,3 +1,4 @@
+import { plan } from '@steward/causes/repairs'
 import { isHaDisarmed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -16,7 +17,7 @@ export const haDisarmed = defineRule({
   // HA is disarmed on purpose for maintenance, so this is only a problem once it seems forgotten.
   confirmSec: 3600,
   fix: 'arm-ha',
-  repairs: { manual: 'HA is armed in PVE' },
+  repairs: [plan(['Arm HA', '启用 HA'], 'ha-arm', () => ({}))],
   check: ({ ha }) => {
     const row = ha.value.find((item) => item.type === 'fencing')
     if (!isHaDisarmed(ha.value)) return []

@@ -1,3 +1,4 @@
+import { plan, showHa, valueOf } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -13,7 +14,13 @@ export const haRequestUnfulfilled = defineRule({
   needs: ['ha', 'guests'],
   confirmSec: 180,
   fix: 'unstick-ha',
-  repairs: { manual: 'HA resources and their rules are edited in PVE' },
+  repairs: [
+    showHa,
+    plan(['Let HA ignore it', '让 HA 忽略'], 'ha-edit', (context) => ({
+      sid: valueOf(context, 'sid'),
+      state: 'ignored',
+    })),
+  ],
   check: ({ ha, guests }) =>
     activeHaServicesOf(ha.value).flatMap((service) => {
       const guest = guests.value.find((row) => row.id === service.vmid)
@@ -23,6 +30,7 @@ export const haRequestUnfulfilled = defineRule({
           subject: service.subject,
           params: {
             guest: service.vmid,
+            sid: service.sid,
             wanted: service.request_state ?? '',
             state: guest.state,
             node: service.node ?? guest.node,

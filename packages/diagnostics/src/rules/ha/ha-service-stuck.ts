@@ -1,3 +1,4 @@
+import { plan, showHa, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { haServicesOf } from '../../helpers/ha.ts'
@@ -15,7 +16,12 @@ export const haServiceStuck = defineRule({
   needs: ['ha', 'tasks'],
   confirmSec: 600,
   fix: 'unstick-ha',
-  repairs: { manual: 'HA resources and their rules are edited in PVE' },
+  repairs: [
+    showHa,
+    plan(['Disable in HA', '在 HA 中禁用'], 'ha-edit', (context) =>
+      context.values['state'] === 'recovery' ? { sid: valueOf(context, 'sid'), state: 'disabled' } : null,
+    ),
+  ],
   check: ({ ha, tasks }) => {
     const moving = new Set(
       tasks.value.flatMap((task) =>

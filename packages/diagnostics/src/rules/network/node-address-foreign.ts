@@ -1,3 +1,4 @@
+import { editHostsFile } from '@steward/causes/repairs'
 import { normalizeAddress } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -17,7 +18,7 @@ export const nodeAddressForeign = defineRule({
   confirmSec: 30,
   onlyInTests: 'the simulated nodes do not take their address from /etc/hosts',
   fix: 'correct-hosts-file',
-  repairs: { manual: 'only the user knows which of the two addresses is right' },
+  repairs: [editHostsFile],
   check: ({ nodes, clusterNodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node: { name, address }, part }) => {
       const member = clusterNodes.value.find(({ node }) => node === name)

@@ -24,6 +24,7 @@ test('reports a difference from the threshold on', () => {
   expect(paramsOf(nodeClockDrift, facts({ alder: -2, birch: 4, cedar: 1 }))).toMatchObject({
     slow: 'alder',
     fast: 'birch',
+    furthest: 'birch',
     seconds: 6,
   })
 })

@@ -1,3 +1,4 @@
+import { syncClock } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -13,7 +14,7 @@ export const nodeClockDrift = defineRule({
   needs: ['nodes', 'nodeTime'],
   settings: { apart: { unit: 'seconds', home: 5, production: 5, min: 2, max: 120 } },
   fix: 'set-clock',
-  repairs: { manual: 'the time service is configured on the node' },
+  repairs: [syncClock('furthest')],
   check: ({ nodes, nodeTime }, { settings }) => {
     const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))
@@ -22,10 +23,16 @@ export const nodeClockDrift = defineRule({
     const [slowest] = clocks
     const fastest = clocks.at(-1)
     if (!slowest || !fastest || fastest.ahead - slowest.ahead <= settings.apart) return []
+    const furthest = (Math.abs(slowest.ahead) > Math.abs(fastest.ahead) ? slowest : fastest).name
     return [
       {
         subject: { kind: 'cluster', id: 'clocks' },
-        params: { slow: slowest.name, fast: fastest.name, seconds: Math.round(fastest.ahead - slowest.ahead) },
+        params: {
+          slow: slowest.name,
+          fast: fastest.name,
+          furthest,
+          seconds: Math.round(fastest.ahead - slowest.ahead),
+        },
         evidence: clocks.map(({ name, part, ahead }) =>
           evidenceFrom(part, `clock of ${name} against Steward's, seconds`, Math.round(ahead)),
         ),

@@ -1,3 +1,4 @@
+import { syncClock } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -13,7 +14,7 @@ export const nodeClockWrong = defineRule({
   needs: ['nodes', 'nodeTime'],
   settings: { wrong: { unit: 'seconds', home: 60, production: 60, min: 10, max: 3600 } },
   fix: 'set-clock',
-  repairs: { manual: 'the time service is configured on the node' },
+  repairs: [syncClock('node')],
   check: ({ nodes, nodeTime }, { settings }) => {
     const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))

@@ -27,3 +27,9 @@ test('reports nothing for an empty value and an empty list', () => {
   expect(subjectsOf(nodeTimezonesDiffer, facts({ alder: 'UTC', birch: '' }))).toEqual([])
   expect(subjectsOf(nodeTimezonesDiffer, facts({}))).toEqual([])
 })
+
+test('proposes the zone that most nodes have', () => {
+  expect(
+    paramsOf(nodeTimezonesDiffer, facts({ alder: 'UTC', birch: 'Asia/Tokyo', cedar: 'Asia/Tokyo' })),
+  ).toMatchObject({ outlier: 'alder', usual: 'Asia/Tokyo' })
+})

@@ -1,3 +1,4 @@
+import { form } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -11,15 +12,21 @@ export const nodeTimezonesDiffer = defineRule({
   needs: ['nodes', 'nodeTime'],
   lasting: true,
   fix: 'set-timezone',
-  repairs: { manual: 'only the user knows which time zone is right' },
+  repairs: [form(['Set time zone', '设置时区'], 'node-time-zone', { node: 'outlier', timezone: 'usual' })],
   check: ({ nodes, nodeTime }) => {
     const zones = readingsOfOnlineNodes(nodeTime, nodes).filter(({ part }) => part.value.timezone !== '')
     // "UTC" and "Etc/UTC" are the same.
-    if (new Set(zones.map(({ part }) => part.value.timezone.replace(/^Etc\//, ''))).size < 2) return []
+    const byZone = Map.groupBy(zones, ({ part }) => part.value.timezone.replace(/^Etc\//, ''))
+    const [usual, outlier] = [...byZone.values()].toSorted((a, b) => b.length - a.length).map(([first]) => first)
+    if (!usual || !outlier) return []
     return [
       {
         subject: { kind: 'cluster', id: 'timezones' },
-        params: { zones: joinSorted(zones.map(({ node, part }) => `${node.name}: ${part.value.timezone}`)) },
+        params: {
+          usual: usual.part.value.timezone,
+          outlier: outlier.node.name,
+          zones: joinSorted(zones.map(({ node, part }) => `${node.name}: ${part.value.timezone}`)),
+        },
         evidence: zones.map(({ node, part }) => evidenceFrom(part, `timezone of ${node.name}`, part.value.timezone)),
       },
     ]

@@ -15,6 +15,8 @@ export const nodeCalls = {
   nodeStatus: get('/nodes/{node}/status', node.NodeStatus),
   nodeVersion: read('/nodes/{node}/version'),
   /** `localtime` is `time` plus the time zone's offset. */
+  nodeDns: read('/nodes/{node}/dns'),
+  nodeHosts: read('/nodes/{node}/hosts'),
   nodeTime: read('/nodes/{node}/time'),
   /** Makes the node fetch the HTTP headers of a URL. */
   nodeQueryUrl: read('/nodes/{node}/query-url-metadata', {

@@ -64,6 +64,12 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
   }
   return {
     ...lab,
+    // HA with a single corosync link would be a problem.
+    nodes: lab.nodes.map((node, at) => ({ ...node, secondIp: `10.10.10.${11 + at}` })),
+    ha: {
+      resources: [{ sid: 'vm:105' }, { sid: 'vm:108' }],
+      rules: [{ rule: 'family-on-cedar', type: 'node-affinity', resources: 'vm:105,vm:108', nodes: 'cedar' }],
+    },
     // Wake-on-LAN lets a visitor restart a node that they have unplugged.
     guests: guests.map((guest) => ({
       ...guest,

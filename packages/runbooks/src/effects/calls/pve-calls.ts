@@ -50,7 +50,7 @@ const replication = withoutEffects('affects only the replica', changesJob, chang
 const storageEntry = withoutEffects('the data on the storage stays', changesStorage)
 const stagedNetwork = withoutEffects('nothing happens until the changes are applied', changesNode)
 const packageSources = withoutEffects('installs nothing', needsNode)
-const haPlacement = withoutEffects('only takes a removed node off the list', needsHa)
+const haPlacement = withoutEffects('only HA itself moves guests, which the plan forecasts', needsHa)
 const notifications = withoutEffects('changes only where messages go')
 
 /** The calls that runbooks may send. One without an entry does not compile. */
@@ -131,6 +131,9 @@ export const callEffects = {
     changesNode,
   ),
   'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode),
+  'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNode),
+  'PUT /nodes/{node}/time': withoutEffects('sets the zone, and not the clock', needsNode),
+  'PUT /cluster/options': withoutEffects('applies only to later tasks'),
   'POST /nodes/{node}/wakeonlan': withoutEffects('can only switch a node on', changesNode),
   'PUT /nodes/{node}/config': withoutEffects('sets notes, or a delay for the next boot'),
   'PUT /nodes/{node}/certificates/acme/certificate': withoutEffects('guests do not use the certificate', changesNode),
@@ -146,6 +149,13 @@ export const callEffects = {
   'POST /cluster/ha/resources': withEffects([startsByHa('started')], changesGuestInId, needsHa),
   'PUT /cluster/ha/resources/{sid}': withEffects([startsByHa()], changesGuestInId, needsHa),
   'DELETE /cluster/ha/resources/{sid}': withoutEffects('the guest stays as it is', changesGuestInId, needsHa),
+  'POST /cluster/ha/status/arm-ha': withoutEffects(
+    'HA returns to its configuration, which the plan forecasts',
+    needsHa,
+  ),
+  'POST /cluster/ha/status/disarm-ha': withoutEffects('guests stay as they are', needsHa),
+  'POST /cluster/ha/rules': haPlacement,
+  'POST /cluster/ha/groups': haPlacement,
   'PUT /cluster/ha/rules/{rule}': haPlacement,
   'DELETE /cluster/ha/rules/{rule}': haPlacement,
   'PUT /cluster/ha/groups/{group}': haPlacement,

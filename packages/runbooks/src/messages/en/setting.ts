@@ -156,7 +156,6 @@ export const setting = {
   'setting.ha-ends': 'The guest stays as it is, but is no longer started after a failure',
   'setting.ha-one-node': 'With one node, HA can only restart the guest there',
   'setting.ha-two-nodes': 'With two nodes and no QDevice, the failure of one node also resets the other',
-  'setting.ha-tied': 'HA cannot start the guest on another node. Only {{node}} has: {{keys}}',
   'setting.ipv4': 'IPv4',
   'setting.ipv6': 'IPv6',
   'setting.ip-dhcp': 'DHCP',

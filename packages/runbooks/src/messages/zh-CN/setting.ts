@@ -154,7 +154,6 @@ export const setting = translationOf<typeof english>()({
   'setting.ha-ends': '客户机保持现状，但故障后不再被自动启动',
   'setting.ha-one-node': '只有一个节点时，HA 只能在该节点上重新启动客户机',
   'setting.ha-two-nodes': '只有两个节点且没有 QDevice 时，一个节点故障会导致另一个节点也被重置',
-  'setting.ha-tied': 'HA 无法在其他节点上启动该客户机。以下内容仅存在于 {{node}}：{{keys}}',
   'setting.ipv4': 'IPv4',
   'setting.ipv6': 'IPv6',
   'setting.ip-dhcp': 'DHCP',

@@ -11,6 +11,7 @@ import { readConfig } from './guest/guest-config.ts'
 import { forecastOf, problemsOf, readProblems } from './problems.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
+import { polledFailoverFacts } from './failover.ts'
 
 export function safetyReader(
   context: ReaderContext,
@@ -64,6 +65,7 @@ export function safetyReader(
         ) ?? []
       return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
     },
+    failover: async () => polledFailoverFacts(clusterView()),
     ha: async () => readHa(api()).catch(nullIfUnreadable),
   }
 }

@@ -6,6 +6,7 @@ import { guestCases } from './harness-cases/guests.ts'
 import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
+import { haCases } from './harness-cases/ha.ts'
 import { remedyCases } from './harness-cases/remedies.ts'
 import { restoreTestCases } from './harness-cases/restore-tests.ts'
 import { settingCases } from './harness-cases/settings.ts'
@@ -25,6 +26,7 @@ export const cases: readonly HarnessCase[] = [
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,
+  ...haCases,
   ...remedyCases,
 ]
 

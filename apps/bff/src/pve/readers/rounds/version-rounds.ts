@@ -29,7 +29,7 @@ const listRound = (
 
 /** The rules read the other resources anyway. */
 export const unpolledResources: readonly Resource[] = resources.filter(
-  ({ kind, versionedAs }) => !versionedAs && !['storage', 'ha', 'job'].includes(kind),
+  ({ kind, versionedAs }) => !versionedAs && !['storage', 'ha', 'ha-rule', 'job'].includes(kind),
 )
 
 export const entriesIn = ({ entries }: RoundResults, kind: string) => (entries[kind] ??= emptyReadingSet())

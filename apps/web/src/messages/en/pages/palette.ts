@@ -42,8 +42,6 @@ export const palette = {
   'pve-resources': 'Resource mappings',
   'pve-zfs': 'ZFS pools',
   'pve-lvmthin': 'LVM thin pools',
-  'pve-dns': 'DNS',
-  'pve-time': 'Time zone',
   'pve-certificates': 'Certificates',
   'pve-support': 'Subscription',
   'group-pve': 'In PVE',

@@ -32,22 +32,8 @@ export const cluster = {
   votes: 'Votes',
   upFor: 'Uptime',
 
-  ha: 'HA',
-  haNone: 'No HA resources',
-  haManager: 'Manager',
-  haFencing: 'Fencing',
-  haResource: 'Resource',
-  haState: 'State',
-  haWanted: 'Request state',
-  haNode: 'Node',
-  haAgents: 'Node status (LRM)',
-
   schedule: 'Schedule',
 
-  options: 'Options',
-  optionsSmall: 'datacenter',
-  optionsNone: 'All options have their default values',
-  name: 'Name',
   noGuests: 'No guests',
   guest: 'Guest',
   toQuorum: 'Quorum details',

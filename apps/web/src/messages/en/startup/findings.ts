@@ -163,6 +163,7 @@ export const findings = {
   'part-nodeZfs': 'ZFS pools',
   'part-nodeThinPools': 'LVM thin pools',
   'part-nodeNetwork': 'Node networks',
+  'part-nodeHosts': 'Hosts files',
   'part-nodeCertificates': 'Certificates',
   'part-nodePackages': 'Package versions',
   'part-nodeRepositories': 'Repositories',

@@ -44,8 +44,6 @@ export const palette = translationOf<typeof english>()({
   'pve-resources': '资源映射',
   'pve-zfs': 'ZFS 池',
   'pve-lvmthin': 'LVM 精简池',
-  'pve-dns': 'DNS',
-  'pve-time': '时区',
   'pve-certificates': '证书',
   'pve-support': '订阅',
   'group-pve': '在 PVE 中',

@@ -32,22 +32,8 @@ export const cluster = translationOf<typeof english>()({
   votes: '票数',
   upFor: '运行时间',
 
-  ha: 'HA',
-  haNone: '没有 HA 资源',
-  haManager: '管理器',
-  haFencing: '隔离',
-  haResource: '资源',
-  haState: '状态',
-  haWanted: '请求状态',
-  haNode: '节点',
-  haAgents: '节点状态（LRM）',
-
   schedule: '计划',
 
-  options: '选项',
-  optionsSmall: '数据中心',
-  optionsNone: '所有选项均为默认值',
-  name: '名称',
   noGuests: '没有客户机',
   guest: '客户机',
   toQuorum: '仲裁详情',

@@ -183,6 +183,7 @@ const forms = [
   'guest-disk-options',
   'guest-system-drive',
   'guest-pool',
+  'ha-create',
 ] as const
 
 export const offeredRunbookIds: readonly string[] = [...Object.keys(buttons), ...forms]

@@ -1,0 +1,58 @@
+import type { StoredSettings } from '@steward/pve-format'
+import { checklist, text, toggle, type FieldOptions, type FormContext } from '../form/fields.ts'
+import { say } from '../say.ts'
+import { firstChoiceOf, parseRule } from './placement.ts'
+
+/** pve-common: src/PVE/JSONSchema.pm, pve-configid */
+export const idPattern = /^[A-Za-z][\w-]+$/
+export const nameField = (options: FieldOptions = {}) =>
+  text({ label: 'ha-rule.name', max: 64, pattern: idPattern, rule: say('ha-rule.name-rule'), ...options })
+
+const item = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
+const nodesIn = (settings: StoredSettings | null): string[] => [...parseRule('', settings ?? {}).priorities.keys()]
+const chosenNodes = ({ typed: { nodes } }: FormContext): readonly string[] => (typeof nodes === 'object' ? nodes : [])
+
+/** The fields that rules and groups share. */
+export function nodeFields(verb: 'create' | 'edit', shown: (about: FormContext) => boolean = () => true) {
+  const editing = (current: NonNullable<FieldOptions['current']>) => verb === 'edit' && { current }
+  return {
+    nodes: checklist({
+      label: 'ha-rule.nodes',
+      item,
+      min: 1,
+      shown,
+      // A removed node stays in the list until it is unticked.
+      options: ({ nodes, config }) =>
+        [...new Set([...nodes.map(({ name }) => name), ...nodesIn(config)])].toSorted().map((value) => ({ value })),
+      ...editing(nodesIn),
+    }).optional(),
+    first: checklist({
+      label: 'ha-rule.first',
+      help: 'ha-rule.first-help',
+      item,
+      shown: (about) => shown(about) && chosenNodes(about).length > 1,
+      options: (about) => chosenNodes(about).map((value) => ({ value })),
+      ...editing((settings) => firstChoiceOf(parseRule('', settings))),
+    }).optional(),
+    strict: toggle({
+      label: 'ha-rule.strict',
+      help: 'ha-rule.strict-help',
+      shown,
+      ...editing((settings) => parseRule('', settings).isStrict),
+    }).optional(),
+  }
+}
+
+type NodeInput = { nodes?: string[] | undefined; first?: string[] | undefined }
+
+/** PVE's `nodes`. Existing priorities stay unless the first choice changes. */
+export function printNodes({ nodes, first }: NodeInput, entry: StoredSettings | null): string | undefined {
+  if (!nodes && !first) return undefined
+  const { priorities } = parseRule('', entry ?? {})
+  const lowest = priorities.size > 0 ? Math.min(...priorities.values()) : 0
+  const items = [...new Set(nodes ?? priorities.keys())].map((node) => {
+    const priority = first ? Number(first.includes(node)) : (priorities.get(node) ?? lowest)
+    return priority === 0 ? node : `${node}:${priority}`
+  })
+  return items.toSorted().join()
+}

@@ -1,0 +1,57 @@
+import type { RunCheck } from '@steward/contracts'
+import type { StoredSettings } from '@steward/pve-format'
+import { block, listChecks } from '../define-runbook.ts'
+import { say } from '../say.ts'
+import { listNames } from '../shared/list-names.ts'
+import { namesOf, withEntry, type HaCluster } from './cluster.ts'
+import { activeRulesOf, constraintsOf, firstChoiceOf, parseRule, type Rule } from './placement.ts'
+
+export function unknownNodeChecks(ha: HaCluster, { priorities }: Rule): RunCheck[] {
+  const unknown = [...priorities.keys()].filter((node) => !ha.nodes.some(({ name }) => name === node))
+  return listChecks(
+    unknown.length > 0 && block('nodes', say('storage-config.nodes-unknown', { nodes: listNames(unknown) })),
+  )
+}
+
+/** What PVE would refuse, or answer by ignoring rules (pve-ha-manager: src/PVE/HA/Rules.pm and its plug-ins). */
+export function ruleChecks(before: HaCluster, id: string, to: StoredSettings): RunCheck[] {
+  if (before.groups) return [block('groups', say('ha-rule.has-groups'))]
+  const ha = withEntry(before, 'rules', { id, to })
+  const rule = parseRule(id, to)
+  const isChanged = (key: string) => before.rules[id]?.[key] !== to[key]
+  const unmanaged = rule.sids.filter((sid) => !(sid in ha.resources))
+  return listChecks(
+    isChanged('resources') &&
+      unmanaged.length > 0 &&
+      block('guests', say('ha-rule.unmanaged', { names: namesOf(ha, unmanaged) })),
+    isChanged('nodes') && unknownNodeChecks(ha, rule),
+    to['disable'] !== '1' && conflictsOf(ha, rule).slice(0, 1),
+  )
+}
+
+function conflictsOf(ha: HaCluster, rule: Rule): RunCheck[] {
+  if (rule.keep !== 'nodes' && rule.sids.length < 2) return [block('conflict', say('ha-rule.two-guests'))]
+  return rule.sids.flatMap((sid) => {
+    const { together, nodeRules, apart } = constraintsOf(ha, sid)
+    const name = namesOf(ha, [sid])
+    const ranked = nodeRules.find((other) => firstChoiceOf(other).length > 0)
+    const torn = apart.find(({ sids }) => sids.filter((other) => together.includes(other)).length > 1)
+    const crowded = apart.find((other) => other.sids.length > countAllowedNodes(ha, other))
+    return listChecks(
+      nodeRules.length > 1 &&
+        block('conflict', say('ha-rule.two-node-rules', { name, rules: listNames(nodeRules.map(({ id }) => id)) })),
+      ranked &&
+        together.length + apart.length > 1 &&
+        block('conflict', say('ha-rule.ranked', { name, rule: ranked.id })),
+      torn && block('conflict', say('ha-rule.torn', { rule: torn.id })),
+      crowded && block('conflict', say('ha-rule.crowded', { rule: crowded.id })),
+    )
+  })
+}
+
+/** PVE also counts a rule that is not strict as a limit. */
+function countAllowedNodes(ha: HaCluster, { sids }: Rule): number {
+  const nodeRules = activeRulesOf(ha).filter(({ keep }) => keep === 'nodes')
+  const limits = sids.map((sid) => nodeRules.find((rule) => rule.sids.includes(sid)))
+  return ha.nodes.filter(({ name }) => limits.some((limit) => limit?.priorities.has(name) ?? true)).length
+}
