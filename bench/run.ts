@@ -20,6 +20,7 @@ import { manyClustersBenchmark, memoryGrowthBenchmark, metricsScrapeBenchmark } 
 import { scenarioChangeBenchmark } from './figures/scenario.ts'
 import { scheduleDelayBenchmark } from './figures/schedules.ts'
 import { uploadBenchmark } from './figures/uploads.ts'
+import { usersPageBenchmark } from './figures/users.ts'
 import { versionStoreBenchmark } from './figures/versions.ts'
 import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './figures/web.ts'
 
@@ -45,6 +46,7 @@ const all = [
   navigationBenchmark,
   backupsPageBenchmark,
   backupsMemoryBenchmark,
+  usersPageBenchmark,
   layoutShiftBenchmark,
   guestPageCallsBenchmark,
   boardTileBenchmark,

@@ -1,11 +1,11 @@
 import type { BackupHistory } from '@steward/contracts'
 import type { SimulatorInfo } from '@steward/testing/start-simulator'
 import { peakMib } from '../process-load.ts'
-import { median, resultWithMaximum, type Benchmark } from '../result.ts'
+import { resultWithMaximum, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
 import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { withSimulator } from '../world.ts'
-import { launchBrowser, openSignedInContext } from './web.ts'
+import { timePage } from './page-time.ts'
 
 const nodes = ['alder', 'birch', 'cedar']
 
@@ -41,32 +41,10 @@ function worldOf(count: number, nightCount = 14) {
   }
 }
 
-/** The time from entering the address until a night has been opened. */
 const timeUntilUsable = (count: number) =>
-  withSimulator('single-node', async (simulator) => {
-    const ready = await simulator.ask<SimulatorInfo>('/world', { world: worldOf(count) })
-    const steward = await startSteward({ ...simulator, ...ready })
-    await waitForInitialScan(steward)
-    const browser = await launchBrowser()
-    try {
-      const page = await openSignedInContext(browser, steward.url, await steward.cookie())
-      const times: number[] = []
-      // The first visit warms the HTTP cache and is not counted.
-      for (let round = 0; round < 8; round += 1) {
-        const start = performance.now()
-        await page.goto(`${steward.url}/c/cluster/backups`)
-        await page.locator('[role=toolbar] button[title$="can be restored"]').first().click()
-        await page.locator('ul[aria-label^="Backups of"] a').first().waitFor()
-        if (round > 0) times.push(performance.now() - start)
-        // The listing that this visit has asked for must not slow down the next one.
-        await page.waitForTimeout(2000)
-      }
-      console.error(`${count} guests: ${Math.round(median(times))} ms`)
-      return median(times)
-    } finally {
-      await browser.close()
-      await steward.stop()
-    }
+  timePage(worldOf(count), 'backups', async (page) => {
+    await page.locator('[role=toolbar] button[title$="can be restored"]').first().click()
+    await page.locator('ul[aria-label^="Backups of"] a').first().waitFor()
   })
 
 export const backupsPageBenchmark: Benchmark = {

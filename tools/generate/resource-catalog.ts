@@ -8,8 +8,10 @@ export function resourceCatalog(): string {
     const summary = {
       idKey,
       noun,
-      list: list ? { page: list.page, audit: list.audit } : null,
-      hasVersions: !versionedAs,
+      list: list
+        ? { page: list.page, audit: list.audit, isPaged: list.isPaged ?? false, isFolded: list.isFolded ?? false }
+        : null,
+      hasVersions: (versionedAs ?? kind) === kind,
       revert: revertRulesOf(resource),
     }
     return `  '${kind}': ${JSON.stringify(summary)},`

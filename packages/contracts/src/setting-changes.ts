@@ -23,6 +23,7 @@ const alwaysPresent: Readonly<Record<string, string>> = {
   'ha-rule': 'type',
   job: 'schedule',
   user: 'enable',
+  role: 'privs',
 }
 
 export const alwaysPresentSettingOf = (kind: string): string =>

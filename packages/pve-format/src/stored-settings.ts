@@ -50,7 +50,16 @@ export const withoutSecretSettings = (settings: StoredSettings): StoredSettings 
   )
 
 /** PVE keeps these lists as hashes, and prints them in another order each time (pve-storage: src/PVE/Storage/Plugin.pm). */
-const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs', 'prune-backups', 'resources'])
+const unordered = new Set([
+  'content',
+  'content-dirs',
+  'nodes',
+  'users',
+  'groups',
+  'privs',
+  'prune-backups',
+  'resources',
+])
 
 /** Users write these, and may well write JSON. */
 const freeText = new Set(['comment', 'comments', 'description', 'notes-template'])

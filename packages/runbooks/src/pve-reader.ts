@@ -1,6 +1,7 @@
 import type { ReadPath, ReadArgs, ReadReply } from '@steward/pve-format/api'
 import type { UnconnectedPve, CallTarget } from './acts.ts'
 import type { ExternalClient } from './external-client.ts'
+import type { AccessReader } from './reader/access.ts'
 import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
@@ -12,6 +13,7 @@ import type { SpaceReader } from './reader/space.ts'
 import type { StorageReader } from './reader/storage.ts'
 import type { TaskReader } from './reader/task.ts'
 
+export type * from './reader/access.ts'
 export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
 export type * from './reader/failover.ts'
@@ -36,6 +38,7 @@ export type PveReader = {
     path: Path,
     ...args: object extends ReadArgs<Path> ? [ReadArgs<Path>?] : [ReadArgs<Path>]
   ): Promise<ReadReply<Path>>
+  access: AccessReader
   backup: BackupReader
   cluster: ClusterReader
   guest: GuestReader

@@ -223,6 +223,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     head: ({ template }) => (template ? 'usual' : undefined),
     templates: 'too',
   },
+  { id: 'share', icon: 'user', group: 'change', ...form('guest-share') },
   { id: 'template', icon: 'template', group: 'change', ...form('template-from-guest'), fits: isVm },
   { id: 'template-test', icon: 'check', group: 'change', ...form('template-test'), fits: isVm, templates: 'only' },
   {

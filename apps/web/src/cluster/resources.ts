@@ -15,7 +15,12 @@ export function resourceNoun(t: T, kind: ResourceKind, count = 1): string {
 export const resourceLabel = (t: T, kind: ResourceKind, count = 1): string =>
   resourceNoun(t, kind, count).replace(/^./, (first) => first.toUpperCase())
 
-export const resourceQuery = (cluster: string, kind: ResourceKind, scope?: string) => ({
-  ...apiQuery('listEntries', { params: { cluster, kind }, query: { scope } }),
+export const resourceQuery = (
+  cluster: string,
+  kind: ResourceKind,
+  scope?: string,
+  page: { limit?: string; filter?: string } = {},
+) => ({
+  ...apiQuery('listEntries', { params: { cluster, kind }, query: { scope, ...page } }),
   staleTime: 10_000,
 })

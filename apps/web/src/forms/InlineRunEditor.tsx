@@ -1,6 +1,6 @@
 import { type RunbookId, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { useState } from 'react'
+import { useCallback, useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { BeforeAndAfter, EditorFrame, RowPlan } from '../row-editor/index.ts'
 import { PlanComparison } from '../runs/index.ts'
@@ -33,11 +33,17 @@ export function InlineRunEditor({
 }: InlineRunEditorProps) {
   const t = useT()
   const [plan, setPlan] = useState<RunPlan | null>(null)
+  const [read, setRead] = useState<ReadValues>({})
+  const onPlan = useCallback((next: RunPlan | null) => {
+    setPlan(next)
+    const values = next?.steps.flatMap(({ change }) => change).map(({ what, from }) => [what, from] as const) ?? []
+    setRead((earlier) => ({ ...earlier, ...Object.fromEntries(values) }))
+  }, [])
   return (
     <RowForm
       runbook={runbook}
       names={names}
-      config={config ? withValuesOf(plan, config) : null}
+      config={config ? withValuesOf(read, config) : null}
       given={given}
       first={{}}
     >
@@ -58,7 +64,7 @@ export function InlineRunEditor({
               <RowPlan
                 runRequest={uncheckedRequest({ runbook, input })}
                 label={label}
-                onPlan={setPlan}
+                onPlan={onPlan}
                 {...frame}
                 onClose={() => {
                   onStarted?.(input)
@@ -67,7 +73,9 @@ export function InlineRunEditor({
               />
             ) : (
               <>
-                <p className="text-ink-3">{t(config ? 'guestSettings:noPlan' : 'storageSetup:noPlan')}</p>
+                <p className="text-ink-3">
+                  {t(config && changes.length > 0 ? 'guestSettings:noPlan' : 'storageSetup:noPlan')}
+                </p>
                 <p className="-ms-2">{frame.cancel}</p>
               </>
             )
@@ -78,10 +86,12 @@ export function InlineRunEditor({
   )
 }
 
+type ReadValues = Readonly<Record<string, string | null>>
+
 /** The plan has read the settings that it overwrites later than the page. */
-function withValuesOf(plan: RunPlan | null, config: ConfigValues): ConfigValues {
+function withValuesOf(read: ReadValues, config: ConfigValues): ConfigValues {
   const values = { ...config }
-  for (const { what, from } of plan?.steps.flatMap(({ change }) => change) ?? [])
+  for (const [what, from] of Object.entries(read))
     if (from === null) delete values[what]
     else values[what] = from
   return values

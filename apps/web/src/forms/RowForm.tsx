@@ -22,6 +22,7 @@ import {
   useFormClusterData,
   type FormValues,
 } from './form-context.ts'
+import { mergeLists } from './merge-lists.ts'
 import { computeFieldSuggestions } from './use-run-form.ts'
 
 export type RowFormState = {
@@ -96,7 +97,17 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
   const fill = useCallback((name: string, value: string) => setValue(name, value), [setValue])
 
   const about = buildFormContext(form, watch(), known)
-  const { input, problems } = parseForm(form, about)
+  const merged = fieldsOf(form).flatMap(({ name, current }) => {
+    const [first, chosen, latest] = [
+      config && current?.(config),
+      about.typed[name],
+      start.config && current?.(start.config),
+    ]
+    const isEditedList =
+      Array.isArray(first) && Array.isArray(chosen) && Array.isArray(latest) && first.join() !== chosen.join()
+    return isEditedList ? [[name, mergeLists(first, chosen, latest)] as const] : []
+  })
+  const { input, problems } = parseForm(form, { ...about, typed: { ...about.typed, ...Object.fromEntries(merged) } })
   const shown = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
   const advanced = shown.filter((field) => !names && field.advanced === true)
   const toField = (field: (typeof shown)[number]) => (

@@ -5,23 +5,11 @@ import { synonymsOf } from './synonyms.ts'
 /** What only PVE's own interface does, by the names of its tabs. */
 const places = {
   root: {
-    tabs: [
-      'users',
-      'permissions',
-      'apitokens',
-      'tfa',
-      'domains',
-      'firewall',
-      'sdn',
-      'ceph',
-      'acme',
-      'metricservers',
-      'resources',
-    ],
+    tabs: ['tfa', 'domains', 'firewall', 'sdn', 'ceph', 'acme', 'metricservers', 'resources'],
   },
   node: { tabs: ['firewall', 'ceph', 'zfs', 'lvmthin', 'certificates', 'support'] },
-  qemu: { tabs: ['firewall', 'permissions'] },
-  lxc: { tabs: ['firewall', 'permissions'] },
+  qemu: { tabs: ['firewall'] },
+  lxc: { tabs: ['firewall'] },
 } as const
 
 type Place = { kind: keyof typeof places; id: string; node: string; name: string }

@@ -95,13 +95,14 @@ test('even a harmless action opens its plan', () => {
 })
 
 test.each([
-  ['user', '::::::::=users'],
-  ['add user', '::::::::=users'],
-  ['添加用户', '::::::::=users'],
-  ['access', '::::::::=users'],
+  ['realm', '::::::::=domains'],
   ['firewall', '::::::::=firewall'],
   ['jellyfin 防火墙', '::::::=firewall'],
   ['subscription', '::=support'],
 ])('%s opens its tab in PVE', (typed, tab) => {
   expect(first(typed)).toMatchObject({ note: 'Open in PVE', target: { url: `https://pve.test:8006/${tab}` } })
+})
+
+test.each(['user', '用户', 'group'])('%s opens the Users tab', (typed) => {
+  expect(first(typed)?.target).toMatchObject({ link: { params: { tab: 'users' } } })
 })

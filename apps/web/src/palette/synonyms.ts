@@ -10,6 +10,7 @@ const synonyms: Readonly<Record<string, string>> = {
   cd: 'iso dvd cdrom eject mount 光驱 光盘',
   ceph: 'osd cephfs 分布式',
   'clear-lock': 'locked 锁定',
+  share: 'invite friend 分享 邀请',
   clone: 'copy duplicate 复制 拷贝',
   'cloud-init': 'password ssh key 密码 密钥',
   console: 'terminal vnc 终端',
@@ -34,7 +35,7 @@ const synonyms: Readonly<Record<string, string>> = {
   nodes: 'hosts servers 主机 服务器',
   notifications: 'alerts email mail telegram ntfy webhook 告警 邮件 推送',
   onboot: 'autostart startup order 自启 自动启动',
-  permissions: 'access acl role share 访问 授权 角色 分享',
+  permissions: 'access acl role 访问 授权 角色',
   reboot: 'restart 重新启动',
   rescue: 'kill hang hung stuck frozen 卡住 卡死 强制关机',
   restore: 'recover backup 恢复 备份',
@@ -54,7 +55,7 @@ const synonyms: Readonly<Record<string, string>> = {
   tfa: '2fa mfa totp webauthn 两步验证',
   theme: 'dark light mode 深色 浅色 夜间',
   updates: 'upgrade apt patches packages 升级 补丁 软件包',
-  users: 'user account password group access 账户 密码 群组',
+  users: 'user account password group access role token acl permissions 账户 密码 群组 角色 令牌 权限',
   zfs: 'raid mirror zpool 阵列',
 }
 

@@ -19,17 +19,23 @@ export function useResourceResults(enabled: boolean, other: T): SearchResult[] {
   const cluster = useClusterId()
   const offered = [...useOfferedRunbooks()]
   const lists = useQueries({
-    queries: listed.map(({ kind }) => ({ ...resourceQuery(cluster, kind), enabled, staleTime: 60_000, retry: false })),
+    queries: listed.map(({ kind }) => ({
+      // There may be thousands of permissions, and they are found through their users.
+      ...resourceQuery(cluster, kind, undefined, kind === 'permission' ? { limit: '1' } : {}),
+      enabled,
+      staleTime: 60_000,
+      retry: false,
+    })),
   })
   return listed.flatMap(({ kind, page, tab }, index) => {
     const list = lists[index]?.data
     const link = (page === 'cluster' ? tabsOfCluster : tabsOfBackups)(t, cluster).find(({ key }) => key === tab)?.link
     if (!list || list.absent || !link) return []
-    const entries = list.rows.map(({ id, name }): SearchResult => ({
+    const entries = (kind === 'permission' ? [] : list.rows).map(({ id, name, note }): SearchResult => ({
       key: `${kind} ${id}`,
       kind: 'page',
       name: `${resourceLabel(t, kind)} ${sanitizeInlineName(name, 130)}`,
-      also: [id, resourceLabel(other, kind)],
+      also: [id, ...(note ? [note] : []), resourceLabel(other, kind)],
       icon: 'paper',
       target: { link },
     }))

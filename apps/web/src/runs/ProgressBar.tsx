@@ -11,6 +11,7 @@ import { type FollowedRun, unfollowRun } from './run-host-state.ts'
 import { runStateAppearance, isRunFinished, needsUser, runDisplayState } from './run-states.ts'
 import { translateRunMessage } from './run-strings.ts'
 import { RunFollowUp } from './RunResult.tsx'
+import { hasSignInDetails } from './sign-in-details.ts'
 import { startOrConfirm } from './start-or-confirm.ts'
 
 /** A run that has succeeded leaves the bar by itself. All others stay until they are closed. */
@@ -49,7 +50,7 @@ function Followed({ followed }: { followed: FollowedRun }) {
         : false,
   })
   const [isHeld, setHeld] = useState(false)
-  const hasSucceeded = run !== undefined && runDisplayState(run) === 'succeeded'
+  const hasSucceeded = run !== undefined && runDisplayState(run) === 'succeeded' && !hasSignInDetails(run)
   const isOnItsPage = page.cluster === cluster && page.run === String(id)
   useEffect(() => {
     if (!isOnItsPage && (!hasSucceeded || isHeld)) return undefined
@@ -59,8 +60,9 @@ function Followed({ followed }: { followed: FollowedRun }) {
   const pathname = useLocation({ select: (location) => location.pathname })
   const [startedOn] = useState(pathname)
   if (!run) return null
-  // Only its page can ask for a decision. A user who has gone elsewhere is not interrupted.
-  if (needsUser(run) && pathname === startedOn && !isOnItsPage) return <Navigate {...paths.run(cluster, id)} />
+  // Only its page can ask for a decision or show a secret. A user who has gone elsewhere is not interrupted.
+  if ((needsUser(run) || hasSignInDetails(run)) && pathname === startedOn && !isOnItsPage)
+    return <Navigate {...paths.run(cluster, id)} />
   const { mark, tone } = runStateAppearance(run)
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the bar stays while it is in use

@@ -1,6 +1,10 @@
 // Written by `pnpm generate` from the schemas in packages/runbooks.
 export type RunbookInputs = {
   'access-put-back': { path: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'api-token-create': { userid: string; tokenid: string; privsep?: boolean | undefined; expire?: number | undefined; comment?: string | undefined }
+  'api-token-edit': { id: string; privsep?: boolean | undefined; expire?: number | null | undefined; comment?: string | null | undefined }
+  'api-token-regenerate': { id: string }
+  'api-token-remove': { id: string }
   'backup-delete': { node: string; volid: string }
   'backup-job-add-guest': { id: string; vmid: number }
   'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
@@ -27,6 +31,10 @@ export type RunbookInputs = {
   'datacenter-options': { keyboard?: string | null | undefined; language?: string | null | undefined; console?: "default" | "html5" | "xtermjs" | "vv" | undefined; emailFrom?: string | null | undefined; httpProxy?: string | null | undefined; maxWorkers?: number | null | undefined; macPrefix?: string | null | undefined; lowerVmid?: number | null | undefined; upperVmid?: number | null | undefined; migrationType?: "secure" | "insecure" | undefined; migrationNetwork?: string | null | undefined; shutdownPolicy?: "conditional" | "migrate" | "failover" | "freeze" | undefined; scheduler?: "basic" | "static" | "dynamic" | undefined; defaultLimit?: number | null | undefined; migrationLimit?: number | null | undefined; restoreLimit?: number | null | undefined; cloneLimit?: number | null | undefined; moveLimit?: number | null | undefined }
   'disk-import': { to?: "new" | "existing" | undefined; vmid?: number | undefined; node?: string | undefined; from?: "file" | "system" | "url" | "guest" | undefined; appliance?: "haos" | "talos" | "freebsd" | "openwrt" | undefined; url?: string | undefined; checksum?: string | undefined; source?: string | undefined; file?: string | undefined; of?: number | undefined; disk?: string | undefined; storage: string; name?: string | undefined; newid?: number | undefined; system?: "linux" | "windows" | "other" | undefined; cores?: number | undefined; memory?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; bridge?: string | undefined; gib?: number | undefined; bus?: "auto" | "scsi" | "virtio" | "sata" | "ide" | undefined; boot?: boolean | undefined; unpackOn?: string | undefined }
   'free-space': { node: string; storage?: string | undefined; proposals: ReadonlyArray<string> }
+  'group-create': { groupid: string; comment?: string | undefined }
+  'group-edit': { groupid: string; comment?: string | null | undefined }
+  'group-members': { groupid: string; users?: ReadonlyArray<string> | undefined }
+  'group-remove': { groupid: string }
   'guest-agent': { vmid: number }
   'guest-backup': { vmid: number; storage: string; mode?: "snapshot" | "suspend" | "stop" | undefined }
   'guest-boot-order': { vmid: number; disk?: string | null | undefined }
@@ -74,6 +82,7 @@ export type RunbookInputs = {
   'guest-restore-elsewhere': { vmid: number; target: string; storage?: string | undefined }
   'guest-rollback': { vmid: number; name: string; start?: boolean | undefined }
   'guest-secure-boot-certificates': { vmid: number }
+  'guest-share': { vmid: number; user?: string | undefined; userid?: string | undefined; level?: "look" | "use" | "manage" | undefined; password?: string | { secret: string; id: string } | undefined; expire?: number | undefined }
   'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
   'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined }
   'guest-snapshot-keep': { vmid: number; name: string }
@@ -134,21 +143,29 @@ export type RunbookInputs = {
   'node-wake': { node: string }
   'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number> }
   'packages-refresh': {  }
+  'permission-create': { holder: string; path: string; role: string; propagate?: boolean | undefined }
+  'permission-edit': { id: string; role?: string | undefined; propagate?: boolean | undefined }
+  'permission-remove': { id: string }
   'pool-create': { poolid: string; comment?: string | undefined }
   'pool-edit': { poolid: string; comment?: string | null | undefined }
+  'pool-members': { poolid: string; vms?: ReadonlyArray<number> | undefined; storage?: ReadonlyArray<string> | undefined }
   'pool-remove': { poolid: string }
   'pve-notifications': { url: string; key?: string | { secret: string; id: string } | undefined }
   'qdevice-remove': {  }
   'qdevice-setup': { address: string }
+  'reading-access': {  }
   'replication-create': { vmid: number; target: string; schedule?: string | undefined; rate?: number | undefined; comment?: string | undefined }
   'replication-edit': { id: string; schedule?: string | undefined; rate?: number | null | undefined; comment?: string | null | undefined; enabled?: boolean | undefined }
   'replication-remove': { id: string; keep?: boolean | undefined }
   'replication-run': { id: string }
   'restore-test': { vmid: number; volume?: string | undefined; storage?: string | undefined }
+  'role-create': { roleid: string; privs: ReadonlyArray<string> }
+  'role-edit': { roleid: string; privs?: ReadonlyArray<string> | undefined }
+  'role-remove': { roleid: string }
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
   'save-point-remove': { name: string; vmids: ReadonlyArray<number>; evenIfKept?: boolean | undefined }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }
-  'settings-put-back': { kind: "storage" | "ha" | "ha-rule" | "ha-group" | "job" | "replication" | "pool"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'settings-put-back': { kind: "storage" | "ha" | "ha-rule" | "ha-group" | "job" | "replication" | "user" | "api-token" | "permission" | "group" | "role" | "pool"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
   'storage-add': { type: "nfs" | "cifs" | "pbs" | "dir"; server?: string | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | undefined; export?: string | undefined; share?: string | undefined; subdir?: string | undefined; datastore?: string | undefined; nfs4?: boolean | undefined; path?: string | undefined; separateDisk?: boolean | undefined; mountPoint?: string | undefined; encrypt?: boolean | undefined; key?: string | { secret: string; id: string } | undefined; storage: string; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; domain?: string | undefined; namespace?: string | undefined; port?: number | undefined }
   'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
   'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }
@@ -160,5 +177,10 @@ export type RunbookInputs = {
   'template-from-guest': { vmid: number; way?: "copy" | "itself" | undefined; name?: string | undefined; newid?: number | undefined; vim?: boolean | undefined; git?: boolean | undefined; docker?: boolean | undefined; packages?: string | undefined; inside?: "agent" | "hand" | undefined }
   'template-test': { vmid: number; newid?: number | undefined; address?: string | undefined }
   'thin-pool-repair': { node: string; pool: string }
+  'user-create': { userid: string; password?: string | { secret: string; id: string } | undefined; groups?: ReadonlyArray<string> | undefined; expire?: number | undefined; firstname?: string | undefined; lastname?: string | undefined; email?: string | undefined; comment?: string | undefined }
+  'user-edit': { userid: string; enable?: boolean | undefined; groups?: ReadonlyArray<string> | null | undefined; expire?: number | null | undefined; firstname?: string | null | undefined; lastname?: string | null | undefined; email?: string | null | undefined; comment?: string | null | undefined }
+  'user-password': { userid: string; password: string | { secret: string; id: string }; ownPassword?: string | { secret: string; id: string } | undefined }
+  'user-remove': { userid: string }
+  'user-unlock': { userid: string }
   'vm-create': { system?: "linux" | "windows" | "other" | undefined; node: string; from?: "iso" | "url" | "nothing" | undefined; source?: string | undefined; url?: string | undefined; checksum?: string | undefined; iso?: string | undefined; drivers?: string | undefined; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; firmware?: "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; start?: boolean | undefined }
 }

@@ -7,6 +7,7 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   announceUpload: {"problem":"message"},
   cancelUpload: {"problem":"message"},
   changeRules: {"rules.*":"rule"},
+  checkAccess: {"signIn.label":"message","signIn.reason":"message","signIn.repair.title":"message","abilities.*.label":"message","abilities.*.reason":"message","abilities.*.repair.title":"message","privileges.*.label":"message","privileges.*.reason":"message","privileges.*.repair.title":"message"},
   exportRun: {"notes.*":"message"},
   listAudit: {"*.run.title":"message"},
   listChildRuns: {"*.title":"message","*.told":"message"},

@@ -3,6 +3,7 @@
  * its type is inferred from it. Only that document and tests load these schemas; all other code imports the types.
  */
 export * from './about.ts'
+export * from './access.ts'
 export * from './backups.ts'
 export * from './boards.ts'
 export * from './certificate.ts'

@@ -40,5 +40,6 @@ export const ResourceRows = z.object({
   unavailable: TranslatableMessage.nullable().describe('Why nothing can be added in this cluster.'),
   rules: z.array(z.string()).describe('The rules that report problems of these entries.'),
   rows: z.array(ResourceRow),
+  total: z.int().exactOptional().describe('With `limit`: how many rows there are without it.'),
 })
 export type ResourceRows = z.infer<typeof ResourceRows>

@@ -44,11 +44,31 @@ export const clusters = {
     params: cluster,
     response: (r) => r.FreeVmid,
   },
+  checkAccess: {
+    summary: 'Explain what a user or token may do on a path, and whether it can sign in',
+    access: 'token',
+    params: cluster,
+    query: z.object({
+      holder: z.string().min(3).max(200).describe('`user@realm` or `user@realm!token`.'),
+      path: z
+        .string()
+        .max(200)
+        .regex(/^\/$|^(\/[\w.-]+)+$/)
+        .describe('Such as `/vms/100`.'),
+    }),
+    response: (r) => r.AccessExplanation,
+  },
   listEntries: {
     summary: 'List the entries of an editable list, such as replication jobs, with their state and possible changes',
     access: 'token',
     params: cluster.extend({ kind: z.enum(resourceKinds.filter((kind) => resourceCatalog[kind].list)) }),
     query: z.object({
+      limit: z
+        .string()
+        .regex(/^[1-9]\d{0,5}$/)
+        .optional()
+        .describe('The most rows to return. Default: all.'),
+      filter: z.string().max(200).optional().describe('Only rows that contain this text.'),
       scope: z
         .string()
         .max(200)

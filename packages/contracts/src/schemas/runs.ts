@@ -102,6 +102,12 @@ export const runs = {
     params: runParams.extend({ vmid: z.string().regex(/^[1-9][0-9]{2,8}$/) }),
     response: (r) => r.GuestAccess,
   },
+  takeNewSecret: {
+    summary: 'Fetch, once, the token secret or password that a run has set',
+    access: 'token',
+    params: runParams,
+    response: (r) => r.NewSecret,
+  },
   decideRun: {
     summary: 'Confirm, cancel, retry, undo or abort a run',
     access: 'token',

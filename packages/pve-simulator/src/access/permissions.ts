@@ -55,7 +55,7 @@ export class Permissions {
     const owner = tokenOwnerOf(authid)
     const tokenId = tokenIdOf(authid)
     const user = this.#store.users.get(owner)
-    if (!user?.enable) return nothing
+    if (!user) return nothing
     if (tokenId === undefined) return this.#ofUser(owner, path)
     const token = user.tokens.get(tokenId)
     if (!token) return nothing
@@ -74,10 +74,9 @@ export class Permissions {
   /** Privileges on a pool also apply to its guests and storages. */
   #withPool(_authid: string, path: string, rolesAt: (path: string) => Map<string, boolean>): Privileges {
     const roles = rolesAt(path)
+    for (const pool of this.#poolsFor(path))
+      for (const [role, propagate] of rolesAt(`/pool/${pool}`)) roles.set(role, propagate)
     if (roles.has('NoAccess')) return nothing
-    const pool = this.#poolFor(path)
-    if (pool !== undefined)
-      for (const [role, propagate] of rolesAt(`/pool/${pool}`)) if (role !== 'NoAccess') roles.set(role, propagate)
     const result = new Map<string, boolean>()
     for (const [role, propagate] of roles) {
       for (const name of this.#store.roles.get(role)?.privs ?? [])
@@ -86,13 +85,11 @@ export class Permissions {
     return result
   }
 
-  #poolFor(path: string): string | undefined {
+  #poolsFor(path: string): string[] {
     const vmid = /^\/vms\/(\d+)$/.exec(path)?.[1]
-    if (vmid !== undefined) return this.#poolOfGuest.get(Number(vmid))
-    const storage = /^\/storage\/([^/]+)$/.exec(path)?.[1]
-    return storage === undefined
-      ? undefined
-      : [...this.#store.pools].find(([, pool]) => pool.storages.has(storage))?.[0]
+    if (vmid !== undefined) return [this.#poolOfGuest.get(Number(vmid)) ?? []].flat()
+    const storage = /^\/storage\/([^/]+)$/.exec(path)?.[1] ?? ''
+    return [...this.#store.pools].flatMap(([id, pool]) => (pool.storages.has(storage) ? id : []))
   }
 
   /**

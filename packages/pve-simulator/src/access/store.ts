@@ -15,10 +15,15 @@ export interface User {
   password: string | undefined
   groups: Set<string>
   totpSecret: string | undefined
+  /** Wrong TOTP codes in a row. */
+  totpFailures: number
   recoveryCodes: (string | undefined)[]
   texts: Record<string, string>
   readonly tokens: Map<string, Token>
 }
+
+const maxTotpFailures = 8
+export const isTotpLocked = (user: User): boolean => user.totpFailures >= maxTotpFailures
 
 export interface Pool {
   comment: string | undefined
@@ -67,6 +72,7 @@ export class AccessStore {
       password: given.password,
       groups: new Set(given.groups),
       totpSecret: given.totpSecret,
+      totpFailures: given.totpLocked ? maxTotpFailures : 0,
       recoveryCodes: [...(given.recoveryCodes ?? [])],
       texts: {
         ...(given.comment === undefined ? {} : { comment: given.comment }),

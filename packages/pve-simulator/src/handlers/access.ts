@@ -1,4 +1,4 @@
-import { tokenOwnerOf, type Token, type User } from '../access/store.ts'
+import { isTotpLocked, tokenOwnerOf, type Token, type User } from '../access/store.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
 import { hash, seededUuid } from '../sim/random.ts'
@@ -29,6 +29,7 @@ function users(call: ApiCall): Row[] {
   const list = [...call.world.access.users.values()].filter((user) => all || user.id === call.authid)
   return list.map((user) => ({
     ...userRow(user),
+    ...(isTotpLocked(user) && { 'totp-locked': 1 }),
     ...(call.flag('full') ? { groups: [...user.groups].join(','), tokens: tokenRows(user) } : {}),
   }))
 }
@@ -91,6 +92,26 @@ async function removeUser(call: ApiCall): Promise<null> {
   access.acl = access.acl.filter((entry) => tokenOwnerOf(entry.ugid) !== user.id)
   access.changed()
   return null
+}
+
+async function setPassword(call: ApiCall): Promise<null> {
+  const user = userOf(call)
+  if (call.authid !== 'root@pam') {
+    const given = call.text('confirmation-password')
+    if (given === undefined) throw badParamsError({ 'confirmation-password': 'password is required to modify user' })
+    if (given !== call.world.access.users.get(call.authid)?.password) throw serverError('invalid credentials')
+    if (user.id !== call.authid && user.id.endsWith('@pam')) throw permissionError()
+  }
+  await requireWritableUserConfig(call, 'change password failed')
+  user.password = call.needed('password')
+  return null
+}
+
+function unlock(call: ApiCall): number {
+  const user = userOf(call)
+  const wasLocked = isTotpLocked(user)
+  user.totpFailures = 0
+  return Number(wasLocked)
 }
 
 function tokenOf(call: ApiCall): Token {
@@ -290,17 +311,9 @@ export const accessHandlers: Handlers = {
   'DELETE /access/roles/{roleid}': removeRole,
   'GET /access/acl': acl,
   'PUT /access/acl': setAcl,
-  'GET /access/groups': (call) =>
-    [...call.world.access.groups].map(([groupid, { comment }]) => ({
-      groupid,
-      users: [...call.world.access.users.values()]
-        .filter((user) => user.groups.has(groupid))
-        .map((user) => user.id)
-        .join(','),
-      ...(comment === undefined ? {} : { comment }),
-    })),
   'GET /access/tfa': tfa,
   'GET /access/tfa/{userid}': (call) => entriesOf(userOf(call)),
   'POST /access/tfa/{userid}': notPlayed,
-  'PUT /access/password': notPlayed,
+  'PUT /access/password': setPassword,
+  'PUT /access/users/{userid}/unlock-tfa': unlock,
 }

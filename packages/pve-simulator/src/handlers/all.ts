@@ -1,5 +1,6 @@
 import type { Handlers } from '../protocol/context.ts'
 import { accessHandlers } from './access.ts'
+import { groupHandlers } from './groups.ts'
 import { aptHandlers } from './apt.ts'
 import { backupFileHandlers } from './backup-files.ts'
 import { backupHandlers } from './backup.ts'
@@ -48,6 +49,7 @@ import { ticketHandlers } from './ticket.ts'
 /** All simulated calls. Other calls of the table are answered as if PVE did not know them. */
 export const handlers: Handlers = {
   ...accessHandlers,
+  ...groupHandlers,
   ...agentHandlers,
   ...aptHandlers,
   ...backupFileHandlers,

@@ -1,4 +1,4 @@
-import { tokenOwnerOf } from '../access/store.ts'
+import { isTotpLocked, tokenOwnerOf } from '../access/store.ts'
 import type { User } from '../access/store.ts'
 import { makeCsrfToken, makeTicket, verifyTicket } from '../access/tickets.ts'
 import { findTotpStep } from '../access/totp.ts'
@@ -70,7 +70,9 @@ function verifySecond(call: ApiCall, user: User, response: string): void {
   const [kind = '', code = ''] = response.split(':')
   if (kind === 'totp' && user.totpSecret !== undefined) {
     const step = findTotpStep(user.totpSecret, code, now(call))
-    if (step === undefined || (usedSteps.get(user.totpSecret) ?? 0) >= step) throw refused()
+    if (step === undefined) user.totpFailures += 1
+    if (step === undefined || isTotpLocked(user) || (usedSteps.get(user.totpSecret) ?? 0) >= step) throw refused()
+    user.totpFailures = 0
     usedSteps.set(user.totpSecret, step)
     return
   }
@@ -79,6 +81,7 @@ function verifySecond(call: ApiCall, user: User, response: string): void {
   // A used recovery code is removed from priv/tfa.cfg, which needs quorum.
   if (index < 0 || !call.world.isWritable(call.node)) throw refused()
   user.recoveryCodes[index] = undefined
+  user.totpFailures = 0
 }
 
 export function fullTicketResponse(call: ApiCall, user: User): Row {

@@ -1,3 +1,4 @@
+import { homeLabAccess } from './builders/home-lab-access.ts'
 import {
   nightlyBackupsOf,
   describeContainer,
@@ -244,18 +245,7 @@ export const homeLab: Scenario = () => ({
     }),
   ],
   guests: guests.map(withNotes).map(withSystem),
-  access: {
-    realms: [{ realm: 'sso', comment: 'Home SSO', clientId: 'pve', usernameClaim: 'preferred_username' }],
-    users: [{ userid: 'lena@sso', comment: 'Lena' }],
-    roles: { StewardJournal: ['Sys.Syslog'] },
-    acl: [
-      { path: '/', ugid: 'steward@pve', roleid: 'StewardJournal' },
-      { path: '/', ugid: 'lena@sso', roleid: 'PVEAuditor' },
-      { path: '/vms', ugid: 'lena@sso', roleid: 'PVEVMAdmin' },
-      { path: '/vms', ugid: 'lena@sso', roleid: 'PVEAuditor' },
-    ],
-    pools: [{ poolid: 'family', comment: 'What everybody uses', guests: [104, 105, 107, 108], storages: ['nas'] }],
-  },
+  access: homeLabAccess,
   jobs: [
     {
       id: 'backup-5f1c2a90-3d1e',

@@ -236,6 +236,7 @@ const User = z.strictObject({
   email: z.string().exactOptional(),
   groups: z.array(z.string()).exactOptional(),
   totpSecret: z.string().exactOptional(),
+  totpLocked: z.boolean().exactOptional(),
   recoveryCodes: z.array(z.string()).exactOptional(),
   tokens: z.array(Token).exactOptional(),
 })

@@ -11,10 +11,12 @@ export const joinSentences = (parts: readonly (string | false | undefined)[]): s
 
 /** What to send where a form offers a list to choose from. */
 const valueFormats: Partial<Record<Field['kind'], string>> = {
+  'acl-path': 'A path, such as `/vms/100`',
   backup: 'The `volid` of a backup, from `listBackups`',
   'boot-order': 'Keys of the configuration, such as `scsi0` and `net0`',
   bridge: 'A name, such as `vmbr0`',
   certificate: 'Its SHA-256 fingerprint, with colons',
+  date: 'In Unix seconds',
   device: '`usb:VENDOR:PRODUCT`, `pci:ADDRESS`, `usb-mapping:NAME` or `pci-mapping:NAME`',
   disk: 'Its key in the configuration, such as `scsi0` or `rootfs`',
   entries: 'IDs from `listEntries`',

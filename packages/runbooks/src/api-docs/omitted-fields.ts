@@ -14,6 +14,11 @@ const newInterface = { none: ['cidr', 'gateway', 'cidr6', 'gateway6', 'comments'
 
 /** The optional fields of which neither the schema nor the form says what leaving them out means. */
 const omittedFields: Partial<Record<RunbookId, Omissions>> = {
+  'api-token-create': { none: ['expire', 'comment'] },
+  'group-create': { none: ['comment'] },
+  'guest-share': { required: ['userid', 'password'], none: ['expire'] },
+  'user-create': { none: ['password', 'groups', 'expire', 'firstname', 'lastname', 'email', 'comment'] },
+  'user-password': { none: ['ownPassword'] },
   'backup-job-create': { required: ['vmids'] },
   'backup-tmpdir': { none: ['vmid'] },
   'container-create': { required: ['listed', 'file', 'address'], none: ['password', 'gateway'] },

@@ -95,7 +95,7 @@ export type FieldKind =
   /** Any number of the options. One without a label shows its value. */
   | { kind: 'checklist'; options: (about: FormContext) => readonly { value: string; label?: RunMessageKey }[] }
   | ({ kind: 'entry' | 'entries' } & EntrySource)
-  | { kind: 'name' | 'keys' | 'switch' | 'tags' | 'pool' | 'vmid' }
+  | { kind: 'name' | 'keys' | 'switch' | 'tags' | 'pool' | 'vmid' | 'date' | 'acl-path' }
   /** The gateway is suggested from another address, if a node has one in the same network. */
   | { kind: 'address'; gatewayOf?: (about: FormContext) => { node: string | null; address: string } }
   /** A network card of the guest that is chosen in the form. */
@@ -226,6 +226,16 @@ export const number = ({ min, max, unit, ...options }: { min: number; max: numbe
 export const size = ({ min = 1, max = 131_072, ...options }: { min?: number; max?: number } & FieldOptions = {}) =>
   number({ min, max, unit: 'GiB', label: 'field.size', ...options })
 
+/** Unix seconds, typed as a day. */
+export const date = (options: FieldOptions = {}) =>
+  register(z.number().int().min(1).max(253_402_300_799), { kind: 'date' }, say('rule.date'), options)
+
+const aclPaths =
+  /^\/(vms(\/[1-9]\d{2,8})?|(nodes|storage|access\/(groups|realm))(\/[\w.-]+)?|access|(pool|sdn|mapping)(\/[\w.-]+){0,4})?$/
+/** The object of a permission. */
+export const aclPath = (options: FieldOptions = {}) =>
+  register(z.string().max(150).regex(aclPaths), { kind: 'acl-path' }, say('rule.acl-path'), options)
+
 export const toggle = (options: FieldOptions = {}) =>
   register(z.boolean(), { kind: 'switch' }, say('rule.wrong'), options)
 
@@ -263,9 +273,14 @@ export const guest = ({ fits, ...options }: Fits<GuestRow> & FieldOptions = {}) 
   // The schema is cloned, because `Vmid` is also used for values without a field.
   register(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), options)
 
-export const guests = ({ fits, max = 50, ...options }: Fits<GuestRow> & { max?: number } & FieldOptions = {}) =>
+export const guests = ({
+  fits,
+  min = 1,
+  max = 50,
+  ...options
+}: Fits<GuestRow> & { min?: number; max?: number } & FieldOptions = {}) =>
   register(
-    z.array(Vmid).min(1).max(max),
+    z.array(Vmid).min(min).max(max),
     { kind: 'guests', ...(fits && { fits }) },
     say('rule.guests', { max }),
     options,
@@ -509,17 +524,13 @@ const Kept = z.strictObject({
 export function secret({
   min = 1,
   max = 4096,
+  rule = min > 1 ? say('rule.secret', { min }) : say('rule.secret-empty'),
   ...options
-}: { min?: number; max?: number; holds?: 'backup-key' } & FieldOptions = {}) {
+}: { min?: number; max?: number; rule?: TranslatableMessage; holds?: 'backup-key' } & FieldOptions = {}) {
   const typed = z
     .string()
     .min(min)
     .max(max)
     .transform((given): Secret => new TypedSecret(given))
-  return register(
-    z.union([typed, Kept]),
-    { kind: 'secret' },
-    min > 1 ? say('rule.secret', { min }) : say('rule.secret-empty'),
-    options,
-  )
+  return register(z.union([typed, Kept]), { kind: 'secret' }, rule, options)
 }

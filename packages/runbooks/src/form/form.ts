@@ -4,6 +4,7 @@ import { acceptsData, acceptsGuests } from '@steward/verdicts'
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { say, type RunMessageKey } from '../say.ts'
+import { readDate } from './date.ts'
 import { fieldOf, isPublicKey, type FormContext, type Field, type FieldValue } from './fields.ts'
 import { normalizeValues } from './normalize.ts'
 import { containsPrivateKey } from './private-key.ts'
@@ -196,6 +197,10 @@ function read(field: FormField, { typed, config }: FormContext): unknown {
     case 'guest':
       // Non-numeric input is reported by the schema.
       return /^\d{1,15}$/.test(text) ? Number(text) : text
+    case 'date':
+      return readDate(text)
+    case 'acl-path':
+      return `/${text.normalize('NFKC').split('/').filter(Boolean).join('/')}`
     case 'tags':
     case 'ports':
     case 'boot-order':

@@ -1,5 +1,16 @@
 import { text } from '../form/fields.ts'
-import { block, comment, defineResource, listChecks, listNames, say, warn, type PveReader } from '../resource/index.ts'
+import {
+  block,
+  comment,
+  defineResource,
+  editAction,
+  listChecks,
+  listNames,
+  rowAction,
+  say,
+  warn,
+  type PveReader,
+} from '../resource/index.ts'
 import { testPool } from '../shared/guest/test-copy.ts'
 
 const parentOf = (id: string) => id.split('/').slice(0, -1).join('/')
@@ -40,11 +51,12 @@ export const poolResource = defineResource({
     const isParentListed = parent === '' || pools.some(({ poolid }) => poolid === parent)
     return {
       lacksParent: !isParentListed && pve.may(`/pool/${parent}`, 'Pool.Audit'),
+      schedules: (await pve.access.dependents()).filter(({ pool }) => pool === id),
       seesJobs: pve.may('/', 'Sys.Audit'),
       holders: [...new Set(acl.flatMap(({ path, ugid }) => (path === `/pool/${id}` ? ugid : [])))].toSorted(),
     }
   },
-  checks({ id, from, to }, { lacksParent, seesJobs, holders }) {
+  checks({ id, from, to }, { lacksParent, seesJobs, holders, schedules }) {
     const parent = parentOf(id)
     // Pools from older versions of PVE may have such a name, so the field has to accept it.
     const isOldName = !/(^|\/)[a-z][^/]*$/i.test(id)
@@ -53,6 +65,8 @@ export const poolResource = defineResource({
     return listChecks(
       !from && to && isOldName && block('name', say('pool.first-letter')),
       !from && to && lacksParent && block('parent', say('pool.no-parent', { parent })),
+      // Runs of earlier releases have not read the schedules.
+      !to && schedules?.map((schedule) => block(`schedule-${schedule.id}`, say('pool.in-schedule', schedule.params))),
       !to && id === testPool && warn('own', say('pool.for-tests')),
       !to && holders.length > 0 && warn('access', permissions),
       !to && !seesJobs && { ...warn('jobs', say('pool.jobs-unchecked')), unchecked: true },
@@ -69,12 +83,24 @@ export const poolResource = defineResource({
     page: 'cluster/pools',
     audit: { path: '/pool', privilege: 'Pool.Audit' },
     purpose: 'pool.purpose',
-    async describe({ id }, pve) {
+    async describe({ id, settings }, pve) {
       const { guests, storages, pools } = await readContents(id, pve)
       const meaning = [say(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length })]
       if (storages.length > 0) meaning.push(say('pool.storages', { names: listNames(storages) }))
       if (pools.length > 0) meaning.push(say('pool.nested', { names: listNames(pools) }))
-      return { isOwn: id === testPool, meaning, guests: guests.map(({ vmid }) => vmid) }
+      const vmids = guests.map(({ vmid }) => vmid)
+      return {
+        isOwn: id === testPool,
+        meaning,
+        guests: vmids,
+        settings: { ...settings, vms: vmids.join(), storage: storages.join() },
+        actions: [
+          editAction('pool-edit', { poolid: id }),
+          editAction('pool-members', { poolid: id }, 'access.members-form'),
+          editAction('permission-create', { path: `/pool/${id}` }, 'access.permission-add'),
+          rowAction('resource.verb-remove', 'pool-remove', { poolid: id }),
+        ],
+      }
     },
   },
   examples: {

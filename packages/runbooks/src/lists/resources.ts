@@ -1,3 +1,8 @@
+import { groupResource } from '../access/group.ts'
+import { permissionResource } from '../access/permission.ts'
+import { roleResource } from '../access/role.ts'
+import { tokenResource } from '../access/token.ts'
+import { userResource } from '../access/user.ts'
 import { jobResource } from '../backup-job/resource.ts'
 import { replicationResource } from '../replication/resource.ts'
 import type { Resource } from '../resource/define-resource.ts'
@@ -15,6 +20,11 @@ export const resources: readonly Resource[] = [
   haGroupResource,
   jobResource,
   replicationResource,
+  userResource,
+  tokenResource,
+  permissionResource,
+  groupResource,
+  roleResource,
   poolResource,
 ]
 

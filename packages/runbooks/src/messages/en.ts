@@ -1,3 +1,4 @@
+import { access } from './en/access.ts'
 import { backup } from './en/backup.ts'
 import { many } from './en/batch.ts'
 import { clone } from './en/clone.ts'
@@ -64,6 +65,7 @@ export const en = {
     ...network,
     ...node,
     ...revert,
+    ...access,
     ...repair,
     ...exported,
     ...imported,

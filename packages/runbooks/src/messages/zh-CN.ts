@@ -1,3 +1,4 @@
+import { access } from './zh-CN/access.ts'
 import { backup } from './zh-CN/backup.ts'
 import { many } from './zh-CN/batch.ts'
 import { clone } from './zh-CN/clone.ts'
@@ -63,6 +64,7 @@ export const zhCN = {
     ...network,
     ...node,
     ...revert,
+    ...access,
     ...repair,
     ...exported,
     ...imported,

@@ -16,6 +16,7 @@ import type { FailoverFacts, PveReader } from '../pve-reader.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import type { Json } from '../text.ts'
 import type { Entry, EntryChange, EntryPath, PveList } from './entries.ts'
+import type { Review } from './review.ts'
 
 export type JsonObject = { readonly [key: string]: Json }
 
@@ -56,6 +57,11 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
   /** The effect of a change in words, for its plan. */
   compare?(change: EntryChange, context: Context): ComparisonRow[]
   permissions?(change: EntryChange, context: Context): Permission[]
+  /** For checks that need more data than a run should store. They are repeated before the write and the undo. */
+  reviewer?: {
+    review(change: EntryChange, pve: PveReader): Promise<Review>
+    verify(this: void, confirmed: Review, pve: PveReader): Promise<TranslatableMessage | null>
+  }
   /** The names of what uses an entry. While there are any, it is not removed, also not by an undo. */
   usedBy?(id: string, pve: PveReader): Promise<readonly string[]>
   /** Replaces the general check for an entry that does not exist. */
@@ -63,7 +69,7 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
 }
 
 /** What the user may see of the last poll, and PVE's API. Equal calls for one list are sent once. */
-export type ListContext = Pick<PveReader, 'get'> & {
+export type ListContext = Pick<PveReader, 'get' | 'may' | 'now'> & {
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   failover(): FailoverFacts
@@ -72,7 +78,7 @@ export type ListContext = Pick<PveReader, 'get'> & {
 }
 
 type Headline = Pick<ResourceRows, 'headline' | 'lead'>
-type RowParts = Partial<Omit<ResourceRow, 'id' | 'settings'>>
+type RowParts = Partial<Omit<ResourceRow, 'id'>>
 
 /** How `ResourceList` and search show the entries. */
 export type ListView = {
@@ -80,6 +86,10 @@ export type ListView = {
   page: `${'cluster' | 'backups'}/${string}`
   /** With this permission a user sees all entries, and their versions. */
   audit: Permission
+  /** The list may have thousands of entries, so its page asks for a few and lets the server filter. */
+  isPaged?: true
+  /** The list is only read when it is opened. */
+  isFolded?: true
   /** What the list is for, in one sentence. */
   purpose: RunMessageKey
   /** Replaces "Add" with the noun. */

@@ -1,7 +1,9 @@
 import { inOneSpelling, storableSettingsOf, type StoredSettings } from '@steward/pve-format'
 import type { ReadPath } from '@steward/pve-format/api'
+import type { PveAct } from '../acts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { PveWrite } from '../pve-write.ts'
+import type { ActText } from '../text.ts'
 
 type PathsOf<Method extends string, Call = PveWrite> = Call extends `${Method} ${infer Path}` ? Path : never
 export type EntryPath = PathsOf<'PUT'> | PathsOf<'DELETE'>
@@ -17,6 +19,8 @@ export type PveList<Path extends EntryPath = EntryPath> = {
   readRows?(pve: Reader, wanted: Wanted): Promise<readonly Row[]>
   /** The calls that change the list, if they are not POST on `path` with PUT and DELETE on `entryPath`. */
   calls?: readonly PveWrite[]
+  /** Builds one of these `calls`. `parameters` are the settings that change. */
+  actOf?(change: EntryChange, parameters: Readonly<Record<string, ActText>>): PveAct
   /** PVE's values for settings that are not set. */
   defaults?: StoredSettings
   /** Keys that PVE lists with an entry, but that are not settings. */

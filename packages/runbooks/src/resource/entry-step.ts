@@ -26,6 +26,7 @@ function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['pa
   )
   if (from && to && Object.keys({ ...changed, ...more }).length === 0) return null
   const { values, ...options } = to ? (list.adaptCall?.(changed, change) ?? { values: changed }) : { values: {} }
+  if (list.actOf) return list.actOf(change, { ...withEdits(null, values), ...more })
   const deleted = Object.entries(values).flatMap(([key, value]) => (value === null ? [key] : []))
   const call = !to ? `DELETE ${list.entryPath}` : from ? `PUT ${list.entryPath}` : `POST ${list.path}`
   const parameters: Record<string, ActText> = {

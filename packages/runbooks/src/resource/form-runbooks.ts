@@ -1,6 +1,7 @@
 import { isPveTrue, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
+import { formatDateInput } from '../form/date.ts'
 import { fieldOf, fieldRegistry, type FieldOptions } from '../form/fields.ts'
 import type { Resource } from './define-resource.ts'
 import { defineOperation } from './operations.ts'
@@ -20,6 +21,7 @@ export const editableFields = ({ defaults }: Resource, fields: Fields): Fields =
       const kind = fieldOf(schema)?.kind
       function current(settings: ConfigValues) {
         const value = settings[key] ?? defaults?.[key] ?? ''
+        if (kind === 'date') return formatDateInput(Number(value))
         if (kind === 'switch') return isPveTrue(value)
         return kind === 'checklist' || kind === 'guests' || kind === 'entries'
           ? value.split(',').filter(Boolean)

@@ -17,6 +17,7 @@ import type { Step } from '../step.ts'
 import { sayAbout, subjectOfEntry, type Resource } from './define-resource.ts'
 import { readEntry, withEdits, type EntryChange, type SettingEdits } from './entries.ts'
 import { entryStep, type EntryStepOptions } from './entry-step.ts'
+import { withReview, type Review } from './review.ts'
 
 /** `entry`: its settings, or null if it does not exist. `usedBy` is only read for a removal. */
 export type EntryReadings = {
@@ -24,6 +25,7 @@ export type EntryReadings = {
   entry: StoredSettings | null
   quorate: boolean | null
   usedBy?: readonly string[]
+  review?: Review
 }
 
 /** What one runbook adds to its resource. Checks are added; other members replace the default. */
@@ -72,7 +74,12 @@ const inUse = (id: string, users: readonly string[] = []) =>
 /** The checks of every change of an entry, whichever runbook makes it. */
 export function changeChecks(resource: Resource, change: EntryChange, readings: EntryReadings): RunCheck[] {
   const used = inUse(change.id, readings.usedBy)
-  return listChecks(quorateCheck(readings), used && block('in-use', used), resource.checks?.(change, readings))
+  return listChecks(
+    quorateCheck(readings),
+    used && block('in-use', used),
+    resource.checks?.(change, readings),
+    readings.review?.checks,
+  )
 }
 
 export function changePermissions(resource: Resource, change: EntryChange, readings: EntryReadings): Permission[] {
@@ -81,8 +88,20 @@ export function changePermissions(resource: Resource, change: EntryChange, readi
   return [...own, ...(resource.permissions?.(change, readings) ?? [])]
 }
 
+/** The step for a change of an entry, with all guards of its resource. */
+export const changeStep: typeof checkedStep = (resource, change, readings, options) => {
+  const step = checkedStep(resource, change, readings, options)
+  const { reviewer } = resource
+  if (!reviewer) return step
+  return withReview(step, readings.review, {
+    review: (pve) => reviewer.review(change, pve),
+    reviewUndo: (pve) => reviewer.review({ id: change.id, from: change.to, to: change.from }, pve),
+    verify: reviewer.verify,
+  })
+}
+
 /** `entryStep`, which repeats the resource's checks before a removal and before an undo. */
-export function changeStep(
+function checkedStep(
   resource: Resource,
   change: EntryChange,
   readings: EntryReadings,
@@ -162,8 +181,9 @@ export function defineOperation<Context, Input extends object, Own = unknown>(
     changes: resourceKinds.filter((kind) => kind === resource.kind || resource.alsoChanges?.includes(kind)),
     compare: (input, readings) =>
       (verb === 'create') === (readings.entry === null)
-        ? (resource.compare?.(changeOf(input, readings), readings) ?? [])
+        ? (resource.compare?.(changeOf(input, readings), readings) ?? readings.review?.comparison ?? [])
         : [],
+    ...(resource.reviewer && { confirm: (_, { review }) => review?.confirm ?? null }),
     ...others,
     ...(stored && {
       stored: {
@@ -175,7 +195,9 @@ export function defineOperation<Context, Input extends object, Own = unknown>(
     async read(input, pve) {
       const known = await readResource(resource, (await operation.chooseId?.(input, pve)) ?? idIn(input), pve)
       const usedBy = verb === 'remove' && known.entry && (await resource.usedBy?.(known.id, pve))
-      return Object.assign(known, usedBy ? { usedBy } : {}, await operation.read?.(input, pve, known))
+      const readings = Object.assign(known, usedBy ? { usedBy } : {}, await operation.read?.(input, pve, known))
+      const review = await resource.reviewer?.review(changeOf(input, readings), pve)
+      return review ? { ...readings, review } : readings
     },
     checks(input, readings) {
       const { id, entry } = readings

@@ -60,15 +60,27 @@ export const absentList = ({ purpose }: ListView): ResourceRows => ({
   rows: [],
 })
 
+export type ListPage = { limit?: number | undefined; filter?: string | undefined }
+
+const matches = ({ id, name, note, meaning }: ResourceRow, filter: string): boolean =>
+  [id, name, note, ...meaning.flatMap(({ params = {} }) => Object.values(params))]
+    .join(' ')
+    .toLowerCase()
+    .includes(filter.trim().toLowerCase())
+
 /** A list in words; null for a resource that has no list of its own. */
-export async function describeList(resource: Resource, context: ListContext): Promise<ResourceRows | null> {
+export async function describeList(
+  resource: Resource,
+  context: ListContext,
+  { limit, filter = '' }: ListPage = {},
+): Promise<ResourceRows | null> {
   const { kind, idKey, list, form } = resource
   if (!list) return null
   if ((await list.exists?.(context)) === false) return absentList(list)
   const entries = (await readEntries(resource, context, { scope: context.scope })).toSorted((a, b) =>
     compareNames(a.id, b.id),
   )
-  const described = entries.map(async ({ id, settings }) => ({
+  const described = (filter ? entries : entries.slice(0, limit)).map(async ({ id, settings }) => ({
     id,
     settings,
     name: id,
@@ -86,13 +98,14 @@ export async function describeList(resource: Resource, context: ListContext): Pr
       : [],
     ...(await (async () => list.describe({ id, settings }, context))().catch(unreadRow)),
   }))
-  const rows = await Promise.all(described)
+  const rows = (await Promise.all(described)).filter((row) => matches(row, filter))
   return {
     purpose: say(list.purpose),
     ...(await list.headline?.(rows, context)),
     ...(list.addLabel && { addLabel: say(list.addLabel) }),
     unavailable: list.whyUnavailable?.(context) ?? null,
     rules: [...(list.rules ?? [])],
-    rows,
+    rows: rows.slice(0, limit),
+    ...(limit !== undefined && { total: filter ? rows.length : entries.length }),
   }
 }

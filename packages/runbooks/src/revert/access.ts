@@ -1,8 +1,11 @@
 import { aclByPath, parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { pveshAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
+import { reviewAccess, withAccessGuard } from '../access/guard/review.ts'
+import { permissionId, type AccessChange } from '../access/model/config.ts'
+import { aclAct } from '../access/permission.ts'
+import { block, defineRunbook, listChecks, noImpact } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
+import type { Review } from '../resource/review.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
@@ -17,7 +20,7 @@ type Input = z.infer<typeof Input>
 type Readings = {
   now: StoredSettings
   quorate: boolean | null
-  user: string
+  review?: Review
   /** Users, groups and roles that would get an entry, but no longer exist. */
   gone: readonly string[]
 }
@@ -37,25 +40,28 @@ export const accessRevert = defineRunbook<Input, Readings>({
       to === null ? [] : [holder.replace(/!.*/, ''), role],
     )
     const gone = [...new Set(named)].filter((name) => !known.includes(name))
-    return { now, quorate: await pve.cluster.quorate(), user: pve.user, gone }
+    const review = await reviewAccess(
+      entriesOf(input, now).map((entry) => toChange(input.path, entry)),
+      pve,
+    )
+    return { now, quorate: await pve.cluster.quorate(), review, gone }
   },
   title: ({ path }) => say('put-back.title-acl', { id: path }),
   checks(input, readings) {
     const entries = entriesOf(input, readings.now)
-    // A first entry on a path replaces the roles from groups and from above (pve-access-control: src/PVE/AccessControl.pm).
-    const takesAway = ({ holder, role, to }: Entry) =>
-      (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in readings.now))
-    const isOwn = (entry: Entry) => (entry.holder === readings.user || /^@|!/.test(entry.holder)) && takesAway(entry)
-    const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
     return listChecks(
       quorateCheck(readings),
       changedAgainChecks(input, readings.now),
       unrevertableChecks([], entries.length > 0),
       readings.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
-      losing.length > 0 && warn('own', say('put-back.acl-own', { names: losing.join(', ') })),
+      readings.gone.length === 0 && readings.review?.checks,
     )
   },
-  steps: (input, { now }) => entriesOf(input, now).map((entry) => aclStep(input.path, entry)),
+  compare: (_, { review }) => review?.comparison ?? [],
+  steps: (input, { now, review }) =>
+    entriesOf(input, now).map((entry) =>
+      withAccessGuard(aclStep(input.path, entry), [toChange(input.path, entry)], review),
+    ),
   impact: () => ({ ...noImpact, says: say('put-back.acl-costs') }),
   // A link can open this plan, so a single click must not grant anything.
   confirm: ({ path }) => path,
@@ -76,13 +82,13 @@ function entriesOf({ lines }: Input, now: StoredSettings): Entry[] {
   return all.filter(({ from, to }) => from !== to).toSorted((a, b) => Number(a.to === null) - Number(b.to === null))
 }
 
-function write(path: string, { holder, role }: Entry, inherited: boolean | null): PveAct {
-  const who = holder.startsWith('@')
-    ? { groups: holder.slice(1) }
-    : { [holder.includes('!') ? 'tokens' : 'users']: holder }
-  const how = inherited === null ? { delete: '1' } : { propagate: inherited ? '1' : '0' }
-  return pveshAct('PUT /access/acl', { parameters: { path, roles: role, ...who, ...how } })
-}
+const settingsOf = (propagate: boolean | null) => (propagate === null ? null : { propagate: propagate ? '1' : '0' })
+const toChange = (path: string, { from, to, ...entry }: Entry): AccessChange => ({
+  kind: 'permission',
+  id: permissionId({ ...entry, path }),
+  from: settingsOf(from),
+  to: settingsOf(to),
+})
 
 export function aclStep(path: string, entry: Entry): Step {
   const { holder, role, from, to } = entry
@@ -92,10 +98,14 @@ export function aclStep(path: string, entry: Entry): Step {
   return {
     id: `${holder} ${role}`,
     title: say(to === null ? 'put-back.step-withdraw' : 'put-back.step-grant', { holder, role }),
-    act: write(path, entry, to),
+    act: aclAct({ holder, path, role }, to),
     isAlreadyDone: async (pve) => (await has(pve)) === to,
     verify: isAs(to),
-    undo: { says: say('put-back.undo', { id: path }), act: () => write(path, entry, from), verify: isAs(from) },
+    undo: {
+      says: say('put-back.undo', { id: path }),
+      act: () => aclAct({ holder, path, role }, from),
+      verify: isAs(from),
+    },
   }
 }
 

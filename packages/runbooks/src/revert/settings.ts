@@ -26,7 +26,7 @@ import {
 
 const Input = z.object({
   kind: z.enum(resources.map(({ kind }) => kind)),
-  id: z.string().regex(/^(?!\.+$)[\w.:/@-]{1,200}$/),
+  id: z.string().regex(/^(?!\.+$)[\p{L}\p{N}_.:/@+-]{1,200}$/u),
   ...revertInputShape(/^[a-z][\w-]{0,40}$/),
 })
 type Input = z.infer<typeof Input>
@@ -65,6 +65,7 @@ export const settingsRevert = defineRunbook<Input, Readings>({
     )
     const former = formerOf(input, readings.entry)
     if (found && !former && resource.usedBy) readings.usedBy = await resource.usedBy(id, pve)
+    if (resource.reviewer) readings.review = await resource.reviewer.review(changeOf(input, readings), pve)
     if (kind === 'ha') {
       const guest = await pve.guest.find(Number(id.split(':')[1]))
       const rules = former === null ? await pve.cluster.haRulesOf(id) : []
@@ -103,7 +104,9 @@ export const settingsRevert = defineRunbook<Input, Readings>({
     return sayAbout(resourceOf(input), wasAdded(input) ? 'resource.remove' : 'resource.put-back', id)
   },
   checks: checksOf,
-  compare: (input, readings) => resourceOf(input).compare?.(changeOf(input, readings), readings) ?? [],
+  compare: (input, readings) =>
+    resourceOf(input).compare?.(changeOf(input, readings), readings) ?? readings.review?.comparison ?? [],
+  confirm: (_, { review }) => review?.confirm ?? null,
   steps(input, readings) {
     const change = changeOf(input, readings)
     const { id, from, to } = change

@@ -38,7 +38,7 @@ const storageNames = ['local', 'fast', 'nas'] as const
  * (directory), fast (thin pool) and nas (NFS), and VM 101, which runs on alder and has one backup. null removes a thing.
  */
 export type Situation = Answers &
-  Partial<Pick<PveReader, 'at' | 'may' | 'self' | 'entry'>> & {
+  Partial<Pick<PveReader, 'at' | 'may' | 'self' | 'entry' | 'user'>> & {
     [Name in (typeof nodeNames)[number]]?: Partial<NodeWithKvm> | null
   } & { [Name in (typeof storageNames)[number]]?: Partial<StorageWithUsage> | null } & {
     input?: Record<string, unknown>
@@ -99,7 +99,15 @@ export function readerFor(situation: Situation): PveReader {
     if (answer === undefined) throw new TypeError(`the situation has no 'GET ${path}'`)
     return typeof answer === 'function' ? answer(args) : answer
   }
-  return readerWith(...methods, { get, at, may, self, entry, user: 'lena@pve', now: () => now + elapsedSec })
+  return readerWith(...methods, {
+    get,
+    at,
+    may,
+    self,
+    entry,
+    user: situation.user ?? 'lena@pve',
+    now: () => now + elapsedSec,
+  })
 }
 
 const guestsOf = (guest: Situation['guest'], other: Situation['other']): GuestNow[] => [
@@ -116,6 +124,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
   const find = (wanted: number) => guests.find(({ vmid }) => vmid === wanted) ?? null
   return {
     'guest.find': find,
+    'access.guests': guests,
     'guest.ownerOf': find,
     'guest.configured': (wanted) => filed.find(({ vmid }) => vmid === wanted) ?? null,
     'guest.config': { digest: JSON.stringify(values), values, pending },
@@ -281,7 +290,10 @@ function storageAnswers(situation: Situation): Answers {
     'GET /cluster/ha/resources': [],
     'GET /cluster/replication': [],
     'GET /access/acl': [],
-    'GET /access/users': [{ userid: 'mia@pve' }],
+    'GET /access/permissions': {},
+    'GET /pools': [],
+    'access.dependents': [],
+    'GET /access/users': [{ userid: 'mia@pve', tokens: [{ tokenid: 'ci' }] }],
     'GET /access/groups': [{ groupid: 'family' }],
     'GET /access/roles': [{ roleid: 'PVEAdmin' }, { roleid: 'PVEAuditor' }],
     'safety.storageTraits': new Map(

@@ -27,11 +27,13 @@ import { createAccessCheck } from '../schedules/access.ts'
 import { createScheduleMonitor } from '../schedules/monitor.ts'
 import { createScheduleService } from '../schedules/service.ts'
 import { createRecurringStartCheck } from '../schedules/start-check.ts'
+import { createDependentsOf } from './access-dependents.ts'
 import { createActorTokens } from './actor-tokens.ts'
 import { createCredentials } from './credentials.ts'
 import { createRootTickets } from './execute/root-tickets.ts'
 import { createRunExecutor } from './execute/run-executor.ts'
 import { createDirectConnections } from './execute/target-connections.ts'
+import { createNewSecrets } from './new-secrets.ts'
 import { createPlanner } from './plan/plans.ts'
 import { createRemovedGuests } from './removed-guests.ts'
 import { createCleanUps } from './schedule/clean-ups.ts'
@@ -85,7 +87,10 @@ export async function createRuns(deps: Deps) {
     liveRun: (id): RunRecord | null => executor.live(id),
   })
   const guestUpdatesOf = createSourcesOf(updateRecords, deps.isDemo)
+  const dependentsOf = createDependentsOf({ schedules: () => scheduler.all(), boardTokens, testToken })
+  const newSecrets = createNewSecrets(clock)
   const makePlan = createPlanner({
+    dependentsOf,
     guestUpdatesOf,
     testActorFor: testToken.actorFor,
     versions: versionStore(database),
@@ -111,6 +116,8 @@ export async function createRuns(deps: Deps) {
     findCluster,
     saveScreenshot: (...screenshot) => testStore.saveScreenshot(...screenshot),
     guestUpdatesOf,
+    dependentsOf,
+    newSecrets,
     authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
     startChild: (parent, child, shared) =>
@@ -203,6 +210,7 @@ export async function createRuns(deps: Deps) {
 
   return {
     cleanUps,
+    newSecrets,
     store,
     roots,
     secrets,

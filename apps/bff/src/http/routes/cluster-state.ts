@@ -1,6 +1,7 @@
 import { routes, type CollectionName } from '@steward/contracts'
+import { explainAccess } from '@steward/runbooks'
 import type { FastifyInstance } from 'fastify'
-import { listEntries } from '../../changes/lookups/entries.ts'
+import { listContextOf, listEntries } from '../../changes/lookups/entries.ts'
 import type { Runs } from '../../changes/runs/area.ts'
 import { proposeVmid } from '../../changes/runs/reader/guest/vmids.ts'
 import { readRenumberedGuests } from '../../pve/clusters/renumbered.ts'
@@ -46,9 +47,10 @@ type Names =
   | 'readBridgeGuests'
   | 'readFreeVmid'
   | 'listEntries'
+  | 'checkAccess'
   | 'listBackups'
 
-export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
+export function clusterStateHandlers({ requestAuth, service, runs, clock }: Deps): Pick<Handlers, Names> {
   const list =
     (name: CollectionName) =>
     async ({ params }: { params: { cluster: string } }, { request }: { request: FastifyRequest }) =>
@@ -107,9 +109,15 @@ export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick
       return { vmid }
     },
     async listEntries({ params, query }, { request }) {
-      const { cluster, auth, clusterView } = await actorOf(requestAuth, request, params.cluster)
-      return listEntries(params.kind, cluster.api(auth), clusterView, query.scope)
+      const context = listContextOf(await actorOf(requestAuth, request, params.cluster), clock, query.scope)
+      return listEntries(params.kind, context, { filter: query.filter, limit: Number(query.limit) || undefined })
     },
+    checkAccess: async ({ params, query }, { request }) =>
+      explainAccess(
+        query.holder,
+        query.path,
+        listContextOf(await actorOf(requestAuth, request, params.cluster), clock),
+      ),
     async listBackups({ params }, { request }) {
       const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)
       const { nodes, storages } = clusterView.poller.clusterState()

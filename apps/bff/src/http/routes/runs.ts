@@ -16,6 +16,7 @@ import { inEnglish } from '../../changes/runs/english-messages.ts'
 import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
+import type { NewSecrets } from '../../changes/runs/new-secrets.ts'
 import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
 import { refuseIgnoredLimit } from '../../changes/runs/plan/start-conditions.ts'
 import { checkGuestAccess } from '../../changes/runs/result/guest-access.ts'
@@ -39,6 +40,7 @@ type Names =
   | 'startRun'
   | 'readRun'
   | 'checkCreatedGuest'
+  | 'takeNewSecret'
   | 'decideRun'
   | 'signInForRun'
   | 'listSavePoints'
@@ -49,6 +51,7 @@ type Deps = {
   runs: RunService
   executor: RunExecutor
   roots: RootTickets
+  newSecrets: NewSecrets
   store: Pick<RunStore, 'ofRunbooks'>
   audit: AuditLog
   outside: ExternalClient
@@ -65,6 +68,7 @@ export function runHandlers({
   runs,
   executor,
   roots,
+  newSecrets,
   store,
   audit,
   outside,
@@ -93,6 +97,11 @@ export function runHandlers({
       const has = (privilege: string) =>
         !held || held.has(privilege) || [...held].some((lock) => lock.startsWith(`${privilege}.`))
       return runbooks.filter((book) => isRunbookOffered(book, has)).map(({ id }) => id)
+    },
+    async takeNewSecret({ params }, { request }) {
+      const actor = await actorOf(requestAuth, request, params.cluster)
+      const { record } = await runs.find(actor, Number(params.run))
+      return { secret: newSecrets.take({ ...record, user: actor.user }) }
     },
     listOffers: async ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
       const { clusterView } = await viewerOf(requestAuth, request, params.cluster)

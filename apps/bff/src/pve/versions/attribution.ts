@@ -35,6 +35,8 @@ export function runSubjectsFor({ kind, subject }: Target): string[] {
   if (kind === 'job') return ['cluster/job %', 'storage/%']
   // A guest that leaves HA also leaves its rules.
   if (kind === 'ha-rule') return [runSubjectOf(kind, subject), 'guest/%']
+  // Sharing a guest may add a user and a role.
+  if (kind === 'user' || kind === 'role') return [runSubjectOf(kind, subject), 'cluster/acl %']
   const own = findResource(kind)?.subject?.(subject)
   if (own) return [`${own.kind}/${own.id}`]
   return [runSubjectOf(kind, subject), ...(kind === 'ha' ? [`guest/${subject.replace(/^\w+:/, '')}`] : [])]

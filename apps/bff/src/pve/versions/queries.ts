@@ -151,7 +151,7 @@ function sightOf({
   if (isShared && view.access.seesAll)
     return ({ kind }) => {
       const audit = findResource(kind)?.list?.audit
-      return audit ? may(audit) : seesAccess || !ofAccess.has(kind)
+      return ofAccess.has(kind) ? seesAccess : !audit || may(audit)
     }
   const guests = new Set(view.rows('guests').map(({ id }) => id))
   const storages = new Set(view.rows('storages').map(({ storage }) => storage))

@@ -20,6 +20,8 @@ export type BoardTokens = {
   /** The board as an actor that may start runs there; null if it has no token. */
   actorOf(board: string, at: { cluster: string; address: string }): Promise<Actor | null>
   has(board: string, cluster: string): boolean
+  /** The ID of each token, with the name of its board. */
+  inCluster(cluster: string): Promise<{ identity: string; name: string }[]>
   list(board: StoredBoard): Promise<BoardAccess[]>
   /** Creates the token with an administrator's own permissions. */
   make(board: StoredBoard, cluster: Cluster, admin: PveApi): Promise<CreateBoardTokenReply>
@@ -65,6 +67,11 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
       return access ? { kind: 'token', token: access.token } : null
     },
     has: (board, cluster) => find(board, cluster) !== null,
+    inCluster: async (cluster) =>
+      (await store.list()).flatMap(({ id, name }) => {
+        const access = find(id, cluster)
+        return access ? { identity: access.identity, name } : []
+      }),
     async actorOf(board, { cluster: id, address }) {
       const access = find(board, id)
       const cluster = registry.find(id)

@@ -20,7 +20,9 @@ export function EntryField({ about, ...props }: Props) {
   const cluster = useClusterId()
   const { field, frame, onChange } = props
   const kinds = field.of.flatMap((name) => resourceKinds.filter((kind) => kind === name))
-  const lists = useQueries({ queries: kinds.map((kind) => resourceQuery(cluster, kind, field.scope?.(about))) })
+  const lists = useQueries({
+    queries: kinds.map((kind) => ({ ...resourceQuery(cluster, kind, field.scope?.(about)), staleTime: 0 })),
+  })
   const listed = kinds.flatMap((kind, index) =>
     (lists[index]?.data?.rows ?? []).flatMap((row) => {
       const value = field.toValue ? field.toValue(row, kind, about) : row.id

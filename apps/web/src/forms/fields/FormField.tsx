@@ -6,6 +6,7 @@ import {
 } from '@steward/runbooks/forms'
 import { type ReactNode, useCallback } from 'react'
 import { type Control, useController } from 'react-hook-form'
+import { AclPathField } from '../../access/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { TextAreaField, StatusLabel, TextField } from '../../ui/index.ts'
@@ -115,7 +116,7 @@ const isWritten = ({ kind, current, standard, suggest }: FormFieldOf) =>
   current === undefined &&
   suggest === undefined &&
   !standard &&
-  ['text', 'name', 'address', 'keys', 'secret', 'tags', 'vmid', 'number'].includes(kind)
+  ['text', 'name', 'address', 'keys', 'secret', 'tags', 'vmid', 'number', 'date'].includes(kind)
 
 function Optional({ children }: { children: ReactNode }) {
   const t = useT()
@@ -199,6 +200,10 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       return <ChoiceField {...choosing} options={nodeOptions(field, about, t)} />
     case 'storage':
       return <ChoiceField {...choosing} takesFirst options={storageOptions(field, about, t)} />
+    case 'date':
+      return <TextField {...written} placeholder="YYYY-MM-DD" autoComplete="off" />
+    case 'acl-path':
+      return <AclPathField {...frame} value={written.value} onChange={onChange} />
     case 'entry':
     case 'entries':
       return <EntryField {...choosing} field={field} about={about} />

@@ -35,6 +35,7 @@ import { storageSetup } from './pages/storage-setup.ts'
 import { system } from './pages/system.ts'
 import { templates } from './pages/templates.ts'
 import { updates } from './pages/updates.ts'
+import { users } from './pages/users.ts'
 import { webPage } from './pages/web-page.ts'
 import { yaml } from './pages/yaml.ts'
 
@@ -69,6 +70,7 @@ export const pages = {
   templates,
   health,
   updates,
+  users,
   notifications,
   backups,
   boards,

@@ -6,11 +6,15 @@ import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
 import { HealthTab } from '../health/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
+import { UsersPage } from '../users/index.ts'
 import { HaTab } from './HaTab.tsx'
 import { OptionsSection } from './OptionsSection.tsx'
 import { VersionsSection } from './VersionsSection.tsx'
 
-export const ClusterPage = () => <Page tab={useTab(clusterTabs)} />
+export function ClusterPage() {
+  const tab = useTab(clusterTabs)
+  return tab === 'users' ? <UsersPage /> : <Page tab={tab} />
+}
 export const HealthPage = () => <Page tab="health" />
 
 function Page({ tab }: { tab: ClusterTab }) {

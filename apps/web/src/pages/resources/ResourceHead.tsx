@@ -1,14 +1,16 @@
 import { resourceCatalog, type ResourceKind, type TranslatableMessage } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
 import { resourceLabel, resourceNoun, resourceQuery, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { PageHead, WithRunStrings } from '../../ui/index.ts'
+import { firstPage, pageQueryOf } from './list-page.ts'
 
-export function ResourceHead({ kind, page }: { kind: ResourceKind; page: string }) {
+export function ResourceHead({ kind, page, aside }: { kind: ResourceKind; page: string; aside?: ReactNode }) {
   const t = useT()
-  const { data } = useQuery(resourceQuery(useClusterId(), kind))
-  const total = data?.rows.length ?? 0
+  const { data } = useQuery(resourceQuery(useClusterId(), kind, undefined, pageQueryOf(kind, firstPage)))
+  const total = data?.total ?? data?.rows.length ?? 0
   const failed = data?.rows.filter(({ state }) => state?.mark === 'critical').length ?? 0
   const counts = { total, failed, noun: resourceNoun(t, kind, total) }
   const key = total === 0 ? 'none' : failed > 0 ? 'failed' : 'total'
@@ -23,6 +25,7 @@ export function ResourceHead({ kind, page }: { kind: ResourceKind; page: string 
       <PageHead
         title={resourceLabel(t, kind, 0)}
         lead={lead}
+        aside={aside}
         size={resourceCatalog[kind].list?.page.startsWith('cluster/') ? 'headline' : 'title'}
       >
         {data?.headline ? (

@@ -1,6 +1,6 @@
 import { resourceCatalog, type ResourceKind, type ResourceRows } from '@steward/contracts'
-import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
 import { toApiError, useNow } from '../../api/index.ts'
 import {
   clusterAuditPermission,
@@ -19,56 +19,82 @@ import { useT } from '../../messages/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
 import { Disclosure, Loading, SearchBox, sortRows, WithRunStrings } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
+import { firstPage, pageQueryOf, type ListPage } from './list-page.ts'
 import { Row } from './Row.tsx'
 
 const maxUnfilteredRows = 15
+const typingMs = 250
 
 /** All editable lists of a tab. */
 export const ResourceLists = ({ page }: { page: string }) => (
   <WithRunStrings fallback={<Loading />}>
-    {resourcesOn(page).map((kind) => (
-      <ResourceList key={kind} kind={kind} />
-    ))}
+    {resourcesOn(page).map((kind) =>
+      resourceCatalog[kind].list?.isFolded ? (
+        <FoldedList key={kind} kind={kind} />
+      ) : (
+        <ResourceList key={kind} kind={kind} />
+      ),
+    )}
   </WithRunStrings>
 )
 
+const FoldedList = ({ kind }: Props) => (
+  <div className="border-t border-line py-2">
+    <Disclosure summary={<b className="font-semibold">{resourceLabel(useT(), kind, 0)}</b>}>
+      <ResourceList kind={kind} />
+    </Disclosure>
+  </div>
+)
+
+type Paging = { page: ListPage; onPage: (page: ListPage) => void }
 type Props = { kind: ResourceKind; scope?: string | undefined }
 
 /** Needs the run strings. `scope` is also passed to the form for a new entry. */
 export function ResourceList({ kind, scope }: Props) {
+  const [page, setPage] = useState(firstPage)
+  const [requested, setRequested] = useState(page)
+  useEffect(() => {
+    const timer = setTimeout(setRequested, typingMs, page)
+    return () => clearTimeout(timer)
+  }, [page])
   const query = useQuery({
-    ...resourceQuery(useClusterId(), kind, scope),
+    ...resourceQuery(useClusterId(), kind, scope, pageQueryOf(kind, requested)),
+    ...(resourceCatalog[kind].list?.isPaged && { placeholderData: keepPreviousData }),
     refetchInterval: 30_000,
     refetchOnMount: 'always',
     select: (data) => ({ data }),
   })
-  useAfterChanges([kind], () => void query.refetch())
+  // The lists of a tab describe each other: a new permission changes the row of its user.
+  useAfterChanges(resourcesOn(resourceCatalog[kind].list?.page ?? ''), () => void query.refetch())
   if (query.data?.data.absent) return null
   return (
     <PveQueryBoundary query={query} right={resourceCatalog[kind].list?.audit ?? clusterAuditPermission}>
       {(list) => (
         <>
           {query.error && <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />}
-          <Rows kind={kind} scope={scope} list={list} />
+          <Rows kind={kind} scope={scope} list={list} page={page} onPage={setPage} />
         </>
       )}
     </PveQueryBoundary>
   )
 }
 
-function Rows({ kind, scope, list: { rows, rules, unavailable, addLabel } }: Props & { list: ResourceRows }) {
+function Rows({ kind, scope, list, page, onPage }: Props & Paging & { list: ResourceRows }) {
   const t = useT()
   const now = useNow()
   const editor = useOpenEditor()
-  const [filter, setFilter] = useState('')
+  const { rows, rules, unavailable, addLabel, total } = list
+  const { filter } = page
+  const isFolded = resourceCatalog[kind].list?.isFolded
   const create = [...useOfferedRunbooks()].find((id) => id === `${kind}-create`)
   const problems = useFindings().rows.filter(
     (row) => rules.includes(row.rule) && findingDisplayState(row, now) === 'open',
   )
   const [label, plural] = [resourceLabel(t, kind, 0), { noun: resourceNoun(t, kind, 0) }]
   const add = addLabel ? translateRunMessage(t, addLabel) : t('resources:add', { noun: resourceNoun(t, kind) })
-  const shown = sortRows(rows, ({ id }) => id, false).filter(({ id, name, note }) =>
-    `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
+  const shown = sortRows(rows, ({ id }) => id, false).filter(
+    ({ id, name, note }) =>
+      total !== undefined || `${id} ${name} ${note ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
   )
   const own = shown.filter(({ isOwn }) => isOwn)
   const ownLabel = t('resources:own', { total: own.length })
@@ -84,13 +110,17 @@ function Rows({ kind, scope, list: { rows, rules, unavailable, addLabel } }: Pro
     <section aria-label={label} className="grid grid-cols-1 pt-3 pb-7 text-sm">
       <ObjectProblems rows={problems} />
       <div className="flex min-h-9 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line-2 pb-1">
-        <h2 className="me-auto font-semibold">{label}</h2>
-        {(rows.length > maxUnfilteredRows || filter !== '') && (
+        {isFolded ? (
+          <p className="me-auto text-ink-3">{translateRunMessage(t, list.purpose)}</p>
+        ) : (
+          <h2 className="me-auto font-semibold">{label}</h2>
+        )}
+        {(rows.length > maxUnfilteredRows || page !== firstPage) && (
           <SearchBox
             placeholder={t('resources:filter', plural)}
             label={t('resources:filter', plural)}
             searchText={filter}
-            onSearch={setFilter}
+            onSearch={(text) => onPage({ ...firstPage, filter: text })}
           />
         )}
         {create && !unavailable && (
@@ -109,7 +139,7 @@ function Rows({ kind, scope, list: { rows, rules, unavailable, addLabel } }: Pro
       )}
       {shown.length === 0 ? (
         <p className="py-3 text-ink-2">
-          {rows.length > 0
+          {filter !== ''
             ? t('resources:noMatch')
             : unavailable
               ? translateRunMessage(t, unavailable)
@@ -120,6 +150,15 @@ function Rows({ kind, scope, list: { rows, rules, unavailable, addLabel } }: Pro
           shown.filter(({ isOwn }) => !isOwn),
           label,
         )
+      )}
+      {total !== undefined && total > rows.length && (
+        <button
+          type="button"
+          className="tap cursor-pointer justify-self-start py-2 link-action"
+          onClick={() => onPage({ filter, limit: rows.length + 100 })}
+        >
+          {t('resources:showMore', { shown: rows.length, total })}
+        </button>
       )}
       {own.length > 0 && <Disclosure summary={ownLabel}>{listOf(own, ownLabel)}</Disclosure>}
     </section>

@@ -5,7 +5,7 @@ import { lazy, Suspense } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { ForceStop, isRunFinished } from '../../runs/index.ts'
+import { ForceStop, hasSignInDetails, isRunFinished } from '../../runs/index.ts'
 import { Loading, PageHead, WithRuleStrings, WithRunStrings } from '../../ui/index.ts'
 import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
 import { PausedRunNotice } from './PausedRunNotice.tsx'
@@ -14,6 +14,7 @@ import { useNextRuns } from './result/next-runs.ts'
 import { ResultActions } from './result/ResultActions.tsx'
 import { ResultFooter } from './result/ResultFooter.tsx'
 import { ResultGuestTable } from './result/ResultGuestTable.tsx'
+import { SignInDetails } from './result/SignInDetails.tsx'
 import { SuccessDetails } from './result/SuccessDetails.tsx'
 import { useResultGuests } from './result/use-result-guests.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
@@ -89,6 +90,7 @@ function Shown({ run }: { run: RunReply }) {
       {run.guests && <RunGuests guests={run.guests} />}
       {!isFinished && <RunDecisionPanel run={run} />}
       <div className="border-t-2 border-ink pt-2 empty:hidden">
+        {hasSignInDetails(run) && <SignInDetails run={run} />}
         {!run.guests && <ResultGuestTable guests={guests} />}
         {isComplete && (
           <WithRuleStrings rows={2}>

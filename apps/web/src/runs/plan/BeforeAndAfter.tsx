@@ -21,12 +21,13 @@ export function PlanComparison({ plan: { comparison } }: { plan: RunPlan }) {
 /** The middle column of an open row. A narrow screen only shows what changes. */
 export function BeforeAndAfter({ changes, heading = 'setting' }: Props) {
   const t = useT()
+  const areValuesShort = changes.every(({ before, after }) => Math.max(before.length, after.length) <= 4)
   return (
     <table className="w-full table-fixed text-sm wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
       <thead className="text-xs text-ink-3">
         <tr>
           {([heading, 'before', 'after'] as const).map((key) => (
-            <th key={key} scope="col">
+            <th key={key} scope="col" className={cx(areValuesShort && key !== heading && 'w-14')}>
               {t(`resources:${key}`)}
             </th>
           ))}

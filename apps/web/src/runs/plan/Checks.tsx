@@ -66,9 +66,18 @@ function Check({ line }: { line: CheckLine }) {
 
 const acts = new Map<
   string,
-  'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice' | 'change-address' | 'discard-network' | 'eject'
+  | 'rescue'
+  | 'stop'
+  | 'put-back'
+  | 'restore-beside'
+  | 'remove-qdevice'
+  | 'change-address'
+  | 'discard-network'
+  | 'eject'
+  | 'disable-user'
 >([
   ['guest-restore', 'restore-beside'],
+  ['user-edit', 'disable-user'],
   ['guest-fix', 'eject'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],

@@ -165,8 +165,7 @@ export const guidesCluster = {
   'grant-reading.steps':
     'In PVE: Datacenter, Permissions. Add the role PVEAuditor for Steward’s user on path / with Propagate.\nFor an API token with privilege separation, also add an API token permission.\nCheck the permissions:\n$ pveum acl list',
   'clean-users.title': 'Disable or remove the user',
-  'clean-users.steps':
-    'In PVE: Datacenter, Permissions, Users. Disable or remove the user, or set a new expiry date.\n$ pveum user list',
+  'clean-users.steps': 'Open Cluster, Users. Disable or remove the user, or set a new expiry date.\n$ pveum user list',
   'look-at-task.title': 'Check the task log',
   'look-at-task.steps':
     'Open the task and check the last lines of its log.\nIf the log is still growing, let the task finish. If not, check what it waits for, such as a storage, a lock or a guest.\nDo not stop a migration, disk move or restore while it is running. Most other tasks can be stopped safely.',

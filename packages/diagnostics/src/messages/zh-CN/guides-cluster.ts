@@ -165,7 +165,7 @@ export const guidesCluster = translationOf<typeof english>()({
   'grant-reading.steps':
     '在 PVE 中：数据中心 → 权限。为 Steward 的用户在路径 / 上添加 PVEAuditor 角色，并勾选“传播”。\n对于启用特权分离的 API 令牌，还需添加 API 令牌权限。\n检查权限：\n$ pveum acl list',
   'clean-users.title': '禁用或删除用户',
-  'clean-users.steps': '在 PVE 中：数据中心 → 权限 → 用户。禁用或删除该用户，或设置新的过期日期。\n$ pveum user list',
+  'clean-users.steps': '打开集群 → 用户。禁用或删除该用户，或设置新的过期日期。\n$ pveum user list',
   'look-at-task.title': '检查任务日志',
   'look-at-task.steps':
     '打开任务，检查日志的最后几行。\n如果日志仍在增加，请等待任务完成。否则检查它在等待什么，例如存储、锁或客户机。\n不要停止正在进行的迁移、移动磁盘或还原。其他任务大多可以安全停止。',

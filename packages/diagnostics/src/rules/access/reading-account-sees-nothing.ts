@@ -1,4 +1,4 @@
-import { page } from '@steward/causes/repairs'
+import { page, plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -10,7 +10,10 @@ export const readingAccountSeesNothing = defineRule({
   needs: ['nodes', 'guests', 'storages'],
   lasting: false,
   fix: 'grant-reading',
-  repairs: [page(['Check permissions', '查看权限'], 'permissions')],
+  repairs: [
+    plan(['Give read access', '授予读取权限'], 'reading-access', () => ({})),
+    page(['Check permissions', '查看权限'], 'permissions'),
+  ],
   check: ({ nodes, guests, storages }) => {
     if (nodes.value.length === 0 || guests.value.length > 0 || storages.value.length > 0) return []
     return [

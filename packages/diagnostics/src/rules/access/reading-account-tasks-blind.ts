@@ -1,4 +1,4 @@
-import { page } from '@steward/causes/repairs'
+import { page, plan } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { onlineNodesOf } from '../../helpers/nodes.ts'
@@ -15,7 +15,10 @@ export const readingAccountTasksBlind = defineRule({
   needs: ['nodes', 'tasks'],
   confirmSec: 60,
   fix: 'grant-reading',
-  repairs: [page(['Check permissions', '查看权限'], 'permissions')],
+  repairs: [
+    plan(['Give read access', '授予读取权限'], 'reading-access', () => ({})),
+    page(['Check permissions', '查看权限'], 'permissions'),
+  ],
   check: ({ nodes, tasks }) => {
     const blind = onlineNodesOf(nodes).filter((node) => node.unknown === 'no-right')
     if (blind.length === 0) return []

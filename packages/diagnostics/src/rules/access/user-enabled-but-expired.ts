@@ -1,3 +1,4 @@
+import { page, plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -8,7 +9,10 @@ export const userEnabledButExpired = defineRule({
   offIn: ['home'],
   needs: ['users'],
   fix: 'clean-users',
-  repairs: { manual: 'users are edited in PVE' },
+  repairs: [
+    plan(['Disable user', '禁用用户'], 'user-edit', (context) => ({ userid: valueOf(context, 'user'), enable: false })),
+    page(['Show users', '查看用户'], 'cluster/users'),
+  ],
   check: ({ users }, { now }) =>
     users.value.flatMap((user) => {
       const expire = user.expire ?? 0

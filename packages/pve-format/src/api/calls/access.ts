@@ -20,7 +20,7 @@ export const accessCalls = {
   openIdLogin: post('/access/openid/login', TicketReply, {
     params: { code: 'secret', state: 'secret', 'redirect-url': 'string' },
   }),
-  users: get('/access/users', Users, { params: { enabled: 'boolean?' } }),
+  users: get('/access/users', Users, { params: { enabled: 'boolean?', full: 'boolean?' } }),
   userCreate: post('/access/users', ignoredReply, {
     params: { userid: 'string', comment: 'string?', enable: 'boolean?', expire: 'integer?', password: 'secret?' },
   }),

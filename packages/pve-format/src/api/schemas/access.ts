@@ -31,6 +31,18 @@ export const Users = tolerantList(
     email: optionalKey(text),
     firstname: optionalKey(text),
     lastname: optionalKey(text),
+    /** These two only come with the parameter `full`. */
+    groups: optionalKey(text),
+    tokens: optionalKey(
+      z.array(
+        z.object({
+          tokenid: text,
+          comment: optionalKey(text),
+          expire: optionalKey(numeric),
+          privsep: optionalKey(flag),
+        }),
+      ),
+    ),
     'realm-type': optionalKey(text),
     'tfa-locked-until': optionalKey(numeric),
     'totp-locked': optionalKey(flag),

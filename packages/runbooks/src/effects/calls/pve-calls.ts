@@ -163,6 +163,11 @@ export const callEffects = {
 
   'POST /access/roles': withoutEffects('grants nothing by itself'),
   'DELETE /access/roles/{roleid}': withoutEffects('changes only who has access'),
+  'PUT /access/password': withoutEffects('changes only who has access'),
+  'PUT /access/users/{userid}/unlock-tfa': withoutEffects('changes only who has access'),
+  'POST /access/users/{userid}/token/{tokenid}': withoutEffects('changes only who has access'),
+  'PUT /access/users/{userid}/token/{tokenid}': withoutEffects('changes only who has access'),
+  'DELETE /access/users/{userid}/token/{tokenid}': withoutEffects('changes only who has access'),
   'PUT /access/acl': withoutEffects('changes only who has access'),
   'PUT /pools': withoutEffects('changes only who has access'),
   'POST /cluster/notifications/endpoints/webhook': notifications,

@@ -38,7 +38,7 @@ export const resources = {
   'pool.edit': 'Edit pool',
   'pool.name': 'Name',
   'pool.name-rule': 'Use letters, digits and . _ -, with / between up to three levels, such as lab/web',
-  'pool.purpose': 'A pool groups guests and storages for permissions. A guest’s pool is set in its options.',
+  'pool.purpose': 'A pool groups guests and storages for permissions, backup jobs and schedules',
   'pool.guests': '{{count}} guests',
   'pool.guests_one': '{{count}} guest',
   'pool.no-guests': 'No guests',

@@ -53,7 +53,6 @@ export const revert = {
   'put-back.ha-costs': 'HA keeps the guest in the request state {{state}}',
   'put-back.ha-stops': 'HA shuts the guest down, and keeps it off',
   'put-back.acl-costs': 'The permissions apply at once, also to users who are signed in',
-  'put-back.acl-own': 'You, or Steward’s API token, may lose permissions through {{names}}',
   'put-back.dropped':
     'Removed from the configuration and not listed as unused. The data stays on the storage: {{volumes}}',
 } as const

@@ -39,7 +39,7 @@ export const resources = translationOf<typeof english>()({
   'pool.edit': '编辑资源池',
   'pool.name': '名称',
   'pool.name-rule': '请使用字母、数字和 . _ -，最多三级，以 / 分隔，例如 lab/web',
-  'pool.purpose': '资源池将客户机和存储分组，以便授权。客户机的资源池在其选项中设置。',
+  'pool.purpose': '资源池将客户机和存储分组，用于权限、备份作业和计划任务',
   'pool.guests': '{{count}} 台客户机',
   'pool.no-guests': '没有客户机',
   'pool.storages': '存储：{{names}}',

@@ -53,6 +53,5 @@ export const revert = translationOf<typeof english>()({
   'put-back.ha-costs': 'HA 会使客户机保持请求状态 {{state}}',
   'put-back.ha-stops': 'HA 会关闭客户机，并使其保持关机',
   'put-back.acl-costs': '权限立即生效，对已登录的用户也是如此',
-  'put-back.acl-own': '你或 Steward 的 API 令牌可能因 {{names}} 失去权限',
   'put-back.dropped': '将从配置中移除，且不会列为未使用的磁盘。数据仍保留在存储上：{{volumes}}',
 })

@@ -27,9 +27,11 @@ import type { SshAccessService } from '../../channel/service.ts'
 import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { mayTestSend } from '../../restore-tests/allowed-calls.ts'
 import { mayUseSshOn } from '../../../users/access/actor.ts'
+import type { DependentsOf } from '../access-dependents.ts'
 import { recountBatchResult } from '../batch/batch-end.ts'
 import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
+import type { NewSecrets } from '../new-secrets.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { reusingConfigs } from '../reader/guest/reused-configs.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
@@ -52,6 +54,8 @@ export type PortDeps = {
   outside: ExternalClient
   saveScreenshot: RestoreTestStore['saveScreenshot']
   guestUpdatesOf: GuestUpdateSourcesOf
+  dependentsOf: DependentsOf
+  newSecrets: NewSecrets
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
@@ -213,6 +217,7 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
     shell: shellReads({ channel, cluster: record.cluster, user: record.user, actor: record.actor }),
     saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
     guestUpdates: deps.guestUpdatesOf(cluster, record),
+    dependents: () => deps.dependentsOf(cluster, record.user),
     promised: () => store.heldGuests(record.cluster),
     hide: secrets.hide,
     onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),
@@ -242,7 +247,7 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
   if (act.kind === 'person') return { kind: 'by-hand' }
   const api = await ways.forWriting(act)
   await wire.call(run, callText(act))
-  const { status, ...sent } = await sendCall(api, act, taken.secrets)
+  const { status, ...sent } = await sendCall(api, act, taken.secrets, (text) => deps.newSecrets.keep(run, text))
   const guest = /^\S+ \S*?\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(callText(act))?.[1]
   if (guest !== undefined) cluster.noteWritten(guest)
   await wire.answer(run, status, responseText(sent))

@@ -43,7 +43,7 @@ export async function refreshAfterRun(
   if (run.runbook === 'cluster-create' && run.state === 'succeeded' && name !== undefined && isUnnamed)
     await service.update(id, { name }, run)
   // A reading that PVE has refused is otherwise not tried again for half an hour.
-  if (run.runbook === 'journal-access') cluster.wake()
+  if (run.runbook === 'journal-access' || run.runbook === 'reading-access') cluster.wake()
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)

@@ -41,6 +41,8 @@ export type ExecutorDeps = {
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
   saveScreenshot: PortDeps['saveScreenshot']
+  dependentsOf: PortDeps['dependentsOf']
+  newSecrets: PortDeps['newSecrets']
   guestUpdatesOf: PortDeps['guestUpdatesOf']
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']

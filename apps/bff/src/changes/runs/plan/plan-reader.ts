@@ -7,6 +7,7 @@ import type { Clock } from '../../../runtime/clock.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { ownerAccessOf, type Actor } from '../../../users/access/actor.ts'
+import type { DependentsOf } from '../access-dependents.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
@@ -24,6 +25,7 @@ export type PlanReaderDeps = {
   channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
   outside: ExternalClient
   trustFor: PveReader['trustFor']
+  dependentsOf: DependentsOf
   guestUpdatesOf: GuestUpdateSourcesOf
 }
 
@@ -71,6 +73,7 @@ export async function createPlanReader(
     ownerAccess: ownerAccessOf(actor),
     shared,
     savedWith,
+    dependents: () => deps.dependentsOf(cluster, user),
     changesOf,
     guestUpdates,
   })

@@ -39,6 +39,7 @@ export function createPveReader({
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
+  dependents = () => Promise.resolve([]),
   changesOf = () => Promise.resolve([]),
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
   guestUpdates = noGuestUpdates,
@@ -69,6 +70,11 @@ export function createPveReader({
   const clusterReads = clusterReader(context, { entry, vmids, savedWith, changesOf })
 
   const groups = {
+    access: {
+      dependents,
+      guests: async () =>
+        [...clusterState().guests.values()].flatMap((guest) => clusterView().view.access.row.guests(guest) ?? []),
+    },
     backup: backupReader(context),
     cluster: clusterReads,
     safety: safetyReader(context, clusterReads, ownerAccess),

@@ -54,6 +54,7 @@ export type ReaderDeps = {
   /** Stores the screenshot of a restore test. */
   saveScreenshot?: (mark: string, png: Buffer) => Promise<void>
   guestUpdates?: GuestUpdateSources
+  dependents?: PveReader['access']['dependents']
   savedWith?: PveReader['cluster']['savedWith']
   changesOf?: PveReader['cluster']['changesOf']
 }

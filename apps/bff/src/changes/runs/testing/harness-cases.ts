@@ -1,4 +1,5 @@
 import { resources, toEdits, withEdits, type Resource } from '@steward/runbooks'
+import { accessCases } from './harness-cases/access.ts'
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
 import { guestUpdateCases } from './harness-cases/guest-updates.ts'
@@ -16,6 +17,7 @@ import type { HarnessCase } from './harness-rig.ts'
 /** At least one world for each runbook in which it can be carried out, and more if its steps differ. */
 export const cases: readonly HarnessCase[] = [
   ...resources.flatMap(casesOf),
+  ...accessCases,
   ...guestCases,
   ...hardwareCases,
   ...settingCases,

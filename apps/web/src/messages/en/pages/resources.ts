@@ -4,6 +4,7 @@ export const resources = {
   total: '{{total}} {{noun}}',
   failed: '{{failed}} of {{total}} {{noun}} failed',
   filter: 'Filter {{noun}}',
+  showMore: 'Show more ({{shown}} of {{total}})',
   noMatch: 'Nothing matches the filter',
   ago: '{{age}} ago',
   succeeded: 'last success {{age}} ago',

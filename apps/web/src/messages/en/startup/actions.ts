@@ -18,6 +18,8 @@ export const actions = {
   snapshot: 'Take snapshot',
   'save-point': 'Create save point',
   backup: 'Backup now',
+  'disable-user': 'Disable instead',
+  share: 'Share',
   clone: 'Clone',
   config: 'Edit',
   yaml: 'As YAML',

@@ -117,6 +117,7 @@ export const shell = {
   'tab-quorum': 'Quorum',
   'tab-health': 'Health',
   'tab-ha': 'HA',
+  'tab-users': 'Users',
   'tab-pools': 'Pools',
   'tab-jobs': 'Guests and jobs',
   'tab-removed': 'Removed guests',

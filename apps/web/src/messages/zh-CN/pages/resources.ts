@@ -7,6 +7,7 @@ export const resources = translationOf<typeof english>()({
   total: '{{total}} 个{{noun}}',
   failed: '{{total}} 个{{noun}}中有 {{failed}} 个失败',
   filter: '筛选{{noun}}',
+  showMore: '显示更多（{{shown}}/{{total}}）',
   noMatch: '没有符合筛选条件的条目',
   ago: '{{age}}前',
   succeeded: '上次成功于 {{age}}前',

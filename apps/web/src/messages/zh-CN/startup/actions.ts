@@ -20,6 +20,8 @@ export const actions = translationOf<typeof english>()({
   snapshot: '创建快照',
   'save-point': '创建还原点',
   backup: '立即备份',
+  'disable-user': '改为禁用',
+  share: '共享',
   clone: '克隆',
   config: '编辑',
   yaml: '以 YAML 显示',

@@ -301,6 +301,8 @@ function choose(field: FormField, draw: SeededRandom, { world, about }: Choosing
       return chooseText(field, draw)
     case 'boot-order':
       return draw.one(parseDisks(about.config ?? {}).filter(isDataDisk)).key
+    case 'date':
+    case 'acl-path':
     case 'entry':
     case 'entries':
     case 'listed-template':

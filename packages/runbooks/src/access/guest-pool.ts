@@ -1,13 +1,13 @@
 import * as z from 'zod'
-import { pveAct, type PveAct } from '../acts.ts'
 import { readEnabledJobs } from '../backup-job/resource.ts'
 import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { Review } from '../resource/review.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
+import { moveStep, reviewMoves } from './pool-moves.ts'
 
 const Input = z.object({
   vmid: guestField(),
@@ -17,6 +17,7 @@ const Input = z.object({
 type Readings = GuestReadings & {
   from: string | null
   isKnown: boolean
+  review?: Review
   /** Backup jobs that include the guest only through the pool that it leaves. */
   jobs: readonly string[]
 }
@@ -33,6 +34,7 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
     return {
       ...readings,
       from,
+      ...(readings.guest && { review: await reviewMoves([{ member: vmid, from, to: pool ?? null }], pve) }),
       isKnown: pool === undefined || (await pve.cluster.pools()).includes(pool),
       jobs: jobs.flatMap(({ id, settings }) => (settings['pool'] === from ? [id] : [])),
     }
@@ -48,33 +50,11 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
       quorateCheck(readings),
       !readings.isKnown && block('pool', say('setting.pool-missing', { pool: pool ?? '' })),
       readings.from === pool && ok('same', say('config.same')),
+      readings.review?.checks,
       readings.jobs.length > 0 && warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') })),
     ),
-  steps({ vmid, pool: to = null }, { from }) {
-    const isIn = (pool: string | null) => async (pve: PveReader) =>
-      (await pve.guest.pool(vmid)) === pool ? null : say('config.not-so', { keys: 'pool' })
-    return [
-      {
-        id: 'pool',
-        title: say('setting.pool-step'),
-        act: moveAct(vmid, from, to),
-        change: [{ what: 'pool', from, to }],
-        isAlreadyDone: async (pve) => (await pve.guest.pool(vmid)) === to,
-        guard: async (pve) => ((await pve.guest.pool(vmid)) === from ? null : say('config.changed')),
-        verify: isIn(to),
-        undo: {
-          says: say('config.undo'),
-          act: () => moveAct(vmid, to, from),
-          verify: isIn(from),
-          overwrites: {
-            now: async (pve) => ({ pool: await pve.guest.pool(vmid) }),
-            wrote: { pool: to },
-            back: () => ({ pool: from }),
-          },
-        },
-      },
-    ]
-  },
+  compare: (_, { review }) => review?.comparison ?? [],
+  steps: ({ vmid, pool: to = null }, { from, review }) => [moveStep({ member: vmid, from, to }, review)],
   impact: () => ({ ...noImpact, says: say('setting.pool-costs') }),
   // pve-manager: PVE/API2/Pool.pm, update_pool
   permissions: [
@@ -87,13 +67,3 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
     ],
   ],
 })
-
-function moveAct(vmid: number, from: string | null, to: string | null): PveAct | null {
-  const poolid = to ?? from
-  if (poolid === null) return null
-  const flag = to === null ? 'delete' : from === null ? null : 'allow-move'
-  return pveAct('PUT /pools', {
-    parameters: { poolid, vms: String(vmid), ...(flag && { [flag]: true }) },
-    shell: ['pveum', 'pool', 'modify', poolid, '--vms', String(vmid), ...(flag ? [`--${flag}`, '1'] : [])],
-  })
-}

@@ -1,0 +1,73 @@
+import type { ScheduleAction } from '@steward/contracts'
+import type { AccessDependent } from '@steward/runbooks'
+import type { Schedule } from '../../data/store/tables/schedules.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
+import type { BoardTokens } from '../../users/boards/tokens.ts'
+import type { RestoreTestToken } from '../restore-tests/token.ts'
+import { targetOf } from '../schedules/guests.ts'
+
+export type DependentsOf = (cluster: Cluster, user: string) => Promise<AccessDependent[]>
+type Deps = { schedules: () => readonly Schedule[]; boardTokens: () => BoardTokens; testToken: RestoreTestToken }
+
+/** A message cannot contain another, so these are passed as parameters in both languages. */
+const actionNames: Record<ScheduleAction['kind'], readonly [en: string, zh: string]> = {
+  start: ['Start', '启动'],
+  shutdown: ['Shutdown', '关机'],
+  reboot: ['Reboot', '重启'],
+  snapshot: ['Snapshot', '快照'],
+  'restore-test': ['Restore test', '还原测试'],
+  'node-updates': ['Update', '更新'],
+  'guest-updates': ['Update', '更新'],
+  'guest-update-check': ['Update check', '检查更新'],
+}
+
+function toDependent(
+  { id, run, user: holder, recurring }: Schedule,
+  cluster: Cluster,
+  showsNames: boolean,
+): AccessDependent {
+  if (!recurring) return { kind: 'change', id: String(id), holder, params: { name: `R-${run}` } }
+  const { action } = recurring.definition
+  const [en, zh] = actionNames[action.kind]
+  const name = showsNames
+    ? targetOf(action, (vmid) => cluster.anyPoller()?.clusterState().guests.get(vmid)?.name ?? null)
+    : `#${id}`
+  return {
+    kind: 'schedule',
+    id: String(id),
+    holder,
+    owner: recurring.owner,
+    ...('guests' in action && 'pool' in action.guests && { pool: action.guests.pool }),
+    params: {
+      action: en,
+      'action.zh-CN': zh,
+      ...(name ? { name } : { name: 'all guests', 'name.zh-CN': '所有客户机' }),
+    },
+  }
+}
+
+/** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
+export const createDependentsOf =
+  ({ schedules, boardTokens, testToken }: Deps): DependentsOf =>
+  async (cluster, user) => {
+    const { id, token } = cluster.record
+    const isAdmin = hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, '/', 'Sys.Modify')
+    return [
+      ...(token ? [ofToken('reader', token.slice(0, token.lastIndexOf('=')))] : []),
+      ...((await testToken.isSetUp(id)) ? [ofToken('restore-tests', await testToken.idOf())] : []),
+      ...(await boardTokens().inCluster(id)).map(({ identity, name }) =>
+        ofToken('board', identity, isAdmin ? name : identity),
+      ),
+      ...schedules().flatMap((schedule) =>
+        schedule.cluster === id ? toDependent(schedule, cluster, isAdmin || schedule.recurring?.owner === user) : [],
+      ),
+    ]
+  }
+
+const ofToken = (kind: AccessDependent['kind'], holder: string, name = holder): AccessDependent => ({
+  kind,
+  id: holder,
+  holder,
+  params: { name },
+})

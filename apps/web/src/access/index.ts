@@ -1,0 +1,1 @@
+export { AclPathField } from './AclPathField.tsx'

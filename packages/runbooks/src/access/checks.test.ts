@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest'
+import { noGuest, noQuorum } from '../testing/rows.ts'
+import { now } from '../testing/samples.ts'
+import { testWarnings } from '../testing/step-tables.ts'
+import { planIn, plannedCalls, testChecks } from '../testing/tables.ts'
+import { inPool, office, withAcl, withRoles, withUsers } from './testing/situation.ts'
+
+const [mia, sam, password] = ['mia@pve', 'sam@pve', 'correct horse']
+const day = 86_400
+
+testChecks('user-create', office({ userid: sam, password }), [
+  ['the realm does not exist', { input: { userid: 'sam@example.org', password: undefined } }, 'access.no-realm'],
+  ['it would set a Linux password', { input: { userid: 'sam@pam' } }, 'access.foreign-password'],
+  ['a group does not exist', { input: { groups: ['staff'] } }, 'access.unknown'],
+])
+testChecks('user-remove', office({ userid: mia }), [
+  ['it is root', { input: { userid: 'root@pam' } }, 'access.built-in'],
+])
+testChecks('user-password', office({ userid: mia, password, ownPassword: password }), [
+  noQuorum,
+  ['a token asks', { user: 'lena@pve!full' }, 'access.password-by-token'],
+  [
+    'a directory has the password',
+    { ...withUsers({ 'sam@ldap': {} }), input: { userid: 'sam@ldap' } },
+    'access.foreign-password',
+  ],
+  ['it is the Linux account of another', { input: { userid: 'root@pam' } }, 'access.pam-by-root'],
+  ['the user’s own password is missing', { input: { ownPassword: undefined } }, 'access.own-password-needed'],
+  ['root gives no password', { user: 'root@pam', input: { ownPassword: undefined } }, null],
+])
+testChecks('api-token-regenerate', office({ id: 'mia@pve!app' }), [
+  ['PVE is too old', { 'GET /version': { release: '8.4' } }, 'access.cannot-regenerate'],
+])
+testChecks('role-edit', { ...office({ roleid: 'Spare', privs: ['VM.Audit'] }), ...withRoles({ Spare: '' }) }, [
+  ['this version lacks a privilege', { input: { privs: ['VM.Monitor'] } }, 'access.unknown'],
+  ['the role is built in', { input: { roleid: 'NoAccess' } }, 'access.built-in'],
+])
+testChecks('role-remove', { ...office({ roleid: 'Spare' }), ...withRoles({ Spare: '' }) }, [
+  ['a permission uses it', withAcl(`${mia} / Spare`), 'resource.in-use'],
+])
+testChecks('pool-members', office({ poolid: 'family', vms: [101], storage: ['nas'] }), [
+  noQuorum,
+  ['a guest does not exist', { guest: null }, 'access.unknown'],
+])
+testChecks('reading-access', { ...office(), 'cluster.readingToken': 'mia@pve!app' }, [
+  ['Steward has no token', { 'cluster.readingToken': null }, 'access.no-reading-token'],
+  ['a node is hidden on purpose', withAcl(`${mia} /nodes/beech NoAccess`), 'access.why-denied'],
+])
+
+const grant = office({ holder: mia, path: '/vms/101', role: 'PVEVMUser' })
+testChecks('permission-create', grant, [
+  noQuorum,
+  ['it exists', withAcl(`${mia} /vms/101 PVEVMUser`), 'access.permission-taken'],
+  ['it is for root', { input: { holder: 'root@pam' } }, 'access.root-always'],
+  ['the token does not exist', { input: { holder: 'mia@pve!gone' } }, 'access.unknown'],
+])
+testWarnings('permission-create', grant, [
+  ['it replaces a larger role', withAcl('@family /vms PVEVMAdmin'), 'access.replaces'],
+  ['the pool denies access', { ...inPool, ...withAcl('@family /pool/family NoAccess') }, 'access.why-denied'],
+  ['the token’s user has less', { input: { holder: 'mia@pve!app' } }, 'access.user-limits'],
+  ['the token has no privilege separation', { input: { holder: 'lena@pve!full' } }, 'access.not-separated'],
+])
+
+test('a plan says what each holder may do before and after', async () => {
+  const { plan } = await planIn('permission-create', { ...grant, ...withAcl('@family /vms PVEVMAdmin') })
+  expect(plan.comparison).toMatchObject([
+    {
+      label: { params: { name: mia } },
+      before: [{ key: 'access.manage-guest' }],
+      after: [{ key: 'access.files-guest', params: { names: 'web' } }],
+    },
+  ])
+})
+
+test.each([
+  ['user-remove', { userid: mia }, mia],
+  ['user-password', { userid: mia, password, ownPassword: password }, mia],
+  ['api-token-remove', { id: 'mia@pve!app' }, 'app'],
+  ['api-token-regenerate', { id: 'mia@pve!app' }, 'app'],
+] as const)('%s says that it has no undo, and asks for the name', async (id, input, confirm) => {
+  expect((await planIn(id, office(input))).plan).toMatchObject({
+    confirm,
+    impact: { irreversible: true },
+    steps: [{ undo: { possible: false } }],
+  })
+})
+
+test('only a new administrator needs a typed name', async () => {
+  expect((await planIn('user-edit', office({ userid: mia, groups: ['admins'] }))).plan.confirm).toBe(mia)
+  expect((await planIn('permission-create', grant)).plan.confirm).toBeNull()
+})
+
+const withOthers = { ...office({ vmid: 101, user: mia, expire: now + day }), ...withAcl(`${mia} /vms/102 PVEVMUser`) }
+testChecks('guest-share', office({ vmid: 101, userid: sam, password, expire: now + 90 * day }), [
+  noGuest,
+  ['the name is taken', withUsers({ [sam]: {} }), 'share.taken'],
+  ['the role was edited', withRoles({ StewardGuestUser: 'VM.Allocate' }), 'share.role-edited'],
+  ['it has already ended', { input: { expire: now - 1 } }, 'access.past'],
+])
+testChecks('guest-share', withOthers, [
+  ['no schedule can end it', { input: { expire: now + 8 * day } }, 'share.too-long'],
+])
+
+test('sharing replaces an earlier level, and an account for that guest alone expires', async () => {
+  expect(await plannedCalls('guest-share', { ...withOthers, ...withAcl(`${mia} /vms/101 PVEVMAdmin`) })).toEqual([
+    'POST /access/roles roleid=StewardGuestUser privs=VM.Audit,VM.Console,VM.PowerMgmt',
+    `PUT /access/users/mia@pve expire=${now + day}`,
+    'PUT /access/acl path=/vms/101 roles=StewardGuestUser users=mia@pve propagate=0',
+    'PUT /access/acl path=/vms/101 roles=PVEVMAdmin users=mia@pve delete=1',
+  ])
+})

@@ -1,0 +1,77 @@
+import * as z from 'zod'
+import { aclPath, entry, toggle } from '../form/fields.ts'
+import { block, listChecks, say } from '../resource/index.ts'
+import { missingEntryCheck } from '../resource/operations.ts'
+import { defineAccessRunbook } from './define-access-runbook.ts'
+import { holderField, roleField } from './fields.ts'
+import { changeTo, parsePermissionId, permissionId, type AccessConfig } from './model/config.ts'
+import { permissionResource } from './permission.ts'
+
+const permissions = [permissionResource.privilege]
+const subjectOn = ({ path }: { path: string }) => ({ kind: 'cluster', id: `acl ${path}` }) as const
+const propagateLabels = { label: 'access.propagate', help: 'access.propagate-help' } as const
+const Named = z.object({
+  id: entry({ of: ['permission'], pattern: /^[^\s,;]+ \/[\w./-]* [\w.-]+$/, label: 'access.permission', given: true }),
+})
+
+const takenChecks = (config: AccessConfig, id: string) =>
+  listChecks(config.permission.has(id) && block('id', say('access.permission-taken', parsePermissionId(id))))
+const missing = (id: string) => ({ changes: [], checks: [missingEntryCheck(permissionResource, id)] })
+
+const NewPermission = z.object({
+  holder: holderField(),
+  path: aclPath(),
+  role: roleField(),
+  propagate: toggle(propagateLabels).default(true),
+})
+
+export const permissionCreate = defineAccessRunbook<z.infer<typeof NewPermission>>({
+  id: 'permission-create',
+  input: NewPermission,
+  form: { title: 'access.permission-add' },
+  subject: subjectOn,
+  title: ({ holder, path, role }) => say('access.grant', { holder, path, role }),
+  propose: async (input, config) => ({
+    changes: [changeTo(config, 'permission', permissionId(input), { propagate: input.propagate ? '1' : '0' })],
+    checks: takenChecks(config, permissionId(input)),
+  }),
+  permissions,
+})
+
+const Edit = Named.extend({
+  role: roleField({ current: (settings) => settings['role'] ?? '' }).optional(),
+  propagate: toggle({ ...propagateLabels, current: (settings) => settings['propagate'] !== '0' }).optional(),
+})
+
+export const permissionEdit = defineAccessRunbook<z.infer<typeof Edit>>({
+  id: 'permission-edit',
+  input: Edit,
+  form: { title: 'access.permission-edit' },
+  subject: ({ id }) => subjectOn(parsePermissionId(id)),
+  title: ({ id }) => say('access.regrant', parsePermissionId(id)),
+  async propose({ id, role, propagate }, config) {
+    const from = config.permission.get(id)
+    if (!from) return missing(id)
+    const newId = permissionId({ ...parsePermissionId(id), ...(role && { role }) })
+    const grant = changeTo(
+      config,
+      'permission',
+      newId,
+      propagate === undefined ? from : { propagate: propagate ? '1' : '0' },
+    )
+    if (newId === id) return { changes: [grant], checks: [] }
+    return { changes: [grant, changeTo(config, 'permission', id, null)], checks: takenChecks(config, newId) }
+  },
+  permissions,
+})
+
+export const permissionRemove = defineAccessRunbook<z.infer<typeof Named>>({
+  id: 'permission-remove',
+  input: Named.describe('Remove one permission'),
+  subject: ({ id }) => subjectOn(parsePermissionId(id)),
+  title: ({ id }) => say('access.withdraw', parsePermissionId(id)),
+  propose: async ({ id }, config) =>
+    config.permission.has(id) ? { changes: [changeTo(config, 'permission', id, null)], checks: [] } : missing(id),
+  isNeedless: (_, { changes }) => changes.length === 0,
+  permissions,
+})

@@ -1,0 +1,97 @@
+import * as z from 'zod'
+import { pveshAct } from '../acts.ts'
+import { defineRunbook, noImpact } from '../define-runbook.ts'
+import { secret } from '../form/fields.ts'
+import { subjectOfEntry } from '../resource/define-resource.ts'
+import { block, listChecks, ok, readEntry, readResource, say, warn, type EntryReadings } from '../resource/index.ts'
+import { missingEntryCheck } from '../resource/operations.ts'
+import { quorateCheck } from '../shared/quorum.ts'
+import { existingUser, newPassword } from './fields.ts'
+import { isToken, realmOf, rootUser } from './model/config.ts'
+import { readLockedUsers } from './model/read.ts'
+import { modifyPermission, realmPermission, userResource } from './user.ts'
+
+const subject = ({ userid }: { userid: string }) => subjectOfEntry(userResource, userid)
+const userChecks = (readings: EntryReadings) =>
+  listChecks(quorateCheck(readings), !readings.entry && missingEntryCheck(userResource, readings.id))
+
+const PasswordInput = z.object({
+  userid: existingUser(),
+  password: newPassword(),
+  ownPassword: secret({ label: 'access.own-password', help: 'access.own-password-help', max: 64 }).optional(),
+})
+
+export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryReadings & { actor: string }>({
+  id: 'user-password',
+  input: PasswordInput,
+  form: { title: 'access.password-form' },
+  subject,
+  read: async ({ userid }, pve) => ({ ...(await readResource(userResource, userid, pve)), actor: pve.user }),
+  title: ({ userid }) => say('access.password-title', { id: userid }),
+  checks({ userid, ownPassword }, readings) {
+    const { actor } = readings
+    const realm = realmOf(userid)
+    if (isToken(actor)) return [block('token', say('access.password-by-token'))]
+    return listChecks(
+      userChecks(readings),
+      realm !== 'pve' && realm !== 'pam' && block('realm', say('access.foreign-password', { realm })),
+      realm === 'pam' &&
+        (actor === rootUser || actor === userid
+          ? warn('pam', say('access.pam-password'))
+          : block('pam', say('access.pam-by-root'))),
+      actor !== rootUser && !ownPassword && block('own-password', say('access.own-password-needed')),
+      actor === userid && warn('own', say('access.password-is-own')),
+    )
+  },
+  steps: ({ userid, password, ownPassword }) => [
+    {
+      id: 'password',
+      title: say('access.password-title', { id: userid }),
+      act: pveshAct('PUT /access/password', {
+        parameters: { userid, password: [password], ...(ownPassword && { 'confirmation-password': [ownPassword] }) },
+      }),
+      // A password cannot be read back, so only PVE's acceptance proves it.
+      provenByTask: true,
+      verify: async (pve) =>
+        (await readEntry(userResource, userid, pve)) ? null : say('put-back.gone', { id: userid }),
+      atomic: true,
+      undo: { notPossible: say('access.password-no-undo') },
+    },
+  ],
+  impact: () => ({ ...noImpact, irreversible: true, says: say('access.password-no-undo') }),
+  // A link can open this plan, with a password of its author's choice.
+  confirm: ({ userid }) => userid,
+  declaration: () => say('access.will-copy'),
+  permissions: [
+    ({ userid }, { actor, entry }) => (actor === userid ? [] : [modifyPermission(entry), realmPermission(userid)]),
+  ],
+})
+
+export const userUnlock = defineRunbook<{ userid: string }, EntryReadings & { isLocked: boolean }>({
+  id: 'user-unlock',
+  changes: ['user'],
+  input: z.object({ userid: existingUser() }).describe('Unlock a second factor that wrong codes have locked'),
+  subject,
+  read: async ({ userid }, pve) => ({
+    ...(await readResource(userResource, userid, pve)),
+    isLocked: (await readLockedUsers(pve)).has(userid),
+  }),
+  title: ({ userid }) => say('access.unlock-title', { id: userid }),
+  checks: (_, readings) => [
+    ...userChecks(readings),
+    readings.isLocked ? warn('guessed', say('access.unlock-risk')) : ok('same', say('config.same')),
+  ],
+  steps: ({ userid }) => [
+    {
+      id: 'unlock',
+      title: say('access.unlock-title', { id: userid }),
+      act: pveshAct('PUT /access/users/{userid}/unlock-tfa', { path: { userid } }),
+      isAlreadyDone: async (pve) => !(await readLockedUsers(pve)).has(userid),
+      verify: async (pve) => ((await readLockedUsers(pve)).has(userid) ? say('access.why-locked') : null),
+      atomic: true,
+      undo: { notPossible: say('access.unlock-no-undo') },
+    },
+  ],
+  impact: () => ({ ...noImpact, irreversible: true, says: say('access.unlock-no-undo') }),
+  permissions: [{ privilege: 'User.Modify' }, (_, { entry }) => [modifyPermission(entry)]],
+})

@@ -1,0 +1,18 @@
+/** A part of Steward that works with a user's or token's permissions. */
+export type AccessDependent = {
+  kind: 'reader' | 'schedule' | 'change' | 'board' | 'restore-tests'
+  id: string
+  holder: string
+  /** The user on whose behalf the holder acts. */
+  owner?: string
+  /** The pool whose guests a schedule selects. */
+  pool?: string
+  /** Name it in messages. */
+  params: Record<string, string>
+}
+
+export type AccessReader = {
+  dependents(): Promise<readonly AccessDependent[]>
+  /** The guests that the user may see, from the last poll. */
+  guests(): Promise<readonly { vmid: number; name: string | null }[]>
+}
