@@ -170,6 +170,8 @@ export type SettingsByLabel = { readonly [what: string]: string | null }
 
 /** Lets an undo detect that someone else has edited the same settings since the step. */
 export type OverwrittenSettings = {
+  /** What has the settings, if other steps of the run may change settings of the same names elsewhere. */
+  object?: string
   /** The current settings. Read after the step and again before its undo. */
   now(pve: PveReader): Promise<SettingsByLabel>
   /** The settings that the step should have written. Used for runs that did not save the result. */

@@ -59,8 +59,9 @@ async function settingsChanged(
   const names = new Set([...Object.keys(left), ...Object.keys(now), ...Object.keys(back)])
   const changed = [...names].flatMap((what): ChangedSince[] => {
     const values = { left: left[what] ?? null, now: now[what] ?? null, back: back[what] ?? null }
-    const then = ahead.has(what) ? (ahead.get(what) ?? null) : values.now
-    ahead.set(what, values.back)
+    const setting = `${over.object ?? ''} ${what}`
+    const then = ahead.has(setting) ? (ahead.get(setting) ?? null) : values.now
+    ahead.set(setting, values.back)
     const isThen = (value: string | null) => value === then || (value !== null && inOneSpelling(what, value) === then)
     return isThen(values.left) || isThen(values.back) ? [] : [{ step: step.id, what, says: null, ...values }]
   })

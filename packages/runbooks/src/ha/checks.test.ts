@@ -76,6 +76,9 @@ testWarnings('ha-rule-create', rule, [
   ['it leaves no node for a failover', { input: { strict: true } }, 'ha.would-stays-off'],
   ['it leaves no node for an update', { input: { strict: true } }, 'ha.pinned'],
 ])
+testWarnings('ha-rule-remove', request({ rule: 'home' }, withRules(onNodes('alder', { strict: 1 }))), [
+  ['it has kept a guest on a failed node', { alder: { online: false } }, 'ha.recovers'],
+])
 testCalls('ha-rule-edit', request({ rule: 'home' }, withRules(onNodes('alder:5,beech:2', { disable: 1 }))), [
   ['it is enabled', { input: { enabled: true } }, ['PUT /cluster/ha/rules/home type=node-affinity delete=disable']],
   [

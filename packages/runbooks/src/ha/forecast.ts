@@ -67,8 +67,8 @@ function whyNoNode(ha: HaCluster, guest: HaGuest): TranslatableMessage[] {
       name !== guest.node && (!online || maintenance) && (limit?.priorities.has(name) ?? true),
   )
   return [
-    ...(limit ? [say('failover.limited', { rule: limit.id, ...eitherOf([...limit.priorities.keys()]) })] : []),
-    ...rivals.map(({ rule, guest: { name, node } }) => say('failover.apart', { rule, name, node })),
+    ...(limit ? [say('failover.limited', { id: limit.id, ...eitherOf([...limit.priorities.keys()]) })] : []),
+    ...rivals.map(({ rule, guest: { name, node } }) => say('failover.apart', { id: rule, name, node })),
     ...away.map(({ name, online }) => say(online ? 'failover.maintenance' : 'failover.offline', { node: name })),
   ]
 }

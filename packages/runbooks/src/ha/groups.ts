@@ -2,18 +2,9 @@ import type { StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { toggle } from '../form/fields.ts'
 import { withEdits, type SettingEdits } from '../resource/entries.ts'
-import {
-  block,
-  comment,
-  defineOperation,
-  defineResource,
-  editableFields,
-  listChecks,
-  say,
-  toEdits,
-} from '../resource/index.ts'
+import { block, defineOperation, defineResource, editableFields, listChecks, say, toEdits } from '../resource/index.ts'
 import { namesOf, withEntry } from './cluster.ts'
-import { nameField, nodeFields, printNodes } from './node-fields.ts'
+import { nameField, nodeFields, printNodes, commentField } from './fields.ts'
 import { parseGroup } from './placement.ts'
 import { compareFailover, impactOfMoves, previewChecks } from './preview.ts'
 import { readGroups, readHaForPlan } from './read.ts'
@@ -51,7 +42,7 @@ export const haGroupResource = defineResource({
 
 const ownFields = {
   nofailback: toggle({ label: 'ha-group.nofailback' }).default(false),
-  comment: comment({ advanced: true }).optional(),
+  comment: commentField({ advanced: true }).optional(),
 }
 const newNodes = nodeFields('create')
 const EditedGroup = z.object({

@@ -3,11 +3,11 @@ import * as z from 'zod'
 import { noImpact } from '../define-runbook.ts'
 import { choice, entry, guest as guestField, number, text, toggle } from '../form/fields.ts'
 import { withEdits, type SettingEdits } from '../resource/entries.ts'
-import { block, comment, defineOperation, editableFields, listChecks, say, toEdits } from '../resource/index.ts'
+import { block, defineOperation, editableFields, listChecks, say, toEdits } from '../resource/index.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest } from '../shared/guest/read-guest.ts'
 import { requestOf, sidOf, vmidOfSid, withEntry, type HaCluster } from './cluster.ts'
-import { idPattern } from './node-fields.ts'
+import { idPattern, commentField } from './fields.ts'
 import { impactOfMoves } from './preview.ts'
 import { removalChecks, removalSteps, whyInRules } from './removal.ts'
 import { haResource, powerEffectOf } from './resource.ts'
@@ -64,7 +64,7 @@ const Edited = z.object({
     failback: toggle({ label: 'ha.failback', shown: ({ typed }) => typed['usesGroups'] !== true }),
     max_restart: number({ label: 'ha.max-restart', min: 0, max: 100 }).optional(),
     max_relocate: number({ label: 'ha.max-relocate', min: 0, max: 100 }).optional(),
-    comment: comment().optional(),
+    comment: commentField().optional(),
   }),
 })
 const editsOf = ({ sid: _sid, usesGroups: _usesGroups, ...fields }: z.infer<typeof Edited>): SettingEdits =>

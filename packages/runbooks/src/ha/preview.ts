@@ -44,6 +44,11 @@ export function previewChecks(before: HaCluster, after: HaCluster): RunCheck[] {
   const wasPinned = new Set(pinnedGuests(now))
   const pinned = pinnedGuests(later).filter((sid) => !wasPinned.has(sid))
   const moves = newMoves(before, after)
+  const recovered = guests
+    .filter(
+      ({ guest, to }) => to.nodes.length > 0 && after.nodes.some(({ name, online }) => name === guest.node && !online),
+    )
+    .map(({ guest: { sid, name }, to }) => warn(`recovery-${sid}`, say('ha.recovers', { name, ...eitherOf(to.nodes) })))
   const outcomes = (['stays-off', 'uncertain', 'unknown'] as const).flatMap((outcome) => {
     const sids = guests.flatMap(({ guest, to }) => (to.outcome === outcome ? guest.sid : []))
     return sids.length > 0 ? warn(outcome, say(`ha.would-${outcome}`, { names: namesOf(after, sids) })) : []
@@ -51,7 +56,8 @@ export function previewChecks(before: HaCluster, after: HaCluster): RunCheck[] {
   return listChecks(
     outcomes,
     pinned.length > 0 && warn('pinned', say('ha.pinned', { names: namesOf(after, pinned) })),
-    moves.length === 0 ? ok('moves', say('ha.no-moves')) : moveChecks(moves, after.isDisarmed),
+    recovered,
+    moves.length + recovered.length === 0 ? ok('moves', say('ha.no-moves')) : moveChecks(moves, after.isDisarmed),
   )
 }
 

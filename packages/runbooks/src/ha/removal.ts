@@ -31,7 +31,7 @@ export function removalChecks(ha: HaCluster, sid: string): RunCheck[] {
   return listChecks(
     ['fence', 'recovery', 'migrate', 'relocate'].includes(state) && block('ha', say('check.ha-busy', { state })),
     ruleChanges(ha, sid).map(({ id, to }) =>
-      warn(`rule-${id}`, say(to ? 'ha.leaves-rule' : 'ha.ends-rule', { rule: id, name: namesOf(ha, [sid]) })),
+      warn(`rule-${id}`, say(to ? 'ha.leaves-rule' : 'ha.ends-rule', { id, name: namesOf(ha, [sid]) })),
     ),
     invalid.length > 0 && warn('rules', say('ha.loses-rules', { rules: listNames(invalid) })),
   )
@@ -54,7 +54,7 @@ export function removalSteps(ha: HaCluster, sid: string, remove: Step): Step[] {
     ...ruleChanges(ha, sid).map((change) =>
       entryStep(haRuleResource, change, {
         id: `rule-${change.id}`,
-        title: say(change.to ? 'ha.step-leave' : 'ha.step-end', { rule: change.id, name }),
+        title: say(change.to ? 'ha.step-leave' : 'ha.step-end', { id: change.id, name }),
       }),
     ),
     {

@@ -40,11 +40,9 @@ function conflictsOf(ha: HaCluster, rule: Rule): RunCheck[] {
     return listChecks(
       nodeRules.length > 1 &&
         block('conflict', say('ha-rule.two-node-rules', { name, rules: listNames(nodeRules.map(({ id }) => id)) })),
-      ranked &&
-        together.length + apart.length > 1 &&
-        block('conflict', say('ha-rule.ranked', { name, rule: ranked.id })),
-      torn && block('conflict', say('ha-rule.torn', { rule: torn.id })),
-      crowded && block('conflict', say('ha-rule.crowded', { rule: crowded.id })),
+      ranked && together.length + apart.length > 1 && block('conflict', say('ha-rule.ranked', { name, id: ranked.id })),
+      torn && block('conflict', say('ha-rule.torn', { id: torn.id })),
+      crowded && block('conflict', say('ha-rule.crowded', { id: crowded.id })),
     )
   })
 }

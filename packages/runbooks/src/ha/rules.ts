@@ -5,7 +5,6 @@ import { choice, guests, toggle, type FieldOptions } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { withEdits, type SettingEdits } from '../resource/entries.ts'
 import {
-  comment,
   defineOperation,
   defineResource,
   editableFields,
@@ -16,7 +15,7 @@ import {
 } from '../resource/index.ts'
 import type { PveReader } from '../resource/index.ts'
 import { splitList, vmidOfSid, withEntry, type HaCluster } from './cluster.ts'
-import { nameField, nodeFields, printNodes } from './node-fields.ts'
+import { nameField, nodeFields, printNodes, commentField } from './fields.ts'
 import { parseRule } from './placement.ts'
 import { compareFailover, impactOfMoves, previewChecks } from './preview.ts'
 import { readHaForPlan, readRules, ruleErrorsIn } from './read.ts'
@@ -78,7 +77,7 @@ const NewRule = z
           : null
       },
     }),
-    comment: comment({ advanced: true }).optional(),
+    comment: commentField({ advanced: true }).optional(),
   })
   .refine(({ keep, nodes }) => keep !== 'nodes' || nodes !== undefined, refinementError(say('rule.checklist'), 'nodes'))
 
@@ -93,7 +92,7 @@ const EditedRule = z.object({
     current: (settings) => parseRule('', settings).keep,
   }).optional(),
   ...nodeFields('edit', ({ config }) => config?.['type'] === 'node-affinity'),
-  ...editableFields(haRuleResource, { comment: comment().optional() }),
+  ...editableFields(haRuleResource, { comment: commentField().optional() }),
   enabled: toggle({ label: 'storage-edit.enabled', current: ({ disable }) => disable !== '1' }).optional(),
 })
 

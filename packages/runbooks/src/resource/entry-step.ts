@@ -82,6 +82,7 @@ export function entryStep(
       act: (_, current) => back && withDigest(back, current),
       verify: verify(from),
       overwrites: {
+        object: `${list.path} ${id}`,
         now: async (pve) => overwritten(await read(pve)),
         wrote: overwritten(to),
         back: () => overwritten(from),

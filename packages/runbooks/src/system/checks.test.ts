@@ -19,6 +19,7 @@ test.each([
   ['node-hosts', { data: '192.0.2.1 alder my_nas' }, 'hosts.invalid'],
   ['node-dns', { servers: '192.0.2.1 192.0.2.2 192.0.2.3 192.0.2.4' }, 'dns.servers-help'],
   ['node-dns', { servers: '192.0.2.1/24' }, 'dns.servers-help'],
+  ['ha-rule-edit', { comment: '阁楼' }, 'ha.comment-rule'],
   ['node-time-zone', { timezone: '+02:00' }, 'zone.rule'],
   ['datacenter-options', { httpProxy: 'http://me:secret@proxy' }, 'datacenter.httpProxy-help'],
   ['datacenter-options', { migrationNetwork: '10.0.0.1' }, 'datacenter.migrationNetwork-help'],

@@ -1,5 +1,6 @@
 import type { StoredSettings } from '@steward/pve-format'
 import { checklist, text, toggle, type FieldOptions, type FormContext } from '../form/fields.ts'
+import { comment } from '../resource/fields.ts'
 import { say } from '../say.ts'
 import { firstChoiceOf, parseRule } from './placement.ts'
 
@@ -7,6 +8,10 @@ import { firstChoiceOf, parseRule } from './placement.ts'
 export const idPattern = /^[A-Za-z][\w-]+$/
 export const nameField = (options: FieldOptions = {}) =>
   text({ label: 'ha-rule.name', max: 64, pattern: idPattern, rule: say('ha-rule.name-rule'), ...options })
+
+/** PVE refuses or garbles other characters (docs/dev/pve-behaviour.md §14.4). */
+export const commentField = (options: FieldOptions = {}) =>
+  comment({ pattern: /^[ -$&-~]+$/, rule: say('ha.comment-rule'), ...options })
 
 const item = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
 const nodesIn = (settings: StoredSettings | null): string[] => [...parseRule('', settings ?? {}).priorities.keys()]
