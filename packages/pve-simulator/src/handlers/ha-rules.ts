@@ -1,7 +1,7 @@
 import { itemsOf, prioritiesOf, ruleError, usesHaGroups, type HaEntry } from '../cluster/ha-placement.ts'
 import { requireListDigest, sha1OfJson } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
-import { ApiError, noQuorumError, serverError } from '../protocol/errors.ts'
+import { noQuorumError, serverError } from '../protocol/errors.ts'
 
 type Kind = 'rule' | 'group'
 
@@ -33,7 +33,8 @@ function checkRule(call: ApiCall, rule: HaEntry): void {
   const unknown = [...prioritiesOf({ nodes: call.text('nodes') ?? '' }).keys()].filter((node) => !world.nodes.has(node))
   if (unknown.length > 0) throw serverError(`cannot use non-existent node(s) ${unknown.join(', ')}.`)
   const resources = ruleError(world, rule)
-  if (resources) throw new ApiError(400, `Rule '${rule.rule}' is invalid.`, { errors: { resources } })
+  if (resources)
+    throw serverError(`create ha rule failed: 400 Rule '${rule.rule}' is invalid.\nresources: ${resources}`)
 }
 
 function write(call: ApiCall, kind: Kind, before?: HaEntry): null {

@@ -1,5 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { isServiceDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
+import { addressesInHostsFile } from '@steward/pve-format'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import type { Anonymizer } from './anonymizer.ts'
 import { withoutEmptyValues, type WorldEntry } from './guests.ts'
@@ -28,6 +29,7 @@ export function anonymizeNode(row: NodeRow, context: Context): WorldEntry {
   const thin = readings.nodeThinPools.read.get(name)?.value
   const network = readings.nodeNetwork.read.get(name)?.value
   const packages = readings.nodePackages.read.get(name)?.value
+  const hosts = readings.nodeHosts.read.get(name)?.value
   const time = readings.nodeTime.read.get(name)?.value
   const certificate = readings.nodeCertificates.read.get(name)?.value.find(({ filename }) => filename === 'pve-ssl.pem')
   const repositories = readings.nodeRepositories.read.get(name)?.value
@@ -106,6 +108,8 @@ export function anonymizeNode(row: NodeRow, context: Context): WorldEntry {
     repositories: repositories && repositoriesOf(repositories),
     subscription: subscriptionOf(name, context),
     certificateDays: certificate?.notafter === undefined ? null : round((certificate.notafter - now) / 86_400),
+    // The file is private, so only its fault is copied.
+    ...(hosts && addressesInHostsFile(hosts.data, name).length === 0 && { hosts: '127.0.0.1 localhost\n' }),
     timezone: time && names.name('timezone', time.timezone),
     // A difference of a second or two comes from the request itself.
     clockAhead: time && Math.abs(time.time - time.askedAt) > 2 ? time.time - time.askedAt : null,

@@ -110,7 +110,7 @@ export function exportAnonymizedWorld(
 const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : 1)
 
 /** Large readings that contain no user-chosen names. */
-const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeHosts', 'nodeServices', 'nodeStatus'])
+const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeServices', 'nodeStatus'])
 
 /** All text that was read, without structure, to compare new names with. */
 function allTextIn(source: ReadingsSource): string {

@@ -79,8 +79,9 @@ export function SystemSettings({ node, children }: { node: string; children: Rea
   )
 }
 
+/** Without comments, and without the IPv6 names that every Debian has. */
 function HostsEntries({ text }: { text: string }) {
-  const lines = [...new Set(text.split('\n').filter((line) => !/^\s*(#|$)/.test(line)))]
+  const lines = [...new Set(text.split('\n').filter((line) => !/^\s*(#|$|\S+(\s+ip6-\w+)+\s*$)/.test(line)))]
   return [...lines.slice(0, maxHostsLines), ...(lines.length > maxHostsLines ? ['…'] : [])].map((line) => (
     <span key={line} className="block">
       <UntrustedText text={line.replaceAll(/\s+/g, ' ')} max={200} mono />
