@@ -28,7 +28,9 @@ export function nodeFields(verb: 'create' | 'edit', shown: (about: FormContext) 
       shown,
       // A removed node stays in the list until it is unticked.
       options: ({ nodes, config }) =>
-        [...new Set([...nodes.map(({ name }) => name), ...nodesIn(config)])].toSorted().map((value) => ({ value })),
+        [...new Set([...nodes.flatMap(({ name, ghost }) => (ghost ? [] : name)), ...nodesIn(config)])]
+          .toSorted()
+          .map((value) => ({ value })),
       ...editing(nodesIn),
     }).optional(),
     first: checklist({

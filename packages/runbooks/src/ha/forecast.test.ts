@@ -106,3 +106,8 @@ test.each<[string, Situation, string[]]>([
     expected,
   )
 })
+
+test('a guest with a local disk cannot restart on the node that a rule makes it leave', async () => {
+  const { ha } = settle(await read({ config: { scsi0: 'fast:vm-101-disk-0' }, ...withRules(onNodes('cedar')) }))
+  expect(forecastFailover(ha, 'vm:101').outcome).toBe('stays-off')
+})

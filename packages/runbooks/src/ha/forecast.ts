@@ -44,7 +44,7 @@ function forecastPlacement(ha: HaCluster, guest: HaGuest): Forecast {
   const at = (wanted: Obstacle['level']) => obstacles.flatMap(({ level, says }) => (level === wanted ? says : []))
   if (nodes.length === 0) return staysOff(...at('fails'))
   const risks = distinct([...at('fails'), ...at('doubt')])
-  const advice = nodes.length < candidates.length ? [say('failover.needs-rule', eitherOf(nodes))] : []
+  const advice = nodes.length < candidates.length ? [say('failover.needs-rule', eitherOf([guest.node, ...nodes]))] : []
   if (risks.length > 0) return { outcome: 'uncertain', nodes, reasons: [...risks, ...advice] }
   return {
     outcome: at('unknown').length > 0 ? 'unknown' : 'restarts',

@@ -120,7 +120,8 @@ export function settle(before: HaCluster): { moves: Move[]; ha: HaCluster } {
     const active = Map.groupBy(activeGuestsOf(ha), ({ node }) => node)
     const [node = guest.node] = targets.toSorted((a, b) => (active.get(a)?.length ?? 0) - (active.get(b)?.length ?? 0))
     moves.push({ guest, targets })
-    guests[guest.sid] = { ...guest, node }
+    // Local disks move along and replication turns around, so the way back has the same obstacles.
+    guests[guest.sid] = { ...guest, node, obstacles: { ...guest.obstacles, [guest.node]: guest.obstacles[node] ?? [] } }
   }
   return { moves, ha }
 }

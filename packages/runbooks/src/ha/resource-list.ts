@@ -105,7 +105,7 @@ export const resourceList: ListView = {
     )
     const params = { node: guest.node, ...eitherOf(nodes) }
     return {
-      name: `${guest.name} (${guest.vmid})`,
+      name: guest.name === String(guest.vmid) ? sid : `${guest.name} (${guest.vmid})`,
       guests: [guest.vmid],
       meaning: [isManaged ? sayState(ha, guest) : say('ha.state-unmanaged', params), ...reasons],
       state:

@@ -71,7 +71,8 @@ const NewRule = z
     ...nodeFields('create', ({ typed }) => typed['keep'] === 'nodes'),
     rule: nameField({
       suggest({ typed, guests: all }) {
-        const name = all.find(({ id }) => [typed['vmids']].flat().includes(id))?.name
+        const first = all.find(({ id }) => [typed['vmids']].flat().includes(id))
+        const name = first?.name ?? first?.id
         return name
           ? `${name.replaceAll(/^[^a-z]+|[^\w-]/gi, '').slice(0, 50) || 'guest'}-${String(typed['keep'])}`
           : null

@@ -31,7 +31,8 @@ export function HaTab() {
       nodes.map(({ state, maintenance }) => [state, maintenance]),
     ]),
   )
-  const count = guests.filter(({ template, ha }) => !template && ha === null).length
+  const managed = new Set(resources.data?.rows.flatMap((row) => row.guests))
+  const count = guests.filter(({ template, vmid }) => !template && !managed.has(vmid)).length
   return (
     <WithRunStrings fallback={<Loading />}>
       <ResourceList kind="ha" />

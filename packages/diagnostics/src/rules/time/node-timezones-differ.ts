@@ -1,4 +1,4 @@
-import { form } from '@steward/causes/repairs'
+import { page, plan, valueOf } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -12,7 +12,13 @@ export const nodeTimezonesDiffer = defineRule({
   needs: ['nodes', 'nodeTime'],
   lasting: true,
   fix: 'set-timezone',
-  repairs: [form(['Set time zone', '设置时区'], 'node-time-zone', { node: 'outlier', timezone: 'usual' })],
+  repairs: [
+    plan(['Match time zone', '统一时区'], 'node-time-zone', (context) => ({
+      node: valueOf(context, 'outlier'),
+      timezone: valueOf(context, 'usual'),
+    })),
+    page(['Choose time zone', '选择时区'], 'nodes/{{outlier}}/system', 'node-time-zone'),
+  ],
   check: ({ nodes, nodeTime }) => {
     const zones = readingsOfOnlineNodes(nodeTime, nodes).filter(({ part }) => part.value.timezone !== '')
     // "UTC" and "Etc/UTC" are the same.
