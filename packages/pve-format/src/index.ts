@@ -2,6 +2,7 @@ export {
   offsetAddress,
   isInNetwork,
   isHostAddress,
+  isPrivateAddress,
   isOnLink,
   parseCidr,
   parseIpv4,
@@ -114,3 +115,4 @@ export { installsAgentAtBoot } from './snippets.ts'
 export { averageRrdPoints, rrdStepSec } from './rrd.ts'
 export { isStartSetting } from './guest/start-settings.ts'
 export { enrollsCertificates, enrollsCertificatesSince, lacksSecureBootCertificates } from './guest/secure-boot.ts'
+export { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
