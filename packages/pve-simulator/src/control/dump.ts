@@ -35,6 +35,10 @@ export function dumpWorld(world: World): object {
       services: Object.fromEntries(node.services),
       network: interfacesShownByApi(node),
     })),
+    // Reading a firewall creates its empty file.
+    firewalls: [...world.firewalls].filter(([, file]) =>
+      Object.values(file).some((section) => Object.keys(section).length > 0),
+    ),
     guests: [...world.guests.values()].map((guest) => ({
       vmid: guest.vmid,
       type: guest.type,

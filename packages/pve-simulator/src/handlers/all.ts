@@ -1,3 +1,4 @@
+import { firewallHandlers } from '../firewall/handlers.ts'
 import type { Handlers } from '../protocol/context.ts'
 import { accessHandlers } from './access.ts'
 import { groupHandlers } from './groups.ts'
@@ -62,6 +63,7 @@ export const handlers: Handlers = {
   ...clusterHandlers,
   ...consoleHandlers,
   ...createHandlers,
+  ...firewallHandlers,
   ...guestReadHandlers,
   ...haResourceHandlers,
   ...haRuleHandlers,

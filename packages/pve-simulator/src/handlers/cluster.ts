@@ -208,7 +208,6 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/nextid': nextId,
   'GET /cluster/options': options,
   'PUT /cluster/options': setOptions,
-  'GET /cluster/firewall/options': () => ({ digest: 'da39a3ee5e6b4b0d3255bfef95601890afd80709' }),
   'GET /cluster/bulk-action/guest': index('start', 'shutdown', 'suspend', 'migrate'),
   'GET /cluster/mapping/usb': ({ world }) => world.mappings.usb,
   'GET /cluster/mapping/pci': pciMappings,

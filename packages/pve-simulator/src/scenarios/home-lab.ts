@@ -13,6 +13,7 @@ import {
   nasStorage,
   pendingUpdates,
 } from './builders/common.ts'
+import { homeLabFirewalls } from './builders/firewalls.ts'
 import { withNotes } from './builders/home-lab-notes.ts'
 import { withSystem } from './builders/home-lab-systems.ts'
 import type { Scenario } from './scenario.ts'
@@ -207,6 +208,7 @@ export const homeLab: Scenario = () => ({
       ],
     }),
   ],
+  firewalls: homeLabFirewalls,
   mappings: {
     usb: [{ id: 'zigbee', map: ['node=cedar,id=1a86:55d4', 'node=birch,id=1a86:55d4'] }],
     pci: [],

@@ -9,6 +9,7 @@ import {
   minute,
   verifiedBackup,
 } from './builders/common.ts'
+import { neglectedFirewalls } from './builders/firewalls.ts'
 import { neglectedCloudInit } from './builders/neglected-cloud-init.ts'
 import { neglectedGuests } from './builders/neglected-guests.ts'
 import type { Scenario } from './scenario.ts'
@@ -98,6 +99,7 @@ const starts: readonly TaskDescription[] = [5, 4, 3, 2, 1].map((hours) => ({
  */
 export const neglectedClusterScenario: Scenario = () => ({
   cluster: { name: 'neglected', version: 2 },
+  firewalls: neglectedFirewalls,
   nodes: [dusty, rusty],
   storages: [
     localStorageDescription({ content: 'iso,vztmpl,backup,import,snippets' }),

@@ -1,3 +1,4 @@
+import { makeFirewallFile } from '../firewall/file.ts'
 import { updateMembershipNow, applyVoteChange } from '../cluster/membership.ts'
 import { privilegeRegistry } from '../protocol/formats.ts'
 import { publishNodeMetrics, publishTasks, startStatistics } from '../stats/publish.ts'
@@ -24,6 +25,8 @@ export function buildWorld(description: WorldDescription, options: WorldOptions)
   for (const guest of description.guests ?? []) addGuest(world, guest)
   addAccess(world, description)
   addHa(world, description)
+  for (const [scope, file] of Object.entries(description.firewalls ?? {}))
+    world.firewalls.set(scope, makeFirewallFile(file))
   world.mappings = description.mappings ?? world.mappings
   world.cephCluster = description.ceph && makeCeph(description.ceph, [...world.nodes.keys()])
   world.vnets = description.vnets ?? []

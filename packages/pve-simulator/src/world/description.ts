@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { FirewallFile } from '../firewall/file.ts'
 import { Ceph } from './description-ceph.ts'
 import { nonNegativeNumber, Node, optionValuesSchema, type ReadonlyInferred } from './description-node.ts'
 import { GuestSystem } from './description-system.ts'
@@ -397,6 +398,8 @@ export const World = z.strictObject({
   ha: Ha.exactOptional(),
   jobs: z.array(BackupJob).exactOptional(),
   replications: z.array(Replication).exactOptional(),
+  /** By `datacenter`, `node/NAME` or `guest/VMID`. */
+  firewalls: z.record(z.string(), FirewallFile).exactOptional(),
   /** Mappings of devices. */
   mappings: Mappings.exactOptional(),
   /** The name of a reverse proxy in front of all nodes. */

@@ -1,5 +1,6 @@
 import { Permissions } from '../access/permissions.ts'
 import { AccessStore } from '../access/store.ts'
+import type { FirewallFile } from '../firewall/file.ts'
 import type { Matcher, Webhook } from '../notifications/matcher.ts'
 import { serverError } from '../protocol/errors.ts'
 import { Scheduler } from '../sim/scheduler.ts'
@@ -99,6 +100,8 @@ export class World {
   readonly services = new Map<string, HaService>()
   readonly fingerprints = new Map<string, string>()
   readonly certificates = new Map<string, string>()
+  /** By `datacenter`, `node/NAME` or `guest/VMID`. */
+  readonly firewalls = new Map<string, FirewallFile>()
   cluster: Cluster | undefined
   mappings: MappingsDescription = { usb: [], pci: [] }
   vnets: readonly VnetDescription[] = []

@@ -1,3 +1,4 @@
+import { makeFirewallFile } from '../../firewall/file.ts'
 import {
   checkContainerClone,
   checkVmClone,
@@ -90,6 +91,7 @@ async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, plann
   worker.log(`creating a clone of ${source.type === 'lxc' ? 'CT' : 'VM'} ${source.vmid} with ID ${planned.newid}`)
   const made = stub(call, source, planned)
   world.guests.set(made.vmid, made)
+  world.firewalls.set(`guest/${made.vmid}`, makeFirewallFile(world.firewalls.get(`guest/${source.vmid}`)))
   const pool = call.text('pool')
   if (pool !== undefined) world.access.pools.get(pool)?.guests.add(made.vmid)
   world.access.changed()

@@ -364,6 +364,7 @@ async function destroyBody(call: ApiCall, guest: Guest, worker: TaskWorker): Pro
   if (call.flag('purge')) purge(call, guest, worker)
   keepInBackups(world, guest)
   world.guests.delete(guest.vmid)
+  world.firewalls.delete(`guest/${guest.vmid}`)
   for (const pool of world.access.pools.values()) pool.guests.delete(guest.vmid)
   world.access.acl = world.access.acl.filter((entry) => entry.path !== `/vms/${guest.vmid}`)
   world.access.changed()

@@ -268,6 +268,4 @@ export const guestReadHandlers: Handlers = {
   'GET /nodes/{node}/qemu/{vmid}/feature': (call) => feature(call, call.qemu()),
   'GET /nodes/{node}/lxc/{vmid}/feature': (call) => feature(call, call.lxc()),
   'GET /nodes/{node}/lxc/{vmid}/interfaces': interfaces,
-  'GET /nodes/{node}/qemu/{vmid}/firewall/options': () => ({ digest: 'da39a3ee5e6b4b0d3255bfef95601890afd80709' }),
-  'GET /nodes/{node}/lxc/{vmid}/firewall/options': () => ({ digest: 'da39a3ee5e6b4b0d3255bfef95601890afd80709' }),
 }
