@@ -691,6 +691,9 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       hcl2-parser:
         specifier: ^1.0.3
         version: 1.0.3

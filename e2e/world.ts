@@ -117,7 +117,11 @@ export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator
 export async function openServer(simulator: Simulator): Promise<Omit<Server, 'output'>> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
   return {
-    url: await sendToHost({ ...settings(dataDir), STEWARD_DEMO_CONTROL_URL: simulator.control }),
+    url: await sendToHost({
+      ...settings(dataDir),
+      STEWARD_DEMO_CONTROL_URL: simulator.control,
+      STEWARD_SOURCE_ADDRESS: '192.168.1.20',
+    }),
     async stop() {
       await sendToHost({})
       rmSync(dataDir, { recursive: true, force: true })

@@ -18,6 +18,8 @@ export type Config = {
   tls: { mode: 'off' } | { mode: 'own' } | { mode: 'files'; certFile: string; keyFile: string }
   /** Addresses whose X-Forwarded-* headers are trusted. Without TLS outside loopback, all other clients are refused. */
   trustedProxy: string[]
+  /** Steward's address as the nodes see it, if NAT lies between them. */
+  sourceAddress: string | null
   /** Additional host names of this server. */
   names: string[]
   /** Hosts on private addresses from which image lists and checksums may be read. */
@@ -59,6 +61,7 @@ export function readConfig(given: Readonly<Record<string, string | undefined>>):
     logLevel: level,
     tls: tlsOf(env['STEWARD_TLS'], host, trustedProxy),
     trustedProxy,
+    sourceAddress: sourceAddressOf(env['STEWARD_SOURCE_ADDRESS']),
     names: [...listOf(env['STEWARD_NAMES']), ...(own ? [own.host] : [])],
     privateHosts: listOf(env['STEWARD_PRIVATE_HOSTS']),
     keyFile: env['STEWARD_KEY_FILE'] || null,
@@ -74,6 +77,12 @@ const listOf = (text = '') =>
     .split(',')
     .map((entry) => entry.trim())
     .filter((entry) => entry !== '')
+
+function sourceAddressOf(text = ''): string | null {
+  if (text !== '' && isIP(text) === 0)
+    throw new ConfigError(`STEWARD_SOURCE_ADDRESS is "${text}". It must be one IP address, such as 192.168.1.20.`)
+  return text || null
+}
 
 function portOf(text: string): number {
   const port = Number(text)

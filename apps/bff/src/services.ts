@@ -95,7 +95,11 @@ export async function createServices(deps: AppDeps) {
   const history = historyStore(database)
   const backupHistory = backupHistoryStore(database)
   const versions = versionStore(database)
-  const outside = createWebClient({ hosts: config.privateHosts, proxy: config.playedOutside })
+  const outside = createWebClient({
+    hosts: config.privateHosts,
+    proxy: config.playedOutside,
+    server: { port: config.port, proxies: config.trustedProxy, sourceAddress: config.sourceAddress },
+  })
   const sessions = await createSessions({
     store: sessionStore(database),
     keptStore: runSignInStore(database, seal),
@@ -363,6 +367,8 @@ function followRuns({ log, runs, registry, service, channel, versionKeeper }: Fo
     const read = async () => {
       const objects = settingsChangedByRun(run)
       if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
+      // What its plan has read must be stored before the next reading replaces it.
+      else if (run.runbook.startsWith('firewall-')) await versionKeeper.flush()
     }
     read().catch((error: unknown) =>
       log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),

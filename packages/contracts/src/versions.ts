@@ -1,19 +1,31 @@
 import { resourceKinds } from './resource-kinds.ts'
 
-export const versionKinds = ['guest', 'network', 'packages', ...resourceKinds, 'acl', 'options', 'corosync'] as const
+export const versionKinds = [
+  'guest',
+  'network',
+  'packages',
+  ...resourceKinds,
+  'acl',
+  'options',
+  'corosync',
+  'firewall',
+  'node-firewall',
+  'guest-firewall',
+] as const
 export type VersionKind = (typeof versionKinds)[number]
 
 const accessKinds = ['user', 'api-token', 'group', 'role', 'permission', 'acl'] as const
 
 /** The kinds of settings that the history page filters together. */
 export const versionGroups = {
-  guests: ['guest'],
-  nodes: ['network', 'packages'],
+  guests: ['guest', 'guest-firewall'],
+  nodes: ['network', 'packages', 'node-firewall'],
   storages: ['storage'],
   cluster: [
     ...resourceKinds.filter((kind) => kind !== 'storage' && !accessKinds.some((other) => other === kind)),
     'options',
     'corosync',
+    'firewall',
   ],
   permissions: accessKinds,
 } as const satisfies Record<string, readonly VersionKind[]>
@@ -25,3 +37,8 @@ export const versionGroupNames = [
   'cluster',
   'permissions',
 ] as const satisfies VersionGroup[]
+
+export const isFirewallKind = (kind: string): boolean => /^(node-|guest-)?firewall$/.test(kind)
+
+/** Whether the subject of these versions is a VMID. */
+export const isGuestVersionKind = (kind: string): boolean => kind === 'guest' || kind === 'guest-firewall'

@@ -59,4 +59,8 @@ export type ExternalClient = {
   greeting(address: string, withinMs?: number): Promise<string | null>
   /** True if the host answers that the port is closed. False also if this cannot be determined from here. */
   refuses(address: string, port: number): Promise<boolean>
+  /** The address of a host name, to which nothing is sent; null if it has none. */
+  resolve(host: string): Promise<string | null>
+  /** Steward's port, its reverse proxies, and its address as the nodes see it, if that is configured. */
+  server: { port: number; proxies: readonly string[]; sourceAddress: string | null }
 }

@@ -1,3 +1,6 @@
+export { answerFirewallQuestion } from './firewall/question.ts'
+export { readFirewallStatus } from './firewall/status.ts'
+export { findFirewallTarget, readFirewallConfig } from './shared/firewall/read-config.ts'
 export {
   alwaysManual,
   pveAct,

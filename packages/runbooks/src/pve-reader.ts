@@ -4,6 +4,7 @@ import type { ExternalClient } from './external-client.ts'
 import type { AccessReader } from './reader/access.ts'
 import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
+import type { FirewallReader } from './reader/firewall.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { GuestUpdateReader } from './reader/guest-update.ts'
 import type { NodeReader } from './reader/node.ts'
@@ -17,6 +18,7 @@ export type * from './reader/access.ts'
 export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
 export type * from './reader/failover.ts'
+export type * from './reader/firewall.ts'
 export type * from './reader/guest.ts'
 export type * from './reader/guest-update.ts'
 export type * from './reader/node.ts'
@@ -41,6 +43,7 @@ export type PveReader = {
   access: AccessReader
   backup: BackupReader
   cluster: ClusterReader
+  firewall: FirewallReader
   guest: GuestReader
   node: NodeReader
   storage: StorageReader

@@ -7,6 +7,7 @@ import type { Duplex } from 'node:stream'
 import { normalizeAddress } from '@steward/pve-format'
 import { ExternalError, type FoundOutside, type ExternalClient } from '@steward/runbooks'
 import { isAllowedAddress } from './allowed-addresses.ts'
+import { resolveHost } from './local-network.ts'
 
 /** Private networks, which users must not reach through this server by typing an address. */
 const own = new BlockList()
@@ -41,6 +42,7 @@ export type WebClientOptions = {
   /** An HTTP proxy, for example one that simulates the internet. */
   proxy?: string | null
   timeoutMs?: number
+  server?: ExternalClient['server']
 }
 
 /** An outgoing HTTP request. It is sent as GET if `body` is null. */
@@ -156,6 +158,9 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
   }
 
   return {
+    server: settings.server ?? { port: 0, proxies: [], sourceAddress: null },
+    // The names of a simulated network are in no DNS.
+    resolve: async (host) => (proxy && !isIP(host) ? null : resolveHost(host)),
     async text(address) {
       const signal = AbortSignal.timeout(timeoutMs)
       const { reply, url } = await open(address, { method: 'GET' }, signal)

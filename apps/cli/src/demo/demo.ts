@@ -33,6 +33,8 @@ export async function runDemo(args: readonly string[]): Promise<void> {
   const steward = start(programPaths.server, [], {
     STEWARD_DATA_DIR: dataDir,
     STEWARD_DEMO_CONTROL_URL: control,
+    // Its place in the simulated network.
+    STEWARD_SOURCE_ADDRESS: '192.168.1.20',
     STEWARD_LOG_LEVEL: process.env['STEWARD_LOG_LEVEL'] ?? 'warn',
   })
   steward.stdout?.on('data', (chunk: Buffer) => {

@@ -139,7 +139,6 @@ export function objectResultsOf(guests: readonly GuestRow[], source: SearchSourc
     thing(guestResult(t, cluster, guest), {
       actions: (context) => guestActions(guest, context),
       tabs: (say) => pagesOfGuest(say, cluster, guest),
-      links: () => pveResultsOf(source, { ...guest, name: guest.name ?? guest.id }),
     }),
   )
   const webPages = guests.flatMap((guest) => webPageOf(guest, source))

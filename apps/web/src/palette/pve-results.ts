@@ -5,11 +5,9 @@ import { synonymsOf } from './synonyms.ts'
 /** What only PVE's own interface does, by the names of its tabs. */
 const places = {
   root: {
-    tabs: ['tfa', 'domains', 'firewall', 'sdn', 'ceph', 'acme', 'metricservers', 'resources'],
+    tabs: ['tfa', 'domains', 'sdn', 'ceph', 'acme', 'metricservers', 'resources'],
   },
-  node: { tabs: ['firewall', 'ceph', 'zfs', 'lvmthin', 'certificates', 'support'] },
-  qemu: { tabs: ['firewall'] },
-  lxc: { tabs: ['firewall'] },
+  node: { tabs: ['ceph', 'zfs', 'lvmthin', 'certificates', 'support'] },
 } as const
 
 type Place = { kind: keyof typeof places; id: string; node: string; name: string }
@@ -22,7 +20,7 @@ function linkTo({ context: { t, pvePage } }: SearchSource, node: string, id: str
     : { ...common, off: page.off, target: { choices: [] } }
 }
 
-/** Links into PVE for what Steward does not do with a guest or node, or without a place, with the datacenter. */
+/** Links into PVE for what Steward does not do with a node, or without a place, with the datacenter. */
 export function pveResultsOf(source: SearchSource, place?: Place): SearchResult[] {
   const {
     context: { t, hasOwnGuests },

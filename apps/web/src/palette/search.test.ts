@@ -70,6 +70,8 @@ test.each([
   ['upload iso', 'Upload file: local'],
   ['delete backup', 'Prune backups'],
   ['删除备份', 'Prune backups'],
+  ['firewall', 'Cluster › Firewall'],
+  ['jellyfin 防火墙', 'jellyfin › Firewall'],
   ['syslog', 'alder › Log'],
   ['dark mode', 'Settings › Theme'],
   ['backups', 'Backups'],
@@ -96,8 +98,6 @@ test('even a harmless action opens its plan', () => {
 
 test.each([
   ['realm', '::::::::=domains'],
-  ['firewall', '::::::::=firewall'],
-  ['jellyfin 防火墙', '::::::=firewall'],
   ['subscription', '::=support'],
 ])('%s opens its tab in PVE', (typed, tab) => {
   expect(first(typed)).toMatchObject({ note: 'Open in PVE', target: { url: `https://pve.test:8006/${tab}` } })

@@ -42,7 +42,7 @@ export const paths = {
       to: '/c/$cluster/storage/$node/$storage/{-$tab}',
       params: { cluster, node, storage, tab: segmentOf(tab) },
     }) as const,
-  cluster: (cluster: string, tab?: 'ha' | 'users' | 'pools' | 'options') =>
+  cluster: (cluster: string, tab?: 'ha' | 'users' | 'pools' | 'firewall' | 'options') =>
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
   backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,

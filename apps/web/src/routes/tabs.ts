@@ -1,9 +1,18 @@
 import { useParams } from '@tanstack/react-router'
 
-export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backups', 'updates', 'activity'] as const
-export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'log', 'activity'] as const
+export const guestTabs = [
+  'summary',
+  'hardware',
+  'options',
+  'firewall',
+  'snapshots',
+  'backups',
+  'updates',
+  'activity',
+] as const
+export const nodeTabs = ['summary', 'disks', 'network', 'firewall', 'system', 'updates', 'log', 'activity'] as const
 export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
-export const clusterTabs = ['quorum', 'health', 'ha', 'users', 'pools', 'options'] as const
+export const clusterTabs = ['quorum', 'health', 'ha', 'users', 'pools', 'firewall', 'options'] as const
 export const backupTabs = ['jobs', 'removed', 'tests', 'replication'] as const
 export const updateTabs = ['available', 'packages', 'repositories', 'history'] as const
 

@@ -1,4 +1,4 @@
-import { isResourceKind, type VersionKind } from '@steward/contracts'
+import { isGuestVersionKind, isResourceKind, type VersionKind } from '@steward/contracts'
 import { guestName, resourceLabel, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -14,10 +14,9 @@ export function useVersionedObjectLabels() {
   return {
     nameOf: ({ kind, subject }: Named): string => {
       if (isResourceKind(kind)) return `${resourceLabel(t, kind)} ${sanitizeInlineName(subject, 63)}`
-      const guest = kind === 'guest' ? guests.find(({ id }) => id === subject) : undefined
-      return guest
-        ? sanitizeInlineName(guestName(guest), 63)
-        : t(`versions:kind-${kind}`, { name: sanitizeInlineName(subject, 63) })
+      const guest = isGuestVersionKind(kind) ? guests.find(({ id }) => id === subject) : undefined
+      const name = sanitizeInlineName(guest ? guestName(guest) : subject, 63)
+      return guest && kind === 'guest' ? name : t(`versions:kind-${kind}`, { name })
     },
     pageOf: ({ kind, subject }: Named) =>
       kind === 'network' || kind === 'packages'

@@ -60,6 +60,11 @@ function runFor({ kind, subject, changes, settings }: Version): RunRequest | nul
   switch (kind) {
     case 'guest':
       return { runbook: 'guest-put-back', input: { vmid: Number(subject), ...former } }
+    case 'firewall':
+      return { runbook: 'firewall-put-back', input: { scope: 'datacenter', ...former } }
+    case 'node-firewall':
+    case 'guest-firewall':
+      return { runbook: 'firewall-put-back', input: { scope: `${kind.split('-')[0]}/${subject}`, ...former } }
     case 'network':
       return { runbook: 'network-put-back', input: { node: subject, ...former } }
     case 'acl':

@@ -17,9 +17,11 @@ export function shownChanges(changes: readonly SettingChange[]): ShownChange[] {
 const isRepeated = (key: string, keys: ReadonlySet<string>) =>
   /\.(address|netmask)6?$/.test(key) && keys.has(key.replace(/(address|netmask)(6?)$/, 'cidr$2'))
 
+const isFirewallList = (key: string) => /^(rules$|ipset\.|group\.)/.test(key)
+
 function splitByOption({ key, from, to }: SettingChange): ShownChange[] {
   const whole = [{ what: key, from, to }]
-  if (isRawLxcKey(key)) return rawLinesOf({ key, from, to })
+  if (isRawLxcKey(key) || isFirewallList(key)) return rawLinesOf({ key, from, to })
   if (from === null || to === null || !hasOptions(key, from) || !hasOptions(key, to)) return whole
   const [was, is] = [optionsOf(key, from), optionsOf(key, to)]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter((name) => was[name] !== is[name])

@@ -18,6 +18,7 @@ export type OpenApiOptions = {
 
 const areaDescriptions: Readonly<Record<RouteArea, string>> = {
   clusters: 'Live data and history of a cluster.',
+  firewall: "PVE's firewall. `listEntries` has its rules, aliases, IP sets and security groups.",
   diagnosis: 'Problems, and the rules that find them.',
   runs: 'Planning, starting and following changes.',
   schedules: 'Recurring schedules and restore tests.',

@@ -73,7 +73,9 @@ export const clusters = {
         .string()
         .max(200)
         .optional()
-        .describe('For the lists of the firewall: `datacenter` (the default), `node/NAME` or `guest/VMID`.'),
+        .describe(
+          'For the lists of the firewall: `datacenter` (the default), `node/NAME`, `guest/VMID` or `group/NAME`.',
+        ),
     }),
     response: (r) => r.ResourceRows,
   },

@@ -3,6 +3,7 @@ import type { RouteName } from '../index.ts'
 import { boards } from './boards.ts'
 import { channel } from './channel.ts'
 import { clusters } from './clusters.ts'
+import { firewall } from './firewall.ts'
 import { connections } from './connections.ts'
 import { diagnosis } from './diagnosis.ts'
 import type { Routes } from './fields.ts'
@@ -19,6 +20,7 @@ import { storage } from './storage.ts'
 /** The routes by area, in the order of the API reference. */
 export const routeAreas = {
   clusters,
+  firewall,
   diagnosis,
   runs,
   schedules,
@@ -40,6 +42,7 @@ export const contract = {
   ...session,
   ...connections,
   ...clusters,
+  ...firewall,
   ...diagnosis,
   ...runs,
   ...schedules,

@@ -34,6 +34,7 @@ import type {
   ThinPool,
   ZfsPool,
 } from '@steward/pve-format'
+import type { FirewallConfig } from '@steward/verdicts/firewall'
 
 /** Re-exports the types of PVE's replies, so that rules can import them together with their inputs. */
 export type * from '@steward/pve-format'
@@ -144,6 +145,13 @@ export type NodeJournal = {
   /** Where the next reading continues. */
   cursor: string | null
 }
+export type FirewallReading = {
+  config: FirewallConfig
+  /** The guest has no rules, so nothing else was read. */
+  isPartial?: true
+  /** Where Steward requests a guest's web page, and from which address; null if that is not known. */
+  page?: { url: string; address: string; port: number; source: string | null }
+}
 export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
 export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
 /** When Steward first observed each current state (Unix seconds). Saved across restarts. */
@@ -234,6 +242,9 @@ export type RuleInput = {
   strangers: InputReading<readonly string[]>
   guestConfigs: KeyedReadings<GuestConfig>
   snapshots: KeyedReadings<readonly Snapshot[]>
+  firewall: InputReading<FirewallReading>
+  nodeFirewalls: KeyedReadings<FirewallReading>
+  guestFirewalls: KeyedReadings<FirewallReading>
   agents: KeyedReadings<GuestAgentStatus>
   /** Backups that failed verification, by storage. Only Proxmox Backup Server verifies backups. */
   brokenBackups: KeyedReadings<readonly BrokenBackup[]>

@@ -61,6 +61,8 @@ import { diskWorn } from './storage/disk-worn.ts'
 import { efiDiskMissing } from './guest/disks/efi-disk-missing.ts'
 import { evenVotesWithoutQdevice } from './quorum/even-votes-without-qdevice.ts'
 import { expectedVotesLowered } from './quorum/expected-votes-lowered.ts'
+import { firewallRuleInvalid } from './network/firewall-rule-invalid.ts'
+import { firewallRulesInactive } from './network/firewall-rules-inactive.ts'
 import { formerBackupsUnprotected } from './backup/former-backups-unprotected.ts'
 import { guestAddressShared } from './network/guest-address-shared.ts'
 import { guestAgentOff } from './guest/guest-agent-off.ts'
@@ -275,6 +277,8 @@ export const rules: readonly AnyRule[] = [
   efiDiskMissing,
   evenVotesWithoutQdevice,
   expectedVotesLowered,
+  firewallRuleInvalid,
+  firewallRulesInactive,
   formerBackupsUnprotected,
   guestAddressShared,
   guestAgentOff,

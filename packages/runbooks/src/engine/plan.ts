@@ -5,6 +5,7 @@ import { block, noImpact, warn, type Permission, type Runbook } from '../define-
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { otherEffectsOf, touchedBy, withAllEffects } from '../effects/derive.ts'
 import { toPlannedEffect, type Effect } from '../effect.ts'
+import { firewallCardChecks } from '../effects/firewall-card.ts'
 import { newProblemChecks } from '../effects/forecast/new-problems.ts'
 import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
@@ -55,6 +56,7 @@ export async function makePlan(
     overrides,
   })
   safety.checks.push(...(await ownGuestChecks({ steps, effects: ofRun, hasSiblings }, pve)))
+  for (const { act } of steps) safety.checks.push(...(await firewallCardChecks(act, pve)))
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   const allSteps = [...steps, ...(book.childSteps?.(input, readings, outputLookupFor({ steps: [] })) ?? [])]
   if (!isBlocked) safety.checks.push(...(await newProblemChecks(allSteps, [...own.checks, ...safety.checks], pve)))

@@ -1,10 +1,12 @@
 import type { EffectKind, TranslatableMessage } from '@steward/contracts'
+import type { Act } from '../acts.ts'
 import { resolveKnownOutputs, type RunRecord } from './record.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Step, Undo } from '../step.ts'
 import { checkEffect, withOverrides } from '../effects/check.ts'
 import { otherEffectsOf, readOtherEffects } from '../effects/derive.ts'
 import type { Effect } from '../effect.ts'
+import { firewallCardChecks } from '../effects/firewall-card.ts'
 import { createSafetyContext } from '../effects/result.ts'
 
 /**
@@ -37,21 +39,45 @@ const withoutPolls = (pve: PveReader): PveReader => ({
 /** Repeats the safety checks right before a step, and runs those of its undo, which has no plan of its own. */
 export function withSafetyChecks(steps: readonly Step[], run: Run): Step[] {
   const guarded =
-    (own: { guard?: Guard }, effects: (pve: PveReader) => Promise<readonly Effect[]>): Guard =>
+    (own: { guard?: Guard }, act: () => Act | null, effects: (pve: PveReader) => Promise<readonly Effect[]>): Guard =>
     async (given) => {
       const pve = withoutPolls(given)
-      return (await own.guard?.(pve)) ?? firstBlock(await effects(pve), run.overrides ?? [], pve)
+      return (
+        (await own.guard?.(pve)) ??
+        (await firewallCardChecks(act(), pve)).find(({ level }) => level === 'block')?.says ??
+        firstBlock(await effects(pve), run.overrides ?? [], pve)
+      )
     }
   return steps.map((step) => {
     const { id, act, effects = [], undo } = step
     const late = [...effects, ...otherEffectsOf(act, effects)].filter(({ kind }) => checkedAgain.has(kind))
     return {
       ...step,
-      ...((late.length > 0 || step.guard !== undefined) && { guard: guarded(step, async () => late) }),
+      ...((late.length > 0 || step.guard !== undefined) && {
+        guard: guarded(
+          step,
+          () => act,
+          async () => late,
+        ),
+      }),
       ...(typeof undo === 'object' &&
-        'act' in undo && { undo: { ...undo, guard: guarded(undo, (pve) => readUndoEffects(id, undo, run, pve)) } }),
+        'act' in undo && {
+          undo: {
+            ...undo,
+            guard: guarded(
+              undo,
+              () => undoActOf(id, undo, run),
+              (pve) => readUndoEffects(id, undo, run, pve),
+            ),
+          },
+        }),
     }
   })
+}
+
+function undoActOf(stepId: string, undo: Extract<Undo, { act: unknown }>, { steps = [] }: Run): Act | null {
+  const planned = undo.act(steps.find(({ id }) => id === stepId)?.before ?? null)
+  return planned && resolveKnownOutputs({ steps }, planned)
 }
 
 async function readUndoEffects(
@@ -60,9 +86,7 @@ async function readUndoEffects(
   run: Run,
   pve: PveReader,
 ): Promise<Effect[]> {
-  const { steps = [] } = run
-  const planned = undo.act(steps.find(({ id }) => id === stepId)?.before ?? null)
-  const act = planned && resolveKnownOutputs({ steps }, planned)
+  const act = undoActOf(stepId, undo, run)
   const details = undo.effects?.() ?? []
   return [...details, ...(await readOtherEffects(act, details, pve))]
 }

@@ -59,7 +59,12 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
       storedTags: async (tags) => tags,
     },
     storage: { on: async () => [] },
-    outside: { ...noOutside, greeting: async () => null },
+    outside: {
+      ...noOutside,
+      resolve: async () => null,
+      server: { port: 0, proxies: [], sourceAddress: null },
+      greeting: async () => null,
+    },
     now: () => 0,
     may: () => true,
   }

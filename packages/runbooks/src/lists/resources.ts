@@ -4,6 +4,8 @@ import { roleResource } from '../access/role.ts'
 import { tokenResource } from '../access/token.ts'
 import { userResource } from '../access/user.ts'
 import { jobResource } from '../backup-job/resource.ts'
+import { firewallAliasResource, firewallGroupResource, firewallIpSetResource } from '../firewall/name-resources.ts'
+import { firewallRuleResource } from '../firewall/rule-resource.ts'
 import { replicationResource } from '../replication/resource.ts'
 import type { Resource } from '../resource/define-resource.ts'
 import { haGroupResource } from '../ha/groups.ts'
@@ -25,6 +27,10 @@ export const resources: readonly Resource[] = [
   permissionResource,
   groupResource,
   roleResource,
+  firewallRuleResource,
+  firewallAliasResource,
+  firewallIpSetResource,
+  firewallGroupResource,
   poolResource,
 ]
 

@@ -8,6 +8,7 @@ import { wanted } from './en/desired-state.ts'
 import { engine } from './en/engine.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
+import { firewall } from './en/firewall.ts'
 import { fixes } from './en/fixes.ts'
 import { guestUpdate } from './en/guest-update.ts'
 import { system } from './en/system.ts'
@@ -61,6 +62,7 @@ export const en = {
     ...schedule,
     ...snapshot,
     ...snippet,
+    ...firewall,
     ...fixes,
     ...network,
     ...node,

@@ -8,6 +8,7 @@ import { wanted } from './zh-CN/desired-state.ts'
 import { engine } from './zh-CN/engine.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
+import { firewall } from './zh-CN/firewall.ts'
 import { fixes } from './zh-CN/fixes.ts'
 import { guestUpdate } from './zh-CN/guest-update.ts'
 import { system } from './zh-CN/system.ts'
@@ -60,6 +61,7 @@ export const zhCN = {
     ...schedule,
     ...snapshot,
     ...snippet,
+    ...firewall,
     ...fixes,
     ...network,
     ...node,

@@ -59,6 +59,7 @@ import { registerHandlers } from './register-handlers.ts'
 import { runHandlers } from './runs.ts'
 import { scheduleHandlers } from './schedules.ts'
 import { sessionHandlers } from './session.ts'
+import { firewallHandlers } from './firewall.ts'
 import { installBackupFileRoute, storageHandlers } from './storage.ts'
 import { summaryHandlers } from './summary.ts'
 import { templateHandlers } from './templates.ts'
@@ -132,6 +133,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...guestUpdateHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
+    ...firewallHandlers(parts),
     ...storageHandlers({ ...parts, history }),
     causeTrouble: async ({ body }, { request }) => {
       requestAuth.require(request)

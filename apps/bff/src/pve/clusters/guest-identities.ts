@@ -1,3 +1,4 @@
+import { isGuestVersionKind } from '@steward/contracts'
 import type { GuestRow, TaskRow } from '@steward/contracts'
 import { configuredGuestName, type ConfigValues } from '@steward/pve-format'
 import type { ClusterState } from '@steward/cluster-state'
@@ -19,7 +20,7 @@ export type GuestOrigin = { since: number; lastRun: number }
 export const belongsToCurrentObject = (
   view: { originOf: (vmid: string) => GuestOrigin },
   { kind, subject, since }: { kind: string; subject: string; since: number },
-): boolean => kind !== 'guest' || since >= view.originOf(subject).since
+): boolean => !isGuestVersionKind(kind) || since >= view.originOf(subject).since
 
 type Poller = Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'>
 

@@ -47,6 +47,8 @@ export type ReadingOptions = {
   urgent?: true
   /** Comes after everything else, and the overview does not wait for it: its problems have lasted long. */
   last?: true
+  /** Although `last`, it is read right after the initial scan of a small cluster. */
+  early?: true
   /** Another reading that rules compare this one with. This one is refreshed as soon as the other changes. */
   follows?: 'backupJobs' | 'storageConfig' | 'nodeRepositories'
 }
@@ -87,12 +89,15 @@ export const readingDefinitions = {
   nodeDisks: { per: 'node', everySec: 6 * hour, slow: true },
   guestConfigs: { per: 'guest', everySec: 900, calmSec: 3600 },
   snapshots: { per: 'guest', everySec: 2 * hour, last: true },
+  firewall: { per: 'cluster', everySec: hour, last: true, early: true },
+  nodeFirewalls: { per: 'node', everySec: hour, last: true, early: true },
   qemuAnswers: { per: 'some-guests', everySec: 60, slow: true },
   cloudInit: { per: 'some-guests', everySec: hour, last: true },
   brokenBackups: { per: 'backup-server', everySec: hour, slow: true, last: true },
   newestBackups: { per: 'backup-storage', everySec: 12 * hour, slow: true, last: true },
   // A dead agent blocks a worker of the node for three seconds, so it is asked once in six hours, one node at a time.
   agents: { per: 'some-guests', everySec: 6 * hour, slow: true, last: true },
+  guestFirewalls: { per: 'guest', everySec: 6 * hour, last: true, early: true },
 } as const satisfies { [Name in ReadingName]: Definition<Name> }
 
 export const intervalsOf = ({ everySec, calmSec = everySec }: ReadingOptions): PollIntervals => ({

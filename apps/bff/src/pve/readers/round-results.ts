@@ -39,6 +39,8 @@ export type RoundResults = {
   testCopies: readonly number[]
   /** Guests whose configuration has the agent switched on. */
   agentEnabled: Set<string>
+  /** The scopes of firewalls that are in use, or that a user has opened. They are read completely. */
+  trackedFirewalls: Set<string>
   nodeDetails: Map<string, PveNodeStatus>
   /** When each node's details were read (Unix seconds). */
   detailsReadAt: Map<string, number>
@@ -111,6 +113,7 @@ export const emptyRoundResults = (
   entries: {},
   testCopies: [],
   agentEnabled: new Set(),
+  trackedFirewalls: new Set(),
   nodeDetails: new Map(),
   detailsReadAt: new Map(),
   arc: new Map(),

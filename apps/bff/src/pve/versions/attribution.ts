@@ -1,9 +1,16 @@
-import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@steward/contracts'
+import {
+  isFirewallKind,
+  type SettingChange,
+  type SettingsVersion,
+  type TaskRow,
+  type VersionKind,
+} from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import { inOneSpelling, isDiskKey, isNetworkKey } from '@steward/pve-format'
 import { findResource, type Act, type WriteIntent, type PveAct, type RunRecord } from '@steward/runbooks'
 import type { VersionAuthors } from '../../data/store/tables/versions.ts'
 import { configChangingTaskPattern } from '../readers/rounds/config-round.ts'
+import { explainsFirewallChange, firewallChangedBy } from './firewall.ts'
 
 type By = SettingsVersion['by']
 type Target = { kind: VersionKind; subject: string }
@@ -32,6 +39,7 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
 
 /** The subjects of all runs that may change an object, also in passing. `%` stands for any text. */
 export function runSubjectsFor({ kind, subject }: Target): string[] {
+  if (isFirewallKind(kind)) return [kind === 'firewall' ? 'cluster/firewall' : `${kind.split('-')[0]}/${subject}`]
   if (kind === 'job') return ['cluster/job %', 'storage/%']
   // A guest that leaves HA also leaves its rules.
   if (kind === 'ha-rule') return [runSubjectOf(kind, subject), 'guest/%']
@@ -54,6 +62,8 @@ function requestedBy(act: PveAct): string | null {
 
 /** Whether the call can change settings of this kind at all. */
 export function canChangeSettings(act: Act, kind: VersionKind): boolean {
+  const firewall = firewallChangedBy(act)
+  if (firewall || isFirewallKind(kind)) return firewall?.kind === kind
   if (act.kind === 'person') return kind === 'corosync'
   if (act.kind === 'shell') return act.command.name.startsWith(kind === 'network' ? 'interfaces-return' : kind)
   const path = endOf(act)
@@ -76,6 +86,7 @@ function explains(act: Act, { kind, subject }: Target, { key, from, to }: Settin
   if (kind === 'network' || kind === 'corosync') return true
   // The commands for a guest or for HA only remove a lock, move a file or set a node's mode.
   if (act.kind !== 'pve') return kind === 'packages'
+  if (isFirewallKind(kind)) return explainsFirewallChange(act, { key, from, to })
   const { method, parameters } = act
   const removed = [parameters['delete'], parameters['revert']].flatMap((keys) =>
     typeof keys === 'string' ? keys.split(',') : [],

@@ -1,4 +1,5 @@
 import {
+  isGuestVersionKind,
   isOwnAccessChange,
   versionGroups,
   type ObjectVersion,
@@ -156,10 +157,10 @@ function sightOf({
   const guests = new Set(view.rows('guests').map(({ id }) => id))
   const storages = new Set(view.rows('storages').map(({ storage }) => storage))
   return ({ kind, subject = '' }) => {
-    if (kind === 'guest') return guests.has(subject)
+    if (isGuestVersionKind(kind)) return guests.has(subject)
     if (kind === 'storage') return storages.has(subject)
     // PVE lists the other kinds only to users with Sys.Audit on the whole cluster.
-    if (!isShared || (kind !== 'network' && kind !== 'packages')) return false
+    if (!isShared || !['network', 'packages', 'node-firewall'].includes(kind)) return false
     const node = poller.clusterState().nodes.get(subject)
     return node !== undefined && view.access.row.nodes(node) === node
   }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { TaskRow, VersionKind, VersionSettings } from '@steward/contracts'
+import { isGuestVersionKind, type TaskRow, type VersionKind, type VersionSettings } from '@steward/contracts'
 import type { InitialSettings, VersionedObject, VersionStore } from '../../data/store/tables/versions.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -65,8 +65,8 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     const unconfirmed = cluster.identities.unconfirmed(poller)
     const done = compared.get(kind) ?? new Map<string, SettingsReading>()
     compared.set(kind, done)
-    const news = [...readings].filter(([target, read]) => done.get(target) !== read)
-    const isDecided = (target: string) => kind !== 'guest' || !unconfirmed.has(target)
+    const news = [...readings].filter(([target, read]) => done.get(target) !== read && !source.skips?.(read.value))
+    const isDecided = (target: string) => !isGuestVersionKind(kind) || !unconfirmed.has(target)
     const taken = new Map<string, SettingsReading>()
     const firsts: InitialSettings[] = []
     for (const [target, read] of news.slice(0, maxPerRound)) {
@@ -75,7 +75,7 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
       const last = done.get(target)
       const tasks = tasksThatMayChange(kind, target, poller.clusterState().tasks)
       // Most readings find what was there before.
-      const since = kind === 'guest' ? cluster.identities.originOf(target).since : 0
+      const since = isGuestVersionKind(kind) ? cluster.identities.originOf(target).since : 0
       if (!last || last.readAt <= since || !isDeepStrictEqual(source.settings(last.value, target), found)) {
         const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
         const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, since }
@@ -132,7 +132,7 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     async refresh(cluster, objects, withinSec) {
       const requests = objects.flatMap(({ kind, subject }) => {
         const { round, isList } = settingsSources.find((source) => source.kind === kind) ?? {}
-        const target = isList || kind === 'options' || kind === 'corosync' ? clusterWideKey : subject
+        const target = isList || ['options', 'corosync', 'firewall'].includes(kind) ? clusterWideKey : subject
         const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
         return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })

@@ -1,8 +1,9 @@
 import { isResourceKind, versionKinds, type VersionKind } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
+import { findRunbook, hasRunEnded, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { runSubjectOf, canChangeSettings } from './attribution.ts'
+import { firewallChangedBy } from './firewall.ts'
 import type { VersionedObjectSelector } from './recorder.ts'
 
 const all = (...kinds: VersionKind[]): VersionedObjectSelector[] => kinds.map((kind) => ({ kind }))
@@ -15,15 +16,30 @@ const ofNode = (node: string): VersionedObjectSelector[] => [
 export function settingsRelatedTo(about: string | undefined, poller: ClusterPoller): VersionedObjectSelector[] {
   if (about === undefined) return all(...versionKinds)
   const [of, id = ''] = about.split('/')
-  if (of === 'node') return [...ofNode(id), ...all('corosync')]
+  if (of === 'node') return [...ofNode(id), { kind: 'node-firewall', subject: id }, ...all('corosync', 'firewall')]
   if (of === 'storage') return [{ kind: 'storage', subject: id }]
   if (of !== 'guest')
-    return all('corosync', 'network', 'job', 'ha', 'ha-rule', 'ha-group', 'options', 'user', 'group', 'role', 'acl')
+    return all(
+      'corosync',
+      'firewall',
+      'node-firewall',
+      'network',
+      'job',
+      'ha',
+      'ha-rule',
+      'ha-group',
+      'options',
+      'user',
+      'group',
+      'role',
+      'acl',
+    )
   const guest = poller.clusterState().guests.get(id)
   const disks = parseDisks(poller.gathered().inputs.guestConfigs.read.get(id)?.value.values ?? {})
   const storages = [...new Set(disks.flatMap(({ storage }) => storage ?? []))]
   return [
     { kind: 'guest', subject: id },
+    { kind: 'guest-firewall', subject: id },
     ...(guest
       ? [...ofNode(guest.node), { kind: 'ha' as const, subject: `${guest.kind === 'qemu' ? 'vm' : 'ct'}:${id}` }]
       : []),
@@ -40,6 +56,9 @@ export function settingsChangedByRun(run: RunRecord): VersionedObjectSelector[] 
   if (!book) return []
   const { kind: of, id } = book.subject(run.input)
   const acts = book.steps(run.input, run.facts, outputLookupFor(run)).flatMap(({ act }) => act ?? [])
+  const [firewall] = acts.flatMap((act) => firewallChangedBy(act) ?? [])
+  // The plan has read it. A reading between two calls would be a version that never was in effect.
+  if (firewall) return hasRunEnded(run) || run.state === 'needs-attention' ? [firewall] : []
   return versionKinds.flatMap((kind): VersionedObjectSelector[] => {
     // The run's subject need not be the entry, which may get an ID that the run has chosen.
     const isEntry = kind === 'job' || (isResourceKind(kind) && book.changes?.includes(kind))

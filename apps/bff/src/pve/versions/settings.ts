@@ -1,4 +1,4 @@
-import type { SettingChange, VersionKind, VersionSettings } from '@steward/contracts'
+import { isFirewallKind, type SettingChange, type VersionKind, type VersionSettings } from '@steward/contracts'
 import { inOneSpelling, isRawLxcKey, redactSetting, withoutSecretSettings } from '@steward/pve-format'
 
 /** Lines of a guest's configuration that PVE itself changes. */
@@ -29,6 +29,8 @@ export function changesBetween(before: VersionSettings, now: VersionSettings): S
  * failed to redact passwords in some options.
  */
 export function withoutSpuriousChanges(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
+  // Its keys contain names that users choose, and none of its values is a secret.
+  if (isFirewallKind(kind)) return [...changes]
   return changes.flatMap(({ key, ...given }) => {
     const [from = null, to = null] = [given.from, given.to].map((line) =>
       line === null ? null : redactSetting(key, kind === 'guest' ? line : inOneSpelling(key, line)),

@@ -3,6 +3,7 @@ import type { GuestConfig } from '@steward/diagnostics'
 import { aclByPath, settingsById, storableSettingsOf } from '@steward/pve-format'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { entriesIn, unpolledResources } from '../readers/rounds/version-rounds.ts'
+import { firewallVersionOf } from './firewall.ts'
 import { guestSettings } from './settings.ts'
 
 export type SettingsReading<Value = unknown> = { value: Value; readAt: number }
@@ -17,6 +18,8 @@ export type SettingsSource<Value = unknown> = {
   /** One reading has all objects of its kind, so that it also shows which were added and removed. */
   isList: boolean
   readings(poller: ClusterPoller): VersionedReadings<Value>
+  /** True for a reading that will never be a version, and so must not fill the round. */
+  skips?(value: Value): boolean
   /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
   settings(value: Value, target: string): SettingsById | null
 }
@@ -160,6 +163,22 @@ export const settingsSources: readonly SettingsSource[] = [
             Object.assign({}, ...rows.map((row) => named(row.node, storableSettingsOf(row, /^(node|name)$/)))),
           ),
   }),
+  ...(
+    [
+      ['firewall', 'firewall'],
+      ['node-firewall', 'nodeFirewalls'],
+      ['guest-firewall', 'guestFirewalls'],
+    ] as const
+  ).map(([kind, round]) =>
+    source({
+      kind,
+      round,
+      isList: false,
+      readings: (poller) => readingsOf(poller)[round],
+      skips: ({ isPartial }) => isPartial === true,
+      settings: (reading, target) => firewallVersionOf(reading, kind === 'firewall' ? 'cluster.fw' : target),
+    }),
+  ),
   source({
     kind: 'guest',
     round: 'guestConfigs',

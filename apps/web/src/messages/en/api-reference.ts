@@ -38,6 +38,7 @@ export const apiReference = {
   'area-runs': 'Changes',
   'area-images': 'Templates and images',
   'area-storage': 'Storages and backup files',
+  'area-firewall': 'Firewall',
   'area-forms': 'Drafts and uploads',
   'area-channel': 'Consoles, logs and SSH access',
   'area-notifications': 'Notifications',

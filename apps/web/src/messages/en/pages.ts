@@ -9,6 +9,7 @@ import { certificate } from './pages/certificate.ts'
 import { clusters } from './pages/clusters.ts'
 import { console } from './pages/console.ts'
 import { copy } from './pages/copy.ts'
+import { firewall } from './pages/firewall.ts'
 import { guestUpdates } from './pages/guest-updates.ts'
 import { guest } from './pages/guest.ts'
 import { guestSettings } from './pages/guest-settings.ts'
@@ -50,6 +51,7 @@ export const pages = {
   about,
   causes,
   ownData,
+  firewall,
   guests,
   guest,
   guestSettings,

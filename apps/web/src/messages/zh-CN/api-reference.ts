@@ -40,6 +40,7 @@ export const apiReference = translationOf<typeof english>()({
   'area-runs': '操作',
   'area-images': '模板与镜像',
   'area-storage': '存储与备份文件',
+  'area-firewall': '防火墙',
   'area-forms': '草稿与上传',
   'area-channel': '控制台、日志与 SSH 访问',
   'area-notifications': '通知',

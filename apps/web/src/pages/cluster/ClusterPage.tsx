@@ -3,6 +3,7 @@ import { ErrorNotice, resourcesOn, useCluster, useClusterId, useNodes } from '..
 import { loadQuorumStrings, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
 import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
+import { LazyFirewallTab } from '../firewall/index.ts'
 import { HealthTab } from '../health/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
@@ -40,7 +41,7 @@ function Page({ tab }: { tab: ClusterTab }) {
       )}
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
       <Tab tab={tab} clusterStatus={clusterStatus} />
-      {firstList && tab !== 'ha' && <ResourceLists page={`cluster/${tab}`} />}
+      {firstList && tab !== 'ha' && tab !== 'firewall' && <ResourceLists page={`cluster/${tab}`} />}
     </WithLazyStrings>
   )
 }
@@ -64,6 +65,8 @@ function Tab({ tab, clusterStatus }: { tab: ClusterTab; clusterStatus: ClusterSt
       return <HaTab />
     case 'options':
       return <OptionsSection name={clusterStatus.name} />
+    case 'firewall':
+      return <LazyFirewallTab scope="datacenter" />
     default:
       return null
   }

@@ -7,6 +7,7 @@ import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
 import { ActiveRunList } from '../../runs/index.ts'
 import { WithHelpStrings, Loading, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
+import { LazyFirewallTab } from '../firewall/index.ts'
 import { ActivityTab } from './guest/ActivityTab.tsx'
 import { BackupsSection } from './guest/BackupsSection.tsx'
 import { GuestHead } from './guest/GuestHead.tsx'
@@ -74,5 +75,6 @@ function Tab({ guest, tab, tabs }: { guest: GuestRow; tab: GuestTab; tabs: reado
     )
   if (tab === 'activity') return <ActivityTab guest={guest} />
   if (isOnUnreachableNode(guest)) return <NodeUnreachableNotice guest={guest} />
+  if (tab === 'firewall') return <LazyFirewallTab scope={`guest/${guest.id}`} />
   return tab === 'snapshots' ? <SnapshotsSection guest={guest} /> : <SettingsTab guest={guest} tab={tab} />
 }

@@ -20,6 +20,7 @@ import {
   UnknownValue,
 } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
+import { LazyFirewallTab } from '../firewall/index.ts'
 import { NodeLog } from '../node-log/index.ts'
 import { SpaceSummary } from '../space/index.ts'
 import { NodeUpdates } from '../updates/index.ts'
@@ -182,6 +183,8 @@ function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'su
           )}
         </SystemSettings>
       )
+    case 'firewall':
+      return <LazyFirewallTab scope={`node/${node.name}`} />
     case 'updates':
       return <NodeUpdates node={node} />
     case 'log':

@@ -25,6 +25,18 @@ export const guidesGuest = {
   'restart-service.title': 'Restart the service',
   'restart-service.steps':
     'Reboot the guest. Steward then waits until the web page answers.\nTo find the cause first, open the console of the guest:\n$ systemctl --failed\n$ journalctl -b -p err\nIf the page has moved, edit the link on the page of the guest.',
+  'restart-service.title_rule': 'Open the port',
+  'restart-service.steps_rule':
+    'Open the firewall of the guest, which marks what blocks the port.\nCorrect that, or allow the port for Steward and for the users of the service.',
+  'restart-service.title_firewall': 'Open the port',
+  'restart-service.steps_firewall':
+    'Open the firewall of the guest, which marks what blocks the port.\nCorrect that, or allow the port for Steward and for the users of the service.',
+  'fix-firewall-rule.title': 'Correct the rule',
+  'fix-firewall-rule.steps':
+    'Open the firewall, which marks the skipped entries.\nAdd the missing name again, or edit or remove the entry.',
+  'enable-firewall.title': 'Enable the firewall',
+  'enable-firewall.steps':
+    'Enable the switch that is off. The plan shows who would be cut off.\nIf the rules are no longer needed, disable or remove them.',
   'allow-page-checks.title': 'Let Steward check the web page',
   'allow-page-checks.steps':
     'Check that the link is correct, that its name resolves on Steward’s machine, and that no firewall blocks Steward',

@@ -55,6 +55,12 @@ export const power = {
   'guest-page-down.detail_silent':
     '{{url}} failed three checks in a row. The web server has stopped, or the guest has lost its network.',
   'guest-page-down.detail_moved': '{{url}} failed three checks in a row. The page may have moved to another address.',
+  'guest-page-down.says_rule': '{{name}}: firewall rule {{position}} blocks its web page',
+  'guest-page-down.says_firewall': '{{name}}: the firewall blocks its web page',
+  'guest-page-down.detail_rule':
+    '{{url}} failed three checks in a row. Rule {{position}} keeps Steward from port {{port}}, and may block others too.',
+  'guest-page-down.detail_firewall':
+    '{{url}} failed three checks in a row. The policy or a filter keeps Steward from port {{port}}, and may block others too.',
   'guest-page-down.cost': 'The service is unavailable',
   'guest-page-unchecked.title': 'Web page not checked',
   'guest-page-unchecked.says': '{{name}}: web page not checked',

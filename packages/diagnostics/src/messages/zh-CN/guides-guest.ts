@@ -24,6 +24,16 @@ export const guidesGuest = {
   'restart-service.title': '重启服务',
   'restart-service.steps':
     '重启客户机。Steward 随后会等待网页响应。\n如需先查找原因，请打开客户机的控制台：\n$ systemctl --failed\n$ journalctl -b -p err\n如果网页地址已变更，请在客户机页面编辑链接。',
+  'restart-service.title_rule': '开放端口',
+  'restart-service.steps_rule':
+    '打开客户机的防火墙，页面会标出阻止该端口的原因。\n修正该项，或为 Steward 和服务的用户开放端口。',
+  'restart-service.title_firewall': '开放端口',
+  'restart-service.steps_firewall':
+    '打开客户机的防火墙，页面会标出阻止该端口的原因。\n修正该项，或为 Steward 和服务的用户开放端口。',
+  'fix-firewall-rule.title': '修正规则',
+  'fix-firewall-rule.steps': '打开防火墙，页面会标出被跳过的条目。\n重新添加缺少的名称，或编辑、删除该条目。',
+  'enable-firewall.title': '启用防火墙',
+  'enable-firewall.steps': '启用已禁用的开关。执行计划会显示哪些连接将被切断。\n如果不再需要这些规则，请禁用或删除。',
   'allow-page-checks.title': '让 Steward 检查网页',
   'allow-page-checks.steps': '请确认链接正确、域名能在 Steward 所在的主机上解析，且防火墙未阻止 Steward',
   'allow-page-checks.steps_approval': '以管理员身份打开客户机，在链接旁选择“批准检查”',

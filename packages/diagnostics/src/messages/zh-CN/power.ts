@@ -50,6 +50,12 @@ export const power = {
   'guest-page-down.detail': '{{url}} 连续三次检查失败。通常是 Web 服务器后面的应用已停止。',
   'guest-page-down.detail_silent': '{{url}} 连续三次检查失败。Web 服务器已停止，或客户机的网络已断开。',
   'guest-page-down.detail_moved': '{{url}} 连续三次检查失败。网页可能已改用其他地址。',
+  'guest-page-down.says_rule': '{{name}}：防火墙规则 {{position}} 阻止了其网页',
+  'guest-page-down.says_firewall': '{{name}}：防火墙阻止了其网页',
+  'guest-page-down.detail_rule':
+    '{{url}} 连续三次检查失败。规则 {{position}} 阻止 Steward 访问端口 {{port}}，也可能阻止其他访问者。',
+  'guest-page-down.detail_firewall':
+    '{{url}} 连续三次检查失败。策略或过滤器阻止 Steward 访问端口 {{port}}，也可能阻止其他访问者。',
   'guest-page-down.cost': '服务不可用',
   'guest-page-unchecked.title': '网页未检查',
   'guest-page-unchecked.says': '{{name}} 的网页未检查',

@@ -2,6 +2,7 @@ import { access } from './access.ts'
 import { backup } from './backup.ts'
 import { cloudInit } from './cloud-init.ts'
 import { disk } from './disk.ts'
+import { firewall } from './firewall.ts'
 import { guest } from './guest.ts'
 import { ha } from './ha.ts'
 import { journal } from './journal.ts'
@@ -31,6 +32,7 @@ export const rules = {
   ...lock,
   ...storage,
   ...backup,
+  ...firewall,
   ...guest,
   ...cloudInit,
   ...steward,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { firewallsOf } from '../../testing/firewall.ts'
 import { guest, paramsOf, subjectsOf, testReading } from '../../testing/inputs.ts'
 import { guestPageDown } from './guest-page-down.ts'
 
@@ -16,4 +17,19 @@ test('names the status of a failing page, or that there is none', () => {
 
 test.each([{ state: 'stopped' }, { beingChanged: true }, { frozen: true }])('is silent for a guest with %j', (more) => {
   expect(subjectsOf(guestPageDown, facts(502, more))).toEqual([])
+})
+
+test.each([
+  ['IN SSH(ACCEPT)\nIN DROP -source 10.0.0.2', {}, { context: 'rule', position: 1, port: 80 }],
+  ['IN SSH(ACCEPT)', { source: null }, { context: 'firewall' }],
+  ['IN Web(ACCEPT)', {}, { context: 'silent' }],
+  ['IN DROP -source 10.0.0.2\nIN ACCEPT', { source: null }, { context: 'silent' }],
+  ['IN DROP', { address: '10.0.0.80' }, { context: 'silent' }],
+])('only blames the firewall if it surely blocks the request: %j, %j', (rules, request, expected) => {
+  const page = { url: 'http://a.lan/', address: '10.0.0.100', port: 80, source: '10.0.0.2', ...request }
+  const inputs = {
+    ...firewallsOf({ guest: { rules }, page }),
+    ...facts(null, { addresses: [{ text: '10.0.0.100', toldAt: null }] }),
+  }
+  expect(paramsOf(guestPageDown, inputs)).toMatchObject(expected)
 })

@@ -1,7 +1,8 @@
-import { plan } from '@steward/causes/repairs'
+import { isBlockedByFirewall, plan, showBlockingRule, when } from '@steward/causes/repairs'
 import { endOfOutage } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { findPageBlock, firewallInputs } from '../../helpers/firewall.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 import { pageEvidence, pageParams } from '../../helpers/web-pages.ts'
 
@@ -11,22 +12,42 @@ export const guestPageDown = defineRule({
   area: 'power',
   severity: 'warning',
   needs: ['guests'],
+  wants: ['firewall', ...firewallInputs],
   // Three failed checks have confirmed it.
   atOnce: true,
   onlyInTests: 'a user has to confirm the web page first',
   impact: 'outage',
   fix: 'restart-service',
-  repairs: [plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true }))],
-  alsoRepairedBy: ['guest-rescue', 'guest-web-page'],
-  check: ({ guests }) =>
-    guestsDownFor('web-page', guests).flatMap((guest) => {
+  repairs: [
+    showBlockingRule,
+    when(
+      (context) => !isBlockedByFirewall(context),
+      plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true })),
+    ),
+  ],
+  alsoRepairedBy: [
+    'guest-rescue',
+    'guest-web-page',
+    'firewall-rule-create',
+    'firewall-rule-edit',
+    'firewall-rule-move',
+    'firewall-rule-remove',
+    'firewall-options',
+    'firewall-put-back',
+  ],
+  check: (inputs) =>
+    guestsDownFor('web-page', inputs.guests).flatMap((guest) => {
       const { webPage, pageCheck } = guest
       if (webPage === null || pageCheck === null) return []
       return {
         subject: guestSubject(guest),
         ...(pageCheck.since !== null && { began: pageCheck.since }),
-        params: { ...guestParams(guest), ...pageParams(webPage, pageCheck) },
-        evidence: [pageEvidence(webPage, pageCheck), evidenceFrom(guests, 'state', guest.rawState)],
+        params: {
+          ...guestParams(guest),
+          ...pageParams(webPage, pageCheck),
+          ...(pageCheck.status === null && findPageBlock(guest, inputs)),
+        },
+        evidence: [pageEvidence(webPage, pageCheck), evidenceFrom(inputs.guests, 'state', guest.rawState)],
       }
     }),
   whenAbsent: ({ guest }) =>

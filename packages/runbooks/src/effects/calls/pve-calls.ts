@@ -17,6 +17,7 @@ import {
   type Touches,
   type Entry,
 } from './entry.ts'
+import { firewallCalls } from './firewall-calls.ts'
 import {
   ifSet,
   stops,
@@ -55,6 +56,8 @@ const notifications = withoutEffects('changes only where messages go')
 
 /** The calls that runbooks may send. One without an entry does not compile. */
 export const callEffects = {
+  ...firewallCalls,
+
   'POST /nodes/{node}/{kind}/{vmid}/status/start': withEffects([starts], usesGuest),
   'POST /nodes/{node}/{kind}/{vmid}/status/resume': withEffects([resumes], usesGuest),
   'POST /nodes/{node}/{kind}/{vmid}/status/shutdown': withEffects([stops()], changesGuest),

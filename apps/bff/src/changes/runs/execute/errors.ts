@@ -51,3 +51,9 @@ export function throwUnavailable(error: unknown): never {
   if (error instanceof TicketExpired) throw new AppError('signed-out', error.message)
   throw error
 }
+
+/** For a page that reads like a run. */
+export function throwReadError(error: unknown): never {
+  if (!(error instanceof ReadRefused)) return throwUnavailable(error)
+  throw new AppError(error instanceof ReadFailed ? 'pve-failed' : 'pve-refused', error.message)
+}

@@ -20,6 +20,9 @@ const changes: readonly (readonly [RegExp, readonly ReadingName[]])[] = [
   [/^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/\d+(?:\/clone)?)?$/, ['notBackedUp', 'haResources']],
   [/\/(?:config|resize|move_disk|move_volume|rollback|migrate)$/, ['guestConfigs']],
   [/\/(?:config|cloudinit)$/, ['cloudInit']],
+  [/^\/cluster\/firewall\//, ['firewall']],
+  [/^\/nodes\/[^/]+\/firewall\//, ['nodeFirewalls']],
+  [/\/(?:qemu|lxc)\/\d+\/firewall\//, ['guestFirewalls']],
   [/\/snapshot/, ['snapshots']],
   // A restore over a guest replaces its configuration and deletes its snapshots.
   [/^\/nodes\/[^/]+\/(?:qemu|lxc)$/, ['guestConfigs', 'snapshots', 'cloudInit']],

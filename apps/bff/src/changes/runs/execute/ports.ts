@@ -214,6 +214,7 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
     clock,
     reach,
     outside,
+    requestAddress: record.address,
     shell: shellReads({ channel, cluster: record.cluster, user: record.user, actor: record.actor }),
     saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
     guestUpdates: deps.guestUpdatesOf(cluster, record),

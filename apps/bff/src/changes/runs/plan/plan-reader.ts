@@ -70,6 +70,7 @@ export async function createPlanReader(
   const guestUpdates = guestUpdatesOf(cluster, { id: null, user, actor })
   const pve = createPveReader({
     ...reader,
+    requestAddress: actor.address,
     ownerAccess: ownerAccessOf(actor),
     shared,
     savedWith,

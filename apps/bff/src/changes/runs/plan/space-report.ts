@@ -1,12 +1,12 @@
 import type { SpaceReport } from '@steward/contracts'
-import { ReadFailed, ReadRefused, reportSpace, type ExternalClient, type SpacePlace } from '@steward/runbooks'
+import { reportSpace, type ExternalClient, type SpacePlace } from '@steward/runbooks'
 import type { HistoryStore } from '../../../data/store/tables/history.ts'
 import { AppError } from '../../../runtime/app-error.ts'
 import { readFileSystemGrowth } from '../../../pve/history/file-system-growth.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import type { Actor } from '../../../users/access/actor.ts'
-import { throwUnavailable } from '../execute/errors.ts'
+import { throwReadError } from '../execute/errors.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import { wayOf } from './plan-reader.ts'
@@ -34,10 +34,7 @@ export async function readSpaceReport(
     createPveReader({ ...wayOf(actor), clock, outside, shell }),
     place,
     growthInside,
-  ).catch((error: unknown) => {
-    if (!(error instanceof ReadRefused)) return throwUnavailable(error)
-    throw new AppError(error instanceof ReadFailed ? 'pve-failed' : 'pve-refused', error.message)
-  })
+  ).catch(throwReadError)
   if (!report) throw new AppError('not-found', 'This node has no active storage with this ID.')
   return report
 }

@@ -10,6 +10,7 @@ import { backupReader } from './backup-jobs.ts'
 import { backupReads } from './backups.ts'
 import { readStateBeforeFirstPoll } from './before-first-poll.ts'
 import { clusterReader } from './cluster.ts'
+import { firewallReader } from './firewall.ts'
 import { guestReader } from './guest/guest.ts'
 import { startReads } from './guest/start-reads.ts'
 import { vmidReads } from './guest/vmids.ts'
@@ -36,6 +37,7 @@ export function createPveReader({
   reach = () => Promise.reject(new ReadRefused('this reader cannot connect to other targets')),
   entry = null,
   outside,
+  requestAddress = '',
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
@@ -77,6 +79,7 @@ export function createPveReader({
     },
     backup: backupReader(context),
     cluster: clusterReads,
+    firewall: firewallReader(context, outside, requestAddress),
     safety: safetyReader(context, clusterReads, ownerAccess),
     guest: guestReader(context, { onGuest, backups, shell, starts, vmids }),
     node: nodeReader(context, { onGuest, shell, starts }),

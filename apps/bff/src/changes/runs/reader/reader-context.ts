@@ -48,6 +48,8 @@ export type ReaderDeps = {
   reach?: TargetConnector
   entry?: PveReader['entry']
   outside: ExternalClient
+  /** The address of the request that has planned or started the run. */
+  requestAddress?: string
   trustFor?: PveReader['trustFor']
   /** VMIDs that other runs are about to use. */
   promised?: () => Promise<ReadonlySet<string>>

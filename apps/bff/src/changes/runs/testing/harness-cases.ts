@@ -3,6 +3,7 @@ import { accessCases } from './harness-cases/access.ts'
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
 import { guestUpdateCases } from './harness-cases/guest-updates.ts'
+import { firewallCases } from './harness-cases/firewall.ts'
 import { guestCases } from './harness-cases/guests.ts'
 import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
@@ -18,6 +19,7 @@ import type { HarnessCase } from './harness-rig.ts'
 export const cases: readonly HarnessCase[] = [
   ...resources.flatMap(casesOf),
   ...accessCases,
+  ...firewallCases,
   ...guestCases,
   ...hardwareCases,
   ...settingCases,

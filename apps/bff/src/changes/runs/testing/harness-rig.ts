@@ -315,12 +315,14 @@ export type WorldDump = {
     pending: unknown
   }[]
   nodes: { name: string; power: unknown; maintenance: unknown; network: unknown }[]
+  firewalls: unknown
 }
 
 /** The state of the world that a run may change, without the values that change by themselves. */
 export async function worldText(simulator: Simulator): Promise<string> {
-  const { guests, nodes } = await simulator.ask<WorldDump>('/world')
+  const { guests, nodes, firewalls } = await simulator.ask<WorldDump>('/world')
   return JSON.stringify({
+    firewalls,
     guests: guests.map(({ vmid, node, state, lock, config, snapshots, pending }) => ({
       vmid,
       node,

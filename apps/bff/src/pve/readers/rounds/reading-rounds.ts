@@ -19,6 +19,12 @@ import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } 
 import { readAgent, reasonToAskAgain } from '../sources/agent.ts'
 import { readCeph, cephPollTargets } from '../sources/ceph.ts'
 import { smartPollTargets, readDisks } from '../sources/disks.ts'
+import {
+  datacenterFirewallTargets,
+  guestFirewallTargets,
+  readFirewall,
+  readGuestFirewall,
+} from '../sources/firewall.ts'
 import { readNodeTime } from '../sources/node-time.ts'
 import { isNodeReadable } from '../sources/node-views.ts'
 import {
@@ -85,6 +91,19 @@ const readings: Readings = {
   },
   nodeDisks: { targets: smartPollTargets, source: ofNode('disks/list'), read: readDisks },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
+  firewall: {
+    targets: datacenterFirewallTargets,
+    explainsFaults: true,
+    source: () => 'GET /cluster/firewall',
+    read: (_, context) => readFirewall('datacenter', context),
+  },
+  nodeFirewalls: { source: ofNode('firewall'), read: (node, context) => readFirewall(`node/${node}`, context) },
+  guestFirewalls: {
+    targets: guestFirewallTargets,
+    explainsFaults: true,
+    source: (id) => `GET /nodes/…/${id}/firewall`,
+    read: readGuestFirewall,
+  },
   qemuAnswers: {
     targets: ({ clusterState }) => toPollTargets(possiblyFrozenVms(clusterState)),
     source: (id) => `GET /nodes/…/qemu/${id}/status/current`,
@@ -132,6 +151,7 @@ function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Nam
     ...(definition.slow && { slow: definition.slow }),
     ...(definition.urgent && { urgent: definition.urgent }),
     ...(definition.last && { last: definition.last }),
+    ...(definition.early && { early: definition.early }),
     ...(reading.explainsFaults && { explainsFaults: true }),
     targets: (context) =>
       targets(context).map((target) => {

@@ -59,7 +59,7 @@ const greets = ({ host, port }: Place) =>
     () => false,
   )
 
-const connects = ({ host, port }: Place) =>
+export const connects = ({ host, port }: Place) =>
   new Promise<boolean>((resolve) => {
     if (isIP(host) && !isAllowedAddress(host)) return resolve(false)
     const socket = connect({ host, port, lookup: guardedLookup(isAllowedAddress) })

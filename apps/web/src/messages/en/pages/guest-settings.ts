@@ -3,6 +3,7 @@ export const guestSettings = {
   'tab-summary': 'Summary',
   'tab-hardware': 'Hardware',
   'tab-options': 'Options',
+  'tab-firewall': 'Firewall',
   'tab-snapshots': 'Snapshots',
   'tab-backups': 'Backups',
   'tab-updates': 'Updates',

@@ -31,7 +31,6 @@ export const palette = {
   allClusters: 'All clusters',
   'pve-tfa': 'Two-factor authentication',
   'pve-domains': 'Realms',
-  'pve-firewall': 'Firewall',
   'pve-sdn': 'SDN',
   'pve-ceph': 'Ceph',
   'pve-acme': 'ACME',

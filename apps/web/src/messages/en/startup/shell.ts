@@ -112,6 +112,7 @@ export const shell = {
   'tab-content': 'Content',
   'tab-options': 'Options',
   'tab-hardware': 'Hardware',
+  'tab-firewall': 'Firewall',
   'tab-snapshots': 'Snapshots',
   'tab-backups': 'Backups',
   'tab-quorum': 'Quorum',

@@ -5,6 +5,7 @@ export const guestSettings = translationOf<typeof english>()({
   'tab-summary': '概要',
   'tab-hardware': '硬件',
   'tab-options': '选项',
+  'tab-firewall': '防火墙',
   'tab-snapshots': '快照',
   'tab-backups': '备份',
   'tab-updates': '更新',

@@ -33,7 +33,6 @@ export const palette = translationOf<typeof english>()({
   allClusters: '所有集群',
   'pve-tfa': '双因素认证',
   'pve-domains': '领域',
-  'pve-firewall': '防火墙',
   'pve-sdn': 'SDN',
   'pve-ceph': 'Ceph',
   'pve-acme': 'ACME',

@@ -110,6 +110,7 @@ export const shell = translationOf<typeof english>()({
   'tab-content': '内容',
   'tab-options': '选项',
   'tab-hardware': '硬件',
+  'tab-firewall': '防火墙',
   'tab-snapshots': '快照',
   'tab-backups': '备份',
   'tab-quorum': '仲裁',

@@ -39,10 +39,14 @@ export function useGuestTabs(guest: GuestRow): (PageTab & { key: GuestTab })[] {
     },
     snapshots: { count: snapshots, value: snapshots === 0 ? t('guestSettings:none') : snapshots },
     backups: { count, value: backedUpAt && formatDateTime(backedUpAt, locale, now) },
+    firewall: {},
     updates: {},
     activity: { value: latest && cleanText(latest.text, 60).plain },
   }
-  const hidden = [...(hasOwnGuests ? ['hardware', 'options'] : []), ...(guest.template ? ['snapshots', 'updates'] : [])]
+  const hidden = [
+    ...(hasOwnGuests ? ['hardware', 'options', 'firewall'] : []),
+    ...(guest.template ? ['snapshots', 'updates'] : []),
+  ]
   return guestTabs
     .filter((key) => !hidden.includes(key))
     .map((key) => ({

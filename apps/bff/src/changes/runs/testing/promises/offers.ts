@@ -101,6 +101,10 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     const disks = parseDisks(world.configs.get(guest.id) ?? {}).filter(isDataDisk)
     return { vmid: Number(guest.id), disk: draw.one(disks).key }
   },
+  'firewall-rule-create': (draw, world) => ({
+    scope: draw.one(['datacenter', `node/${anyNode(draw, world).node}`, `guest/${anyGuest(draw, world)}`]),
+    macro: draw.one(['SSH', 'Web']),
+  }),
   'guest-cloudinit-move': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-repair-start': (draw, world) => ({ vmid: anyGuest(draw, world), debug: draw.one([false, true]) }),
   'guest-like-template': (draw, world) => ({ vmid: anyGuest(draw, world) }),
@@ -167,6 +171,7 @@ const forms = [
   'guest-cd',
   'guest-network',
   'guest-network-remove',
+  'firewall-card',
   'guest-cloudinit-settings',
   'guest-cloudinit-custom',
   'vm-create',

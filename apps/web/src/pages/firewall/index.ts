@@ -1,0 +1,1 @@
+export { LazyFirewallTab } from './LazyFirewallTab.tsx'

@@ -1,0 +1,176 @@
+import type { RunbookId } from '@steward/contracts'
+import { expect, test } from 'vitest'
+import { combine, type Situation } from '../testing/situation.ts'
+import { testCalls, testVerify } from '../testing/step-tables.ts'
+import { planIn, testChecks, testGuard, testUndoGuard } from '../testing/tables.ts'
+import { accessFrom, firewallOf, idOf, protectedCluster } from './testing/situation.ts'
+
+const dc = (settings: Record<string, string>) => firewallOf('datacenter', settings)
+const off = dc({ enable: '0' })
+const remote = accessFrom('192.0.2.20', '10.8.0.2')
+const inGuest = { ...accessFrom('192.0.2.101', '192.0.2.30'), self: { vmid: 101, node: 'alder' } }
+const cardOff = { config: { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' } }
+const vpn = 'IN ACCEPT -source 10.8.0.0/24'
+const drop = { action: 'DROP' }
+
+test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
+  ['drop everything', 'firewall-rule-create', drop, {}, 'corosync nodes (ssh) steward browser'],
+  [
+    'drop everything while it is off',
+    'firewall-rule-create',
+    drop,
+    off,
+    '(corosync) (nodes) (ssh) (steward) (browser)',
+  ],
+  ['drop everything, with nftables', 'firewall-rule-create', drop, firewallOf('nodes', { nftables: '1' }), ''],
+  [
+    'leave nftables with such a rule',
+    'firewall-options',
+    { scope: 'node/beech', nftables: false },
+    firewallOf('nodes', { nftables: '1', rules: 'IN DROP' }),
+    'corosync nodes (ssh) browser',
+  ],
+  ['drop UDP on one node', 'firewall-rule-create', { ...drop, scope: 'node/cedar', proto: 'udp' }, {}, 'corosync'],
+  ['drop SSH', 'firewall-rule-create', { ...drop, macro: 'ssh' }, {}, '(ssh)'],
+  ['drop all output', 'firewall-options', { policy_out: 'DROP' }, {}, '(storage)'],
+  [
+    'drop all output, with a QDevice',
+    'firewall-options',
+    { policy_out: 'DROP' },
+    { 'cluster.qdevice': { host: '192.0.2.9:5403', state: 'Connected' } },
+    'corosync (storage)',
+  ],
+  ['enable it from a VPN', 'firewall-switch', { enable: true }, { ...off, ...remote }, '(ssh) browser (page)'],
+  [
+    'enable it from a VPN, keeping access',
+    'firewall-switch',
+    { enable: true, keepAccess: true },
+    { ...off, ...remote },
+    '(page)',
+  ],
+  [
+    'remove the rule for the VPN',
+    'firewall-rule-remove',
+    { id: idOf(vpn) },
+    { ...remote, ...dc({ rules: vpn }) },
+    '(ssh) browser',
+  ],
+  [
+    'move it below a drop',
+    'firewall-rule-move',
+    { id: idOf(vpn) },
+    { ...remote, ...dc({ rules: `${vpn}\nIN DROP -source 10.0.0.0/8` }) },
+    '(ssh) browser',
+  ],
+  [
+    'put back a version without it',
+    'firewall-put-back',
+    { lines: { rules: null } },
+    { ...remote, ...dc({ rules: vpn }) },
+    '(ssh) browser',
+  ],
+  [
+    'disable it in its group',
+    'firewall-rule-edit',
+    { scope: 'group/vpn', id: idOf(vpn), enable: false },
+    { ...remote, ...dc({ rules: 'GROUP vpn', 'group.vpn': `[vpn]\n${vpn}` }) },
+    '(ssh) browser',
+  ],
+  [
+    'empty the management set',
+    'firewall-ipset-edit',
+    { name: 'management', addresses: null },
+    { ...remote, ...dc({ 'ipset.management': '[m]\n10.8.0.2' }) },
+    '(ssh) browser',
+  ],
+  [
+    'replace the local network',
+    'firewall-alias-create',
+    { name: 'local_network', cidr: '192.0.2.0/28' },
+    {},
+    '(ssh) steward browser',
+  ],
+  ['blacklist Steward', 'firewall-ipset-create', { name: 'Blacklist', addresses: '192.0.2.20' }, {}, '(ssh) steward'],
+  [
+    "enable Steward's guest",
+    'firewall-switch',
+    { scope: 'guest/101', enable: true },
+    { ...inGuest, ...firewallOf('guest', { enable: '0' }) },
+    '(ssh) console (page)',
+  ],
+  ["drop its guest's output", 'firewall-options', { scope: 'guest/101', policy_out: 'DROP' }, inGuest, 'steward (ssh)'],
+  ["filter its guest's address", 'firewall-options', { scope: 'guest/101', ipfilter: true }, inGuest, 'steward (ssh)'],
+  [
+    'enable its card',
+    'firewall-card',
+    { vmid: 101, nic: 'net0', enable: true },
+    { ...inGuest, ...cardOff },
+    '(ssh) console (page)',
+  ],
+  [
+    'enable its card as hardware',
+    'guest-network',
+    { vmid: 101, nic: 'net0', bridge: 'vmbr0', firewall: true },
+    { ...inGuest, ...cardOff },
+    '(ssh) console (page)',
+  ],
+  [
+    'close the reverse proxy',
+    'firewall-rule-create',
+    { ...drop, scope: 'guest/101', macro: 'HTTPS' },
+    { ...accessFrom('192.0.2.20', '192.0.2.30', ['192.0.2.101']), ...firewallOf('guest', { policy_in: 'ACCEPT' }) },
+    'console',
+  ],
+  [
+    'drop the API for Steward behind NAT',
+    'firewall-rule-create',
+    { ...drop, proto: 'tcp', dport: '8006' },
+    accessFrom('172.17.0.2', '192.0.2.30'),
+    'nodes steward browser',
+  ],
+])('%s: blocks and (warnings)', async (_, runbook, input, situation, expected) => {
+  const { checks } = (await planIn(runbook, combine(protectedCluster, situation, { input }))).plan
+  const concerns = checks.filter(({ id, level }) => id.startsWith('firewall-') && level !== 'ok')
+  expect(concerns.map(({ id, level }) => (level === 'block' ? id.slice(9) : `(${id.slice(9)})`)).join(' ')).toBe(
+    expected,
+  )
+})
+
+const dropLab = combine(protectedCluster, dc({ 'alias.lab': '192.0.2.99' }), { input: { ...drop, source: 'lab' } })
+testChecks('firewall-rule-create', dropLab, [
+  ['it cuts the user', { input: { source: '192.0.2.30' } }, 'firewall.cuts'],
+  ['it may cut corosync', { input: { source: '+sdn/net-all', proto: 'udp' } }, 'firewall.may-cut'],
+])
+testGuard('firewall-rule-create', 'write-1', dropLab, [
+  ['the alias names the user', dc({ 'alias.lab': '192.0.2.30' }), 'firewall.cuts'],
+  ['a rule was added', dc({ 'alias.lab': '192.0.2.99', rules: vpn }), 'firewall.changed'],
+])
+testUndoGuard(
+  'firewall-rule-create',
+  'write-1',
+  { ...combine(protectedCluster, { input: { source: '10.8.0.0/24' } }), atStep: dc({ rules: vpn }) },
+  [
+    ['the user depends on the rule', remote, 'firewall.cuts'],
+    ['the rule has shifted', dc({ rules: `IN SSH(ACCEPT)\n${vpn}` }), 'firewall.changed'],
+  ],
+)
+
+const enabling = combine(protectedCluster, off, { input: { enable: true } })
+const put = (enable: number) => `PUT /cluster/firewall/options enable=${enable}`
+testCalls('firewall-switch', enabling, [
+  ['all nodes use iptables', {}, [put(2), put(1)]],
+  ['a node uses nftables', firewallOf('nodes', { nftables: '1' }), [put(1)]],
+])
+testGuard('firewall-switch', 'trial', enabling, [
+  ['a rule drops everything', dc({ enable: '0', rules: 'IN DROP' }), 'firewall.cuts'],
+])
+const inTrial = (time: number) => ({ ...dc({ enable: '1000' }), 'GET /nodes/{node}/time': { time } })
+testGuard('firewall-switch', 'keep', { ...enabling, atStep: inTrial(1030) }, [
+  ['the trial has ended', off, 'firewall.trial-over'],
+])
+testVerify('firewall-switch', 'access', enabling, [
+  ['the rules may not be applied yet', inTrial(1009), 'fails'],
+  ['they are applied', inTrial(1015), 'succeeds'],
+  ['a new connection fails', { ...inTrial(1015), 'firewall.connectableNodes': [] }, 'fails'],
+  ['a node has left', { ...inTrial(1015), cedar: { online: false } }, 'fails'],
+])

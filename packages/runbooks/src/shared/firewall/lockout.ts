@@ -1,0 +1,127 @@
+import type { RunCheck } from '@steward/contracts'
+import {
+  evaluateConnection,
+  findGuest,
+  isSwitchOn,
+  optionsOf,
+  parseScope,
+  withConfig,
+  type FirewallModel,
+  type Verdict,
+} from '@steward/verdicts/firewall'
+import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { listNames } from '../list-names.ts'
+import { readScopes, type ClusterFirewall } from './read-model.ts'
+import { readRequiredConnections, type Purpose, type RequiredConnection } from './required-connections.ts'
+import { describeScopeIn, describeVerdict, phrase, sayWith } from './wording.ts'
+
+/** Without one of these, the change could not be undone from here. */
+const essential: ReadonlySet<Purpose> = new Set(['corosync', 'steward', 'browser', 'console', 'nodes'])
+
+type Outcome = {
+  connection: RequiredConnection
+  verdict: Verdict
+  result: 'cut' | 'doubtful' | 'unchecked' | 'fine' | 'closed'
+}
+
+function outcomeOf(given: RequiredConnection, before: FirewallModel, states: readonly FirewallModel[]): Outcome {
+  const former = evaluateConnection(before, given)
+  // These two work right now. If the rules say otherwise, the address is translated on the way.
+  if (
+    former.answer === 'no' &&
+    given.from.address !== null &&
+    (given.purpose === 'steward' || given.purpose === 'console')
+  )
+    return outcomeOf({ ...given, from: { ...given.from, address: null } }, before, states)
+  const verdicts = states.map((state) => evaluateConnection(state, given))
+  const verdict =
+    verdicts.find(({ answer }) => answer === 'no') ??
+    verdicts.find(({ answer }) => answer === 'unknown') ??
+    verdicts[0] ??
+    former
+  const isNewDoubt = former.answer === 'yes' && given.from.address !== null
+  const results = { no: 'cut', yes: 'fine', unknown: isNewDoubt ? 'doubtful' : 'unchecked' } as const
+  return { connection: given, verdict, result: former.answer === 'no' ? 'closed' : results[verdict.answer] }
+}
+
+function worstOf(connections: readonly RequiredConnection[], before: FirewallModel, states: readonly FirewallModel[]) {
+  const byResult = Map.groupBy(
+    connections.map((connection) => outcomeOf(connection, before, states)),
+    ({ result }) => result,
+  )
+  const worst =
+    byResult.get('cut') ?? byResult.get('doubtful') ?? byResult.get('unchecked') ?? byResult.get('fine') ?? []
+  if (!worst[0]) return null
+  const {
+    connection: { purpose, from, port, protocol },
+    verdict,
+    result,
+  } = worst[0]
+  const what = phrase(`purpose-${purpose}`, {
+    names: listNames([...new Set(worst.map(({ connection }) => connection.name))].toSorted()),
+  })
+  const sender = from.address ?? (from.scope === null ? phrase('unknown-address') : describeScopeIn(before, from.scope))
+  return {
+    result,
+    values: { what, sender, port: `${protocol.toUpperCase()} ${port}`, why: describeVerdict(before, verdict) },
+  }
+}
+
+/** The model with the switches of the datacenter and of one scope turned on. */
+const turnedOn = (model: FirewallModel, scope: string): FirewallModel =>
+  ['datacenter', scope].reduce((next, name) => {
+    const config = next.configs[name]
+    return config ? withConfig(next, name, { ...config, options: [{ ...optionsOf(config), enable: '1' }] }) : next
+  }, model)
+
+function lockoutChecks(
+  scope: string,
+  connections: readonly RequiredConnection[],
+  before: FirewallModel,
+  states: readonly FirewallModel[],
+): RunCheck[] {
+  const isOff = ['datacenter', scope].some(
+    (name) => before.configs[name] && !isSwitchOn(name, states.at(-1)?.configs[name] ?? null),
+  )
+  return [...Map.groupBy(connections, ({ purpose }) => purpose)].flatMap(([purpose, own]) => {
+    const id = `firewall-${purpose}`
+    const isEssential = essential.has(purpose)
+    // Between two steps, only what would keep the next one from being sent matters.
+    const worst = worstOf(own, before, isEssential ? states : states.slice(-1))
+    if (worst?.result === 'cut')
+      return isEssential
+        ? block(id, sayWith('firewall.cuts', worst.values))
+        : warn(id, sayWith('firewall.cuts', worst.values))
+    if (worst?.result === 'doubtful' && isEssential) return block(id, sayWith('firewall.may-cut', worst.values))
+    if (worst && worst.result !== 'fine') return warn(id, sayWith('firewall.unchecked', worst.values))
+    if (!isOff) return worst ? ok(id, sayWith('firewall.passes', { what: worst.values.what })) : []
+    const later = worstOf(
+      own,
+      turnedOn(before, scope),
+      states.slice(-1).map((state) => turnedOn(state, scope)),
+    )
+    return later?.result === 'cut' ? warn(id, sayWith('firewall.cuts-later', later.values)) : []
+  })
+}
+
+/** Checks that corosync, Steward, the user, SSH and storages get through in each state that a change passes. */
+export async function checkLockout(
+  pve: PveReader,
+  known: ClusterFirewall,
+  scope: string,
+  statesOf: (before: FirewallModel) => FirewallModel[],
+): Promise<RunCheck[]> {
+  const connections = await readRequiredConnections(pve, known, scope)
+  const ends = [...new Set(connections.flatMap(({ from, to }) => [from.scope ?? scope, to.scope ?? scope]))]
+  let before: FirewallModel = await readScopes(pve, known, [scope, ...ends])
+  // A node that is offline must be able to return, so the datacenter's rules are still checked for it.
+  const unread = ends.filter((end) => !before.configs[end])
+  for (const end of unread) before = withConfig(before, end, (await pve.firewall.polled(end)) ?? {})
+  const names = unread.map((end) => findGuest(before, end)?.name ?? parseScope(end).id)
+  return listChecks(
+    lockoutChecks(scope, connections, before, statesOf(before)),
+    names.length > 0 && warn('firewall-unread', say('firewall.unread', { names: listNames(names) })),
+  )
+}

@@ -1,0 +1,216 @@
+import { isPrivateAddress } from '@steward/pve-format'
+import {
+  endpointAt,
+  endpointOf,
+  familyOf,
+  type Connection,
+  type Endpoint,
+  type FirewallNode,
+} from '@steward/verdicts/firewall'
+import type { ClientAccess, FirewallHosts, PveReader } from '../../pve-reader.ts'
+import { nullIfUnreadable } from '../../reader/errors.ts'
+
+export type Purpose = 'corosync' | 'steward' | 'browser' | 'console' | 'nodes' | 'ssh' | 'storage' | 'page'
+
+/** A connection that something depends on. `name` is that of its node, guest or storage. */
+export type RequiredConnection = Connection & { purpose: Purpose; name: string }
+
+const tcp = (purpose: Purpose, name: string, from: Endpoint, to: Endpoint, port: number): RequiredConnection => ({
+  purpose,
+  name,
+  from,
+  to,
+  protocol: 'tcp',
+  port,
+})
+
+const mainOf = ({ name, address }: FirewallNode): Endpoint => ({ scope: `node/${name}`, address })
+
+/** Steward and the user's browser as senders. */
+export function clientEndpoints(
+  hosts: FirewallHosts,
+  { routes, browser }: ClientAccess,
+  { vmid, node }: PveReader['self'],
+): Record<'steward' | 'browser', Endpoint> {
+  const address = routes.find(({ source }) => source !== null)?.source ?? null
+  const scope = vmid === null ? node && `node/${node}` : `guest/${vmid}`
+  const steward =
+    scope === null ? endpointAt(hosts, address) : address === null ? endpointOf(hosts, scope, null) : { scope, address }
+  return { steward, browser: browser === 'local' ? steward : endpointAt(hosts, browser) }
+}
+
+function clientConnections(hosts: FirewallHosts, access: ClientAccess, self: PveReader['self']): RequiredConnection[] {
+  const { steward, browser } = clientEndpoints(hosts, access, self)
+  const toNodes = hosts.nodes.flatMap((node) => {
+    const main = mainOf(node)
+    const ofSteward = access.routes
+      .filter((route) => route.node === node.name)
+      .map(
+        ({ source, target }) =>
+          [
+            'steward',
+            { ...steward, address: source ?? steward.address },
+            { ...main, address: target ?? main.address },
+          ] as const,
+      )
+    const to =
+      familyOf(browser.address) === familyOf(main.address)
+        ? main
+        : endpointOf(hosts, `node/${node.name}`, browser.address)
+    // From the internet, or by the other IP version, the browser has another address towards the node, if any.
+    const isDirect = to.address !== null && (!isPrivateAddress(to.address) || !isPublicIpv4(browser.address))
+    const ofBrowser = ['browser', isDirect ? browser : { ...browser, address: null }, isDirect ? to : main] as const
+    return [...ofSteward, ofBrowser].flatMap(([purpose, from, target]) => [
+      tcp(purpose, node.name, from, target, 8006),
+      tcp('ssh', node.name, from, target, 22),
+    ])
+  })
+  const toConsole = (from: Endpoint, to: Endpoint, port: number) =>
+    tcp(
+      'console',
+      'Steward',
+      from,
+      to.scope === null || familyOf(from.address) === familyOf(to.address)
+        ? to
+        : endpointOf(hosts, to.scope, from.address),
+      port,
+    )
+  const proxies = access.proxies.map((proxy) => (proxy === 'local' ? steward : endpointAt(hosts, proxy)))
+  return proxies.length === 0
+    ? [...toNodes, toConsole(browser, steward, access.port)]
+    : [
+        ...toNodes,
+        ...proxies.flatMap((proxy) => [toConsole(browser, proxy, 443), toConsole(proxy, steward, access.port)]),
+      ]
+}
+
+/** 100.64.0.0/10 is that of VPNs such as Tailscale. */
+const isPublicIpv4 = (address: string | null): boolean =>
+  address !== null && familyOf(address) === 4 && !isPrivateAddress(address) && !address.startsWith('100.')
+
+const clusterConnections = (hosts: FirewallHosts): RequiredConnection[] =>
+  hosts.nodes.flatMap((sender) =>
+    hosts.nodes
+      .filter((receiver) => receiver !== sender)
+      .flatMap((receiver) => [
+        ...Object.entries(sender.links).map(([link, address]): RequiredConnection => ({
+          purpose: 'corosync',
+          name: receiver.name,
+          from: { ...mainOf(sender), address },
+          to: { ...mainOf(receiver), address: receiver.links[link] ?? null },
+          protocol: 'udp',
+          port: 5405 + Number(link),
+          sourcePort: 5405 + Number(link),
+        })),
+        tcp('nodes', receiver.name, mainOf(sender), mainOf(receiver), 8006),
+        tcp('ssh', receiver.name, mainOf(sender), mainOf(receiver), 22),
+      ]),
+  )
+
+type Server = {
+  purpose: Purpose
+  name: string
+  host: string
+  ports: readonly number[]
+  nodes?: readonly string[] | undefined
+}
+
+const cephPorts = [3300, 6789, 6800]
+const storagePorts: Readonly<Record<string, readonly number[]>> = {
+  nfs: [2049],
+  cifs: [445],
+  pbs: [8007],
+  iscsi: [3260],
+  iscsidirect: [3260],
+  zfs: [3260, 22],
+  esxi: [443],
+  glusterfs: [24_007],
+  rbd: cephPorts,
+  cephfs: cephPorts,
+}
+
+/** `host`, `host:port` or `[address]:port`. */
+function splitHost(text: string, usual: readonly number[]): Pick<Server, 'host' | 'ports'> {
+  const [, bracketed, plain, port] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?(?:\/\d+)?$/.exec(text) ?? []
+  return {
+    host: bracketed ?? plain ?? text,
+    ports: port === undefined || usual.includes(Number(port)) ? usual : [Number(port)],
+  }
+}
+
+async function readServers(pve: PveReader, { nodes }: FirewallHosts): Promise<Server[]> {
+  const qdevice = nodes.length > 1 ? await pve.cluster.qdevice().catch(nullIfUnreadable) : null
+  const servers: Server[] = qdevice
+    ? [{ purpose: 'corosync', name: 'QDevice', ...splitHost(qdevice.host, [5403]) }]
+    : []
+  const online = nodes.find(({ isOnline }) => isOnline)
+  for (const row of await pve.get('/storage')) {
+    const [server, port, only] = [row['server'] ?? row['portal'] ?? row['monhost'], Number(row['port']), row['nodes']]
+    const ports = storagePorts[row.type]
+    if (!ports || Number(row['disable']) === 1) continue
+    const monitors =
+      typeof server === 'string' || !online
+        ? null
+        : await pve.get('/nodes/{node}/ceph/mon', { node: online.name }).catch(nullIfUnreadable)
+    const hosts =
+      typeof server === 'string'
+        ? server.split(/[\s,;]+/)
+        : (monitors?.flatMap(({ addr }) => (typeof addr === 'string' ? addr : [])) ??
+          nodes.flatMap(({ address }) => address ?? []))
+    for (const host of hosts)
+      servers.push({
+        purpose: 'storage',
+        name: row.storage,
+        ...splitHost(host, port ? [port] : ports),
+        nodes: typeof only === 'string' ? only.split(',') : undefined,
+      })
+  }
+  return servers
+}
+
+/** Each page makes the plan read its guest's firewall. */
+const maxPages = 20
+
+/** All connections that a change of this scope could cut. */
+export async function readRequiredConnections(
+  pve: PveReader,
+  hosts: FirewallHosts,
+  scope: string,
+): Promise<RequiredConnection[]> {
+  const access = await pve.firewall.access()
+  const all = [...clusterConnections(hosts), ...clientConnections(hosts, access, pve.self)]
+  for (const { purpose, name, host, ports, nodes } of await readServers(pve, hosts)) {
+    const to = endpointAt(hosts, await pve.firewall.resolve(host))
+    for (const node of hosts.nodes.filter((candidate) => nodes?.includes(candidate.name) ?? true))
+      all.push(...ports.map((port) => tcp(purpose, name, endpointOf(hosts, `node/${node.name}`, to.address), to, port)))
+  }
+  const { browser } = clientEndpoints(hosts, access, pve.self)
+  const changed = hosts.guests.find(({ vmid }) => scope === `guest/${vmid}`)
+  if (changed) all.push(tcp('ssh', changed.name, browser, endpointOf(hosts, scope, browser.address), 22))
+  for (const { name, webPage } of (changed ? [changed] : hosts.guests)
+    .filter((guest) => guest.webPage)
+    .slice(0, maxPages)) {
+    const [, secure, authority = ''] = /^http(s?):\/\/([^/?#]+)/.exec(webPage ?? '') ?? []
+    const {
+      host,
+      ports: [port = 80],
+    } = splitHost(authority, [secure ? 443 : 80])
+    const to = endpointAt(hosts, await pve.firewall.resolve(host))
+    all.push(
+      tcp(
+        'page',
+        name,
+        familyOf(to.address) === familyOf(browser.address) ? browser : { ...browser, address: null },
+        to,
+        port,
+      ),
+    )
+  }
+  // A node's options also decide about its guests, and the datacenter's about everything.
+  const isAffected = (end: Endpoint) =>
+    end.scope !== null &&
+    (scope === 'datacenter' ||
+      end.scope === scope ||
+      hosts.guests.some(({ vmid, node }) => scope === `node/${node}` && end.scope === `guest/${vmid}`))
+  return all.filter(({ from, to }) => from.scope !== to.scope && (isAffected(from) || isAffected(to)))
+}
