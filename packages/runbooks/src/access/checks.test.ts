@@ -109,3 +109,7 @@ test('sharing replaces an earlier level, and an account for that guest alone exp
     'PUT /access/acl path=/vms/101 roles=PVEVMAdmin users=mia@pve delete=1',
   ])
 })
+
+test('a new user’s name must be ASCII', async () => {
+  await expect(planIn('user-create', office({ userid: 'josé@pve' }))).rejects.toThrow('userid')
+})

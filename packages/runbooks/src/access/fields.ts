@@ -23,7 +23,8 @@ export const newUser = (options: FieldOptions = {}) =>
     label: 'access.user-name',
     help: 'access.user-name-help',
     max: 64,
-    pattern: userPattern,
+    // PVE accepts other characters, but lists the name garbled (docs/dev/pve-behaviour.md §3.9).
+    pattern: whole(`(?=[!-~]+$)${userName}@${word}`),
     rule: say('access.user-name-rule'),
     expand(typed) {
       const name = typed.normalize('NFKC').replace(/@p(ve|am)$/i, (realm) => realm.toLowerCase())

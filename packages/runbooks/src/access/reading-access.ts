@@ -31,6 +31,7 @@ export const readingAccess = defineAccessRunbook<object>({
       }
     return { changes, checks: [] }
   },
+  stepOptions: () => ({ undo: { notPossible: say('access.reading-no-undo') } }),
   permissions: [
     { privilege: 'Permissions.Modify', on: '/' },
     { privilege: 'Sys.Audit', on: '/access' },

@@ -1,4 +1,4 @@
-import { useActionContext } from '../../actions/index.ts'
+import { pveTabSuffix, useActionContext } from '../../actions/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { InlineRun, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -46,7 +46,12 @@ function Page() {
       <p className="border-t border-line pt-4 text-sm text-ink-3">
         {t('users:realms')}{' '}
         {datacenter && 'url' in datacenter && (
-          <a href={datacenter.url} target="_blank" rel="noreferrer" className="link">
+          <a
+            href={`${datacenter.url}${pveTabSuffix('root', 'domains')}`}
+            target="_blank"
+            rel="noreferrer"
+            className="link"
+          >
             {t('actions:open-pve')}
           </a>
         )}

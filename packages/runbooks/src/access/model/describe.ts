@@ -78,7 +78,10 @@ export function describeGrants(
         : (`access.${level}-${scope}` as const)
     return { key, what, name: nameOfPath(path, context) }
   })
-  return [...Map.groupBy(phrases, ({ key, what }) => `${key} ${what}`).values()].flatMap((same) =>
+  // "Nothing" stands alone, or not at all.
+  const hasAny = phrases.some(({ key }) => !key.startsWith('access.none-'))
+  const shown = phrases[0]?.key !== 'access.none-all' ? phrases : hasAny ? phrases.slice(1) : phrases.slice(0, 1)
+  return [...Map.groupBy(shown, ({ key, what }) => `${key} ${what}`).values()].flatMap((same) =>
     same[0] ? say(same[0].key, { what: same[0].what, names: listNames(same.map(({ name }) => name)) }) : [],
   )
 }
