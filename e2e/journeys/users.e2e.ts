@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test('a friend gets one VM and opens its console', async ({ page, signIn, browser, server }) => {
   await signIn(page)
-  await page.getByRole('button', { name: /jellyfin/ }).click()
+  await page.getByRole('button', { name: /(More|Actions).*jellyfin/ }).click()
   await page.getByRole('menuitem', { name: 'Share' }).click()
   await page.getByLabel('User name').fill('sam')
   await page.getByRole('button', { name: 'Show plan' }).click()

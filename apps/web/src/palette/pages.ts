@@ -21,7 +21,7 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     target: { link },
   })
   const tabs = (place: string, list: readonly PageTab[]) =>
-    list.map(({ label, link }) => page(`${place} › ${label}`, 'paper', link))
+    list.map(({ key, label, link }) => ({ ...page(`${place} › ${label}`, 'paper', link), id: `tab-${key}` }))
   const setting = (name: string, link: LinkOptions) => page(`${t('shell:settings')} › ${name}`, 'settings', link)
   const run = (runbook: RunbookId, name: string, link: LinkOptions) =>
     offered.has(runbook) ? [{ ...page(name, 'plus', link, 'action'), id: runbook }] : []

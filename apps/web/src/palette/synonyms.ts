@@ -55,7 +55,7 @@ const synonyms: Readonly<Record<string, string>> = {
   tfa: '2fa mfa totp webauthn 两步验证',
   theme: 'dark light mode 深色 浅色 夜间',
   updates: 'upgrade apt patches packages 升级 补丁 软件包',
-  users: 'user account password group access role token acl permissions 账户 密码 群组 角色 令牌 权限',
+  'tab-users': 'user account password group access role token acl permissions 账户 密码 群组 角色 令牌 权限',
   zfs: 'raid mirror zpool 阵列',
 }
 

@@ -28,7 +28,7 @@ export {
 export { ActiveRunList } from './ActiveRunList.tsx'
 export { ActiveRuns } from './ActiveRuns.tsx'
 export { alreadyQuotesPveMessage, runLabel, translateRunMessage, joinSentences } from './run-strings.ts'
-export { hasSignInDetails } from './sign-in-details.ts'
+export { endsWithSignInDetails, hasSignInDetails } from './sign-in-details.ts'
 export { StartBar } from './plan/StartBar.tsx'
 export { StepCall } from './StepCall.tsx'
 export { StepItem } from './StepItem.tsx'

@@ -9,5 +9,7 @@ const runbooks = new Set<RunbookId>([
 ])
 
 /** Whether a run ends with details to pass on, which only its page shows. */
+export const endsWithSignInDetails = ({ runbook }: Pick<RunRow, 'runbook'>): boolean => runbooks.has(runbook)
+
 export const hasSignInDetails = ({ runbook, state }: Pick<RunRow, 'runbook' | 'state'>): boolean =>
   state === 'succeeded' && runbooks.has(runbook)

@@ -61,7 +61,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
       },
     }
   })
-  if (isAdmin && resourceCatalog[kind].hasVersions)
+  if (isAdmin && row.actions.length > 0 && resourceCatalog[kind].hasVersions)
     others.push({
       label: t('resources:versions'),
       onChoose: () => void navigate(paths.versions(cluster, kind, row.id)),

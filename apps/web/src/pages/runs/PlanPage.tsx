@@ -5,6 +5,7 @@ import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
+  endsWithSignInDetails,
   includedGuestsOf,
   Checks,
   PlanComparison,
@@ -136,7 +137,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
         <Checks checks={plan.checks} {...includedGuestsOf(plan)} />
       </Section>
       {plan.comparison && (
-        <Section label={t('resources:effect')}>
+        <Section label={t('resources:comparison')}>
           <PlanComparison plan={plan} />
         </Section>
       )}
@@ -152,7 +153,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
           {plan.runbook === 'many' && <PerNode />}
           {big.has(plan.runbook) && <TryOnCopy />}
           {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
-          <StartBar plan={plan} view={view} mayWait={plan.runbook !== 'save-point'}>
+          <StartBar plan={plan} view={view} mayWait={plan.runbook !== 'save-point' && !endsWithSignInDetails(plan)}>
             {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
           </StartBar>
         </div>

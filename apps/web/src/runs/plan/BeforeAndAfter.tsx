@@ -23,7 +23,7 @@ export function BeforeAndAfter({ changes, heading = 'setting' }: Props) {
   const t = useT()
   const areValuesShort = changes.every(({ before, after }) => Math.max(before.length, after.length) <= 4)
   return (
-    <table className="w-full table-fixed text-sm wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
+    <table className="w-full max-w-160 table-fixed text-sm wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
       <thead className="text-xs text-ink-3">
         <tr>
           {([heading, 'before', 'after'] as const).map((key) => (

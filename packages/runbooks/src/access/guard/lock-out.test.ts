@@ -86,6 +86,10 @@ testUndoGuard('user-create', 'create', { ...office({ userid: 'sam@pve' }), atSte
   ['the user gets a permission', withAcl('sam@pve /vms PVEAuditor'), 'resource.edit-instead'],
 ])
 
+testUndoGuard('group-create', 'create', office({ groupid: 'staff' }), [
+  ['the group gets a member', { 'GET /access/groups': [{ groupid: 'staff', users: mia }] }, 'resource.in-use'],
+])
+
 const dependent = (kind: AccessDependent['kind']): Situation => ({
   'access.dependents': [{ kind, id: '1', holder: 'mia@pve!app', pool: 'family', params: { name: 'web' } }],
 })

@@ -188,7 +188,7 @@ export const access = {
   'access.unlock-no-undo': 'Only further wrong codes lock it again',
   'access.token-no-undo': 'The old secret cannot be restored, and programs that use it stop working',
   'access.will-copy': 'I will copy the new one from the result page, where it is shown once',
-  'access.reading-no-undo': 'Steward needs this permission. To take it away, remove it from the list.',
+  'access.reading-no-undo': 'Steward needs this permission. It can be removed from the list.',
   'access.shown-once': 'The secret is shown once, on the result page, within an hour',
   'access.cannot-regenerate': 'This version of PVE cannot regenerate a secret. Add a new token, then remove this one.',
   'access.no-reading-token': 'Steward has no token for this cluster, and reads with your permissions',

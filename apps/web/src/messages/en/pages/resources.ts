@@ -10,6 +10,7 @@ export const resources = {
   succeeded: 'last success {{age}} ago',
   versions: 'Versions',
   setting: 'Setting',
+  comparison: 'Before and after',
   effect: 'Effect',
   before: 'Before',
   after: 'After',

@@ -13,6 +13,7 @@ export const resources = translationOf<typeof english>()({
   succeeded: '上次成功于 {{age}}前',
   versions: '版本',
   setting: '设置',
+  comparison: '前后对比',
   effect: '效果',
   before: '之前',
   after: '之后',
