@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
 
-test.each([
+test.each<readonly [string, string | null]>([
   ['10.1.2.3/16', '10.1.0.0/16'],
   ['10.1.2.3/32', '10.1.2.3'],
   ['FD00:0:0::0A/128', 'fd00::a'],

@@ -93,7 +93,7 @@ function changeRule(
       config: { ...config, [section]: others },
       checks: listChecks(
         former &&
-          ok('rule', sayWith('firewall.removes', { position: rules.indexOf(former), rule: describeRule(former) })),
+          ok('rule', sayWith('firewall.removes', { position: rules.indexOf(former), meaning: describeRule(former) })),
       ),
     }
   const position =
@@ -109,7 +109,7 @@ function changeRule(
         'rule',
         sayWith(isRuleOn(rule) ? 'firewall.becomes' : 'firewall.becomes-disabled', {
           position,
-          rule: describeRule(rule),
+          meaning: describeRule(rule),
         }),
       ),
       rule.action === 'ACCEPT' && hides(rule, { type: 'in' }) && warn('open', say('firewall.allows-all')),
