@@ -169,6 +169,13 @@ export const about = {
   newListConflicts:
     'If another user changes a job, storage or pool while you review a plan for it, Steward asks again instead of overwriting their change.',
   newCloneNames: 'Plans for clones warn of names that are already in use.',
+  newUsers:
+    'Manage users, groups, roles, API tokens and permissions, share a guest in one step, and find out why a user has no access',
+  newHaRules:
+    'Edit HA resources and rules, and see where each guest would restart. Datacenter options, DNS, hosts file and time zone are edited in their rows.',
+  newFirewall:
+    'Edit the firewall, and find the rule that blocks a port. Changes that would lock you out are refused, and rules without effect are reported.',
+  newSourceAddress: 'In Docker or behind other NAT, set STEWARD_SOURCE_ADDRESS before you change the firewall',
   newJobChanges: 'While you edit a backup job, each changed value is shown before and after.',
   newApiDefaults: 'The API document says what leaving out each optional field means.',
   newUndoFixes:
