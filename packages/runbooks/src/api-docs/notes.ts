@@ -248,6 +248,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       awaitPage: 'A start or reboot only succeeds once the guest’s confirmed web page answers. Default: false',
     },
   ],
+  'firewall-put-back': ['Put back an earlier version of a firewall', { lines: formerLines }],
   'guest-put-back': ['Give a guest its former settings', { lines: formerLines }],
   'guest-repair-start': [
     'Remove what keeps a guest from starting, and start it. Take the input from a problem’s `repairs`',

@@ -16,12 +16,10 @@ const unwritable = {
 
 export const firewallRevert = defineFirewallChange({
   id: 'firewall-put-back',
-  input: z
-    .object({
-      scope: scopeField('node', 'guest'),
-      ...revertInputShape(/^([a-z][a-z\d_]{1,40}|alias\.[A-Za-z][\w-]{1,63}|(ipset|group)\.[a-z][a-z\d_-]{1,63})$/),
-    })
-    .describe('Put back an earlier version of a firewall'),
+  input: z.object({
+    scope: scopeField('node', 'guest'),
+    ...revertInputShape(/^([a-z][a-z\d_]{1,40}|alias\.[A-Za-z][\w-]{1,63}|(ipset|group)\.[a-z][a-z\d_-]{1,63})$/),
+  }),
   title: 'firewall.title-put-back',
   change(input, before) {
     const now = toVersionSettings(before)

@@ -40,6 +40,8 @@ export const findResource = (kind: string): Resource | null =>
 /** PVE's code for each call that a resource sends. */
 export const resourceSources: Readonly<Record<string, string>> = Object.fromEntries(
   resources.flatMap(({ path, entryPath, calls, source }) =>
-    (calls ?? [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`]).map((call) => [call, source]),
+    (calls ?? [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`]).flatMap((call) =>
+      ['qemu', 'lxc'].map((kind) => [call.replace('{kind}', kind), source]),
+    ),
   ),
 )

@@ -155,10 +155,15 @@ test('undo does not add an entry that a check has come to block', async () => {
   expectReason(reason ? [reason] : [], 'rule.wrong')
 })
 
-test.each(resources)('the calls of $kind have effects, or a reason for none', ({ path, entryPath, noEffects }) => {
-  const unknown = [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`].filter((call) => !(call in callEffects))
-  expect(noEffects ? [] : unknown).toEqual([])
-})
+test.each(resources)(
+  'the calls of $kind have effects, or a reason for none',
+  ({ path, entryPath, calls, noEffects }) => {
+    const unknown = (calls ?? [`POST ${path}`, `PUT ${entryPath}`, `DELETE ${entryPath}`]).filter(
+      (call) => !(call in callEffects),
+    )
+    expect(noEffects ? [] : unknown).toEqual([])
+  },
+)
 
 const job = { options: { 'exclude-path': '/a\n/b', enabled: '1' }, lists: ['exclude-path'] }
 const replica = { guest: { name: 'wiki', node: 'alder' }, job: { settings: { target: 'beech', rate: '5' } } }

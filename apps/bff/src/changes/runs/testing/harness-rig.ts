@@ -67,6 +67,8 @@ export type HarnessCase = {
   prints?: { before: string; after: string }
   /** Commands run over SSH on the simulated nodes; the world is slower, as they take real time. */
   ssh?: true
+  /** A step waits for a node's clock, which must then keep up with its polling. */
+  waitsForNodeClock?: true
   /** An undone run does not restore the prepared changes. */
   losesPrepared?: true
   /** The event that stands for a shell command over SSH. */
@@ -129,7 +131,7 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   if (testCase.prepare) await simulator.advance(5)
   const { nodes: all } = await simulator.ask<Simulator>('/state')
   const nodes = testCase.joins === undefined ? all : all.slice(0, 1)
-  const clock = simulatorDrivenClock(simulator)
+  const clock = simulatorDrivenClock(simulator, testCase.waitsForNodeClock && 5000)
   const connection = await connectTo(simulator, JSON.stringify([testCase.scenario, testCase.pve, nodes]), nodes)
   connection.clock = clock
   const { transport, auth } = connection
@@ -190,14 +192,14 @@ export function connectionFor({
 const longestSleepMs = 40
 
 /** A clock whose sleeps advance the simulated world instead of waiting for it. */
-export function simulatorDrivenClock(simulator: Simulator): Clock {
+export function simulatorDrivenClock(simulator: Simulator, longestMs = longestSleepMs): Clock {
   let ahead = 0
   return {
     now: () => systemClock.now() + ahead,
     monotonic: () => systemClock.monotonic() + ahead,
     async sleep(ms, signal) {
       if (signal?.aborted) return
-      await simulator.advance(Math.min(ms, longestSleepMs) / 1000)
+      await simulator.advance(Math.min(ms, longestMs) / 1000)
       ahead += ms
     },
   }

@@ -29,6 +29,7 @@ export const firewallCases: readonly HarnessCase[] = [
   {
     ...onSingleNode('switch', { enable: true }),
     firstCall: { method: 'PUT', path: '/cluster/firewall/options', args: { enable: 0 } },
+    waitsForNodeClock: true,
   },
   onSingleNode('options', { policy_in: 'REJECT' }),
   onSingleNode('put-back', { lines: { rules: 'IN Ping(ACCEPT)' } }),
