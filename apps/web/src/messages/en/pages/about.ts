@@ -175,7 +175,6 @@ export const about = {
     'Edit HA resources and rules, and see where each guest would restart. Datacenter options, DNS, hosts file and time zone are edited in their rows.',
   newFirewall:
     'Edit the firewall, and find the rule that blocks a port. Changes that would lock you out are refused, and rules without effect are reported.',
-  newSourceAddress: 'In Docker or behind other NAT, set STEWARD_SOURCE_ADDRESS before you change the firewall',
   newJobChanges: 'While you edit a backup job, each changed value is shown before and after.',
   newApiDefaults: 'The API document says what leaving out each optional field means.',
   newUndoFixes:

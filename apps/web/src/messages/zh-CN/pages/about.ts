@@ -154,7 +154,6 @@ export const about = translationOf<typeof english>()({
   newHaRules:
     '可编辑 HA 资源和规则，并查看每台客户机会在哪里重启。数据中心选项、DNS、hosts 文件和时区可在所在行中编辑。',
   newFirewall: '可编辑防火墙，并找出阻止端口的规则。会导致你无法访问的更改将被拒绝，未生效的规则会作为问题报告。',
-  newSourceAddress: '在 Docker 中或其他 NAT 之后运行时，请在更改防火墙前设置 STEWARD_SOURCE_ADDRESS',
   newJobChanges: '编辑备份作业时，会显示每项更改前后的值。',
   newApiDefaults: 'API 文档说明了省略每个可选字段的含义。',
   newUndoFixes: '撤销移除磁盘或网卡时会恢复引导顺序。容器待生效的设置可以撤销，steward follow 会等待撤销结束。',
