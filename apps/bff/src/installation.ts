@@ -109,6 +109,7 @@ export function listenInstructionsOf(kind: Installation['kind'], isDemo: boolean
 }
 
 const kind = detectInstallationKind(directory)
+export const runsInContainerEngine: boolean = kind === 'container' || kind === 'home-assistant'
 export const installationOf = (isDemo: boolean, started: StartupSettings): Installation => ({
   kind,
   // A demo keeps no data.

@@ -35,7 +35,9 @@ import { cookies } from './http/plugins/cookies.ts'
 import type { WebFiles } from './http/plugins/web-files.ts'
 import { createRequestAuth } from './http/routes/auth.ts'
 import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
-import { createWebClient } from './runtime/web-client.ts'
+import { runsInContainerEngine } from './installation.ts'
+import { findServerAddress } from './runtime/server-address.ts'
+import { createWebClient, type WebClient } from './runtime/web-client.ts'
 import { createNotificationServices, type NotificationServices } from './outbound/notifications/services.ts'
 import { createBackupRecorder } from './pve/backup-history/recorder.ts'
 import type { Cluster } from './pve/clusters/cluster.ts'
@@ -95,10 +97,10 @@ export async function createServices(deps: AppDeps) {
   const history = historyStore(database)
   const backupHistory = backupHistoryStore(database)
   const versions = versionStore(database)
-  const outside = createWebClient({
+  const outside: WebClient = createWebClient({
     hosts: config.privateHosts,
     proxy: config.playedOutside,
-    server: { port: config.port, proxies: config.trustedProxy, sourceAddress: config.sourceAddress },
+    server: () => findServerAddress(config, runsInContainerEngine, notifications.ownAddresses.forOthers()),
   })
   const sessions = await createSessions({
     store: sessionStore(database),

@@ -61,6 +61,13 @@ export type ExternalClient = {
   refuses(address: string, port: number): Promise<boolean>
   /** The address of a host name, to which nothing is sent; null if it has none. */
   resolve(host: string): Promise<string | null>
-  /** Steward's port, its reverse proxies, and its address as the nodes see it, if that is configured. */
-  server: { port: number; proxies: readonly string[]; sourceAddress: string | null }
+  server(this: void): Promise<ServerAddress>
+}
+
+/** Steward's port and reverse proxies. `sourceAddress`: its address as the nodes see it, if NAT lies between them. */
+export type ServerAddress = {
+  port: number
+  proxies: readonly string[]
+  sourceAddress: string | null
+  isInContainer: boolean
 }

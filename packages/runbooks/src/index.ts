@@ -64,6 +64,7 @@ export {
   externalErrorMessage,
   type UrlProbe as FoundOutside,
   type ExternalClient,
+  type ServerAddress,
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
 export { replaceLineCommand } from './guest/power/lxc-line-commands.ts'

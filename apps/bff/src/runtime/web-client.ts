@@ -158,7 +158,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
   }
 
   return {
-    server: settings.server ?? { port: 0, proxies: [], sourceAddress: null },
+    server: settings.server ?? (async () => ({ port: 0, proxies: [], sourceAddress: null, isInContainer: false })),
     // The names of a simulated network are in no DNS.
     resolve: async (host) => (proxy && !isIP(host) ? null : resolveHost(host)),
     async text(address) {

@@ -4,7 +4,7 @@ import { combine } from '../testing/situation.ts'
 import { testCalls, testWarnings } from '../testing/step-tables.ts'
 import { testChecks } from '../testing/tables.ts'
 import { firewallRuleCreate } from './rule-changes.ts'
-import { firewallOf, idOf, protectedCluster } from './testing/situation.ts'
+import { accessFrom, firewallOf, idOf, protectedCluster } from './testing/situation.ts'
 
 const [ssh, dropLab] = ['IN SSH(ACCEPT)', 'IN DROP -source +lab']
 const names = { 'alias.pc': '192.0.2.7', 'ipset.lab': '[lab]\n192.0.2.99 # Old', 'group.web': '[web]\nIN Web(ACCEPT)' }
@@ -30,6 +30,7 @@ testChecks('firewall-rule-create', given({}), [
 testWarnings('firewall-rule-create', given({ macro: 'Web' }), [
   ['an earlier rule takes its traffic', { input: { source: '+lab' } }, 'firewall.never-reached'],
   ['it has no condition', { input: { macro: undefined } }, 'firewall.allows-all'],
+  ["Steward's address is not known", accessFrom(null, 'local'), 'firewall.source-unknown'],
   ['the datacenter is off', dc({ enable: '0' }), 'firewall.no-effect'],
   ['no card uses the firewall', { ...ofGuest, config: { net0: 'virtio,bridge=vmbr0' } }, 'firewall.no-card'],
 ])

@@ -62,7 +62,7 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
     outside: {
       ...noOutside,
       resolve: async () => null,
-      server: { port: 0, proxies: [], sourceAddress: null },
+      server: async () => ({ port: 0, proxies: [], sourceAddress: null, isInContainer: false }),
       greeting: async () => null,
     },
     now: () => 0,

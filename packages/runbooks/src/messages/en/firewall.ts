@@ -4,9 +4,11 @@ export const firewall = {
   'firewall.unchecked': '{{what}} could not be checked ({{port}} from {{sender}}): {{why}}',
   'firewall.cuts-later': '{{what}} would be cut once the firewall is on ({{port}} from {{sender}}): {{why}}',
   'firewall.passes': '{{what}} still gets through',
+  'firewall.source-unknown':
+    'Steward does not know its own address, so it cannot rule out cutting itself off. Set STEWARD_SOURCE_ADDRESS.',
   'firewall.unread': 'The current firewall rules of {{names}} could not be read',
   'firewall.access-hint':
-    'Allow these addresses first, or choose “Keep access for Steward and me”. If Steward is behind NAT, as in Docker, set STEWARD_SOURCE_ADDRESS.',
+    'Allow these addresses first, or choose “Keep access for Steward and me”. If Steward is behind NAT, set STEWARD_SOURCE_ADDRESS.',
   'firewall.adds-management': 'Adds {{names}} to the IP set “management”, which may reach PVE and SSH on all nodes',
   'firewall.changed': 'This part of the firewall was changed meanwhile, and was not overwritten',
   'firewall.rule-changed': 'The rule was moved, edited or removed meanwhile. Choose it again in the current list.',

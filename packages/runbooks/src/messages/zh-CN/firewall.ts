@@ -7,9 +7,10 @@ export const firewall = translationOf<typeof english>()({
   'firewall.unchecked': '无法检查{{what}}（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.cuts-later': '启用防火墙后，{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.passes': '{{what}}不受影响',
+  'firewall.source-unknown': 'Steward 不知道自己的地址，无法排除切断自身连接的可能。请设置 STEWARD_SOURCE_ADDRESS。',
   'firewall.unread': '无法读取 {{names}} 当前的防火墙规则',
   'firewall.access-hint':
-    '请先允许这些地址，或选择“保留 Steward 和我的访问”。如果 Steward 位于 NAT 之后（例如在 Docker 中），请设置 STEWARD_SOURCE_ADDRESS。',
+    '请先允许这些地址，或选择“保留 Steward 和我的访问”。如果 Steward 位于 NAT 之后，请设置 STEWARD_SOURCE_ADDRESS。',
   'firewall.adds-management': '将 {{names}} 加入 IP 集“management”，该集合可访问所有节点的 PVE 和 SSH',
   'firewall.changed': '防火墙的这一部分已被更改，未覆盖该更改',
   'firewall.rule-changed': '该规则已被移动、编辑或删除。请在当前列表中重新选择。',

@@ -120,8 +120,12 @@ export async function checkLockout(
   const unread = ends.filter((end) => !before.configs[end])
   for (const end of unread) before = withConfig(before, end, (await pve.firewall.polled(end)) ?? {})
   const names = unread.map((end) => findGuest(before, end)?.name ?? parseScope(end).id)
+  const isStewardUnknown =
+    pve.self.node === null && (await pve.firewall.access()).routes.every(({ source }) => source === null)
   return listChecks(
     lockoutChecks(scope, connections, before, statesOf(before)),
+    // Its own guest may then be unknown too, and have no connections to check.
+    isStewardUnknown && warn('source-address', say('firewall.source-unknown')),
     names.length > 0 && warn('firewall-unread', say('firewall.unread', { names: listNames(names) })),
   )
 }

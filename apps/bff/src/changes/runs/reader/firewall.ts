@@ -4,7 +4,7 @@ import type { ExternalClient, FirewallHosts, FirewallReader } from '@steward/run
 import { cardsOf, parseScope } from '@steward/verdicts/firewall'
 import { firewallReadingOf } from '../../../pve/readers/sources/firewall.ts'
 import { connects } from '../../../pve/readers/sources/node-views.ts'
-import { isLoopbackAddress, resolveHost, routedSourceOf } from '../../../runtime/local-network.ts'
+import { isLoopbackAddress, onLinkSourceOf, resolveHost, routedSourceOf } from '../../../runtime/local-network.ts'
 import { auditorApi, nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 function clientAddressOf(text: string): string | null {
@@ -88,11 +88,12 @@ export function firewallReader(
       }
     },
     async access() {
-      const { port, proxies, sourceAddress } = outside.server
+      const { port, proxies, sourceAddress, isInContainer } = await outside.server()
       const routes = endpoints().map(async ({ node, host }) => {
         const resolved = await resolveHost(host)
         const target = resolved === null || isLoopbackAddress(resolved) ? null : resolved
-        const source = sourceAddress ?? (target && (await routedSourceOf(target)))
+        const source =
+          sourceAddress ?? (target && (isInContainer ? onLinkSourceOf(target) : await routedSourceOf(target)))
         // An endpoint without a name, such as a load balancer, may lead to any node.
         return node
           ? [{ node, source, target }]
