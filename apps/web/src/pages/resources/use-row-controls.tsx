@@ -57,7 +57,7 @@ export function useRowControls({ kind, row, editor }: EditableRow): { form?: Rea
       },
     }
   })
-  if (isAdmin && resourceCatalog[kind].hasVersions)
+  if (isAdmin && row.actions.length > 0 && resourceCatalog[kind].hasVersions)
     others.push({
       label: t('resources:versions'),
       onChoose: () => void navigate(paths.versions(cluster, kind, row.id)),
