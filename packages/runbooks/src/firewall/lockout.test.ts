@@ -14,13 +14,13 @@ const vpn = 'IN ACCEPT -source 10.8.0.0/24'
 const drop = { action: 'DROP' }
 
 test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
-  ['drop everything', 'firewall-rule-create', drop, {}, 'corosync nodes (ssh) steward browser'],
+  ['drop everything', 'firewall-rule-create', drop, {}, 'corosync nodes (migration) steward (ssh) browser'],
   [
     'drop everything while it is off',
     'firewall-rule-create',
     drop,
     off,
-    '(corosync) (nodes) (ssh) (steward) (browser)',
+    '(corosync) (nodes) (migration) (steward) (ssh) (browser)',
   ],
   ['drop everything, with nftables', 'firewall-rule-create', drop, firewallOf('nodes', { nftables: '1' }), ''],
   [
@@ -28,17 +28,17 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
     'firewall-options',
     { scope: 'node/beech', nftables: false },
     firewallOf('nodes', { nftables: '1', rules: 'IN DROP' }),
-    'corosync nodes (ssh) browser',
+    'corosync nodes (migration) browser (ssh)',
   ],
   ['drop UDP on one node', 'firewall-rule-create', { ...drop, scope: 'node/cedar', proto: 'udp' }, {}, 'corosync'],
-  ['drop SSH', 'firewall-rule-create', { ...drop, macro: 'ssh' }, {}, '(ssh)'],
-  ['drop all output', 'firewall-options', { policy_out: 'DROP' }, {}, '(storage)'],
+  ['drop SSH', 'firewall-rule-create', { ...drop, macro: 'ssh' }, {}, '(migration) (ssh)'],
+  ['drop all output', 'firewall-options', { policy_out: 'DROP' }, {}, '(storage) (outbound)'],
   [
     'drop all output, with a QDevice',
     'firewall-options',
     { policy_out: 'DROP' },
     { 'cluster.qdevice': { host: '192.0.2.9:5403', state: 'Connected' } },
-    'corosync (storage)',
+    'corosync (storage) (outbound)',
   ],
   ['enable it from a VPN', 'firewall-switch', { enable: true }, { ...off, ...remote }, '(ssh) browser (page)'],
   [
@@ -88,9 +88,9 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
     'firewall-alias-create',
     { name: 'local_network', cidr: '192.0.2.0/28' },
     {},
-    '(ssh) steward browser',
+    'steward (ssh) browser',
   ],
-  ['blacklist Steward', 'firewall-ipset-create', { name: 'Blacklist', addresses: '192.0.2.20' }, {}, '(ssh) steward'],
+  ['blacklist Steward', 'firewall-ipset-create', { name: 'Blacklist', addresses: '192.0.2.20' }, {}, 'steward (ssh)'],
   [
     "enable Steward's guest",
     'firewall-switch',
@@ -98,8 +98,20 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
     { ...inGuest, ...firewallOf('guest', { enable: '0' }) },
     '(ssh) console (page)',
   ],
-  ["drop its guest's output", 'firewall-options', { scope: 'guest/101', policy_out: 'DROP' }, inGuest, 'steward (ssh)'],
-  ["filter its guest's address", 'firewall-options', { scope: 'guest/101', ipfilter: true }, inGuest, 'steward (ssh)'],
+  [
+    "drop its guest's output",
+    'firewall-options',
+    { scope: 'guest/101', policy_out: 'DROP' },
+    inGuest,
+    'steward (ssh) (outbound)',
+  ],
+  [
+    "filter its guest's address",
+    'firewall-options',
+    { scope: 'guest/101', ipfilter: true },
+    inGuest,
+    'steward (ssh) (outbound)',
+  ],
   [
     'enable its card',
     'firewall-card',
@@ -139,6 +151,7 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
 const dropLab = combine(protectedCluster, dc({ 'alias.lab': '192.0.2.99' }), { input: { ...drop, source: 'lab' } })
 testChecks('firewall-rule-create', dropLab, [
   ['it cuts the user', { input: { source: '192.0.2.30' } }, 'firewall.cuts'],
+  ['the user cannot see all nodes', { may: (path) => path !== '/nodes/beech' }, 'firewall.needs-audit'],
   ['it may cut corosync', { input: { source: '+sdn/net-all', proto: 'udp' } }, 'firewall.may-cut'],
 ])
 testGuard('firewall-rule-create', 'write-1', dropLab, [

@@ -76,11 +76,21 @@ function ruleItems(
 
 function contextOn(model: FirewallModel, node: string, connection: Connection): MatchContext {
   const datacenter = model.configs['datacenter'] ?? null
-  const { address = null, interfaces = [] } = findNode(model, `node/${node}`) ?? {}
+  const { address = null, nameAddresses = [], interfaces = [] } = findNode(model, `node/${node}`) ?? {}
   const alias = entriesOf(datacenter, 'aliases').find(({ name }) => name?.toLowerCase() === 'local_network')
   const detected = interfaces.find(({ cidr }) => rangeContains(cidr, address ?? ''))
   const isNftables = usesNftables(model.configs[`node/${node}`] ?? null)
-  return { datacenter, connection, isNftables, localNetwork: (alias ?? detected)?.cidr ?? null, iface: null }
+  const otherLocalNetworks = interfaces
+    .map(({ cidr }) => cidr)
+    .filter((cidr) => isNftables && !alias && nameAddresses.some((own) => rangeContains(cidr, own)))
+  return {
+    datacenter,
+    connection,
+    isNftables,
+    localNetwork: (alias ?? detected)?.cidr ?? null,
+    otherLocalNetworks,
+    iface: null,
+  }
 }
 
 const isTo = ({ protocol, port }: Connection, wanted: string, ports: string): Match =>
@@ -104,14 +114,17 @@ const unappliedItems = (node: string, rules: readonly ChainItem[], { isNftables 
     ? [item('not-applied', `node/${node}`, null)]
     : []
 
+/** PVE allows a link whatever its name resolves to. */
+const isLinkAddress = (link: string | null | undefined, address: string | null): boolean =>
+  link === address || rangeContains(link ?? '', address ?? '')
+
 function isCorosync(model: FirewallModel, connection: Connection, direction: Direction): boolean {
   const { from, to, protocol, port, sourcePort } = connection
   const [sender, receiver] = [findNode(model, from.scope), findNode(model, to.scope)]
   return (
     protocol === 'udp' &&
     Object.entries(sender?.links ?? {}).some(([link, address]) => {
-      if (!rangeContains(address, from.address ?? '') || !rangeContains(receiver?.links[link] ?? '', to.address ?? ''))
-        return false
+      if (!isLinkAddress(address, from.address) || !isLinkAddress(receiver?.links[link], to.address)) return false
       // Further links have no allowance. Both ends send from the link's port, so each packet counts as a reply.
       return (
         port === 5404 || port === 5405 || (direction === 'in' && sourcePort === port && port === 5405 + Number(link))

@@ -10,6 +10,7 @@ type Files = Partial<Record<'dc' | 'node' | 'web' | 'db' | 'cards', Settings | n
 const nodes = [1, 2].map((n) => ({
   name: `n${n}`,
   address: `10.0.0.${n}`,
+  nameAddresses: n === 1 ? ['10.0.0.1', 'fd00::1'] : [],
   interfaces: [
     ...[`10.0.0.${n}/24`, `fd00::${n}/64`].map((cidr) => ({ names: ['vmbr0'], cidr, hasGateway: true })),
     { names: ['nic1', 'enp2s0'], cidr: `10.9.0.${n}/24`, hasGateway: false },
@@ -186,4 +187,9 @@ test('the proposed rule names one sender and port, and stands above the deciding
   })
   expect(ask('10.0.0.50 10.0.0.1 tcp 80', files).proposal).toEqual({ ...rule, scope: 'node/n1' })
   expect(ask('? 10.0.0.101 tcp 80', files).proposal).toBeNull()
+})
+
+test('only nftables adds a local network for each address of the node’s name', () => {
+  expect(ask('fd00::9 fd00::1 tcp 8006', {}).text).toBe('no policy')
+  expect(ask('fd00::9 fd00::1 tcp 8006', { node: { nftables: '1' } }).text).toBe('yes management')
 })

@@ -15,6 +15,7 @@ export type MatchContext = Namespaces & {
   isNftables: boolean
   /** What PVE adds to the IP set `management`; null if that is not known. */
   localNetwork: string | null
+  otherLocalNetworks?: readonly string[]
   /** The names of the interface that the packet passes. */
   iface: readonly string[] | null
 }
@@ -51,7 +52,8 @@ export function matchSet(entries: readonly FirewallEntry[], address: string | nu
 }
 
 export function matchDatacenterSet(name: string, address: string | null, context: MatchContext): Match {
-  const added = name === 'management' ? [{ cidr: context.localNetwork ?? '' }] : []
+  const local = [context.localNetwork ?? '', ...(context.otherLocalNetworks ?? [])]
+  const added = name === 'management' ? local.map((cidr) => ({ cidr })) : []
   return matchSet([...entriesOf(context.datacenter, `ipset/${name}`), ...added], address, { ...context, guest: null })
 }
 

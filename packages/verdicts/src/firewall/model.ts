@@ -12,10 +12,12 @@ export type FirewallNode = {
   name: string
   /** The address that its name resolves to, which decides its local network. */
   address: string | null
+  /** All addresses of its name. With nftables, each of them adds a local network. */
+  nameAddresses?: readonly string[]
   /** One item per address. `names`: the interface's name and alternative names. */
   interfaces: readonly { names: readonly string[]; cidr: string; hasGateway: boolean }[]
-  /** Its corosync addresses by link number. */
-  links: Readonly<Record<string, string>>
+  /** Its corosync addresses by link number; null for a name that could not be resolved. */
+  links: Readonly<Record<string, string | null>>
 }
 
 /** `addresses`: the static ones of a container, or those from a VM's cloud-init settings. */

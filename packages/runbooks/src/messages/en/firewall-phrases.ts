@@ -30,6 +30,8 @@ export const firewallPhrases = {
   'purpose-browser': 'Your access to PVE on {{names}}',
   'purpose-console': 'Your access to Steward',
   'purpose-nodes': 'API access from other nodes to {{names}}',
+  'purpose-migration': 'SSH from other nodes to {{names}}, which migration, replication and consoles need,',
+  'purpose-outbound': 'Access from {{names}} to DNS, time or update servers',
   'purpose-ssh': 'SSH to {{names}}',
   'purpose-storage': 'Access to storage {{names}}',
   'purpose-page': 'Your access to the web page of {{names}}',

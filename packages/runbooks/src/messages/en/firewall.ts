@@ -3,6 +3,7 @@ export const firewall = {
   'firewall.may-cut': '{{what}} might be cut ({{port}} from {{sender}}): {{why}}. Allow it with an earlier rule first.',
   'firewall.unchecked': '{{what}} could not be checked ({{port}} from {{sender}}): {{why}}',
   'firewall.cuts-later': '{{what}} would be cut once the firewall is on ({{port}} from {{sender}}): {{why}}',
+  'firewall.needs-audit': 'This could cut corosync. Checking that needs Sys.Audit on / and on all nodes.',
   'firewall.passes': '{{what}} still gets through',
   'firewall.source-unknown':
     'Steward does not know its own address, so it cannot rule out cutting itself off. Set STEWARD_SOURCE_ADDRESS.',

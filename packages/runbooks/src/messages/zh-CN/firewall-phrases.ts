@@ -32,6 +32,8 @@ export const firewallPhrases = translationOf<typeof english>()({
   'purpose-browser': '你对 {{names}} 上 PVE 的访问',
   'purpose-console': '你对 Steward 的访问',
   'purpose-nodes': '其他节点对 {{names}} 的 API 访问',
+  'purpose-migration': '其他节点到 {{names}} 的 SSH（迁移、复制和控制台需要）',
+  'purpose-outbound': '{{names}} 对 DNS、时间或更新服务器的访问',
   'purpose-ssh': '到 {{names}} 的 SSH 连接',
   'purpose-storage': '对存储 {{names}} 的访问',
   'purpose-page': '你对 {{names}} 网页的访问',

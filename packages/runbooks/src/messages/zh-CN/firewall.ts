@@ -6,6 +6,7 @@ export const firewall = translationOf<typeof english>()({
   'firewall.may-cut': '{{what}}可能被切断（来自 {{sender}} 的 {{port}}）：{{why}}。请先在更靠前的位置添加允许规则。',
   'firewall.unchecked': '无法检查{{what}}（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.cuts-later': '启用防火墙后，{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}',
+  'firewall.needs-audit': '此操作可能中断 corosync。需要 / 和所有节点上的 Sys.Audit 才能检查。',
   'firewall.passes': '{{what}}不受影响',
   'firewall.source-unknown': 'Steward 不知道自己的地址，无法排除切断自身连接的可能。请设置 STEWARD_SOURCE_ADDRESS。',
   'firewall.unread': '无法读取 {{names}} 当前的防火墙规则',

@@ -59,6 +59,8 @@ function worstOf(connections: readonly RequiredConnection[], before: FirewallMod
     verdict,
     result,
   } = worst[0]
+  // Without a destination, only a cut is certain.
+  if (purpose === 'outbound' && result !== 'cut') return null
   const what = phrase(`purpose-${purpose}`, {
     names: listNames([...new Set(worst.map(({ connection }) => connection.name))].toSorted()),
   })
@@ -113,6 +115,9 @@ export async function checkLockout(
   scope: string,
   statesOf: (before: FirewallModel) => FirewallModel[],
 ): Promise<RunCheck[]> {
+  const paths = ['/', ...known.nodes.map(({ name }) => `/nodes/${name}`)]
+  if (parseScope(scope).level !== 'guest' && !paths.every((path) => pve.may(path, 'Sys.Audit')))
+    return [block('firewall-audit', say('firewall.needs-audit'))]
   const connections = await readRequiredConnections(pve, known, scope)
   const ends = [...new Set(connections.flatMap(({ from, to }) => [from.scope ?? scope, to.scope ?? scope]))]
   let before: FirewallModel = await readScopes(pve, known, [scope, ...ends])

@@ -10,7 +10,17 @@ import {
 import type { ClientAccess, FirewallHosts, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 
-export type Purpose = 'corosync' | 'steward' | 'browser' | 'console' | 'nodes' | 'ssh' | 'storage' | 'page'
+export type Purpose =
+  | 'corosync'
+  | 'steward'
+  | 'browser'
+  | 'console'
+  | 'nodes'
+  | 'migration'
+  | 'ssh'
+  | 'outbound'
+  | 'storage'
+  | 'page'
 
 /** A connection that something depends on. `name` is that of its node, guest or storage. */
 export type RequiredConnection = Connection & { purpose: Purpose; name: string }
@@ -103,9 +113,27 @@ const clusterConnections = (hosts: FirewallHosts): RequiredConnection[] =>
           sourcePort: 5405 + Number(link),
         })),
         tcp('nodes', receiver.name, mainOf(sender), mainOf(receiver), 8006),
-        tcp('ssh', receiver.name, mainOf(sender), mainOf(receiver), 22),
+        tcp('migration', receiver.name, mainOf(sender), mainOf(receiver), 22),
       ]),
   )
+
+const outboundPorts = [
+  ['udp', 53],
+  ['udp', 123],
+  ['tcp', 80],
+  ['tcp', 443],
+] as const
+
+/** DNS, time and updates. Their servers are not known. */
+const outboundConnections = (name: string, from: Endpoint): RequiredConnection[] =>
+  outboundPorts.map(([protocol, port]) => ({
+    purpose: 'outbound',
+    name,
+    from,
+    to: { scope: null, address: null },
+    protocol,
+    port,
+  }))
 
 type Server = {
   purpose: Purpose
@@ -186,7 +214,12 @@ export async function readRequiredConnections(
   }
   const { browser } = clientEndpoints(hosts, access, pve.self)
   const changed = hosts.guests.find(({ vmid }) => scope === `guest/${vmid}`)
-  if (changed) all.push(tcp('ssh', changed.name, browser, endpointOf(hosts, scope, browser.address), 22))
+  all.push(...hosts.nodes.flatMap((node) => outboundConnections(node.name, mainOf(node))))
+  if (changed)
+    all.push(
+      tcp('ssh', changed.name, browser, endpointOf(hosts, scope, browser.address), 22),
+      ...outboundConnections(changed.name, endpointOf(hosts, scope, null)),
+    )
   for (const { name, webPage } of (changed ? [changed] : hosts.guests)
     .filter((guest) => guest.webPage)
     .slice(0, maxPages)) {

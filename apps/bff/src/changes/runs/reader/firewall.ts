@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import type { GuestRow, NodeRow } from '@steward/contracts'
+import { addressesInHostsFile } from '@steward/pve-format'
 import type { ExternalClient, FirewallHosts, FirewallReader } from '@steward/runbooks'
 import { cardsOf, parseScope } from '@steward/verdicts/firewall'
 import { firewallReadingOf } from '../../../pve/readers/sources/firewall.ts'
@@ -11,6 +12,21 @@ function clientAddressOf(text: string): string | null {
   const address = text.replace(/^::ffff:(?=\d+\.)|\/(32|128)$/, '')
   return address === 'loopback' || isLoopbackAddress(address) ? 'local' : isIP(address) ? address : null
 }
+
+/** A link may be given by a name, which the node resolves. */
+export const linksOf = (
+  member: object,
+  node: Pick<NodeRow, 'name' | 'address'>,
+  hostsFile: string,
+): Record<string, string | null> =>
+  Object.fromEntries(
+    Object.entries(member).flatMap(([key, host]: [string, unknown]) => {
+      const link = /^ring(\d)_addr$/.exec(key)?.[1]
+      if (link === undefined || typeof host !== 'string') return []
+      const address = isIP(host) ? host : addressesInHostsFile(hostsFile, host)[0]
+      return [[link, address ?? (host === node.name ? node.address : null)]]
+    }),
+  )
 
 /** `requestAddress` is that of the request that has planned or started the run. */
 export function firewallReader(
@@ -37,13 +53,10 @@ export function firewallReader(
     const member = clusterView()
       .poller.readings()
       .configNodes?.find(({ node }) => node === name)
-    const links = Object.entries(member ?? { ring0_addr: address }).flatMap(([key, value]) => {
-      const link = /^ring(\d)_addr$/.exec(key)?.[1]
-      // A link may be given by the node's name.
-      const known = isIP(String(value)) ? String(value) : address
-      return link === undefined || known === null ? [] : [[link, known] as const]
-    })
-    return { name, address: address ?? links[0]?.[1] ?? null, isOnline, interfaces, links: Object.fromEntries(links) }
+    const hosts = inputs().nodeHosts.read.get(name)?.value.data ?? ''
+    const links = linksOf(member ?? { ring0_addr: address }, { name, address }, hosts)
+    const nameAddresses = addressesInHostsFile(hosts, name)
+    return { name, address: address ?? Object.values(links)[0] ?? null, nameAddresses, isOnline, interfaces, links }
   }
 
   function toGuest({
