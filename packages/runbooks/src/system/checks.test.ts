@@ -84,6 +84,11 @@ test.each([
 
 testChecks('datacenter-options', { input: { lowerVmid: 500 } }, [
   noQuorum,
+  [
+    'PVE lacks the scheduler',
+    { input: { scheduler: 'dynamic' }, 'GET /version': { release: '9.1' } },
+    'datacenter.no-dynamic',
+  ],
   ['no VMID is left', options({ 'next-id': { upper: 500 } }), 'datacenter.empty-range'],
 ])
 testCalls('datacenter-options', options({ crs: { 'ha-rebalance-on-start': 1 }, bwlimit: 'move=5' }), [

@@ -18,7 +18,7 @@ import { DatacenterInput } from './datacenter-input.ts'
 import { settingsStep } from './settings-step.ts'
 
 /** `outside`: the nodes that are not known to have exactly one address in the migration network. */
-type Readings = { lines: StoredSettings; quorate: boolean | null; outside: string[] }
+type Readings = { lines: StoredSettings; quorate: boolean | null; outside: string[]; lacksScheduler: boolean }
 
 const readLines = async (pve: PveReader): Promise<StoredSettings> =>
   datacenterLinesOf(await pve.get('/cluster/options'))
@@ -51,8 +51,9 @@ export const datacenterOptions = defineRunbook<DatacenterInput, Readings>({
   form: { title: 'datacenter.title' },
   subject: () => ({ kind: 'cluster', id: 'options datacenter.cfg' }),
   changes: ['system'],
-  read: async ({ migrationNetwork }, pve) => ({
+  read: async ({ migrationNetwork, scheduler }, pve) => ({
     lines: await readLines(pve),
+    lacksScheduler: scheduler === 'dynamic' && /^(8\.|9\.[01]$)/.test((await pve.get('/version')).release),
     quorate: await pve.cluster.quorate(),
     outside: migrationNetwork ? await readNodesOutside(migrationNetwork, pve) : [],
   }),
@@ -64,6 +65,7 @@ export const datacenterOptions = defineRunbook<DatacenterInput, Readings>({
     const limits = [input.defaultLimit, input.migrationLimit, input.restoreLimit, input.cloneLimit, input.moveLimit]
     return listChecks(
       quorateCheck(readings),
+      readings.lacksScheduler && block('scheduler', say('datacenter.no-dynamic')),
       Number(lower) >= Number(upper) && block('range', say('datacenter.empty-range', { lower, upper })),
       readings.outside.length > 0 && warn('network', say('datacenter.outside', { nodes: listNames(readings.outside) })),
       input.migrationType === 'insecure' && warn('insecure', say('datacenter.insecure')),

@@ -134,5 +134,8 @@ export const nodeHosts = defineRunbook<Input, Readings>({
     return [{ ...step, change: [change] }]
   },
   impact: () => noImpact,
-  permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true }],
+  permissions: [
+    { privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true },
+    { privilege: 'Sys.Audit', on: '/', beforeReading: true },
+  ],
 })

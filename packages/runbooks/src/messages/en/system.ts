@@ -13,7 +13,8 @@ export const system = {
   'dns.only-guests':
     'Every DNS server is a guest of this cluster ({{names}}), so {{node}} resolves no names until one runs. Add a server outside the cluster.',
   'dns.no-undo': 'PVE cannot remove the search domain again',
-  'dns.impact': 'Containers without their own DNS settings get these at their next start',
+  'dns.impact':
+    'Containers without their own DNS settings get these at their next start. PVE keeps one search domain: others that were added to the file by hand are lost, also after an undo.',
   'hosts.form': 'Edit hosts file',
   'hosts.title': 'Edit the hosts file of {{node}}',
   'done.hosts.title': 'The hosts file of {{node}} was changed',
@@ -98,6 +99,7 @@ export const system = {
   'datacenter.cloneLimit': 'Clone limit',
   'datacenter.moveLimit': 'Disk move limit',
   'datacenter.limit-help': '102400 KiB/s is 100 MiB/s, and 0 means no limit',
+  'datacenter.no-dynamic': 'This scheduler needs PVE 9.2 or later',
   'datacenter.empty-range': 'No VMID is at least {{lower}} and below {{upper}}',
   'datacenter.outside':
     'Migrations need exactly one address in this network on each node. That was not found on: {{nodes}}.',

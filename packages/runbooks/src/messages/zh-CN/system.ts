@@ -16,7 +16,8 @@ export const system = translationOf<typeof english>()({
   'dns.only-guests':
     '所有 DNS 服务器都是此集群的客户机（{{names}}），它们运行之前 {{node}} 无法解析名称。请添加一个集群之外的服务器。',
   'dns.no-undo': 'PVE 无法再删除搜索域',
-  'dns.impact': '没有单独设置 DNS 的容器将在下次启动时使用这些设置',
+  'dns.impact':
+    '没有单独设置 DNS 的容器将在下次启动时使用这些设置。PVE 只保留一个搜索域：手动添加到文件中的其他搜索域会丢失，撤销也无法恢复。',
   'hosts.form': '编辑 hosts 文件',
   'hosts.title': '编辑 {{node}} 的 hosts 文件',
   'done.hosts.title': '已更改 {{node}} 的 hosts 文件',
@@ -99,6 +100,7 @@ export const system = translationOf<typeof english>()({
   'datacenter.cloneLimit': '克隆限速',
   'datacenter.moveLimit': '移动磁盘限速',
   'datacenter.limit-help': '102400 KiB/s 即 100 MiB/s，0 表示不限速',
+  'datacenter.no-dynamic': '此调度器需要 PVE 9.2 或更高版本',
   'datacenter.empty-range': '不存在不小于 {{lower}} 且小于 {{upper}} 的 VMID',
   'datacenter.outside': '迁移要求每个节点在此网段中恰好有一个地址。以下节点未满足：{{nodes}}。',
   'datacenter.insecure': '客户机内存（含其中的密码和密钥）将以明文通过网络传输',
