@@ -24,7 +24,7 @@ export type Permission = {
   /** Another privilege that PVE also accepts. */
   or?: string
   /** Another path that PVE also accepts, such as the guest itself for a new guest in a pool. */
-  orOn?: string
+  orOn?: string | readonly string[]
   /** The connected cluster that requires it, if that is not the run's own. */
   cluster?: string
 }

@@ -37,7 +37,7 @@ function refuse(check: PermissionRule, question: Question): ApiError | undefined
     return check.slice(1).some((part) => refuse(part, question) === undefined) ? undefined : permissionError()
   if (kind === 'perm') return refusePerm(check, question)
   if (kind === 'userid-param') return refuseUser(String(first), question)
-  if (kind === 'userid-group') return refuseGroup(texts(first), question)
+  if (kind === 'userid-group') return refuseGroup(texts(first), texts(check[3])[0], question)
   if (kind === 'perm-modify') return refuseModify(String(first), question)
   return second === undefined ? undefined : permissionError()
 }
@@ -71,8 +71,21 @@ function refuseUser(what: string, { authid, params, permissions }: Question): Ap
   return permissions.has(authid, path, what) ? undefined : permissionError(`${path}, ${what}`)
 }
 
-function refuseGroup(names: readonly string[], { authid, params, permissions, store }: Question): ApiError | undefined {
+/** `mode`: `create` or `update`, if the groups that are sent are checked too. */
+function refuseGroup(
+  names: readonly string[],
+  mode: string | undefined,
+  { authid, params, permissions, store }: Question,
+): ApiError | undefined {
   if (permissions.any(authid, '/access/groups', names)) return undefined
+  if (mode !== undefined) {
+    const paths = String(params.groups ?? '')
+      .split(',')
+      .map((group) => `/access/groups${group && `/${group}`}`)
+    const refused = paths.find((path) => !permissions.any(authid, path, names))
+    if (refused) return permissionError(`${refused}, ${names.join('|')}`)
+    if (mode === 'create') return undefined
+  }
   const groups = store.users.get(String(params.userid ?? ''))?.groups ?? new Set<string>()
   return [...groups].some((group) => permissions.any(authid, `/access/groups/${group}`, names))
     ? undefined

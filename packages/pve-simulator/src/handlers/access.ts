@@ -230,6 +230,10 @@ async function setAcl(call: ApiCall): Promise<null> {
   ] as const
   for (const roleid of call.list('roles')) {
     if (!access.roles.has(roleid)) throw serverError(`ACL update failed: role '${roleid}' does not exist`)
+    const path = call.needed('path')
+    const hasAll = [...(access.roles.get(roleid)?.privs ?? [])].every((name) => call.may(path, name))
+    if (!call.may(path, 'Permissions.Modify') && (roleid === 'NoAccess' || !hasAll))
+      throw serverError(`ACL update failed: role '${roleid}' requires 'Permissions.Modify'`)
     for (const [param, type] of kinds) for (const ugid of call.list(param)) setEntry(call, { roleid, type, ugid })
   }
   access.changed()

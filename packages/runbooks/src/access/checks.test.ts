@@ -54,6 +54,28 @@ testChecks('permission-create', grant, [
   ['it is for root', { input: { holder: 'root@pam' } }, 'access.root-always'],
   ['the token does not exist', { input: { holder: 'mia@pve!gone' } }, 'access.unknown'],
 ])
+const owning = (privileges: string, propagate = 1) => ({
+  may: (_: string, privilege: string) => privilege !== 'Permissions.Modify',
+  'GET /access/permissions': { '/vms/101': Object.fromEntries(privileges.split(',').map((name) => [name, propagate])) },
+})
+const vmAdmin = 'VM.Allocate,VM.Audit,VM.Console,VM.GuestAgent.FileWrite,VM.PowerMgmt'
+testChecks('permission-create', { ...grant, ...owning(vmAdmin) }, [
+  ['the role has more than its giver', owning('VM.Allocate,VM.Audit'), 'access.cannot-delegate'],
+  ['a guest’s owner denies access', { input: { role: 'NoAccess' } }, 'access.cannot-delegate'],
+  ['only the new permission propagates', owning(vmAdmin, 0), 'access.cannot-propagate'],
+])
+
+test('the administrator of one group sends it with each edit', async () => {
+  const situation = {
+    ...office({ userid: mia, enable: false }),
+    ...withUsers({ [mia]: { groups: 'admins,family' } }),
+    may: (path: string) => path === '/access/groups/family',
+  }
+  expect(await plannedCalls('user-edit', situation)).toEqual([
+    'PUT /access/users/mia@pve enable=0 groups=family append=1',
+  ])
+})
+
 testWarnings('permission-create', grant, [
   ['it replaces a larger role', withAcl('@family /vms PVEVMAdmin'), 'access.replaces'],
   ['the pool denies access', { ...inPool, ...withAcl('@family /pool/family NoAccess') }, 'access.why-denied'],

@@ -1,6 +1,8 @@
 import type { StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { entries, text, toggle } from '../form/fields.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { readEntry, type EntryChange } from '../resource/entries.ts'
 import {
   block,
   defineOperation,
@@ -20,9 +22,26 @@ import { userListView } from './user-list.ts'
 
 /** PVE also accepts the privilege on a group of the user. */
 export function modifyPermission(settings: StoredSettings | null): Permission {
-  const [group] = splitList(settings?.['groups'])
-  return { path: '/access/groups', privilege: 'User.Modify', ...(group && { orOn: `/access/groups/${group}` }) }
+  const orOn = splitList(settings?.['groups']).map((group) => `/access/groups/${group}`)
+  return { path: '/access/groups', privilege: 'User.Modify', ...(orOn.length > 0 && { orOn }) }
 }
+
+/** For an administrator of only some groups: one of them that the user is in. */
+async function readManagedGroup(userid: string, pve: PveReader): Promise<{ managedGroup?: string }> {
+  if (pve.may('/access/groups', 'User.Modify')) return {}
+  const groups = splitList((await readEntry(userList, userid, pve))?.['groups'])
+  const managedGroup = groups.find((group) => pve.may(`/access/groups/${group}`, 'User.Modify'))
+  return managedGroup ? { managedGroup } : {}
+}
+
+const keepsGroups = ({ from, to }: EntryChange): boolean => from !== null && from['groups'] === to?.['groups']
+
+/** Such an administrator must send at least one group, and only their own. */
+function sentGroupPermissions(change: EntryChange, managedGroup?: string): Permission[] {
+  const sent = splitList(keepsGroups(change) ? managedGroup : change.to?.['groups'])
+  return sent.length === 0 ? [modifyPermission(null)] : sent.map((groups) => modifyPermission({ groups }))
+}
+
 export const realmPermission = (userid: string): Permission => ({
   path: `/access/realm/${realmOf(userid)}`,
   privilege: 'Realm.AllocateUser',
@@ -41,7 +60,14 @@ export const userResource = defineResource({
   ],
   noun: { en: 'user', plural: 'users', 'zh-CN': '用户' },
   privilege: { privilege: 'User.Modify' },
-  permissions: ({ id, from, to }) => [modifyPermission(from ?? to), ...(from && to ? [] : [realmPermission(id)])],
+  read: readManagedGroup,
+  editParameters: (change, { managedGroup }) =>
+    managedGroup && keepsGroups(change) ? { groups: managedGroup, append: '1' } : {},
+  permissions: ({ id, from, to }, { managedGroup }) => [
+    ...(from ? [modifyPermission(from)] : []),
+    ...(to ? sentGroupPermissions({ id, from, to }, managedGroup) : []),
+    ...(from && to ? [] : [realmPermission(id)]),
+  ],
   noEffects: 'changes only who has access',
   versionedAs: 'user',
   revert: { keys: ['enable', 'expire'], addsAndRemoves: false },

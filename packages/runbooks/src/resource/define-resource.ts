@@ -57,6 +57,8 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
   /** The effect of a change in words, for its plan. */
   compare?(change: EntryChange, context: Context): ComparisonRow[]
   permissions?(change: EntryChange, context: Context): Permission[]
+  /** See `EntryStepOptions`. */
+  editParameters?(change: EntryChange, context: Context): Readonly<Record<string, string>>
   /** For checks that need more data than a run should store. They are repeated before the write and the undo. */
   reviewer?: {
     review(change: EntryChange, pve: PveReader): Promise<Review>

@@ -13,10 +13,17 @@ export type EntryStepOptions = Partial<Step> & {
   undoSays?: TranslatableMessage
   /** Parameters that cannot be read back, such as a password. */
   parameters?: Readonly<Record<string, ActText>>
+  /** Parameters that change nothing, but that an edit and its undo must have. */
+  editParameters?: StoredSettings | undefined
 }
 
 /** The call that adds, edits or removes an entry. An edit sends only what changes, so PVE keeps all other settings. */
-function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['parameters'] = {}): PveAct | null {
+function entryAct(
+  list: PveList,
+  change: EntryChange,
+  more: EntryStepOptions['parameters'] = {},
+  editParameters: StoredSettings = {},
+): PveAct | null {
   const { id, from, to } = change
   const changed = Object.fromEntries(
     changedKeys(list, change).map((key) => [
@@ -33,6 +40,7 @@ function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['pa
     ...(!call.includes(`{${list.idKey}}`) && { [list.idKey]: id }),
     ...withEdits(null, values),
     ...more,
+    ...(from && to && editParameters),
     ...(deleted.length > 0 && { delete: deleted.join() }),
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- paths and fields are checked where the list is defined
@@ -43,7 +51,7 @@ function entryAct(list: PveList, change: EntryChange, more: EntryStepOptions['pa
 export function entryStep(
   list: PveList,
   change: EntryChange,
-  { compared, parameters, undoSays, ...overrides }: EntryStepOptions & { title: TranslatableMessage },
+  { compared, parameters, editParameters, undoSays, ...overrides }: EntryStepOptions & { title: TranslatableMessage },
 ): Step {
   const { id, from, to } = change
   const keys = changedKeys(list, change)
@@ -65,10 +73,10 @@ export function entryStep(
   const overwritten = (settings: StoredSettings | null) =>
     isEdit ? Object.fromEntries(keys.map((key) => [key, settings?.[key] ?? null])) : { ...settings }
   const digest = isEdit && { digest: (pve: PveReader) => readDigest(list, id, pve) }
-  const back = entryAct(list, { id, from: to, to: from })
+  const back = entryAct(list, { id, from: to, to: from }, {}, editParameters)
   return {
     id: isEdit ? 'write' : to ? 'create' : 'remove',
-    act: entryAct(list, change, parameters),
+    act: entryAct(list, change, parameters, editParameters),
     change: keys.map((what) => ({ what, from: from?.[what] ?? null, to: to?.[what] ?? null })),
     ...(from && { assumes: overwritten(from) }),
     ...digest,

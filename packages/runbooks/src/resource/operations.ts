@@ -108,7 +108,7 @@ function checkedStep(
   options: Parameters<typeof entryStep>[2],
 ): Step {
   const { id, from, to } = change
-  const step = entryStep(resource, change, options)
+  const step = entryStep(resource, change, { editParameters: resource.editParameters?.(change, readings), ...options })
   const reverse = { id, from: to, to: from }
   const concernsIn = (context: unknown, checked = change) =>
     resource.checks?.(checked, context).filter(({ level }) => level !== 'ok') ?? []

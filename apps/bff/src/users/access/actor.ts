@@ -70,7 +70,7 @@ export function hasPrivilege(viewer: PermissionHolder, need: Permission): boolea
   if (!placed) return true
   const { path, privilege, or, orOn } = placed
   if (or !== undefined && hasPrivilege(viewer, { path, privilege: or })) return true
-  if (orOn !== undefined && hasPrivilege(viewer, { path: orOn, privilege })) return true
+  if ([orOn ?? []].flat().some((other) => hasPrivilege(viewer, { path: other, privilege }))) return true
   if (hasPrivilegeAt(rightsOf(viewer), path, privilege)) return true
   const guest = /^\/vms\/(\d+)$/.exec(path)?.[1]
   const pool = guest === undefined ? null : (viewer.clusterView.poller.clusterState().guests.get(guest)?.pool ?? null)

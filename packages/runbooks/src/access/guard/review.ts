@@ -19,6 +19,7 @@ import {
 import { describeDifference, differencesOf } from '../model/differences.ts'
 import { privilegesOf } from '../model/evaluate.ts'
 import { readAccess, readLockedUsers, readPrivileges, seesAllAccess } from '../model/read.ts'
+import { checkDelegation } from './delegation.ts'
 import { dependentChecks, lockOutChecks, type GuardContext } from './lock-out.ts'
 import { advise, entryChecks } from './validate.ts'
 
@@ -55,6 +56,7 @@ export async function reviewAccess(
     checks: listChecks(
       changes.flatMap((change) => entryChecks(change, context)),
       lockOutChecks(context),
+      ...(await Promise.all(changes.map((change) => checkDelegation(change, context.after, pve)))),
       dependentChecks(context, dependents),
       onlyGrants && losing.length > 0 && advise('replaces', say('access.replaces', { names: listNames(losing) })),
       promoted && advise('promotes', say('access.promotes', { id: promoted.holder })),

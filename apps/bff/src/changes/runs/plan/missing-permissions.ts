@@ -46,7 +46,9 @@ export async function hasPermissionsNow(actor: Actor, needs: readonly Permission
     inZones(actor, needs).map(async ({ path, privilege, or, orOn }) => {
       const permissions = await rightsOn(path)
       if (privilege in permissions || (or !== undefined && or in permissions)) return true
-      return orOn !== undefined && privilege in (await rightsOn(orOn))
+      return (await Promise.all([orOn ?? []].flat().map((other) => rightsOn(other)))).some(
+        (rights) => privilege in rights,
+      )
     }),
   )
   return held.every(Boolean)
