@@ -24,6 +24,7 @@ const bySegment = new Map<string, NavItemKey>([
 
 /** The first match wins. All other runbooks are about guests. */
 const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
+  [/^(firewall-(?!card)|datacenter-|reading-access)/, 'cluster'],
   [/^(template-|guest-clones$)/, 'templates'],
   [/^(node-update|cluster-update|nodes-and-guests-update|guests?-update|packages-)/, 'updates'],
   [/^(backup-|replication-|restore-test)/, 'backups'],

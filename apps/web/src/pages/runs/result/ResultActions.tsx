@@ -9,6 +9,7 @@ import { FailureRepair } from './FailureRepair.tsx'
 import { FinishButton } from './FinishButton.tsx'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
 import type { ResultGuest } from './result-guests.ts'
+import { settingsTabOf } from './settings-tab.ts'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: NextRun | undefined }
 
@@ -87,6 +88,9 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
   const open = (name: string) => t('run:openSubject', { name: sanitizeInlineName(name) })
   const storageId = volid?.split(':')[0] ?? storage
   const row = storages.find((other) => other.storage === storageId && (node === undefined || other.node === node))
+  const settings = place.key !== 'runs' && settingsTabOf(cluster, { runbook, subject })
+  if (settings)
+    return <ButtonLink {...settings.link}>{t('run:goTo', { place: t(`shell:tab-${settings.tab}`) })}</ButtonLink>
   if (place.key === 'storage' && row)
     return (
       <ButtonLink
