@@ -13,7 +13,7 @@ import { writesBetween } from './difference.ts'
 import { readAllScopes } from './reference-checks.ts'
 import { checkWrites, writeSteps } from './steps.ts'
 import { supportsTrial, switchChecks } from './switch-checks.ts'
-import { trialSteps, type TrialNodes } from './trial.ts'
+import { trialRollback, trialSteps, type TrialNodes } from './trial.ts'
 import type { FirewallWrite } from './writes.ts'
 
 const scopes = {
@@ -136,6 +136,7 @@ export const defineFirewallChange = <Input extends Scoped>(definition: Definitio
       // Enabling is always the last write.
       return trial ? [...writeSteps(target, writes.slice(0, -1)), ...trialSteps(trial)] : writeSteps(target, writes)
     },
+    automaticRollback: (_, { trial, writes }) => (trial && writes.length > 1 ? trialRollback : null),
     impact: (_, { writes }) => (writes.some(({ to }) => to === null) ? { ...noImpact, data: 'settings' } : noImpact),
     permissions: [{ privilege: 'Sys.Modify', or: 'VM.Config.Network' }, permissionFor],
   })

@@ -1,4 +1,5 @@
 import { pveshAct } from '../acts.ts'
+import type { AutomaticRollback } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { datacenterTarget, readFirewallSection } from '../shared/firewall/read-config.ts'
@@ -31,6 +32,13 @@ async function verifyAccess(pve: PveReader, { online, connectable }: TrialNodes)
       !nodes.some((node) => node.name === name && node.online),
   )
   return lost.length === 0 ? null : say('firewall.trial-cut', { names: listNames(lost) })
+}
+
+/** A retry would find the trial over, so the run ends instead of asking. */
+export const trialRollback: AutomaticRollback = {
+  says: say('firewall.trial-rollback'),
+  onFailureOf: ['access', 'keep'],
+  withinSec: 600,
 }
 
 /** With `enable=2`, each node turns its firewall off again after a minute, without quorum and without Steward. */

@@ -19,6 +19,7 @@ export type FirewallLookupDeps = { clock: Clock; outside: ExternalClient }
 const readerOf = (actor: Actor, { clock, outside }: FirewallLookupDeps): PveReader =>
   createPveReader({ ...wayOf(actor), clock, outside, requestAddress: actor.address })
 
+const invalid = (field: string, message: string) => new AppError('bad-input', message, { fields: { [field]: message } })
 const notFound = () => new AppError('not-found', 'Node or guest not found.')
 
 export async function readFirewall(actor: Actor, scope: string, deps: FirewallLookupDeps): Promise<FirewallStatus> {
@@ -33,10 +34,10 @@ export async function checkFirewall(
   deps: FirewallLookupDeps,
 ): Promise<FirewallAnswer> {
   if (question.protocol !== 'ping' && question.port === undefined)
-    throw new AppError('bad-input', '`port` is required for TCP and UDP.')
+    throw invalid('port', '`port` is required for TCP and UDP.')
   const answer = await answerFirewallQuestion(readerOf(actor, deps), question).catch(throwReadError)
   if (answer === 'not-found') throw notFound()
-  if (answer === 'mixed-families') throw new AppError('bad-input', 'Both addresses must be IPv4, or both IPv6.')
+  if (answer === 'mixed-families') throw invalid('to', 'Both addresses must be IPv4, or both IPv6.')
   return answer
 }
 

@@ -52,6 +52,7 @@ export const firewall = {
     'No trial, because a node uses nftables. The emergency stop on its console is “systemctl stop proxmox-firewall”.',
   'firewall.trial-question':
     'Steward still reaches the nodes. Check that PVE opens in a new private window, then keep the change; otherwise PVE disables the firewall again.',
+  'firewall.trial-rollback': 'If the trial fails or is not confirmed, the steps before it are undone too',
   'firewall.trial-over': 'The trial ended without a confirmation, so the firewall is off again',
   'firewall.trial-waiting': 'The nodes have not applied the rules yet',
   'firewall.trial-cut': 'With the firewall on, {{names}} could not be reached',

@@ -52,6 +52,7 @@ export const firewall = translationOf<typeof english>()({
   'firewall.no-trial': '有节点使用 nftables，无法试运行。紧急情况下可在其控制台执行“systemctl stop proxmox-firewall”。',
   'firewall.trial-question':
     'Steward 仍可连接各节点。请在新的无痕窗口中确认 PVE 可以打开，然后保留更改，否则 PVE 将重新禁用防火墙。',
+  'firewall.trial-rollback': '如果试运行失败或未确认，之前的步骤也会被撤销',
   'firewall.trial-over': '试运行结束前未确认，防火墙已重新禁用',
   'firewall.trial-waiting': '节点尚未应用规则',
   'firewall.trial-cut': '启用防火墙后无法连接 {{names}}',
