@@ -91,7 +91,7 @@ export const revertibleKeys = {
     nocow nodes nowritecache options pool port preallocation prune-backups saferemove saferemove-stepsize
     saferemove_throughput server shared skip-cert-verification smbversion snapshot-as-volume-chain sparse subdir
     tagged_only username zfs-base-path`),
-  ha: keysIn('comment failback group max_relocate max_restart state'),
+  ha: keysIn('auto-rebalance comment failback group max_relocate max_restart state'),
   job: keysIn(`
     all bwlimit comment compress dumpdir enabled exclude exclude-path fleecing ionice lockwait mailnotification mailto mode
     node notes-template notification-mode pbs-change-detection-mode performance pigz pool protected prune-backups quiet

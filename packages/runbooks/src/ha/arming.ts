@@ -85,7 +85,12 @@ export const haArm = defineRunbook<object, Readings>({
   steps: (_, { mode }) => [switchStep('arm', mode)],
   impact: (_, { ha }) => ({
     ...noImpact,
-    downtime: guestsThatHa(ha, 'stops').length > 0 ? 'off' : 'none',
+    downtime:
+      guestsThatHa(ha, 'stops').length > 0
+        ? 'off'
+        : settle(ha).moves.some(({ guest }) => guest.kind === 'lxc')
+          ? 'restart'
+          : 'none',
     says: say('setting.ha-costs'),
   }),
 })

@@ -69,6 +69,16 @@ testChecks('ha-rule-create', rule, [
   ['that rule is disabled', withRules(onNodes('beech', { disable: 1 })), null],
   ['its node rule has priorities', { ...parting, ...withRules(onNodes('alder:1,beech')) }, 'ha-rule.ranked'],
   ['they are kept together', { ...parting, ...withRules(together) }, 'ha-rule.torn'],
+  [
+    'an ignored rule keeps them together',
+    { ...parting, ...withRules({ ...together, errors: { resources: ['no'] } }) },
+    'ha-rule.torn',
+  ],
+  [
+    'two of three share one node',
+    { input: { vmids: [101, 102] }, ...withRules({ ...apart, resources: 'vm:101,vm:102,vm:103' }) },
+    'ha-rule.crowded',
+  ],
   ['they share one node', { input: { vmids: [101, 102] }, ...withRules(apart) }, 'ha-rule.crowded'],
 ])
 testWarnings('ha-rule-create', rule, [
@@ -77,6 +87,7 @@ testWarnings('ha-rule-create', rule, [
   ['it leaves no node for an update', { input: { strict: true } }, 'ha.pinned'],
 ])
 testWarnings('ha-rule-remove', request({ rule: 'home' }, withRules(onNodes('alder', { strict: 1 }))), [
+  ['another rule is ignored', withRules(onNodes('alder'), { ...apart, errors: { resources: ['no'] } }), 'ha.may-apply'],
   ['it has kept a guest on a failed node', { alder: { online: false } }, 'ha.recovers'],
 ])
 testCalls('ha-rule-edit', request({ rule: 'home' }, withRules(onNodes('alder:5,beech:2', { disable: 1 }))), [

@@ -73,6 +73,12 @@ test.each<[string, Situation, string]>([
     'restarts beech cedar',
   ],
   ['nodes have priorities', withRules(onNodes('alder:3,beech,cedar:2')), 'restarts cedar'],
+  ['it avoids a node', withRules(onNodes('cedar', { affinity: 'negative' })), 'restarts beech'],
+  [
+    'it avoids a stopped guest whose partner runs',
+    withRules({ ...apart, resources: 'vm:101,vm:103' }, { ...together, resources: 'vm:102,vm:103' }),
+    'restarts cedar',
+  ],
   ['it avoids a guest', withRules(apart), 'restarts cedar'],
   [
     'the last free node is in maintenance',
@@ -100,7 +106,12 @@ test.each<[string, Situation, string[]]>([
   ['a strict rule overrules that', { ...noFailback, ...withRules(onNodes('cedar', { strict: 1 })) }, ['vm:101 cedar']],
   ['its group has no failback', inGroup({ nodes: 'cedar', nofailback: 1 }), []],
   ['guests must join', withRules(together), ['vm:101 beech']],
-  ['guests must part', { other: { node: 'alder' }, ...withRules(apart) }, ['vm:101 beech,cedar']],
+  ['guests must part', { other: { node: 'alder' }, ...withRules(apart) }, ['vm:101 beech,cedar', 'vm:102 cedar']],
+  [
+    'both may stay although they should join',
+    { 'GET /cluster/ha/resources': ['vm:101', 'vm:102'].map((sid) => ({ sid, failback: 0 })), ...withRules(together) },
+    [],
+  ],
 ])('forecasts the migrations if %s', async (_, change, expected) => {
   expect(settle(await read(change)).moves.map(({ guest, targets }) => `${guest.sid} ${targets.join()}`)).toEqual(
     expected,

@@ -9,6 +9,8 @@ export type Rule = {
   sids: readonly string[]
   priorities: ReadonlyMap<string, number>
   isStrict: boolean
+  /** The nodes that a negative node rule names. */
+  avoided?: readonly string[]
 }
 
 export const parseRule = (
@@ -21,6 +23,17 @@ export const parseRule = (
   priorities: new Map(splitList(nodes).map((item) => [item.replace(/:.*/, ''), Number(item.split(':')[1] ?? 0)])),
   isStrict: (strict ?? restricted) === '1',
 })
+
+export const avoidsNodes = ({ type, affinity }: StoredSettings): boolean =>
+  type === 'node-affinity' && affinity === 'negative'
+
+/** A rule that avoids some nodes prefers all others. */
+export function resolveRule(ha: HaCluster, id: string, settings: StoredSettings): Rule {
+  const rule = parseRule(id, settings)
+  if (!avoidsNodes(settings)) return rule
+  const others = ha.nodes.filter(({ name }) => !rule.priorities.has(name))
+  return { ...rule, avoided: [...rule.priorities.keys()], priorities: new Map(others.map(({ name }) => [name, 0])) }
+}
 
 export const parseGroup = (ha: HaCluster, id: string, group: StoredSettings): Rule => ({
   ...parseRule(id, group),
@@ -40,7 +53,7 @@ export function activeRulesOf(ha: HaCluster): Rule[] {
   const rules = parsedRules.get(ha) ?? [
     ...Object.entries(ha.groups ?? {}).map(([id, group]) => parseGroup(ha, id, group)),
     ...Object.entries(ha.rules).flatMap(([id, rule]) =>
-      rule['disable'] === '1' || Object.hasOwn(ha.ruleErrors, id) ? [] : parseRule(id, rule),
+      rule['disable'] === '1' || Object.hasOwn(ha.ruleErrors, id) ? [] : resolveRule(ha, id, rule),
     ),
   ]
   parsedRules.set(ha, rules)
@@ -81,7 +94,12 @@ export function preferredNodes(rule: Rule | undefined, nodes: readonly string[])
 type Candidates = { nodes: string[]; nodeRule: Rule | undefined; rivals: { rule: string; guest: HaGuest }[] }
 
 /** The nodes among which HA chooses. It does not fall back to a lower priority if `rivals` occupy the highest. */
-export function candidatesOf(ha: HaCluster, sid: string, usable: readonly string[]): Candidates {
+export function candidatesOf(
+  ha: HaCluster,
+  sid: string,
+  usable: readonly string[],
+  moves: readonly Move[] = [],
+): Candidates {
   const {
     together,
     nodeRules: [nodeRule],
@@ -89,7 +107,12 @@ export function candidatesOf(ha: HaCluster, sid: string, usable: readonly string
   } = constraintsOf(ha, sid)
   const preferred = preferredNodes(nodeRule, usable)
   const rivals = apart
-    .flatMap(({ id, sids }) => activeGuestsOf(ha, sids).map((guest) => ({ rule: id, guest })))
+    .flatMap(({ id, sids }) => {
+      const all = [...new Set(sids.flatMap((other) => constraintsOf(ha, other).together))]
+      // A migrating guest still occupies the node that it leaves.
+      const leaving = moves.flatMap(({ guest }) => (all.includes(guest.sid) ? guest : []))
+      return [...activeGuestsOf(ha, all), ...leaving].map((guest) => ({ rule: id, guest }))
+    })
     .filter(({ guest }) => !together.includes(guest.sid) && preferred.includes(guest.node))
   const free = preferred.filter((node) => !rivals.some(({ guest }) => guest.node === node))
   const partners = activeGuestsOf(ha, together).filter((guest) => guest.sid !== sid)
@@ -98,11 +121,10 @@ export function candidatesOf(ha: HaCluster, sid: string, usable: readonly string
   return { nodes: joined.length > 0 ? joined.slice(0, 1) : free, nodeRule, rivals }
 }
 
-function mayStay(ha: HaCluster, { sid, node }: HaGuest): boolean {
+function mayStay(ha: HaCluster, { sid, node }: HaGuest, moves: readonly Move[]): boolean {
   const { failback, group = '' } = ha.resources[sid] ?? {}
   const movesBack = failback !== '0' && ha.groups?.[group]?.['nofailback'] !== '1'
-  const partners = activeGuestsOf(ha, constraintsOf(ha, sid).together)
-  return !movesBack && candidatesOf(ha, sid, [node]).nodes.length > 0 && partners.every((other) => other.node === node)
+  return !movesBack && candidatesOf(ha, sid, [node], moves).nodes.length > 0
 }
 
 export type Move = { guest: HaGuest; targets: readonly string[] }
@@ -114,8 +136,8 @@ export function settle(before: HaCluster): { moves: Move[]; ha: HaCluster } {
   const usable = usableNodesOf(ha)
   const moves: Move[] = []
   for (const guest of activeGuestsOf(ha, Object.keys(ha.resources).toSorted())) {
-    if (guest.state === 'error' || !usable.includes(guest.node) || mayStay(ha, guest)) continue
-    const targets = candidatesOf(ha, guest.sid, usable).nodes
+    if (guest.state === 'error' || !usable.includes(guest.node) || mayStay(ha, guest, moves)) continue
+    const targets = candidatesOf(ha, guest.sid, usable, moves).nodes
     if (targets.length === 0 || targets.includes(guest.node)) continue
     const active = Map.groupBy(activeGuestsOf(ha), ({ node }) => node)
     const [node = guest.node] = targets.toSorted((a, b) => (active.get(a)?.length ?? 0) - (active.get(b)?.length ?? 0))

@@ -2,6 +2,7 @@
 import type { ComparisonRow, RunCheck, RunImpact } from '@steward/contracts'
 import { listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import { listNames } from '../shared/list-names.ts'
 import { namesOf, type HaCluster } from './cluster.ts'
 import { eitherOf, forecastFailover, recoveryNodesOf, sayOutcome } from './forecast.ts'
 import { activeGuestsOf, settle, type Move } from './placement.ts'
@@ -39,11 +40,13 @@ const pinnedGuests = (ha: HaCluster): string[] =>
     ? []
     : activeGuestsOf(ha).flatMap((guest) => (recoveryNodesOf(ha, guest).length === 0 ? guest.sid : []))
 
-export function previewChecks(before: HaCluster, after: HaCluster): RunCheck[] {
+/** `actual` differs from `after` if that treats a stopped guest as started. */
+export function previewChecks(before: HaCluster, after: HaCluster, actual = after): RunCheck[] {
   const { now, later, guests } = forecastsAround(before, after, [])
   const wasPinned = new Set(pinnedGuests(now))
   const pinned = pinnedGuests(later).filter((sid) => !wasPinned.has(sid))
-  const moves = newMoves(before, after)
+  const moves = newMoves(before, actual)
+  const invalid = before.rules === after.rules ? [] : Object.keys(after.ruleErrors)
   const recovered = guests
     .filter(
       ({ guest, to }) => to.nodes.length > 0 && after.nodes.some(({ name, online }) => name === guest.node && !online),
@@ -57,7 +60,10 @@ export function previewChecks(before: HaCluster, after: HaCluster): RunCheck[] {
     outcomes,
     pinned.length > 0 && warn('pinned', say('ha.pinned', { names: namesOf(after, pinned) })),
     recovered,
-    moves.length + recovered.length === 0 ? ok('moves', say('ha.no-moves')) : moveChecks(moves, after.isDisarmed),
+    invalid.length > 0 && warn('invalid', say('ha.may-apply', { rules: listNames(invalid) })),
+    moves.length + recovered.length + invalid.length === 0
+      ? ok('moves', say('ha.no-moves'))
+      : moveChecks(moves, after.isDisarmed),
   )
 }
 

@@ -70,10 +70,18 @@ function headlineOf(ha: HaCluster): Pick<ResourceRows, 'headline' | 'lead'> {
     .find(({ node }) => isOffline(node))
   if (lost) return { headline: say('ha.head-lost', { name: lost.name, node: lost.node }), lead: sayState(ha, lost) }
   for (const outcome of ['stays-off', 'uncertain', 'unknown'] as const) {
-    const found = forecasts.find((forecast) => forecast.outcome === outcome)
-    const lead = found?.reasons[0]
-    if (found)
-      return { headline: say(`ha.would-${outcome}`, { names: namesOf(ha, [found.sid]) }), ...(lead && { lead }) }
+    const found = forecasts.filter((forecast) => forecast.outcome === outcome)
+    const lead = found.length === 1 && found[0]?.reasons[0]
+    if (found.length > 0)
+      return {
+        headline: say(`ha.would-${outcome}`, {
+          names: namesOf(
+            ha,
+            found.map(({ sid }) => sid),
+          ),
+        }),
+        ...(lead && { lead }),
+      }
   }
   const count = forecasts.filter(({ outcome }) => outcome === 'restarts').length
   return { headline: count === 0 ? say('ha.head-none') : say('ha.head-protected', { count }) }
@@ -103,6 +111,7 @@ export const resourceList: ListView = {
       isManaged ? ha : withEntry(ha, 'resources', { id: sid, to: {} }),
       sid,
     )
+    const hasFailed = ha.nodes.some(({ name, online }) => name === guest.node && !online)
     const params = { node: guest.node, ...eitherOf(nodes) }
     return {
       name: guest.name === String(guest.vmid) ? sid : `${guest.name} (${guest.vmid})`,
@@ -110,7 +119,10 @@ export const resourceList: ListView = {
       meaning: [isManaged ? sayState(ha, guest) : say('ha.state-unmanaged', params), ...reasons],
       state:
         isManaged || outcome === 'inactive'
-          ? rowState(guest.state === 'error' ? 'critical' : marks[outcome], say(`ha.row-${outcome}`, params))
+          ? rowState(
+              guest.state === 'error' ? 'critical' : marks[outcome],
+              say(hasFailed ? `failover.${outcome}` : `ha.row-${outcome}`, params),
+            )
           : rowState(outcome === 'restarts' ? 'ok' : 'off', say(`ha.could-${outcome}`, params)),
       actions,
     }

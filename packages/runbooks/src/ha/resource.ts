@@ -32,7 +32,7 @@ export function resourceChecks(ha: HaCluster, change: EntryChange): RunCheck[] {
     !effect && !from && requestOf(to) === 'stopped' && ok('power', say('ha.stays-stopped', { name })),
     !from && ha.nodes.length === 1 && warn('nodes', say('setting.ha-one-node')),
     !from && isFragile && warn('nodes', say('setting.ha-two-nodes')),
-    previewChecks(ha, withEntry(ha, 'resources', judged(change))),
+    previewChecks(ha, withEntry(ha, 'resources', judged(change)), withEntry(ha, 'resources', change)),
   )
 }
 
@@ -48,7 +48,7 @@ export const haResource = defineResource({
   idKey: 'sid',
   readRows: async (pve, { scope }) =>
     scope === unmanagedScope ? (await readUnmanaged(pve)).map((sid) => ({ sid })) : pve.get('/cluster/ha/resources'),
-  defaults: { state: 'started', failback: '1', max_relocate: '1', max_restart: '1' },
+  defaults: { state: 'started', failback: '1', 'auto-rebalance': '1', max_relocate: '1', max_restart: '1' },
   computed: ['errors'],
   digestFrom: 'list',
   privilege: { privilege: 'Sys.Console', on: '/' },

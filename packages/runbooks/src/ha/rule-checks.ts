@@ -29,14 +29,16 @@ export function ruleChecks(before: HaCluster, id: string, to: StoredSettings): R
   )
 }
 
-function conflictsOf(ha: HaCluster, rule: Rule): RunCheck[] {
+function conflictsOf({ ruleErrors, ...cluster }: HaCluster, rule: Rule): RunCheck[] {
+  // PVE also compares it with the rules that it ignores.
+  const ha = { ...cluster, ruleErrors: {} }
   if (rule.keep !== 'nodes' && rule.sids.length < 2) return [block('conflict', say('ha-rule.two-guests'))]
   return rule.sids.flatMap((sid) => {
     const { together, nodeRules, apart } = constraintsOf(ha, sid)
     const name = namesOf(ha, [sid])
     const ranked = nodeRules.find((other) => firstChoiceOf(other).length > 0)
     const torn = apart.find(({ sids }) => sids.filter((other) => together.includes(other)).length > 1)
-    const crowded = apart.find((other) => other.sids.length > countAllowedNodes(ha, other))
+    const crowded = apart.find((other) => !Object.hasOwn(ruleErrors, other.id) && isCrowded(ha, other))
     return listChecks(
       nodeRules.length > 1 &&
         block('conflict', say('ha-rule.two-node-rules', { name, rules: listNames(nodeRules.map(({ id }) => id)) })),
@@ -48,8 +50,11 @@ function conflictsOf(ha: HaCluster, rule: Rule): RunCheck[] {
 }
 
 /** PVE also counts a rule that is not strict as a limit. */
-function countAllowedNodes(ha: HaCluster, { sids }: Rule): number {
+function isCrowded(ha: HaCluster, { sids }: Rule): boolean {
   const nodeRules = activeRulesOf(ha).filter(({ keep }) => keep === 'nodes')
-  const limits = sids.map((sid) => nodeRules.find((rule) => rule.sids.includes(sid)))
-  return ha.nodes.filter(({ name }) => limits.some((limit) => limit?.priorities.has(name) ?? true)).length
+  const limits = sids.flatMap((sid) => nodeRules.find((rule) => rule.sids.includes(sid)) ?? [])
+  return (
+    sids.length > ha.nodes.length ||
+    limits.length > new Set(limits.flatMap(({ priorities }) => [...priorities.keys()])).size
+  )
 }

@@ -2,7 +2,7 @@ import type { ResourceRow, TranslatableMessage } from '@steward/contracts'
 import { editAction, rowAction, say, type ListView } from '../resource/index.ts'
 import { namesOf, type HaCluster } from './cluster.ts'
 import { eitherOf } from './forecast.ts'
-import { activeGuestsOf, firstChoiceOf, parseGroup, parseRule, type Rule } from './placement.ts'
+import { activeGuestsOf, firstChoiceOf, parseGroup, resolveRule, type Rule } from './placement.ts'
 import { readGroups, readHaForList } from './read.ts'
 import { haPage, rowState } from './resource-list.ts'
 
@@ -10,6 +10,10 @@ function meaningOf(ha: HaCluster, rule: Rule): TranslatableMessage[] {
   const { keep, sids, isStrict, priorities } = rule
   const params = { names: namesOf(ha, sids), ...eitherOf([...priorities.keys()]) }
   if (keep !== 'nodes') return [say(`ha-rule.says-${keep}`, params)]
+  if (rule.avoided)
+    return [
+      say(isStrict ? 'ha-rule.says-never' : 'ha-rule.says-avoid', { names: params.names, ...eitherOf(rule.avoided) }),
+    ]
   const first = firstChoiceOf(rule)
   return [
     say(sids.length === 0 ? 'ha-group.unused' : isStrict ? 'ha-rule.says-only' : 'ha-rule.says-prefer', params),
@@ -37,7 +41,7 @@ export const ruleList: ListView = {
   whyUnavailable: ({ guests }) => (guests.some(({ ha }) => ha !== null) ? null : say('ha-rule.no-guests')),
   async describe({ id, settings }, context) {
     const ha = await readHaForList(context)
-    const rule = parseRule(id, settings)
+    const rule = resolveRule(ha, id, settings)
     const isDisabled = settings['disable'] === '1'
     const applied = Object.hasOwn(ha.ruleErrors, id)
       ? rowState('warn', say('ha-rule.invalid'), ha.ruleErrors[id])

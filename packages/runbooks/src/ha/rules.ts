@@ -16,7 +16,7 @@ import {
 import type { PveReader } from '../resource/index.ts'
 import { splitList, vmidOfSid, withEntry, type HaCluster } from './cluster.ts'
 import { nameField, nodeFields, printNodes, commentField } from './fields.ts'
-import { parseRule } from './placement.ts'
+import { avoidsNodes, parseRule } from './placement.ts'
 import { compareFailover, impactOfMoves, previewChecks } from './preview.ts'
 import { readHaForPlan, readRules, ruleErrorsIn } from './read.ts'
 import { ruleChecks } from './rule-checks.ts'
@@ -92,7 +92,7 @@ const EditedRule = z.object({
     shown: ({ config }) => config?.['type'] === 'resource-affinity',
     current: (settings) => parseRule('', settings).keep,
   }).optional(),
-  ...nodeFields('edit', ({ config }) => config?.['type'] === 'node-affinity'),
+  ...nodeFields('edit', ({ config }) => config?.['type'] === 'node-affinity' && !avoidsNodes(config)),
   ...editableFields(haRuleResource, { comment: commentField().optional() }),
   enabled: toggle({ label: 'storage-edit.enabled', current: ({ disable }) => disable !== '1' }).optional(),
 })
