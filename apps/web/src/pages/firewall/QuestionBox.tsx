@@ -56,15 +56,6 @@ export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, 
               onChange={({ target }) => set({ address: target.value })}
             />
           )}
-          {hasChoice && (
-            <SelectField
-              label={t('firewall:target')}
-              value={fields.to}
-              onChange={({ target }) => set({ to: target.value })}
-            >
-              {targets.flatMap(optionsOf)}
-            </SelectField>
-          )}
         </div>
         <TextField
           label={t('firewall:port')}
@@ -85,6 +76,17 @@ export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, 
             </option>
           ))}
         </SelectField>
+        {hasChoice && (
+          <div className="max-sm:col-span-2">
+            <SelectField
+              label={t('firewall:target')}
+              value={fields.to}
+              onChange={({ target }) => set({ to: target.value })}
+            >
+              {targets.flatMap(optionsOf)}
+            </SelectField>
+          </div>
+        )}
       </div>
       <div
         aria-live="polite"

@@ -22,7 +22,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
   const name = sanitizeInlineName(row.name, 130)
   if (form) return <li>{form}</li>
   return (
-    <li className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-1 border-b border-line py-1.5 wrap-anywhere last:border-b-0 md:grid-cols-[minmax(0,3fr)_minmax(0,4fr)_minmax(0,3fr)_7rem]">
+    <li className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-1 border-b border-line py-1.5 wrap-anywhere last:border-b-0 sm:grid-cols-[minmax(0,3fr)_minmax(0,4fr)_minmax(0,3fr)_7rem]">
       <div>
         <b className="font-medium">
           {owner ? (
@@ -39,16 +39,16 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
           </p>
         )}
       </div>
-      <div className={cx('text-ink-2 max-md:col-span-2', !row.state && 'md:col-span-2')}>
+      <div className={cx('text-ink-2 max-sm:col-span-2', !row.state && 'sm:col-span-2')}>
         {row.meaning.map((part) => translateRunMessage(t, part)).join(' · ')}
         {guests.length > 0 && !owner && <GuestLinks guests={guests} />}
       </div>
       {row.state && (
-        <div className="max-md:col-span-2">
+        <div className="max-sm:col-span-2">
           <RowState state={row.state} hasProblem={hasProblem} />
         </div>
       )}
-      <div className="flex items-center justify-end gap-3 max-md:col-start-2 max-md:row-start-1 touch:gap-5">
+      <div className="flex items-center justify-end gap-3 max-sm:col-start-2 max-sm:row-start-1 touch:gap-5">
         {controls}
       </div>
     </li>
