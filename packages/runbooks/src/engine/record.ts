@@ -114,7 +114,7 @@ export type RunRecord = Readonly<RunStatus> & {
   facts: Json
   /** The version of `facts`; see `Runbook.stored`. */
   readingsVersion: number
-  /** The IP address from which the run was started. */
+  /** The IP address from which the run was started, or last retried, undone or taken over. */
   address: string
   /** The same user's account in each other cluster that the run uses. */
   elsewhere: Readonly<Record<string, string>>

@@ -168,6 +168,11 @@ testUndoGuard(
   ],
 )
 
+test('the whole firewall is only enabled by a plan, not by an undo', async () => {
+  const { plan } = await planIn('firewall-switch', combine(protectedCluster, { input: { enable: false } }))
+  expect(plan.steps).toMatchObject([{ undo: { possible: false } }])
+})
+
 const enabling = combine(protectedCluster, off, { input: { enable: true } })
 const put = (enable: number) => `PUT /cluster/firewall/options enable=${enable}`
 testCalls('firewall-switch', enabling, [

@@ -80,6 +80,12 @@ async function readSection(
   return exists ? readFirewallSection(pve, target, section) : { entries: [], digest: null }
 }
 
+function whyNoUndo({ scope }: FirewallTarget, { section, from, to, rule }: FirewallWrite): TranslatableMessage | null {
+  if (from?.error !== undefined && rule?.position === rule?.newPosition) return say('firewall.undo-invalid')
+  const disablesAll = scope === 'datacenter' && section === 'options' && from?.enable === '1' && to?.enable !== '1'
+  return disablesAll ? say('firewall.undo-by-switch') : null
+}
+
 export function writeSteps(target: FirewallTarget, writes: readonly FirewallWrite[]): Step[] {
   const undos = writes.map(reverseOf).toReversed()
   return writes.map((write, at): Step => {
@@ -94,7 +100,7 @@ export function writeSteps(target: FirewallTarget, writes: readonly FirewallWrit
       const isCovered = index > 0 && (hasNoEffect(write) || isSameSeries(all[index] ?? write, all[index - 1]))
       return isCovered ? null : findObstacle(pve, target, all.slice(index))
     }
-    const wasInvalid = write.from?.error !== undefined && write.rule?.position === write.rule?.newPosition
+    const notPossible = whyNoUndo(target, write)
     return {
       id: `write-${at + 1}`,
       title: titleOf(write),
@@ -106,8 +112,8 @@ export function writeSteps(target: FirewallTarget, writes: readonly FirewallWrit
       guard: guard(writes, at, before),
       verify: verify(after),
       atomic: true,
-      undo: wasInvalid
-        ? { notPossible: say('firewall.undo-invalid') }
+      undo: notPossible
+        ? { notPossible }
         : {
             says: titleOf(reverse),
             act: (_, current) => withDigest(actOf(target, reverse), current),

@@ -1,4 +1,4 @@
-// The order of PVE's rules and built-in filters (docs/dev/pve-behaviour.md, "Firewall").
+// The order of PVE's rules and built-in filters (pve-firewall: src/PVE/Firewall.pm).
 import { rangeContains } from '@steward/pve-format'
 import { entriesOf, isRuleOn, isSwitchOn, optionsOf, policyOf, usesNftables, type FirewallEntry } from './config.ts'
 import {

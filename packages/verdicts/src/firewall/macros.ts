@@ -94,9 +94,12 @@ const macros: Readonly<Record<string, string>> = {
 export const findMacro = (name: string): string | undefined =>
   Object.keys(macros).find((known) => known.toLowerCase() === name.toLowerCase())
 
+/** Not every version accepts the added ones, so they are not offered. */
+const evaluated: Readonly<Record<string, string>> = { ...macros, 'HTTP/3': 'udp/443', PBS: 'tcp/8007' }
+
 export function expandMacro(name: string): Pick<FirewallEntry, 'proto' | 'dport' | 'sport'>[] | null {
-  if (!Object.hasOwn(macros, name)) return null
-  return (macros[name] ?? '').split(' ').map((item) => {
+  if (!Object.hasOwn(evaluated, name)) return null
+  return (evaluated[name] ?? '').split(' ').map((item) => {
     const [proto = '', dport, sport] = item.split('/')
     return { proto, ...(dport && { dport }), ...(sport && { sport }) }
   })

@@ -80,6 +80,8 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
     const event = mayDecide(record, actor, what) ? eventForDecision(what, actor, unixSeconds(clock)) : null
     if (!event) throw tooLate()
     transition(record, event)
+    // The firewall's lockout check and the audit log need the address that the next writes are requested from.
+    if (needsLocks || what === 'take-over') record.address = actor.address
     await store.save(record)
     await logDecision(actor, record.id, what)
     if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutChildren(record.id)

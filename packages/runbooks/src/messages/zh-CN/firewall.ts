@@ -70,6 +70,7 @@ export const firewall = translationOf<typeof english>()({
   'firewall.step-enable': '启用规则 {{position}}',
   'firewall.step-disable': '禁用规则 {{position}}',
   'firewall.undo-enable': '重新禁用防火墙',
+  'firewall.undo-by-switch': '请用开关重新启用，届时会显示计划并检查你的访问',
   'firewall.undo-invalid': 'PVE 不会再次接受此无效条目',
   'firewall.title-rule-create': '为{{scope}}添加防火墙规则',
   'firewall.title-rule-edit': '编辑{{scope}}的防火墙规则',
