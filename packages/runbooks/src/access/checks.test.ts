@@ -76,7 +76,20 @@ test('the administrator of one group sends it with each edit', async () => {
   ])
 })
 
+const ending = (role: string) => ({
+  'access.dependents': [
+    {
+      kind: 'change' as const,
+      id: '1',
+      holder: 'lena@pve',
+      removes: `${mia} /vms/101 ${role}`,
+      params: { name: 'R-1' },
+    },
+  ],
+})
 testWarnings('permission-create', grant, [
+  ['its removal is scheduled', ending('PVEVMUser'), 'access.still-ends'],
+  ['the removal of another role is scheduled', ending('PVEVMAdmin'), 'access.no-longer-ends'],
   ['it replaces a larger role', withAcl('@family /vms PVEVMAdmin'), 'access.replaces'],
   ['the pool denies access', { ...inPool, ...withAcl('@family /pool/family NoAccess') }, 'access.why-denied'],
   ['the token’s user has less', { input: { holder: 'mia@pve!app' } }, 'access.user-limits'],

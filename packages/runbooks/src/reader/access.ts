@@ -7,6 +7,8 @@ export type AccessDependent = {
   owner?: string
   /** The pool whose guests a schedule selects. */
   pool?: string
+  /** The ID of the permission that a scheduled change removes. */
+  removes?: string
   /** Name it in messages. */
   params: Record<string, string>
 }

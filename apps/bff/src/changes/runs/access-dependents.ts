@@ -23,11 +23,12 @@ const actionNames: Record<ScheduleAction['kind'], readonly [en: string, zh: stri
 }
 
 function toDependent(
-  { id, run, user: holder, recurring }: Schedule,
+  { id, run, user: holder, recurring, runbook, input }: Schedule,
   cluster: Cluster,
   showsNames: boolean,
 ): AccessDependent {
-  if (!recurring) return { kind: 'change', id: String(id), holder, params: { name: `R-${run}` } }
+  const removal = runbook === 'permission-remove' && { removes: String(Object(input).id) }
+  if (!recurring) return { kind: 'change', id: String(id), holder, ...removal, params: { name: `R-${run}` } }
   const { action } = recurring.definition
   const [en, zh] = actionNames[action.kind]
   const name = showsNames

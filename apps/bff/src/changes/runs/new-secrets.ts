@@ -6,7 +6,7 @@ const keptMs = 3_600_000
 type Owner = Pick<RunRecord, 'cluster' | 'id' | 'user'>
 const keyOf = ({ cluster, id, user }: Owner) => `${cluster} ${id} ${user}`
 
-/** Holds the password or token secret that a run has set until its user fetches it. It is only ever in memory. */
+/** Holds the password or token secret that a run has set until its user fetches it. This copy is only in memory. */
 export function createNewSecrets(clock: Clock) {
   const held = new Map<string, { text: string; untilMs: number }>()
   function dropExpired() {

@@ -46,6 +46,8 @@ const packagesWithinSec = 300
 
 export function createSettingsVersionRecorder({ clock, log, store, clusters }: Deps): SettingsVersionRecorder {
   const known = new Map<string, Known>()
+  /** Readings that stay incomplete, also once the token has its permissions again. */
+  const partial = new WeakSet<SettingsReading>()
   let inFlight: Promise<void> | null = null
   let isClosed = false
   let savedMs = clock.monotonic()
@@ -65,13 +67,19 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     const unconfirmed = cluster.identities.unconfirmed(poller)
     const done = compared.get(kind) ?? new Map<string, SettingsReading>()
     compared.set(kind, done)
-    const news = [...readings].filter(([target, read]) => done.get(target) !== read && !source.skips?.(read.value))
+    const news = [...readings].filter(
+      ([target, read]) => done.get(target) !== read && !partial.has(read) && !source.skips?.(read.value),
+    )
     const isDecided = (target: string) => !isGuestVersionKind(kind) || !unconfirmed.has(target)
     const taken = new Map<string, SettingsReading>()
     const firsts: InitialSettings[] = []
     for (const [target, read] of news.slice(0, maxPerRound)) {
       const found = source.settings(read.value, target)
       if (found === null || !isDecided(target)) continue
+      if (source.isPartial?.(poller)) {
+        partial.add(read)
+        continue
+      }
       const last = done.get(target)
       const tasks = tasksThatMayChange(kind, target, poller.clusterState().tasks)
       // Most readings find what was there before.
@@ -136,6 +144,9 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
         const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
         return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })
+      // The list of users shows whether PVE hides entries from these.
+      if (objects.some(({ kind }) => kind === 'acl' || kind === 'group'))
+        await pollerOf(cluster)?.readNow([{ round: 'users', target: clusterWideKey, withinMs: withinSec * 1000 }])
       await pollerOf(cluster)?.readNow(requests)
       await keeper.flush()
     },

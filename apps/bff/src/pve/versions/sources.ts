@@ -20,6 +20,8 @@ export type SettingsSource<Value = unknown> = {
   readings(poller: ClusterPoller): VersionedReadings<Value>
   /** True for a reading that will never be a version, and so must not fill the round. */
   skips?(value: Value): boolean
+  /** True while PVE hides entries from Steward's token, which would look like their removal. */
+  isPartial?(poller: ClusterPoller): boolean
   /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
   settings(value: Value, target: string): SettingsById | null
 }
@@ -28,6 +30,9 @@ export type SettingsSource<Value = unknown> = {
 const source = <Value>(given: SettingsSource<Value>): SettingsSource => given
 const subjectVersion = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
 const readingsOf = (poller: ClusterPoller) => poller.gathered().inputs
+/** root@pam cannot be removed. */
+const hidesUsers = (poller: ClusterPoller): boolean =>
+  [...readingsOf(poller).users.read.values()].some(({ value }) => !value.some(({ userid }) => userid === 'root@pam'))
 
 /** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */
 export const settingsSources: readonly SettingsSource[] = [
@@ -104,6 +109,7 @@ export const settingsSources: readonly SettingsSource[] = [
   source({
     kind: 'user',
     round: 'users',
+    isPartial: hidesUsers,
     isList: true,
     readings: (poller) => readingsOf(poller).users,
     settings: (rows) =>
@@ -115,6 +121,7 @@ export const settingsSources: readonly SettingsSource[] = [
   source({
     kind: 'group',
     round: 'groups',
+    isPartial: hidesUsers,
     isList: true,
     readings: (poller) => poller.gathered().versioned.groups,
     settings: (rows) =>
@@ -138,6 +145,7 @@ export const settingsSources: readonly SettingsSource[] = [
   source({
     kind: 'acl',
     round: 'acl',
+    isPartial: hidesUsers,
     isList: true,
     readings: (poller) => poller.gathered().versioned.acl,
     settings: aclByPath,

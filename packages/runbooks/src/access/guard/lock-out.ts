@@ -3,7 +3,14 @@ import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { AccessDependent } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
-import { isOwnHolder, rootUser, userOf, type AccessChange, type AccessConfig } from '../model/config.ts'
+import {
+  isOwnHolder,
+  parsePermissionId,
+  rootUser,
+  userOf,
+  type AccessChange,
+  type AccessConfig,
+} from '../model/config.ts'
 import { nameOfPath } from '../model/describe.ts'
 import { concerns, type Difference, type Transition } from '../model/differences.ts'
 import { administratorsIn, privilegesOf, validUntil } from '../model/evaluate.ts'
@@ -89,4 +96,20 @@ export const dependentChecks = (context: GuardContext, dependents: readonly Acce
     return losses.length === 0
       ? []
       : warn(`${kind}-${id}`, say(`access.limits-${kind}`, { ...params, names: namesOf(losses, context) }))
+  })
+
+/** The schedule that ends a share removes one exact permission, whatever is granted meanwhile. */
+export const pendingRemovalChecks = (
+  changes: readonly AccessChange[],
+  dependents: readonly AccessDependent[],
+): RunCheck[] =>
+  dependents.flatMap(({ id, params, removes }) => {
+    if (removes === undefined) return []
+    const { holder, path } = parsePermissionId(removes)
+    const grant = changes.find(
+      (change) => change.kind === 'permission' && change.to && change.id.startsWith(`${holder} ${path} `),
+    )
+    return grant
+      ? warn(`removal-${id}`, say(grant.id === removes ? 'access.still-ends' : 'access.no-longer-ends', params))
+      : []
   })

@@ -20,7 +20,7 @@ import { describeDifference, differencesOf } from '../model/differences.ts'
 import { privilegesOf } from '../model/evaluate.ts'
 import { readAccess, readLockedUsers, readPrivileges, seesAllAccess } from '../model/read.ts'
 import { checkDelegation } from './delegation.ts'
-import { dependentChecks, lockOutChecks, type GuardContext } from './lock-out.ts'
+import { dependentChecks, lockOutChecks, pendingRemovalChecks, type GuardContext } from './lock-out.ts'
 import { advise, entryChecks } from './validate.ts'
 
 const maxCompared = 8
@@ -51,6 +51,9 @@ export async function reviewAccess(
   const promoted = differences.find(({ paths }) =>
     paths.some(({ gained }) => gained.some((name) => administrative.has(name))),
   )
+  const blinded = dependents.find(
+    (dependent) => dependent.kind === 'reader' && dependentChecks(context, [dependent]).length > 0,
+  )
   const more = differences.length - shown.length
   return {
     checks: listChecks(
@@ -58,6 +61,7 @@ export async function reviewAccess(
       lockOutChecks(context),
       ...(await Promise.all(changes.map((change) => checkDelegation(change, context.after, pve)))),
       dependentChecks(context, dependents),
+      pendingRemovalChecks(changes, dependents),
       onlyGrants && losing.length > 0 && advise('replaces', say('access.replaces', { names: listNames(losing) })),
       promoted && advise('promotes', say('access.promotes', { id: promoted.holder })),
       !isComplete && advise('others', say('access.no-preview')),
@@ -65,8 +69,8 @@ export async function reviewAccess(
       isComplete && more === 0 && ok('others', say(shown.length > 0 ? 'access.nobody-else' : 'access.nobody')),
     ),
     comparison: shown.map((difference) => describeDifference(difference, transition)),
-    // A link can open a plan, so one click must not make an administrator.
-    confirm: promoted?.holder ?? null,
+    // A link can open a plan, so one click must not make an administrator, or stop Steward's readings.
+    confirm: (promoted ?? blinded)?.holder ?? null,
     probes: shown.flatMap(({ holder, paths }) =>
       paths.slice(0, 2).map(({ path }) => `${holder} ${path.replace('/*', '')}`),
     ),

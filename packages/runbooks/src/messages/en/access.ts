@@ -154,7 +154,11 @@ export const access = {
   'access.stops-change': 'The scheduled change {{name}} may not start',
   'access.stops-board': 'The buttons of the board {{name}} stop working',
   'access.stops-restore-tests': 'Restore tests use {{name}}, and stop working',
-  'access.limits-reader': 'Steward reads with {{name}}, which loses privileges on {{names}}',
+  'access.still-ends':
+    'The scheduled change {{name}} still removes this permission. Cancel it to keep the permission longer.',
+  'access.no-longer-ends': 'The scheduled change {{name}} removes the former role only, so it will not end this access',
+  'access.limits-reader':
+    'Steward reads with {{name}}, which loses privileges on {{names}}. Guests and problems there may disappear from Steward.',
   'access.limits-schedule': 'The schedule “{{action}}: {{name}}” loses privileges on {{names}}, and may stop',
   'access.limits-change': 'The scheduled change {{name}} loses privileges on {{names}}, and may not start',
   'access.limits-board': 'The buttons of the board {{name}} stop working for {{names}}',

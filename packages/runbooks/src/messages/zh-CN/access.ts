@@ -154,7 +154,10 @@ export const access = translationOf<typeof english>()({
   'access.stops-change': '计划的操作 {{name}} 可能无法开始',
   'access.stops-board': '看板 {{name}} 的按钮将失效',
   'access.stops-restore-tests': '还原测试使用 {{name}}，将无法运行',
-  'access.limits-reader': 'Steward 用于读取的 {{name}} 将失去 {{names}} 上的特权',
+  'access.still-ends': '计划的操作 {{name}} 仍会移除此权限。如需保留更久，请取消该操作。',
+  'access.no-longer-ends': '计划的操作 {{name}} 只移除原来的角色，不会终止此访问',
+  'access.limits-reader':
+    'Steward 用于读取的 {{name}} 将失去 {{names}} 上的特权。其中的客户机和问题可能从 Steward 中消失。',
   'access.limits-schedule': '计划任务“{{action}}：{{name}}”将失去 {{names}} 上的特权，可能无法运行',
   'access.limits-change': '计划的操作 {{name}} 将失去 {{names}} 上的特权，可能无法开始',
   'access.limits-board': '看板 {{name}} 上 {{names}} 的按钮将失效',

@@ -70,3 +70,27 @@ test('a share for a user with other permissions ends by a schedule', async () =>
   }, 'the permission to end')
   expect((await permissions('mia@')).total).toBe(2)
 })
+
+test('an undo is sent, and checked, for the address that asks for it', async () => {
+  const { id } = await world.run('group-create', { groupid: 'elsewhere' })
+  await world.steward
+    .browser(world.root.cookie())
+    .call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'undo' } })
+  await eventually(async () => (await world.read(id)).state === 'undone', 'the undo')
+  const rows = await world.root.call('listAudit', { query: {} })
+  const writes = rows.filter((row) => JSON.stringify(row).includes('/access/groups'))
+  expect(new Set(writes.map(({ address }) => address)).size).toBe(2)
+})
+
+test('taking access from Steward’s token needs its name, and the users that it no longer sees get no version', async () => {
+  const versions = async () => {
+    world.steward.clock.jump(30)
+    return (await world.root.call('listVersions', { params, query: { group: 'permissions', fresh: '1' } })).versions
+  }
+  const before = await versions()
+  const input = { holder: 'steward@pve', path: '/access', role: 'NoAccess' }
+  const { confirm } = await world.plan('permission-create', input)
+  expect(confirm).toBe('steward@pve!reading')
+  expect((await world.run('permission-create', input, { confirm })).state).toBe('succeeded')
+  expect((await versions()).map(({ id }) => id)).toEqual(before.map(({ id }) => id))
+})
