@@ -40,7 +40,8 @@ const planOf = (id: RunbookId, situation: Situation) => ({
         confirm,
         data: impact.data,
         needs: needs.map(
-          ({ path, privilege, or, orOn }) => `${privilege}${or ? `|${or}` : ''} ${path}${orOn ? `|${orOn}` : ''}`,
+          ({ path, privilege, or, orOn }) =>
+            `${privilege}${or ? `|${or}` : ''} ${path}${orOn ? `|${String(orOn)}` : ''}`,
         ),
         effects: effects.map((effect) => `${effect.kind} ${effect.id}`),
         ...(expected.calls && { calls: await plannedCalls(id, situation) }),
