@@ -148,6 +148,13 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
   )
 })
 
+test('SSH is not said to get through while it is closed for the user', async () => {
+  const situation = combine(protectedCluster, { input: { macro: 'Ping' } })
+  const passes = async (more: Situation) =>
+    (await planIn('firewall-rule-create', combine(situation, more))).plan.checks.some(({ id }) => id === 'firewall-ssh')
+  expect([await passes({}), await passes(remote)]).toEqual([true, false])
+})
+
 const dropLab = combine(protectedCluster, dc({ 'alias.lab': '192.0.2.99' }), { input: { ...drop, source: 'lab' } })
 testChecks('firewall-rule-create', dropLab, [
   ['it cuts the user', { input: { source: '192.0.2.30' } }, 'firewall.cuts'],

@@ -7,7 +7,12 @@ import { DataTable, SelectField, UntrustedText } from '../../ui/index.ts'
 import { parseLogLine, type LogRow } from './log-line.ts'
 import { permissionToRead } from './scope.ts'
 
-const cellOf = (key: keyof LogRow) => (row: LogRow) => <UntrustedText text={row[key]} max={200} />
+const cellOf = (key: keyof LogRow) => (row: LogRow) => (
+  <>
+    {key === 'to' && row.to && <span className="sm:hidden">→ </span>}
+    <UntrustedText text={row[key]} max={200} />
+  </>
+)
 
 /** The datacenter has no log of its own, so it offers those of its nodes. */
 export function FirewallLog({ scope: own }: { scope: string }) {

@@ -59,6 +59,8 @@ function worstOf(connections: readonly RequiredConnection[], before: FirewallMod
     verdict,
     result,
   } = worst[0]
+  // "Still gets through" would be false for a sender that is already blocked.
+  if (result === 'fine' && byResult.has('closed')) return null
   // Without a destination, only a cut is certain.
   if (purpose === 'outbound' && result !== 'cut') return null
   const what = phrase(`purpose-${purpose}`, {
