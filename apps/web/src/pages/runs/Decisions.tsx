@@ -40,6 +40,7 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
   // Once it has ended, there is nothing left to be cancelled.
   const cancels = run.cancelling && (works || run.state === 'paused')
   if (!run.may.cancel && !cancels) return null
+  const keepLabel = run.runbook === 'permission-remove' ? 'run:permissionKeep' : 'run:savePointKeep'
   const leads = t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling')
   return (
     <div className="flex flex-wrap content-start gap-2 sm:justify-end">
@@ -51,7 +52,7 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
       <Button busy={submit.busy} off={cancels ? leads : null} onClick={() => submit.run('cancel')}>
         {t(
           isAhead && run.follows !== undefined
-            ? 'run:savePointKeep'
+            ? keepLabel
             : run.children && !isAhead
               ? 'run:cancelMany'
               : !works
@@ -92,10 +93,13 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
   // The object of the plan no longer exists, so another attempt would fail as well.
   const isOther = run.problem?.key === 'engine.other-guest'
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
+  // A retry completes the original change, which after a failed undo means keeping it.
+  const hasFailedUndo = run.steps.some(({ state }) => state === 'undo-failed')
   const safe = run.planned !== null || (hasChangedNothing(run.steps) && run.children === null)
   return (
     <Section heavy label={t('run:decide')} small={t('run:decideSmall')}>
       <div className="grid content-start gap-4">
+        {hasFailedUndo && <Notice tone="warn">{t('run:undoStopped')}</Notice>}
         {takeOver && user !== run.user && (
           <p className="text-sm text-ink-2">{t('run:onlyOwner', { user: run.user })}</p>
         )}
@@ -107,7 +111,7 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
               busy={submit.busy}
               onClick={() => submit.run('retry')}
             >
-              {t('run:retry')}
+              {t(hasFailedUndo ? 'run:keepChange' : 'run:retry')}
             </Button>
           )}
           {keepTime && run.planned && isScheduled && (

@@ -21,6 +21,7 @@ export function PlanComparison({ plan: { comparison } }: { plan: RunPlan }) {
 /** The middle column of an open row. A narrow screen only shows what changes. */
 export function BeforeAndAfter({ changes, heading = 'setting' }: Props) {
   const t = useT()
+  const hasDifference = changes.some(({ before, after }) => before !== after)
   const areValuesShort = changes.every(({ before, after }) => Math.max(before.length, after.length) <= 4)
   return (
     <table className="w-full max-w-160 table-fixed text-sm wrap-anywhere [&_:is(th,td)]:py-1.5 [&_:is(th,td)]:pe-2 [&_th]:text-start [&_th]:font-normal">
@@ -35,7 +36,7 @@ export function BeforeAndAfter({ changes, heading = 'setting' }: Props) {
       </thead>
       <tbody>
         {changes.map(({ label, before, after }) => (
-          <tr key={label} className={cx('border-t border-line', before === after && 'max-lg:hidden')}>
+          <tr key={label} className={cx('border-t border-line', hasDifference && before === after && 'max-lg:hidden')}>
             <th scope="row">{label}</th>
             <td className="text-ink-3">{before}</td>
             <td className={before === after ? 'text-ink-3' : 'font-semibold'}>{after}</td>

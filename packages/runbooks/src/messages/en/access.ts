@@ -142,7 +142,8 @@ export const access = {
   'access.user-limits': 'A token cannot do more than its user, and {{user}} lacks privileges here',
   'access.not-separated': 'No effect: without privilege separation, the token has the permissions of {{user}}',
   'access.own-account': 'You would lock yourself out: you are signed in as {{id}}. Another administrator can do this.',
-  'access.own-permissions': 'You would lose your own access to {{names}}. Another administrator can do this.',
+  'access.own-permissions':
+    'You would lose privileges on {{names}}, and could not restore them here. Another administrator can do this.',
   'access.own-reduced': 'You lose privileges on {{names}}, but can grant them again',
   'access.last-administrator':
     'No administrator would be left. First give another user Administrator on /, without an expiry.',

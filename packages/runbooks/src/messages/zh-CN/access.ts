@@ -143,7 +143,7 @@ export const access = translationOf<typeof english>()({
   'access.user-limits': '令牌的权限不能超过其用户，而 {{user}} 在此处缺少特权',
   'access.not-separated': '不会生效：未开启特权分离时，令牌使用 {{user}} 的权限',
   'access.own-account': '你当前以 {{id}} 登录，此操作会使你无法访问。请由其他管理员执行。',
-  'access.own-permissions': '你将失去对 {{names}} 的访问权限。请由其他管理员执行。',
+  'access.own-permissions': '你将失去 {{names}} 上的部分或全部特权，且无法在此恢复。请由其他管理员执行。',
   'access.own-reduced': '你将失去 {{names}} 上的部分特权，但可以重新授予',
   'access.last-administrator': '将不再有任何管理员。请先在 / 上为另一个永不过期的用户授予 Administrator。',
   'access.needs-full-view':
