@@ -69,7 +69,7 @@ function RuleTable({
       aria-label={scope.startsWith('group/') ? `${scope.slice('group/'.length)}: ${label}` : label}
       className="grid grid-cols-1 pb-4 text-sm"
     >
-      <div className={cx(ruleColumns, 'min-h-9 border-b border-line-2')}>
+      <div className={cx(ruleColumns, 'min-h-9 border-b border-line-2 touch:min-h-13')}>
         <h2 className="font-semibold max-md:col-span-2">{label}</h2>
         {(['what', direction === 'out' ? 'to' : 'from', 'forQuestion'] as const).map((key) => (
           <span key={key} aria-hidden className="text-xs text-ink-3 max-md:hidden">
