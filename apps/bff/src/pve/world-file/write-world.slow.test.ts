@@ -22,8 +22,12 @@ afterAll(() => simulator.stop())
 const lost: Readonly<Record<string, readonly string[]>> = {
   // The demo reads with its own account, which has the necessary permissions.
   'poor-token': ['reading-account-tasks-blind steward/tasks warning'],
-  // The fingerprint of a key identifies an installation, so an anonymized copy has none.
-  neglected: ['backup-key-not-saved storage/storage-3/8c:2f:5e:0d:41:7a:93:b6 warning'],
+  // The fingerprint of a key identifies an installation, so an anonymized copy has none. It also omits the firewall.
+  neglected: [
+    'backup-key-not-saved storage/storage-3/8c:2f:5e:0d:41:7a:93:b6 warning',
+    'firewall-rule-invalid cluster/firewall warning',
+    'firewall-rules-inactive cluster/firewall warning',
+  ],
 }
 
 describe('a copy has the problems of its original', () => {
