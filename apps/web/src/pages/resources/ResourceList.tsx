@@ -109,7 +109,7 @@ function Rows({ kind, scope, list, page, onPage }: Props & Paging & { list: Reso
   return (
     <section aria-label={label} className="grid grid-cols-1 pt-3 pb-7 text-sm">
       <ObjectProblems rows={problems} />
-      <div className="flex min-h-9 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line-2 pb-1">
+      <div className="flex min-h-9 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line-2 pb-1 touch:pb-3">
         {isFolded ? (
           <p className="me-auto text-ink-3">{translateRunMessage(t, list.purpose)}</p>
         ) : (
