@@ -1,6 +1,10 @@
 import type { RunbookId } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { combine, type Situation } from '../testing/situation.ts'
+import { pveshAct } from '../acts.ts'
+import { withSafetyChecks } from '../engine/safety-guards.ts'
+import { say } from '../say.ts'
+import { expectReason } from '../testing/assertions.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { testCalls, testVerify } from '../testing/step-tables.ts'
 import { planIn, testChecks, testGuard, testUndoGuard } from '../testing/tables.ts'
 import { accessFrom, firewallOf, idOf, protectedCluster } from './testing/situation.ts'
@@ -153,6 +157,29 @@ test('SSH is not said to get through while it is closed for the user', async () 
   const passes = async (more: Situation) =>
     (await planIn('firewall-rule-create', combine(situation, more))).plan.checks.some(({ id }) => id === 'firewall-ssh')
   expect([await passes({}), await passes(remote)]).toEqual([true, false])
+})
+
+test('enabling a card is checked again before the write', async () => {
+  const closed = combine(protectedCluster, inGuest, cardOff)
+  const act = pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', {
+    path: { node: 'alder', kind: 'qemu', vmid: 101 },
+    parameters: { net0: 'virtio,bridge=vmbr0,firewall=1' },
+  })
+  const [step] = withSafetyChecks(
+    [
+      {
+        id: 'write',
+        title: say('firewall.step-options'),
+        act,
+        guard: async () => null,
+        verify: async () => null,
+        undo: 'nothing-to-undo',
+      },
+    ],
+    {},
+  )
+  const says = await step?.guard?.(readerFor(closed))
+  expectReason(says ? [says] : [], 'firewall.cuts')
 })
 
 const dropLab = combine(protectedCluster, dc({ 'alias.lab': '192.0.2.99' }), { input: { ...drop, source: 'lab' } })

@@ -9,10 +9,14 @@ import { apart, disarmed, inGroup, onNodes, together, twoGuests, withRules } fro
 
 const request = (input: Record<string, unknown>, change: Situation = {}) => combine(twoGuests, { input }, change)
 const newRule: Situation = { 'cluster.haRulesOf': ['late'] }
+const disabled: Situation = { 'GET /cluster/ha/resources': [{ sid: 'vm:101', state: 'disabled' }] }
 
 const adding = request({ vmid: 101 }, { 'GET /cluster/ha/resources': [] })
 testChecks('ha-create', adding, [noGuest, noQuorum, isTemplate, ['it is under HA', twoGuests, 'resource.taken']])
-testGuard('ha-create', 'create', adding, [['it is stopped', { guest: stopped }, 'config.changed']])
+testGuard('ha-create', 'create', adding, [
+  ['it is stopped', { guest: stopped }, 'config.changed'],
+  ['another user adds it', disabled, 'put-back.changed'],
+])
 testCalls('ha-create', adding, [
   ['it runs', {}, ['POST /cluster/ha/resources sid=vm:101 state=started']],
   ['it is stopped', { guest: stopped }, ['POST /cluster/ha/resources sid=vm:101 state=stopped']],
@@ -36,7 +40,10 @@ testSteps('ha-edit', editing, [
 
 const removing = request({ sid: 'vm:101' })
 const removal = 'DELETE /cluster/ha/resources/vm:101'
-testGuard('ha-remove', 'remove', removing, [['it joins a rule', newRule, 'ha.new-rules']])
+testGuard('ha-remove', 'remove', removing, [
+  ['it joins a rule', newRule, 'ha.new-rules'],
+  ['another user edits it', disabled, 'put-back.changed'],
+])
 testCalls('ha-remove', removing, [
   [
     'a rule has other guests',
