@@ -37,3 +37,10 @@ test('a refused reading is named once, with the number of rules that need it', (
     { part: 'quorum', rules: 2 },
   ])
 })
+
+test.each(['snapshots', 'firewall', 'nodeFirewalls', 'guestFirewalls', 'nodeHosts'])(
+  'the first check does not wait for %s, which a large cluster reads much later',
+  (name) => {
+    expect(isCheckComplete([missing('firewall-rule-invalid', name)], false)).toBe(true)
+  },
+)

@@ -1,11 +1,12 @@
 import type { DiagnosisStatus } from '@steward/contracts'
 import { rules, type RuleOutcome } from '@steward/diagnostics'
+import { readingDefinitions, readingNames } from '../readers/reading-definitions.ts'
 
 /** The rules that can raise a warning or worse. Inputs that only notices need can wait. */
 const warnings = new Set(rules.filter((rule) => rule.severity !== 'notice').map((rule) => rule.id))
 
 /** Inputs that are read last, which takes hours in a large cluster. Their problems are long-standing and can wait. */
-const lastRead = new Set(['snapshots', 'agents', 'cloudInit', 'brokenBackups', 'newestBackups'])
+const lastRead = new Set<string>(readingNames.filter((name) => 'last' in readingDefinitions[name]))
 
 /** These inputs change within seconds; the others remain valid after a restart. */
 const volatile = new Set(['guests', 'nodes', 'guestUsage', 'nodeUsage', 'storages', 'tasks', 'quorum', 'ha'])

@@ -88,9 +88,9 @@ export const readingDefinitions = {
   // SMART values need the disks themselves to answer, and wake those that sleep.
   nodeDisks: { per: 'node', everySec: 6 * hour, slow: true },
   guestConfigs: { per: 'guest', everySec: 900, calmSec: 3600 },
-  snapshots: { per: 'guest', everySec: 2 * hour, last: true },
   firewall: { per: 'cluster', everySec: hour, last: true, early: true },
   nodeFirewalls: { per: 'node', everySec: hour, last: true, early: true },
+  snapshots: { per: 'guest', everySec: 2 * hour, last: true },
   qemuAnswers: { per: 'some-guests', everySec: 60, slow: true },
   cloudInit: { per: 'some-guests', everySec: hour, last: true },
   brokenBackups: { per: 'backup-server', everySec: hour, slow: true, last: true },
