@@ -2,7 +2,7 @@
 export type DiskAccess = 'shared' | 'replica' | 'local' | 'no-storage'
 
 type Target = {
-  /** The storages that work on the node. */
+  /** The storages available on the node. */
   storages: readonly { storage: string; shared: boolean }[]
   /** Replication copies the disk to the node. */
   hasReplica: boolean

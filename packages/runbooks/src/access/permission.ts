@@ -20,7 +20,7 @@ const allocating: Readonly<Record<string, string>> = {
   pool: 'Pool.Allocate',
 }
 
-/** Whoever may allocate an object may pass on their own privileges for it. */
+/** A user who can allocate an object can grant their own privileges for it. */
 export function grantPermission(path: string): Permission {
   const or = allocating[scopeOf(path)]
   return { path, privilege: 'Permissions.Modify', ...(or && { or }) }

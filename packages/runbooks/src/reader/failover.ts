@@ -10,7 +10,7 @@ export type FailoverNode = {
   memoryFree: number | null
   /** The other nodes keep their quorum if this one fails. */
   isQuorateWithout: boolean | null
-  /** The storages that work. */
+  /** The available storages. */
   storages: readonly { storage: string; shared: boolean; kind: string | null }[] | null
   interfaces: readonly NodeInterface[] | null
 }

@@ -24,7 +24,7 @@ const abilities = [
 
 /** `known` are the privileges of this version of PVE. */
 export function abilitiesOn(path: string, known: readonly string[]) {
-  // Whoever may remove a guest may also share it, so that privilege alone says little there.
+  // A user who can remove a guest can also share it, so that privilege alone says little there.
   const relevant = relevantOn(path, known).filter((name) => scopeOf(path) !== 'guest' || name.startsWith('VM.'))
   return abilities.flatMap(([name, privilege]) =>
     relevant.includes(privilege) ? { label: `access.can-${name}` as const, privilege } : [],
