@@ -573,6 +573,21 @@ describe('undoing', () => {
     expect(toy.sent).toHaveLength(2)
   })
 
+  test.each(['retry', 'give-up'] as const)(
+    'that its guard refuses leaves a successful run so after %s',
+    async (kind) => {
+      const guarded = undoable(1)
+      Object.assign(guarded.undo, { guard: async () => toySays('against') })
+      await open(guarded).go()
+      transition(toy.run, { kind: 'undo' })
+      expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: toySays('against') })
+      transition(toy.run, { kind, at: 0 })
+      if (kind === 'retry') await toy.go()
+      expect(toy.run).toMatchObject({ state: 'succeeded', problem: null, steps: [{ state: 'done', problem: null }] })
+      expect(toy.sent).toHaveLength(1)
+    },
+  )
+
   test('that fails needs a user', async () => {
     await stuck(() => ({ kind: 'refused', words: 'no' }))
     expect(await toy.go()).toMatchObject({

@@ -57,6 +57,10 @@ export type StepRecord = {
   /** The step was skipped because its `isNeeded` was false. */
   unneeded?: true
   back: SentUndo | null
+  /** The call that has undone the step, by which its version gets an author. */
+  undoneBy?: SentUndo
+  /** The undo of a completed step was refused before anything was sent, so the step's result still stands. */
+  undoRefused?: true
   startedAt: number | null
   endedAt: number | null
   problem: TranslatableMessage | null

@@ -88,13 +88,17 @@ function statusAfter(run: RunRecord, event: RunEvent): Partial<RunStatus> {
     }
     case 'give-up':
       // A successful run whose undo was abandoned before it changed anything is still a successful run.
-      return run.since && run.steps.every(isStepFinished)
-        ? { state: 'succeeded', undoing: false, since: null }
+      return isUndoUnsent(run)
+        ? { state: 'succeeded', undoing: false, since: null, problem: null }
         : { ...stopped('given-up', event.at), since: null }
     case 'take-over':
       return { user: event.user, actor: event.actor }
   }
 }
+
+const isUndoUnsent = ({ since, steps }: RunRecord): boolean =>
+  (Boolean(since) || steps.some((step) => step.undoRefused)) &&
+  steps.every((step) => step.undoRefused ?? isStepFinished(step))
 
 const stopped = (state: StopState, endedAt: number | null): Partial<RunStatus> => ({
   state,
@@ -104,6 +108,7 @@ const stopped = (state: StopState, endedAt: number | null): Partial<RunStatus> =
 })
 
 function updateSteps(run: RunRecord, event: RunEvent): void {
+  if (['retry', 'undo', 'give-up', 'goal-reached'].includes(event.kind)) forgetRefusedUndo(run)
   if (event.kind === 'retry') resetForRetry(run)
   if (event.kind === 'goal-reached')
     for (const step of run.steps)
@@ -115,6 +120,13 @@ function updateSteps(run: RunRecord, event: RunEvent): void {
   if (event.kind === 'replace')
     for (const step of run.steps)
       if (step.state === 'doing') updateStep(step, { state: 'failed', endedAt: event.at, problem: event.problem })
+}
+
+function forgetRefusedUndo({ steps }: RunRecord): void {
+  for (const step of steps.filter(({ undoRefused }) => undoRefused)) {
+    delete step.undoRefused
+    updateStep(step, { state: 'done', problem: null })
+  }
 }
 
 /** Finished steps are kept, a step in progress is continued, and failed or undone steps are repeated. */

@@ -70,6 +70,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
     const other =
       record.back || record.proven || !step.createsGuest ? null : await targetChangedReason({ step, record, ports })
     const forbidden = record.back ? null : (other ?? (await undo.guard?.(ports.proof)) ?? null)
+    if (forbidden && record.state === 'done') record.undoRefused = true
     if (forbidden) return failUndo(taking, forbidden)
     const act = undo.act(record.before, digest, record.back ? null : await undo.read?.(ports.proof))
     const shut = record.back || act === null ? null : ports.gate(run, act)
@@ -90,7 +91,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
     const problem = await problemOf(taking, against)
     if (problem) return failUndo(taking, problem)
   }
-  updateStep(record, { state: 'undone', proven: false, back: null })
+  updateStep(record, { state: 'undone', proven: false, back: null, ...(record.back && { undoneBy: record.back }) })
   await ports.save(run)
   await ports.note(run, { step: record.id, kind: 'state', text: 'step-undone' })
   return true
