@@ -125,9 +125,9 @@ type Witnesses = {
 }
 
 function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Change, last: By) {
-  const sent = steps.flatMap(({ intent, back, endedAt }): WriteIntent[] => [
+  const sent = steps.flatMap(({ intent, back, undoneBy, endedAt }): WriteIntent[] => [
     ...(intent && (endedAt ?? at) >= after ? [intent] : []),
-    ...(back && back.intent.at >= after ? [back.intent] : []),
+    ...[back, undoneBy].flatMap((undo) => (undo && undo.intent.at >= after ? undo.intent : [])),
   ])
   return sent
     .filter(
@@ -142,7 +142,9 @@ function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Cha
  */
 export function attributeChange(target: Target, change: Change, { tasks, runs, last }: Witnesses): By {
   const calls = runs.flatMap((run) => callsOf(run, target.kind, change, last))
-  const own = new Set(runs.flatMap(({ steps }) => steps.flatMap(({ upid, back }) => [upid, back?.upid])))
+  const own = new Set(
+    runs.flatMap(({ steps }) => steps.flatMap(({ upid, back, undoneBy }) => [upid, back?.upid, undoneBy?.upid])),
+  )
   const others = tasks.filter(({ id }) => !own.has(id))
   const causes = calls.filter(({ act }) => change.changes.some((candidate) => explains(act, target, candidate)))
   const explained = change.changes.filter(

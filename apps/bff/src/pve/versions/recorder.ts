@@ -7,6 +7,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { clusterWideKey } from '../readers/reading-store.ts'
 import { runSubjectsFor, tasksThatMayChange, attributeChange } from './attribution.ts'
+import { findHiddenEntries } from './hidden-entries.ts'
 import { changesBetween, withRawLines, withoutSpuriousChanges } from './settings.ts'
 import { settingsSources, type SettingsById, type SettingsReading, type SettingsSource } from './sources.ts'
 
@@ -87,8 +88,12 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
       if (!last || last.readAt <= since || !isDeepStrictEqual(source.settings(last.value, target), found)) {
         const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
         const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, since }
-        if (source.isList) firsts.push(...(await storeListChanges(store, seen, found)))
-        else for (const [subject, now] of found) firsts.push(...(await storeChange(store, seen, subject, now)))
+        if (source.isList) {
+          const hidden = await findHiddenEntries(cluster.reader(), kind, await findMissing(store, seen, found))
+          // The next reading is compared instead.
+          if (hidden === null) continue
+          firsts.push(...(await storeListChanges(store, seen, found, hidden)))
+        } else for (const [subject, now] of found) firsts.push(...(await storeChange(store, seen, subject, now)))
       }
       taken.set(target, read)
       if (tasks.length > 0) taskAt.set(target, Math.max(...tasks.map(({ startedAt }) => startedAt)))
@@ -179,13 +184,28 @@ type Seen = Omit<VersionedObject, 'subject'> & {
   since: number
 }
 
+async function findMissing(store: VersionStore, { cluster, kind }: Seen, found: SettingsById): Promise<string[]> {
+  const missing: string[] = []
+  for (const subject of (await store.readTimes(cluster, kind)).keys()) {
+    const before = found.has(subject) ? null : await store.find({ cluster, kind, subject })
+    if (before && Object.keys(before.settings).length > 0) missing.push(subject)
+  }
+  return missing
+}
+
 /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
-async function storeListChanges(store: VersionStore, seen: Seen, found: SettingsById): Promise<InitialSettings[]> {
+async function storeListChanges(
+  store: VersionStore,
+  seen: Seen,
+  found: SettingsById,
+  hidden: readonly string[],
+): Promise<InitialSettings[]> {
   const { cluster, kind, former } = seen
   const stored = await store.readTimes(cluster, kind)
   const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)
   const firsts: InitialSettings[] = []
   for (const subject of new Set([...found.keys(), ...stored.keys()])) {
+    if (hidden.includes(subject)) continue
     if (knownAt !== null && !stored.has(subject)) await store.begin({ cluster, kind, subject }, {}, knownAt)
     firsts.push(...(await storeChange(store, seen, subject, found.get(subject) ?? {})))
   }

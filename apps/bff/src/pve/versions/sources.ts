@@ -20,7 +20,7 @@ export type SettingsSource<Value = unknown> = {
   readings(poller: ClusterPoller): VersionedReadings<Value>
   /** True for a reading that will never be a version, and so must not fill the round. */
   skips?(value: Value): boolean
-  /** True while PVE hides entries from Steward's token, which would look like their removal. */
+  /** True while PVE hides entries from Steward's token, which would later look as if they were added. */
   isPartial?(poller: ClusterPoller): boolean
   /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
   settings(value: Value, target: string): SettingsById | null

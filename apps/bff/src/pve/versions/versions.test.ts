@@ -55,6 +55,17 @@ test('a former setting is restored, and the plan names what has changed since', 
   expect(after.versions[0]?.by).toMatchObject({ user: 'root@pam', run: run.id })
 })
 
+test('an undo is attributed to its user, also long after the run', async () => {
+  const run = await world.run('guest-put-back', { vmid: 103, lines: { onboot: '0' } })
+  await until('103', ({ settings }) => settings['onboot'] === '0')
+  world.steward.clock.jump(4000)
+  await world.simulator.advance(4000)
+  await world.root.call('readVersions', { params: { cluster, kind: 'guest' }, query: { id: '103', fresh: '1' } })
+  await world.root.call('decideRun', { params: { cluster, run: String(run.id) }, body: { what: 'undo' } })
+  const { versions } = await until('103', ({ settings }) => settings['onboot'] !== '0')
+  expect(versions[0]?.by).toMatchObject({ user: 'root@pam', run: run.id })
+})
+
 test('versions survive a restart', async () => {
   const before = await read('103')
   await world.restart()
@@ -106,4 +117,20 @@ test('the list can leave out the roles of Steward’s own tokens', async () => {
   world.steward.clock.jump(30)
   await eventually(async () => (await roles({})).length === 2, 'both roles')
   expect(await roles({ own: 'hide' })).toEqual(['Family'])
+})
+
+test('nothing counts as removed when Steward’s token loses its permissions in PVE', async () => {
+  const versions = async () => {
+    world.steward.clock.jump(30)
+    const all = await world.root.call('listVersions', { params: { cluster }, query: { fresh: '1' } })
+    return all.versions.filter(({ kind }) => ['user', 'group', 'acl', 'pool', 'storage'].includes(kind))
+  }
+  const before = await versions()
+  for (const path of ['/access', '/pool', '/storage'])
+    await callAsRoot(world.simulator, {
+      method: 'PUT',
+      path: '/access/acl',
+      args: { path, users: 'steward@pve', roles: 'NoAccess' },
+    })
+  expect(await versions()).toEqual(before)
 })

@@ -228,7 +228,13 @@ export function versionStore(database: Database): VersionStore {
         .where((where) =>
           where.or(subjects.map((subject) => where('subject', subject.endsWith('%') ? 'like' : '=', subject))),
         )
-        .where('started_at', '>=', after - longestRunSec)
+        .where((where) =>
+          where.or([
+            where('started_at', '>=', after - longestRunSec),
+            // A run can be undone or retried days later.
+            where(sql`(select at from run_log where run = runs.id order by seq desc limit 1)`, '>=', after),
+          ]),
+        )
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')
         .execute()
