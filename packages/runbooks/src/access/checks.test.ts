@@ -74,6 +74,13 @@ test('the administrator of one group sends it with each edit', async () => {
   expect(await plannedCalls('user-edit', situation)).toEqual([
     'PUT /access/users/mia@pve enable=0 groups=family append=1',
   ])
+  const sharing = {
+    ...office({ vmid: 101, user: mia, expire: now + day }),
+    may: (path: string, privilege: string) => privilege !== 'User.Modify' || path === '/access/groups/family',
+  }
+  expect(await plannedCalls('guest-share', sharing)).toContain(
+    `PUT /access/users/mia@pve expire=${now + day} groups=family append=1`,
+  )
 })
 
 const ending = (role: string) => ({

@@ -13,10 +13,11 @@ import { parsePermissionId, type AccessChange, type AccessConfig } from './model
 import { readAccess } from './model/read.ts'
 import { permissionResource } from './permission.ts'
 import { roleResource } from './role.ts'
-import { userResource } from './user.ts'
+import { readManagedGroup, userResource } from './user.ts'
 
 type Proposal = { changes: AccessChange[]; checks: Review['checks'] }
-type Readings<Own> = Own & Proposal & { review: Review; quorate: boolean | null }
+type Readings<Own> = Own &
+  Proposal & { review: Review; quorate: boolean | null; managedGroups?: Record<string, string> }
 type Book<Input, Own extends Record<string, Json>> = Runbook<Input, Readings<Own>, string>
 
 type Definition<Input, Own extends Record<string, Json>> = Pick<
@@ -37,12 +38,22 @@ function titleOf(change: AccessChange): TranslatableMessage {
   return sayAbout(resourceOf(change), from ? 'resource.edit' : 'resource.create', id)
 }
 
+async function readManagedGroups(changes: readonly AccessChange[], pve: PveReader): Promise<Record<string, string>> {
+  const byUser: Record<string, string> = {}
+  for (const { id } of changes.filter(({ kind }) => kind === 'user')) {
+    const { managedGroup } = await readManagedGroup(id, pve)
+    if (managedGroup) byUser[id] = managedGroup
+  }
+  return byUser
+}
+
 /** A runbook that changes several entries. The plan reviews them together, and each step again by itself. */
 export function defineAccessRunbook<Input, Own extends Record<string, Json> = Record<never, never>>(
   definition: Definition<Input, Own>,
 ): Runbook {
-  const entryReadings = ({ id, from }: AccessChange, { quorate, review }: Readings<Own>) => ({
+  const entryReadings = ({ id, from }: AccessChange, { quorate, review, managedGroups }: Readings<Own>) => ({
     id,
+    managedGroup: managedGroups?.[id],
     entry: from,
     quorate,
     review,
@@ -54,7 +65,8 @@ export function defineAccessRunbook<Input, Own extends Record<string, Json> = Re
     async read(input, pve) {
       const [config, quorate] = await Promise.all([readAccess(pve), pve.cluster.quorate()])
       const proposal = await definition.propose(input, config, pve)
-      return { ...proposal, quorate, review: await reviewAccess(proposal.changes, pve, config) }
+      const managedGroups = await readManagedGroups(proposal.changes, pve)
+      return { ...proposal, quorate, managedGroups, review: await reviewAccess(proposal.changes, pve, config) }
     },
     checks(_, readings): RunCheck[] {
       const { checks, changes, review } = readings

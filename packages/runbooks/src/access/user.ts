@@ -27,7 +27,7 @@ export function modifyPermission(settings: StoredSettings | null): Permission {
 }
 
 /** For an administrator of only some groups: one of them that the user is in. */
-async function readManagedGroup(userid: string, pve: PveReader): Promise<{ managedGroup?: string }> {
+export async function readManagedGroup(userid: string, pve: PveReader): Promise<{ managedGroup?: string }> {
   if (pve.may('/access/groups', 'User.Modify')) return {}
   const groups = splitList((await readEntry(userList, userid, pve))?.['groups'])
   const managedGroup = groups.find((group) => pve.may(`/access/groups/${group}`, 'User.Modify'))
