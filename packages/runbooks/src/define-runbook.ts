@@ -11,7 +11,7 @@ import type {
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
-import type { SourceGuest, FieldValue } from './form/fields.ts'
+import type { SourceGuest, FieldValue } from './form/field-types.ts'
 import type { PveReader } from './pve-reader.ts'
 import type { RunMessageKey } from './say.ts'
 import type { Step } from './step.ts'

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import type { FormContext } from './form/fields.ts'
+import type { FormContext } from './form/field-types.ts'
 import { say } from './say.ts'
 
 /** Why a server outside PVE could not be read. */

@@ -4,7 +4,7 @@ import { fieldsOf, formOf, type FormField, type RunForm } from './form/form.ts'
 import { findRunbook } from './registry.ts'
 
 /** The package's entry point for browsers: forms, validated by the same schemas as on the server. */
-export type { FormContext, Choice, DiskImageDetails, FieldValue, UploadPlace } from './form/fields.ts'
+export type { FormContext, Choice, DiskImageDetails, FieldValue, UploadPlace } from './form/field-types.ts'
 export { isPublicKey } from './form/fields.ts'
 export { correctionsFor } from './form/normalize.ts'
 export { whyNotAPort } from './shared/node/network.ts'

@@ -18,7 +18,7 @@ export {
 export { nodesJoinedByRun } from './cluster/join.ts'
 export { aliasesOf, apiNamesOf, resolveAliases, snapshotRetentionAliases, type Aliases } from './form/aliases.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
-export type { FormContext } from './form/fields.ts'
+export type { FormContext } from './form/field-types.ts'
 export { serializePlanIdentity } from './engine/plan.ts'
 export { fieldsOf, formOf, toTyped, validationMessages, withoutSecrets } from './form/form.ts'
 export { containsPrivateKey } from './form/private-key.ts'

@@ -1,4 +1,5 @@
-import { date, entry, secret, text, type FieldOptions } from '../form/fields.ts'
+import type { FieldOptions } from '../form/field-types.ts'
+import { date, entry, secret, text } from '../form/fields.ts'
 import { comment } from '../resource/fields.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import { rootUser } from './model/config.ts'

@@ -1,4 +1,4 @@
-import type { Field, FieldValue, FormContext } from '../form/fields.ts'
+import type { Field, FieldValue, FormContext } from '../form/field-types.ts'
 
 type Values = ReadonlyMap<string, FieldValue>
 /** The values that a condition can depend on, by field name, and under `guestKind`. */

@@ -1,5 +1,5 @@
 import { imageCatalog } from '@steward/images'
-import type { Choice, Field } from '../form/fields.ts'
+import type { Choice, Field } from '../form/field-types.ts'
 import { en } from '../messages/en.ts'
 import type { RunMessageKey } from '../say.ts'
 

@@ -1,6 +1,7 @@
 import { isFileBasedStorage } from '@steward/pve-format'
 import type * as z from 'zod'
-import { choice, storage, text, toggle, type FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
+import { choice, storage, text, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
 

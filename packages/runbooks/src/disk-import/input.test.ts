@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { prebuiltSystems } from '@steward/images'
 import { expect, test } from 'vitest'
-import type { FormContext, DiskImageDetails, FieldValue } from '../form/fields.ts'
+import type { FormContext, DiskImageDetails, FieldValue } from '../form/field-types.ts'
 import { fieldsOf, formOf, isShown } from '../form/form.ts'
 import { diskImport } from './import.ts'
 

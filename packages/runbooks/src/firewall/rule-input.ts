@@ -12,7 +12,8 @@ import {
   type FirewallEntry,
 } from '@steward/verdicts/firewall'
 import * as z from 'zod'
-import { choice, entry, fieldRegistry, toggle, type FieldOptions, type FormContext } from '../form/fields.ts'
+import type { FieldOptions, FormContext } from '../form/field-types.ts'
+import { choice, entry, fieldRegistry, toggle } from '../form/fields.ts'
 import { comment } from '../resource/index.ts'
 import { say, type RunMessageKey } from '../say.ts'
 

@@ -4,19 +4,8 @@ import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { findRunbook, runbooks } from '../registry.ts'
 import { say } from '../say.ts'
-import {
-  address,
-  bridge,
-  freeVmid,
-  guestName,
-  guests,
-  number,
-  pool,
-  secret,
-  sshKeys,
-  tags,
-  type FormContext,
-} from './fields.ts'
+import type { FormContext } from './field-types.ts'
+import { address, bridge, freeVmid, guestName, guests, number, pool, secret, sshKeys, tags } from './fields.ts'
 import {
   fieldsOf,
   parseForm,

@@ -1,5 +1,5 @@
 import { toAscii } from '@steward/pve-format'
-import type { Field, FieldValue, FormContext } from './fields.ts'
+import type { Field, FieldValue, FormContext } from './field-types.ts'
 
 type NamedField = Field & { name: string; accepts: (text: string) => boolean }
 

@@ -1,7 +1,8 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import * as z from 'zod'
-import { node, storage, type FormContext, type FieldValue } from './fields.ts'
+import type { FormContext, FieldValue } from './field-types.ts'
+import { node, storage } from './fields.ts'
 import { formOf, updateSuggestions, type Suggestion } from './form.ts'
 import { bestNode, bestStorage, fieldValueOf } from './suggest.ts'
 

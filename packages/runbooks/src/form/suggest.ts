@@ -1,6 +1,6 @@
 import { availableSpaceOf } from '@steward/pve-format'
 import { acceptsData, acceptsGuests } from '@steward/verdicts'
-import type { FormContext } from './fields.ts'
+import type { FormContext } from './field-types.ts'
 
 /** The value that was typed into another field of the form. */
 export const fieldValueOf = ({ typed }: FormContext, name: string): string => String(typed[name] ?? '')

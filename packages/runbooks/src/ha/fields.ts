@@ -1,5 +1,6 @@
 import type { StoredSettings } from '@steward/pve-format'
-import { checklist, text, toggle, type FieldOptions, type FormContext } from '../form/fields.ts'
+import type { FieldOptions, FormContext } from '../form/field-types.ts'
+import { checklist, text, toggle } from '../form/fields.ts'
 import { comment } from '../resource/fields.ts'
 import { say } from '../say.ts'
 import { firstChoiceOf, parseRule } from './placement.ts'

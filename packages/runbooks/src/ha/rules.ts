@@ -1,7 +1,8 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { choice, guests, toggle, type FieldOptions } from '../form/fields.ts'
+import type { FieldOptions } from '../form/field-types.ts'
+import { choice, guests, toggle } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { withEdits, type SettingEdits } from '../resource/entries.ts'
 import {

@@ -1,5 +1,6 @@
 import { parseNetwork, normalizeAddress } from '@steward/pve-format'
-import { address, choice, type FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
+import { address, choice } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
 import { isContainer, type NewLines } from '../guest/config/lines.ts'

@@ -1,6 +1,7 @@
 import { parseCidr, parseIpv4 } from '@steward/pve-format'
 import * as z from 'zod'
-import { choice, number, text, type FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
+import { choice, number, text } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
 import type { InterfaceSettings } from '../shared/node/network.ts'

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
-import type { FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
 import { refinementError } from '../form/form.ts'
 import { bestNode, bestStorage, fieldValueOf, lastUsedKeys } from '../form/suggest.ts'
 import {

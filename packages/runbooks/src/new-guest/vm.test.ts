@@ -1,6 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import type { FormContext, FieldValue } from '../form/fields.ts'
+import type { FormContext, FieldValue } from '../form/field-types.ts'
 import { fieldsOf, formOf, updateSuggestions } from '../form/form.ts'
 import { vmCreate } from './vm.ts'
 

@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { suggestCalendarEvent } from '@steward/pve-format'
-import { text, type FieldOptions } from '../form/fields.ts'
+import type { FieldOptions } from '../form/field-types.ts'
+import { text } from '../form/fields.ts'
 import { say } from '../say.ts'
 
 export const comment = (options: Parameters<typeof text>[0] = {}) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { FormContext, FieldValue } from '../form/fields.ts'
+import type { FormContext, FieldValue } from '../form/field-types.ts'
 import { parseForm, findForm, findRowForm, initialFieldValues, type RunForm } from '../forms.ts'
 
 const config = { memory: '6144', scsi0: 'local:101/vm-101-disk-0.raw,size=32G' }

@@ -1,5 +1,6 @@
 import { parseChecksum } from '@steward/images'
-import { text, type FieldOptions } from '../form/fields.ts'
+import type { FieldOptions } from '../form/field-types.ts'
+import { text } from '../form/fields.ts'
 import { say } from '../say.ts'
 
 /** The checksum of a file that PVE downloads, checked while it is typed. */

@@ -1,6 +1,7 @@
 import type { DatacenterSetting } from '@steward/pve-format'
 import * as z from 'zod'
-import { choice, number, text, type FieldOptions } from '../form/fields.ts'
+import type { FieldOptions } from '../form/field-types.ts'
+import { choice, number, text } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { say } from '../say.ts'
 

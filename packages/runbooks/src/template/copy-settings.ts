@@ -10,7 +10,7 @@ import {
   parseProperty,
   systemDisk,
 } from '@steward/pve-format'
-import type { SourceGuest, FieldValue } from '../form/fields.ts'
+import type { SourceGuest, FieldValue } from '../form/field-types.ts'
 import { diskGibOf } from '../guest/config/disk.ts'
 import { usesKvm } from '../shared/guest/kvm.ts'
 import { snippetVolumes } from '../cloud-init/snippet.ts'

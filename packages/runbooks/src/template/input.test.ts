@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { fieldOf, type FormContext, type FieldValue } from '../form/fields.ts'
+import type { FormContext, FieldValue } from '../form/field-types.ts'
+import { fieldOf } from '../form/fields.ts'
 import { TemplateInput } from './input.ts'
 
 const about = (typed: Record<string, FieldValue>): FormContext => ({

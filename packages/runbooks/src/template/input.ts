@@ -3,6 +3,7 @@ import { isFileBasedStorage } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
 import { privateHostRemark } from '../external-client.ts'
+import type { FormContext } from '../form/field-types.ts'
 import {
   nameservers,
   bridge,
@@ -18,7 +19,6 @@ import {
   storage,
   text,
   toggle,
-  type FormContext,
 } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { bestNode, bestStorage, lastUsedKeys, fieldValueOf } from '../form/suggest.ts'

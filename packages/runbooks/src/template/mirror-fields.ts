@@ -1,7 +1,8 @@
 import { findImage, imageMirrors, mirrorHasImage } from '@steward/images'
 import { mirrorAddress } from '../cloud-init/fields.ts'
 import { privateHostRemark } from '../external-client.ts'
-import { choice, text, type FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
+import { choice, text } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
 

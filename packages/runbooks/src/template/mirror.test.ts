@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { ExternalError } from '../external-client.ts'
-import { fieldOf, type FormContext } from '../form/fields.ts'
+import type { FormContext } from '../form/field-types.ts'
+import { fieldOf } from '../form/fields.ts'
 import { readerFor } from '../testing/situation.ts'
 import { findImageSource } from './image-source.ts'
 import { mirrorShape } from './mirror-fields.ts'

@@ -2,15 +2,8 @@ import type { RunCheck } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
-import {
-  backup as backupField,
-  freeVmid,
-  guestName,
-  node,
-  storage,
-  toggle,
-  type FormContext,
-} from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
+import { backup as backupField, freeVmid, guestName, node, storage, toggle } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
 import type { GuestNow, NodeNow, VmidReferences } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../shared/age.ts'

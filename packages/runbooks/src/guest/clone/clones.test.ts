@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
 import { fieldsOf, formOf } from '../../form/form.ts'
 import { findRunbook } from '../../registry.ts'
 import { guest } from '../testing/guest.ts'

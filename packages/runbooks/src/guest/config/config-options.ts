@@ -10,7 +10,8 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import type * as z from 'zod'
-import { guestName, number, tags, toggle, type FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
+import { guestName, number, tags, toggle } from '../../form/fields.ts'
 import type { RunMessageKey } from '../../say.ts'
 import type { ConfigChange } from './config-change.ts'
 import { cpuWithoutKvm, usesKvm } from '../../shared/guest/kvm.ts'

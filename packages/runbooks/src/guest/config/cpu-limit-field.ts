@@ -1,4 +1,5 @@
-import { text, type FieldOptions } from '../../form/fields.ts'
+import type { FieldOptions } from '../../form/field-types.ts'
+import { text } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 
 /** A field for the CPU limit: a number of CPUs, with decimals. null removes the limit; left out, it does not change. */

@@ -1,5 +1,5 @@
 import { printProperty, withOption, type ConfigValues } from '@steward/pve-format'
-import type { FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
 import { noChange, type ConfigChange } from './config-change.ts'
 
 /** New lines of a configuration. null removes a line, and undefined leaves it as it is. */

@@ -10,16 +10,8 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import type * as z from 'zod'
-import {
-  bootOrder,
-  choice,
-  guestName,
-  nameservers,
-  number,
-  text,
-  toggle,
-  type FieldOptions,
-} from '../../form/fields.ts'
+import type { FieldOptions } from '../../form/field-types.ts'
+import { bootOrder, choice, guestName, nameservers, number, text, toggle } from '../../form/fields.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 import type { RunMessageKey } from '../../say.ts'
 import { say } from '../../say.ts'

@@ -1,6 +1,6 @@
 import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import { parseDisks, type Disk } from '@steward/pve-format'
-import type { FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 

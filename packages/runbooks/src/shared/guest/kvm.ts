@@ -1,7 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, type ConfigValues } from '@steward/pve-format'
 import { block, warn } from '../../define-runbook.ts'
-import { toggle, type FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
+import { toggle } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 

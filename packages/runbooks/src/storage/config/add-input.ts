@@ -1,5 +1,6 @@
 import * as z from 'zod'
-import { choice, number, secret, text, toggle, type FormContext } from '../../form/fields.ts'
+import type { FormContext } from '../../form/field-types.ts'
+import { choice, number, secret, text, toggle } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import type { ActText } from '../../text.ts'

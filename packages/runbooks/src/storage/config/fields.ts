@@ -1,4 +1,5 @@
-import { checklist, text, type FieldOptions, type FormContext } from '../../form/fields.ts'
+import type { FieldOptions, FormContext } from '../../form/field-types.ts'
+import { checklist, text } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 
 const contentTypes = ['backup', 'images', 'rootdir', 'iso', 'vztmpl', 'snippets', 'import'] as const
