@@ -32,7 +32,8 @@ export function RepairButton({ repair, name, variant, fullPlan = false }: Props)
         {label}
       </ButtonLink>
     )
-  const title = `${label} ${sanitizeInlineName(name, 63)}`.trim()
+  const isNamed = repair.label.en.endsWith(` ${name}`)
+  const title = isNamed ? label : `${label} ${sanitizeInlineName(name, 63)}`.trim()
   const props = { 'aria-label': title, onClick: () => confirmRun(cluster, uncheckedRequest(repair), title) }
   return variant === 'link' ? (
     <button type="button" className="tap link-action text-start" {...props}>

@@ -13,7 +13,7 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   listAudit: {"*.run.title":"message"},
   listChildRuns: {"*.title":"message","*.told":"message"},
   listClusterLines: {"*.state.findings.*":"problem"},
-  listEntries: {"purpose":"message","headline":"message","lead":"message","addLabel":"message","unavailable":"message","rows.*.meaning.*":"message","rows.*.state.says":"message","rows.*.actions.*.title":"message"},
+  listEntries: {"purpose":"message","headline":"message","lead":"message","action.title":"message","columns.*":"message","addLabel":"message","unavailable":"message","rows.*.meaning.*":"message","rows.*.state.says":"message","rows.*.actions.*.title":"message"},
   listEvents: {"problems.*":"problem"},
   listFindings: {"rows.*":"problem"},
   listGuestUpdates: {"guests.*.obstacle":"message","guests.*.last.says":"message"},

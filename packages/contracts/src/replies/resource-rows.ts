@@ -26,6 +26,7 @@ export const ResourceRow = z.object({
     })
     .nullable(),
   nextAt: z.number().nullable().describe('When a job runs next (Unix seconds).'),
+  failedTask: z.string().exactOptional().describe('The UPID of the task whose failure has caused the state.'),
   settings: VersionSettings,
   actions: z.array(ResourceAction).describe('The most likely first.'),
 })
@@ -35,6 +36,8 @@ export const ResourceRows = z.object({
   purpose: TranslatableMessage,
   headline: TranslatableMessage.exactOptional().describe('The state of the whole list, in one sentence.'),
   lead: TranslatableMessage.exactOptional().describe('A second sentence for the headline.'),
+  action: ResourceAction.exactOptional().describe('The repair for what the headline reports.'),
+  columns: z.array(TranslatableMessage).exactOptional().describe('The headings for the rows’ `meaning` and `state`.'),
   addLabel: TranslatableMessage.exactOptional().describe('What adding an entry is called.'),
   absent: z.literal(true).exactOptional().describe('This version of PVE has no such list.'),
   unavailable: TranslatableMessage.nullable().describe('Why nothing can be added in this cluster.'),

@@ -47,6 +47,7 @@ export const tokenResource = defineResource({
   list: {
     ...usersTab,
     purpose: 'access.tokens-purpose',
+    columns: ['column.may', 'column.validity'],
     addLabel: 'access.token-add',
     async describe({ id, settings }, context) {
       const until = validUntil(await accessOf(context), id)

@@ -61,6 +61,7 @@ function actionsOf(
 export const userListView: ListView = {
   ...usersTab,
   purpose: 'access.users-purpose',
+  columns: ['column.may', 'column.sign-in'],
   rules: ['user-enabled-but-expired', 'reading-account-sees-nothing', 'reading-account-tasks-blind'],
   async headline(_, context) {
     if (!seesAllAccess(context)) return { lead: say('access.partial') }

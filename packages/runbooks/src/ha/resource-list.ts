@@ -1,7 +1,9 @@
-import type { ResourceAction, ResourceRow, ResourceRows, TranslatableMessage } from '@steward/contracts'
+import type { ResourceAction, ResourceRow, TranslatableMessage } from '@steward/contracts'
+import type { Headline, ListContext } from '../resource/define-resource.ts'
 import { editAction, rowAction, say, type ListView } from '../resource/index.ts'
 import { namesOf, requestOf, vmidOfSid, withEntry, type HaCluster, type HaGuest } from './cluster.ts'
 import { eitherOf, forecastFailover } from './forecast.ts'
+import { readLastFailure } from './last-failure.ts'
 import { readHaForList } from './read.ts'
 
 type RowState = NonNullable<ResourceRow['state']>
@@ -40,17 +42,14 @@ function sayState(ha: HaCluster, { node, state }: HaGuest): TranslatableMessage 
 
 const marks = { restarts: 'ok', uncertain: 'warn', 'stays-off': 'warn', unknown: 'unknown', inactive: 'off' } as const
 
+const clearError = (vmid: number, wanted: 'started' | 'stopped'): ResourceAction =>
+  rowAction(`ha.verb-clear-${wanted}`, 'ha-clear-error', { vmid, wanted })
+
 function actionsOf(ha: HaCluster, sid: string): ResourceAction[] {
   const [vmid, resource] = [vmidOfSid(sid), ha.resources[sid]]
   if (!resource) return [editAction('ha-create', { vmid }, 'ha.verb-add')]
   const remove = rowAction('ha.verb-remove', 'ha-remove', { sid })
-  if (ha.guests[sid]?.state === 'error')
-    return [
-      ...(['started', 'stopped'] as const).map((wanted) =>
-        rowAction(`ha.verb-clear-${wanted}`, 'ha-clear-error', { vmid, wanted }),
-      ),
-      remove,
-    ]
+  if (ha.guests[sid]?.state === 'error') return [clearError(vmid, 'started'), clearError(vmid, 'stopped'), remove]
   const state = requestOf(resource) === 'started' ? 'disabled' : 'started'
   return [
     editAction('ha-edit', { sid, usesGroups: ha.groups !== null }),
@@ -59,12 +58,22 @@ function actionsOf(ha: HaCluster, sid: string): ResourceAction[] {
   ]
 }
 
-function headlineOf(ha: HaCluster): Pick<ResourceRows, 'headline' | 'lead'> {
+async function headlineOf(ha: HaCluster, context: ListContext): Promise<Headline> {
   const forecasts = Object.keys(ha.resources).map((sid) => ({ sid, ...forecastFailover(ha, sid) }))
   const isOffline = (node: string) => ha.nodes.some(({ name, online }) => name === node && !online)
   const failed = Object.values(ha.guests).find(({ state }) => state === 'error')
-  if (failed) return { headline: say('ha.head-error', { name: failed.name }), lead: sayState(ha, failed) }
-  if (ha.isDisarmed) return { headline: say('failover.disarmed'), lead: say('ha.disarmed-lead') }
+  if (failed)
+    return {
+      headline: say('ha.head-error', { name: failed.name }),
+      lead: (await readLastFailure(ha, failed, context))?.says ?? sayState(ha, failed),
+      action: clearError(failed.vmid, 'started'),
+    }
+  if (ha.isDisarmed)
+    return {
+      headline: say('failover.disarmed'),
+      lead: say('ha.disarmed-lead'),
+      action: rowAction('ha.arm', 'ha-arm', {}),
+    }
   const lost = forecasts
     .flatMap(({ sid, outcome }) => (outcome === 'inactive' ? [] : (ha.guests[sid] ?? [])))
     .find(({ node }) => isOffline(node))
@@ -90,18 +99,18 @@ function headlineOf(ha: HaCluster): Pick<ResourceRows, 'headline' | 'lead'> {
 export const resourceList: ListView = {
   ...haPage,
   purpose: 'ha.purpose',
+  columns: ['column.state', 'column.failover'],
   addLabel: 'ha.add',
+  // The headline already reports an error state and disarmed HA, with their repairs.
   rules: [
-    'ha-service-error',
     'ha-service-stuck',
     'ha-request-unfulfilled',
     'ha-guest-on-local-storage',
     'ha-master-missing',
     'ha-manager-of-node-dead',
     'ha-with-two-nodes',
-    'ha-disarmed',
   ],
-  headline: async (_, context) => headlineOf(await readHaForList(context)),
+  headline: async (_, context) => headlineOf(await readHaForList(context), context),
   async describe({ id: sid }, context) {
     const ha = await readHaForList(context)
     const [guest, actions] = [ha.guests[sid], actionsOf(ha, sid)]
@@ -113,7 +122,9 @@ export const resourceList: ListView = {
     )
     const hasFailed = ha.nodes.some(({ name, online }) => name === guest.node && !online)
     const params = { node: guest.node, ...eitherOf(nodes) }
+    const failure = guest.state === 'error' ? await readLastFailure(ha, guest, context) : null
     return {
+      ...(failure && { failedTask: failure.upid }),
       name: guest.name === String(guest.vmid) ? sid : `${guest.name} (${guest.vmid})`,
       guests: [guest.vmid],
       meaning: [isManaged ? sayState(ha, guest) : say('ha.state-unmanaged', params), ...reasons],

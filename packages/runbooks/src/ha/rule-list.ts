@@ -36,6 +36,7 @@ function stateOf(ha: HaCluster, { keep, sids, priorities }: Rule): ResourceRow['
 export const ruleList: ListView = {
   ...haPage,
   purpose: 'ha-rule.purpose',
+  columns: ['column.rule', 'column.now'],
   addLabel: 'ha-rule.add',
   exists: async (context) => (await readGroups(context)) === null,
   whyUnavailable: ({ guests }) => (guests.some(({ ha }) => ha !== null) ? null : say('ha-rule.no-guests')),
@@ -61,6 +62,7 @@ export const ruleList: ListView = {
 export const groupList: ListView = {
   ...haPage,
   purpose: 'ha-group.purpose',
+  columns: ['column.rule', 'column.now'],
   exists: async (context) => (await readGroups(context)) !== null,
   async describe({ id: group, settings }, context) {
     const ha = await readHaForList(context)

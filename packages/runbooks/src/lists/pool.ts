@@ -83,6 +83,7 @@ export const poolResource = defineResource({
     page: 'cluster/pools',
     audit: { path: '/pool', privilege: 'Pool.Audit' },
     purpose: 'pool.purpose',
+    columns: ['column.members'],
     async describe({ id, settings }, pve) {
       const { guests, storages, pools } = await readContents(id, pve)
       const meaning = [say(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length })]

@@ -21,6 +21,7 @@ export const replicationList: ListView = {
   page: 'backups/replication',
   audit: { path: '/vms', privilege: 'VM.Audit' },
   purpose: 'replication.purpose',
+  columns: ['column.schedule', 'column.state'],
   rules: ['replication-failing', 'replication-overdue', 'replication-disabled', 'replication-target-gone'],
   whyUnavailable({ nodes, storages }) {
     if (nodes.length < 2) return say('replication.one-node')

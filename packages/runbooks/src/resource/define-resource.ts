@@ -79,7 +79,7 @@ export type ListContext = Pick<PveReader, 'get' | 'may' | 'now'> & {
   scope?: string | undefined
 }
 
-type Headline = Pick<ResourceRows, 'headline' | 'lead'>
+export type Headline = Pick<ResourceRows, 'headline' | 'lead' | 'action'>
 type RowParts = Partial<Omit<ResourceRow, 'id'>>
 
 /** How `ResourceList` and search show the entries. */
@@ -94,6 +94,7 @@ export type ListView = {
   isFolded?: true
   /** What the list is for, in one sentence. */
   purpose: RunMessageKey
+  columns?: readonly [meaning: RunMessageKey, state?: RunMessageKey]
   /** Replaces "Add" with the noun. */
   addLabel?: RunMessageKey
   /** Answers the question of the tab whose first list this is. By default, the entries are counted. */

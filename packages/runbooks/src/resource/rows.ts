@@ -102,6 +102,7 @@ export async function describeList(
   return {
     purpose: say(list.purpose),
     ...(await list.headline?.(rows, context)),
+    ...(list.columns && { columns: list.columns.flatMap((key) => (key ? say(key) : [])) }),
     ...(list.addLabel && { addLabel: say(list.addLabel) }),
     unavailable: list.whyUnavailable?.(context) ?? null,
     rules: [...(list.rules ?? [])],

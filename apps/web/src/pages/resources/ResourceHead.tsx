@@ -1,10 +1,16 @@
-import { resourceCatalog, type ResourceKind, type TranslatableMessage } from '@steward/contracts'
+import {
+  resourceCatalog,
+  uncheckedRequest,
+  type ResourceAction,
+  type ResourceKind,
+  type TranslatableMessage,
+} from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { resourceLabel, resourceNoun, resourceQuery, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { translateRunMessage } from '../../runs/index.ts'
-import { PageHead, WithRunStrings } from '../../ui/index.ts'
+import { confirmRun, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { Button, PageHead, WithRunStrings } from '../../ui/index.ts'
 import { firstPage, pageQueryOf } from './list-page.ts'
 
 export function ResourceHead({ kind, page, aside }: { kind: ResourceKind; page: string; aside?: ReactNode }) {
@@ -25,7 +31,15 @@ export function ResourceHead({ kind, page, aside }: { kind: ResourceKind; page: 
       <PageHead
         title={resourceLabel(t, kind, 0)}
         lead={lead}
-        aside={aside}
+        aside={
+          data?.action ? (
+            <WithRunStrings>
+              <RepairAction action={data.action} />
+            </WithRunStrings>
+          ) : (
+            aside
+          )
+        }
         size={resourceCatalog[kind].list?.page.startsWith('cluster/') ? 'headline' : 'title'}
       >
         {data?.headline ? (
@@ -39,6 +53,18 @@ export function ResourceHead({ kind, page, aside }: { kind: ResourceKind; page: 
         )}
       </PageHead>
     </>
+  )
+}
+
+function RepairAction({ action }: { action: ResourceAction }) {
+  const cluster = useClusterId()
+  const label = translateRunMessage(useT(), action.title)
+  const request = uncheckedRequest(action)
+  if (!useOfferedRunbooks().has(request.runbook)) return null
+  return (
+    <Button variant="primary" onClick={() => confirmRun(cluster, request, label)}>
+      {label}
+    </Button>
   )
 }
 

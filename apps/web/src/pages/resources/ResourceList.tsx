@@ -17,10 +17,10 @@ import {
 import { InlineRun, useAfterChanges, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Disclosure, Loading, SearchBox, sortRows, WithRunStrings } from '../../ui/index.ts'
+import { cx, FoldedSection, Loading, SearchBox, sortRows, WithRunStrings } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { firstPage, pageQueryOf, type ListPage } from './list-page.ts'
-import { Row } from './Row.tsx'
+import { Row, rowGrid } from './Row.tsx'
 
 const maxUnfilteredRows = 15
 const typingMs = 250
@@ -39,11 +39,9 @@ export const ResourceLists = ({ page }: { page: string }) => (
 )
 
 const FoldedList = ({ kind }: Props) => (
-  <div className="border-t border-line py-2">
-    <Disclosure summary={<b className="font-semibold">{resourceLabel(useT(), kind, 0)}</b>}>
-      <ResourceList kind={kind} />
-    </Disclosure>
-  </div>
+  <FoldedSection label={resourceLabel(useT(), kind, 0)}>
+    <ResourceList kind={kind} />
+  </FoldedSection>
 )
 
 type Paging = { page: ListPage; onPage: (page: ListPage) => void }
@@ -107,27 +105,39 @@ function Rows({ kind, scope, list, page, onPage }: Props & Paging & { list: Reso
     </ul>
   )
   return (
-    <section aria-label={label} className="grid grid-cols-1 pt-3 pb-7 text-sm">
+    <section
+      aria-label={isFolded ? undefined : label}
+      className={cx('grid grid-cols-1 text-sm', !isFolded && 'pt-3 pb-7')}
+    >
       <ObjectProblems rows={problems} />
-      <div className="flex min-h-9 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line-2 pb-1 touch:pb-3">
-        {isFolded ? (
-          <p className="me-auto text-ink-3">{translateRunMessage(t, list.purpose)}</p>
-        ) : (
-          <h2 className="me-auto font-semibold">{label}</h2>
-        )}
-        {(rows.length > maxUnfilteredRows || page !== firstPage) && (
+      {(rows.length > maxUnfilteredRows || page !== firstPage) && (
+        <div className="flex pb-2">
           <SearchBox
             placeholder={t('resources:filter', plural)}
             label={t('resources:filter', plural)}
             searchText={filter}
             onSearch={(text) => onPage({ ...firstPage, filter: text })}
           />
+        </div>
+      )}
+      <div className={cx(rowGrid, 'min-h-9 border-b border-line-2 pb-1 touch:pb-3')}>
+        {isFolded ? (
+          <p className="text-ink-3 sm:col-span-3 sm:pe-8">{translateRunMessage(t, list.purpose)}</p>
+        ) : (
+          <h2 className="font-semibold">{label}</h2>
         )}
+        {/* Each row is complete without the headings, which a phone and a screen reader could not match with it. */}
+        {shown.length > own.length &&
+          list.columns?.map((heading) => (
+            <span key={heading.key} aria-hidden className="text-xs text-ink-3 max-sm:hidden">
+              {translateRunMessage(t, heading)}
+            </span>
+          ))}
         {create && !unavailable && (
           <button
             type="button"
             data-edit={kind}
-            className="tap cursor-pointer link-action"
+            className="tap -col-end-1 cursor-pointer justify-self-end whitespace-nowrap link-action"
             onClick={() => editor.setOpen(kind)}
           >
             {add}
@@ -160,7 +170,7 @@ function Rows({ kind, scope, list, page, onPage }: Props & Paging & { list: Reso
           {t('resources:showMore', { shown: rows.length, total })}
         </button>
       )}
-      {own.length > 0 && <Disclosure summary={ownLabel}>{listOf(own, ownLabel)}</Disclosure>}
+      {own.length > 0 && <FoldedSection label={ownLabel}>{listOf(own, ownLabel)}</FoldedSection>}
     </section>
   )
 }

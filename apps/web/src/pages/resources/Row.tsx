@@ -11,6 +11,9 @@ import { useRowControls, type EditableRow } from './use-row-controls.tsx'
 
 type Props = EditableRow & { hasProblem: boolean }
 
+export const rowGrid =
+  'grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 sm:grid-cols-[minmax(0,3fr)_minmax(0,4fr)_minmax(0,3fr)_7rem]'
+
 /** Name, meaning, state, the most likely verb, and a menu with the others. */
 export function Row({ kind, row, hasProblem, editor }: Props) {
   const t = useT()
@@ -22,7 +25,7 @@ export function Row({ kind, row, hasProblem, editor }: Props) {
   const name = sanitizeInlineName(row.name, 130)
   if (form) return <li>{form}</li>
   return (
-    <li className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-1 border-b border-line py-1.5 wrap-anywhere last:border-b-0 sm:grid-cols-[minmax(0,3fr)_minmax(0,4fr)_minmax(0,3fr)_7rem]">
+    <li className={cx(rowGrid, 'min-h-10 gap-y-1 border-b border-line py-1.5 wrap-anywhere last:border-b-0')}>
       <div>
         <b className="font-medium">
           {owner ? (

@@ -45,7 +45,7 @@ export function useRowControls({ kind, row, editor }: EditableRow): { form?: Rea
         />
       ),
     }
-  const [verb, ...others] = actions.map((action) => {
+  const choices = actions.map((action) => {
     const { title, opensForm, request } = action
     const label = translateRunMessage(t, title)
     return {
@@ -57,6 +57,10 @@ export function useRowControls({ kind, row, editor }: EditableRow): { form?: Rea
       },
     }
   })
+  const { failedTask } = row
+  if (failedTask)
+    choices.unshift({ label: t('backups:showLog'), onChoose: () => void navigate(paths.task(cluster, failedTask)) })
+  const [verb, ...others] = choices
   if (isAdmin && row.actions.length > 0 && resourceCatalog[kind].hasVersions)
     others.push({
       label: t('resources:versions'),

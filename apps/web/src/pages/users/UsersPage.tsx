@@ -4,7 +4,7 @@ import { InlineRun, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfCluster } from '../../routes/index.ts'
 import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Button, Disclosure, Loading, PageTabs, WithRunStrings } from '../../ui/index.ts'
+import { Button, FoldedSection, Loading, PageTabs, WithRunStrings } from '../../ui/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
 import { AccessQuestion } from './AccessQuestion.tsx'
 
@@ -37,10 +37,10 @@ function Page() {
       {editor.open && (
         <InlineRun title={share} runbook="guest-share" label={t('actions:share')} onClose={editor.close} />
       )}
-      <div className="pt-3">
-        <Disclosure summary={t('users:why')}>
+      <div className="*:border-t-0">
+        <FoldedSection label={t('users:why')}>
           <AccessQuestion />
-        </Disclosure>
+        </FoldedSection>
       </div>
       <ResourceLists page="cluster/users" />
       <p className="border-t border-line pt-4 text-sm text-ink-3">

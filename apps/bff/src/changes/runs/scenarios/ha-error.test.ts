@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openWorld, type RunWorld } from '../testing/world.ts'
+import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -14,4 +14,14 @@ test('a guest that HA cannot start again is reported as soon as HA gives up', as
   expect(run).toMatchObject({ state: 'needs-attention', problem: { key: 'ha-error.again' } })
   // HA needs some seconds for each of the two states.
   expect(clock.now() - began).toBeLessThan(120_000)
+})
+
+test('the HA list says why the start failed, and offers its log and the repair', async () => {
+  const list = await world.root.call('listEntries', { params: { cluster, kind: 'ha' }, query: {} })
+  expect(list).toMatchObject({
+    headline: { key: 'ha.head-error' },
+    lead: { key: 'ha.failed-because' },
+    action: { runbook: 'ha-clear-error', input: { vmid: 118, wanted: 'started' } },
+  })
+  expect(list.rows.find(({ guests }) => guests.includes(118))?.failedTask).toMatch(/:(qm|vz)start:118:/)
 })
