@@ -1,5 +1,6 @@
-import type { ResourceRow, TranslatableMessage } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { ListContext } from '../resource/define-resource.ts'
+import { oncePerList } from '../resource/rows.ts'
 import { say } from '../say.ts'
 import { describeHolder } from './model/describe.ts'
 import { readAccess, seesAllAccess } from './model/read.ts'
@@ -10,27 +11,9 @@ export const usersTab = {
   isPaged: true,
 } as const
 
-/** Shares one reading among all rows of a list. */
-export function oncePerList<Result>(read: (context: ListContext) => Promise<Result>): typeof read {
-  const results = new WeakMap<ListContext, Promise<Result>>()
-  return (context) => {
-    const result = results.get(context) ?? read(context)
-    results.set(context, result)
-    return result
-  }
-}
-
 export const accessOf = oncePerList(readAccess)
 
 export const meaningOf = async (holder: string, context: ListContext): Promise<TranslatableMessage[]> =>
   seesAllAccess(context)
     ? describeHolder(await accessOf(context), holder, { guests: context.guests, now: context.now() })
     : [say('access.hidden')]
-
-type State = NonNullable<ResourceRow['state']>
-export const rowState = (mark: State['mark'], says: TranslatableMessage): State => ({
-  mark,
-  says,
-  succeededAt: null,
-  error: null,
-})

@@ -11,13 +11,14 @@ import {
   listChecks,
   readEntry,
   rowAction,
+  rowState,
   say,
   toEdits,
 } from '../resource/index.ts'
 import { existingUser, expiry, note, tokenNamePattern, tokenPattern } from './fields.ts'
 import { stopCheck } from './guard/lock-out.ts'
 import { reviewerFor } from './guard/review.ts'
-import { accessOf, meaningOf, rowState, usersTab } from './list-context.ts'
+import { accessOf, meaningOf, usersTab } from './list-context.ts'
 import { disabledExpiry, isOwnHolder, userOf } from './model/config.ts'
 import { describeExpiry } from './model/describe.ts'
 import { validUntil } from './model/evaluate.ts'
@@ -42,6 +43,7 @@ export const tokenResource = defineResource({
   read: async (id, pve) => ({ actor: pve.user, user: await readEntry(userList, userOf(id), pve) }),
   permissions: ({ id }, { actor, user }) => (actor === userOf(id) ? [] : [modifyPermission(user)]),
   noEffects: 'changes only who has access',
+  // Tokens get no versions, because a removed one cannot be put back with its secret.
   versionedAs: 'user',
   reviewer: reviewerFor('api-token'),
   list: {

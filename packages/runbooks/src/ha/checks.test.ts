@@ -57,6 +57,7 @@ testCalls('ha-remove', removing, [
 test.each([
   ['ha-remove', 'remove', 'ha.undo-power', removing, { guest: stopped }],
   ['ha-create', 'create', 'ha.new-rules', adding, newRule],
+  ['guest-ha', 'ha', 'ha.new-rules', { ...adding, input: { vmid: 101, managed: true } }, newRule],
 ] as const)('the undo of %s stops at step %s with %s', async (id, step, key, situation, change) => {
   const { undo } = await plannedStep(id, step, situation)
   assert(typeof undo === 'object' && 'act' in undo)

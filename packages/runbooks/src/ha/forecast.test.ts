@@ -17,6 +17,9 @@ const mapped = (...map: string[]): Situation => ({
   config: { usb0: 'mapping=stick' },
   'GET /cluster/mapping/usb': map.length > 0 ? [{ id: 'stick', map }] : [],
 })
+const dead = (type: string, node: string): Situation => ({
+  'GET /cluster/ha/status/current': [{ type, node, status: `${node} (old timestamp - dead?)` }],
+})
 const big = { node: 'alder', memory: 10 * gib }
 
 test.each<[string, Situation, string]>([
@@ -63,6 +66,14 @@ test.each<[string, Situation, string]>([
   ['its own node is already off', { alder: { online: false } }, 'restarts beech cedar'],
   ['HA is disarmed', disarmed, 'stays-off disarmed'],
   ['it is in the error state', { guest: { ha: { managed: true, state: 'error' } } }, 'stays-off'],
+  ['it is frozen', { guest: { ha: { managed: true, state: 'freeze' } } }, 'stays-off frozen'],
+  ['the manager is dead', dead('master', 'beech'), 'uncertain beech cedar no-manager'],
+  [
+    'the manager has failed with its node',
+    { ...dead('master', 'alder'), alder: { online: false } },
+    'restarts beech cedar',
+  ],
+  ['HA is dead on a node', dead('lrm', 'cedar'), 'uncertain beech cedar no-manager'],
   ['HA ignores it', { 'GET /cluster/ha/resources': [{ sid: 'vm:101', state: 'ignored' }] }, 'inactive'],
   ['it prefers its own node', withRules(onNodes('alder')), 'restarts beech cedar'],
   ['it is limited to its own node', withRules(onNodes('alder', { strict: 1 })), 'stays-off limited'],

@@ -29,6 +29,8 @@ export function forecastFailover(ha: HaCluster, sid: string): Forecast {
   if (ha.nodes.length === 1) return staysOff(say('failover.one-node'))
   if (guest.state === 'error') return staysOff()
   if (ha.isDisarmed) return staysOff(say('failover.disarmed'))
+  // Only its own node ends a freeze (pve-ha-manager: src/PVE/HA/Manager.pm, manage).
+  if (guest.state === 'freeze') return staysOff(say('failover.frozen', { node: guest.node }))
   if (isQuorate === false) return staysOff(say('failover.no-quorum', { node: guest.node }))
   const forecast = forecastPlacement(ha, guest)
   return isQuorate || forecast.outcome === 'stays-off'

@@ -13,7 +13,7 @@ import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { sidOf, type HaCluster } from './cluster.ts'
 import { readHaForPlan } from './read.ts'
-import { removalChecks, removalSteps } from './removal.ts'
+import { removalChecks, removalSteps, whyInRules } from './removal.ts'
 import { compareResource, haResource, resourceChecks } from './resource.ts'
 
 const Input = z.object({
@@ -77,7 +77,12 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
       guard: async (pve) =>
         !managed || (await pve.guest.find(guest.vmid))?.status === guest.status ? null : say('config.changed'),
       verify: is(managed),
-      undo: { says: say('put-back.undo', { id: sid }), act: () => writeAct(sid, from), verify: is(from !== null) },
+      undo: {
+        says: say('put-back.undo', { id: sid }),
+        act: () => writeAct(sid, from),
+        verify: is(from !== null),
+        guard: async (pve) => (from ? null : whyInRules(pve, sid)),
+      },
     }
     return managed || !readings.ha ? [step] : removalSteps(readings.ha, sid, step)
   },

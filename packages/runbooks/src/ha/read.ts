@@ -4,8 +4,9 @@ import { isHaDisarmed } from '@steward/verdicts'
 import type { PveReader } from '../pve-reader.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
 import type { FailoverFacts } from '../reader/failover.ts'
-import type { ListContext } from '../resource/define-resource.ts'
-import { sidOf, splitList, type HaCluster, type HaGuest, type SettingsById } from './cluster.ts'
+import { oncePerList } from '../resource/rows.ts'
+import { say } from '../say.ts'
+import { sidOf, splitList, type HaCluster, type HaGuest, type Obstacle, type SettingsById } from './cluster.ts'
 import { mappingsIn, obstaclesOn, type SharedObjects } from './obstacles.ts'
 
 type Reader = Pick<PveReader, 'get'>
@@ -84,12 +85,26 @@ async function readHaCluster(pve: Reader, facts: FailoverFacts, more: readonly s
   ])
   const services = new Map(status.map((row) => [row.sid, row]))
   const nodes = facts.nodes.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  // Another node takes over from a master that is offline.
+  const dead = status.filter(
+    (row) => /old timestamp/.test(row.status ?? '') && nodes.some(({ name, online }) => online && name === row.node),
+  )
+  const deadManagersOf = (name: string): Obstacle[] =>
+    dead
+      .filter(({ type, node }) => type === 'master' || node === name)
+      .map(({ node = name }) => ({ level: 'doubt', says: say('failover.no-manager', { node }) }))
   const described = guests.map(({ config, ...polled }): [string, HaGuest] => {
     const sid = sidOf(polled)
     const { node = polled.node, state = null } = services.get(sid) ?? {}
     const obstacles = nodes
       .filter(({ name }) => name !== node)
-      .map((other) => [other.name, obstaclesOn(other, { ...polled, node, config }, shared)] as const)
+      .map(
+        (other) =>
+          [
+            other.name,
+            [...obstaclesOn(other, { ...polled, node, config }, shared), ...deadManagersOf(other.name)],
+          ] as const,
+      )
     return [
       sid,
       { ...polled, sid, node, state, obstacles: Object.fromEntries(obstacles.filter(([, found]) => found.length > 0)) },
@@ -141,13 +156,6 @@ export async function readUnmanaged(pve: Reader): Promise<string[]> {
     .slice(0, maxUnmanaged)
 }
 
-const readForList = new WeakMap<ListContext, Promise<HaCluster>>()
-
-/** Read once for all rows of a list. */
-export function readHaForList(context: ListContext): Promise<HaCluster> {
-  const read = async () =>
-    readHaCluster(context, context.failover(), context.scope === unmanagedScope ? await readUnmanaged(context) : [])
-  const reading = readForList.get(context) ?? read()
-  readForList.set(context, reading)
-  return reading
-}
+export const readHaForList = oncePerList(async (context) =>
+  readHaCluster(context, context.failover(), context.scope === unmanagedScope ? await readUnmanaged(context) : []),
+)

@@ -1,21 +1,12 @@
-import type { ResourceAction, ResourceRow, TranslatableMessage } from '@steward/contracts'
+import type { ResourceAction, TranslatableMessage } from '@steward/contracts'
 import type { Headline, ListContext } from '../resource/define-resource.ts'
-import { editAction, rowAction, say, type ListView } from '../resource/index.ts'
+import { editAction, rowAction, rowState, say, type ListView } from '../resource/index.ts'
 import { namesOf, requestOf, vmidOfSid, withEntry, type HaCluster, type HaGuest } from './cluster.ts'
 import { eitherOf, forecastFailover } from './forecast.ts'
 import { readLastFailure } from './last-failure.ts'
 import { readHaForList } from './read.ts'
 
-type RowState = NonNullable<ResourceRow['state']>
-
 export const haPage = { page: 'cluster/ha', audit: { path: '/', privilege: 'Sys.Audit' } } as const
-
-export const rowState = (mark: RowState['mark'], says: TranslatableMessage, error: string | null = null): RowState => ({
-  mark,
-  says,
-  error,
-  succeededAt: null,
-})
 
 /** pve-ha-manager: src/PVE/HA/Tools.pm, get_verbose_service_state */
 const states = [

@@ -1,10 +1,10 @@
 import type { ResourceRow, TranslatableMessage } from '@steward/contracts'
-import { editAction, rowAction, say, type ListView } from '../resource/index.ts'
+import { editAction, rowAction, rowState, say, type ListView } from '../resource/index.ts'
 import { namesOf, type HaCluster } from './cluster.ts'
 import { eitherOf } from './forecast.ts'
 import { activeGuestsOf, firstChoiceOf, parseGroup, resolveRule, type Rule } from './placement.ts'
 import { readGroups, readHaForList } from './read.ts'
-import { haPage, rowState } from './resource-list.ts'
+import { haPage } from './resource-list.ts'
 
 function meaningOf(ha: HaCluster, rule: Rule): TranslatableMessage[] {
   const { keep, sids, isStrict, priorities } = rule

@@ -1,4 +1,4 @@
-import type { ResourceAction, ResourceRows, ResourceRow } from '@steward/contracts'
+import type { ResourceAction, ResourceRows, ResourceRow, TranslatableMessage } from '@steward/contracts'
 import { compareNames } from '../form/suggest.ts'
 import { say, type RunMessageKey } from '../say.ts'
 import type { JsonObject, ListContext, ListView, Resource } from './define-resource.ts'
@@ -19,6 +19,25 @@ export const editAction = (
 ): ResourceAction => ({
   ...rowAction(title, runbook, input),
   opensForm: true,
+})
+
+/** Shares one reading among all rows of a list. */
+export function oncePerList<Result>(read: (context: ListContext) => Promise<Result>): typeof read {
+  const results = new WeakMap<ListContext, Promise<Result>>()
+  return (context) => {
+    const result = results.get(context) ?? read(context)
+    results.set(context, result)
+    return result
+  }
+}
+
+type RowState = NonNullable<ResourceRow['state']>
+
+export const rowState = (mark: RowState['mark'], says: TranslatableMessage, error: string | null = null): RowState => ({
+  mark,
+  says,
+  error,
+  succeededAt: null,
 })
 
 const jobMarks = {
@@ -49,7 +68,7 @@ export function jobActions(kind: string, id: string, state: JobState): ResourceA
 }
 
 const unreadRow = (): Pick<ResourceRow, 'state'> => ({
-  state: { mark: 'unknown', says: say('resource.state-unread'), succeededAt: null, error: null },
+  state: rowState('unknown', say('resource.state-unread')),
 })
 
 export const absentList = ({ purpose }: ListView): ResourceRows => ({

@@ -21,6 +21,8 @@ export const ha = {
   'failover.needs-rule': 'Limit it to {{nodes}} with a rule or group, or HA may choose a node where it cannot start',
   'failover.one-node': 'There is no other node',
   'failover.disarmed': 'HA is disarmed',
+  'failover.frozen': 'HA is paused for it until the HA service of {{node}} is active again',
+  'failover.no-manager': 'The HA service of {{node}} has stopped reporting',
   'failover.no-quorum': 'Without {{node}}, the cluster has no quorum',
   'failover.limited': '{{id}} allows only {{nodes}}',
   'failover.apart': '{{id}} keeps it apart from {{name}} on {{node}}',

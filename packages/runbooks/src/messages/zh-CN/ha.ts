@@ -24,6 +24,8 @@ export const ha = translationOf<typeof english>()({
   'failover.needs-rule': '请用规则或群组将其限制在 {{nodes}}，否则 HA 可能选择无法启动它的节点',
   'failover.one-node': '没有其他节点',
   'failover.disarmed': 'HA 已停用',
+  'failover.frozen': '在 {{node}} 的 HA 服务恢复之前，HA 对它保持暂停',
+  'failover.no-manager': '{{node}} 的 HA 服务已停止报告状态',
   'failover.no-quorum': '缺少 {{node}} 时集群无仲裁',
   'failover.limited': '{{id}} 只允许 {{nodes}}',
   'failover.apart': '{{id}} 要求它与 {{node}} 上的 {{name}} 分开',
