@@ -47,6 +47,12 @@ testChecks('firewall-rule-edit', given({ id: idOf(ssh), comment: 'Admins' }), [
 testChecks('firewall-alias-create', given({ name: 'tv', cidr: '192.0.2.8' }), [
   ['the name exists in another case', { input: { name: 'PC' } }, 'firewall.name-taken'],
 ])
+testWarnings('firewall-alias-create', given({ name: 'tv', cidr: '10.0.0.0/8' }), [
+  ['a host stands for its network', { input: { cidr: '10.1.2.3/8' } }, 'firewall.whole-network'],
+])
+testWarnings('firewall-ipset-create', given({ name: 'tvs', addresses: '10.0.0.0/8' }), [
+  ['a host stands for its network', { input: { addresses: '10.1.2.3/8 # TV' } }, 'firewall.whole-network'],
+])
 testChecks('firewall-alias-edit', given({ name: 'pc', cidr: 'fd00::7' }), [
   ['a rule combines it with IPv4', guestRule('IN ACCEPT -source pc -proto icmp'), 'firewall.mixed-families'],
 ])
@@ -79,6 +85,11 @@ testChecks('firewall-card', given({ vmid: 101, nic: 'net0', enable: false }), [
 ])
 testChecks('firewall-put-back', given({ lines: { rules: ssh } }), [
   ['a line is no rule', { input: { lines: { rules: 'IN ACCEPT -moveto 3' } } }, 'firewall.bad-lines'],
+  ['a port has no protocol', { input: { lines: { rules: 'IN ACCEPT -dport 80' } } }, 'firewall.needs-protocol'],
+  ['a policy does not exist', { input: { lines: { policy_forward: 'x' } } }, 'firewall.bad-lines'],
+  ['a macro has a slash', { input: { lines: { rules: 'IN HTTP/3(ACCEPT)' } } }, null],
+  ['an ICMP type is rare', { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type source-quench' } } }, null],
+  ['an ICMP type is a number', { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type 13' } } }, null],
   ['the API lacks the option', { input: { scope: 'guest/101', lines: { ips: '1' } } }, 'firewall.no-such-option'],
 ])
 

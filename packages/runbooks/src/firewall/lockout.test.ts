@@ -1,5 +1,5 @@
 import type { RunbookId } from '@steward/contracts'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { pveshAct } from '../acts.ts'
 import { withSafetyChecks } from '../engine/safety-guards.ts'
 import { say } from '../say.ts'
@@ -7,6 +7,7 @@ import { expectReason } from '../testing/assertions.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { testCalls, testVerify } from '../testing/step-tables.ts'
 import { planIn, testChecks, testGuard, testUndoGuard } from '../testing/tables.ts'
+import { answerFirewallQuestion } from './question.ts'
 import { accessFrom, firewallOf, idOf, protectedCluster } from './testing/situation.ts'
 
 const dc = (settings: Record<string, string>) => firewallOf('datacenter', settings)
@@ -150,6 +151,34 @@ test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
   expect(concerns.map(({ id, level }) => (level === 'block' ? id.slice(9) : `(${id.slice(9)})`)).join(' ')).toBe(
     expected,
   )
+})
+
+describe('a guest without a known address', () => {
+  const { nodes, guests } = Object(protectedCluster['firewall.hosts'])
+  const unlocated = combine(protectedCluster, {
+    'firewall.hosts': { nodes, guests: [{ ...guests[0], addresses: [], webPage: null }] },
+    'firewall.polled': { options: [{ enable: '1' }] },
+  })
+  const nfs = 'IN ACCEPT -proto tcp -dport 2049'
+  const serving = firewallOf('guest', { rules: nfs })
+
+  test.each<[string, RunbookId, Record<string, unknown>, Situation, string]>([
+    ['its rule is removed', 'firewall-rule-remove', { scope: 'guest/101', id: idOf(nfs) }, serving, 'cuts-if'],
+    ['the firewall is enabled', 'firewall-switch', { enable: true }, off, 'cuts-if'],
+    ['it allows NFS', 'firewall-switch', { enable: true }, { ...off, ...serving }, 'passes'],
+  ])('may be the server of a storage when %s', async (_, runbook, input, situation, key) => {
+    const { checks } = (await planIn(runbook, combine(unlocated, situation, { input }))).plan
+    expect(checks.filter(({ id }) => id === 'firewall-storage').map(({ says }) => says.key)).toEqual([
+      `firewall.${key}`,
+    ])
+  })
+
+  test('makes the answer unknown for an address in the nodes’ network', async () => {
+    const ask = (to: string) =>
+      answerFirewallQuestion(readerFor(unlocated), { from: 'browser', to, protocol: 'tcp', port: 22 })
+    expect(await ask('192.0.2.101')).toMatchObject({ answer: 'unknown' })
+    expect(await ask('198.51.100.7')).toMatchObject({ answer: 'yes' })
+  })
 })
 
 test('SSH is not said to get through while it is closed for the user', async () => {

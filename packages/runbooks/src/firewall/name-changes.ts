@@ -23,7 +23,7 @@ import {
   firewallGroupResource,
   firewallIpSetResource,
 } from './name-resources.ts'
-import { asList, commentField, inLowerCase, parsedText } from './rule-input.ts'
+import { asList, commentField, inLowerCase, parsedText, withHostBits } from './rule-input.ts'
 import { applyWrite } from './writes.ts'
 
 /** One entry per line, or several without comments, separated by commas or spaces. */
@@ -60,9 +60,12 @@ function changeNamed(
   const from = entriesOf(before, section).find((entry) => entry.name?.toLowerCase() === name.toLowerCase()) ?? null
   if (verb === 'create' && from) return { checks: [block('name', say('firewall.name-taken', { name }))] }
   if (verb !== 'create' && !from) return { checks: [block('name', say('firewall.no-such-name', { name }))] }
-  const to = verb === 'remove' ? null : withEdits(from ?? { name }, { cidr, comment })
+  const to = verb === 'remove' ? null : withEdits(from ?? { name }, { cidr: cidr && canonicalNetwork(cidr), comment })
   const config = applyWrite(before, { section, from, to })
   const checks = describeSpecialName(section, name, scope).map((says) => warn('special', says))
+  const typed = [cidr, ...linesOf(addresses ?? '').map((line) => parseAddressLine(line)?.cidr)]
+  const widened = typed.map((address) => withHostBits(address ?? '')).find(Boolean)
+  if (widened) checks.push(warn('network', say('firewall.whole-network', widened)))
   if (addresses === undefined) return { config, checks }
   const former = entriesOf(before, `ipset/${name}`)
   // The form replaces all addresses, which would remove one that was added after it was opened.
@@ -118,11 +121,9 @@ export const {
   edit: firewallAliasEdit,
   remove: firewallAliasRemove,
 } = defineNamed('alias', firewallAliasResource, {
-  cidr: parsedText(
-    (value) => canonicalNetwork(asList(value)) ?? value,
-    (value) => (canonicalNetwork(value) ? null : say('firewall.network-rule')),
-    { label: 'firewall.network' },
-  ),
+  cidr: parsedText(asList, (value) => (canonicalNetwork(value) ? null : say('firewall.network-rule')), {
+    label: 'firewall.network',
+  }),
   comment: commentField(),
 })
 

@@ -81,6 +81,13 @@ const fields = {
   }).optional(),
 }
 
+/** Whether a stored value fits its option's field. Options without a field are left to PVE. */
+export function isValidOption(key: string, value: string): boolean {
+  const field: z.ZodType | undefined = Object.entries(fields).find(([name]) => name === key)?.[1]
+  const readings = [value, Number(value), /^[01]$/.test(value) ? value === '1' : null]
+  return !field || readings.some((reading) => field.safeParse(reading).success)
+}
+
 export const firewallOptions = defineFirewallChange({
   id: 'firewall-options',
   input: z.object({

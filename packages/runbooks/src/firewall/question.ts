@@ -23,6 +23,7 @@ import { say } from '../say.ts'
 import { findFirewallTarget } from '../shared/firewall/read-config.ts'
 import { readScopes } from '../shared/firewall/read-model.ts'
 import { clientEndpoints } from '../shared/firewall/required-connections.ts'
+import { findUnlocatedGuests, mayBeGuest } from '../shared/firewall/unlocated-guests.ts'
 import { describeScopeIn, describeVerdict, sayWith } from '../shared/firewall/wording.ts'
 import { ruleSectionOf } from './rule-resource.ts'
 
@@ -118,15 +119,24 @@ export async function answerFirewallQuestion(
     question.protocol === 'ping'
       ? { from, to, protocol: 'icmp', port: icmpTypes.echo[familyOfConnection({ from, to })] }
       : { from, to, protocol: question.protocol, port: question.port ?? 0 }
-  const model = await readScopes(pve, { ...hosts, configs: {} }, [from.scope, to.scope])
+  const unlocated =
+    !clients[question.to] && mayBeGuest(hosts, to) ? await findUnlocatedGuests(pve, hosts, 'datacenter') : []
+  const model = await readScopes(pve, { ...hosts, configs: {} }, [from.scope, to.scope, ...unlocated])
   const verdict = evaluateConnection(model, connection)
   const { by, direction } = verdict
   const isAssumed = !model.configs['datacenter'] && !['unread', 'card-switch'].includes(by.kind)
   const why = describeVerdict(model, verdict)
   const proposal = proposeRule(model, connection, verdict)
+  const closed = unlocated.find(
+    (scope) =>
+      verdict.answer === 'yes' && evaluateConnection(model, { ...connection, to: { ...to, scope } }).answer !== 'yes',
+  )
+  const headline = closed
+    ? sayWith('firewall.answer-unlocated', { guest: describeScopeIn(model, closed), address: to.address ?? '' })
+    : sayWith(`firewall.answer-${verdict.answer}`, { why })
   return {
-    answer: isAssumed ? 'unknown' : verdict.answer,
-    headline: isAssumed ? say('firewall.answer-assumed') : sayWith(`firewall.answer-${verdict.answer}`, { why }),
+    answer: isAssumed || closed ? 'unknown' : verdict.answer,
+    headline: isAssumed ? say('firewall.answer-assumed') : headline,
     details: [
       ...(isAssumed ? [sayWith('firewall.if-enabled', { why })] : []),
       ...describeDetails(model, connection, verdict),

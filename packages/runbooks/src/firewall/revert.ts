@@ -1,10 +1,20 @@
-import { fromVersionSettings, parseScope, toVersionSettings } from '@steward/verdicts/firewall'
+import type { TranslatableMessage } from '@steward/contracts'
+import {
+  entriesOf,
+  formatRule,
+  fromVersionSettings,
+  parseScope,
+  toVersionSettings,
+  type FirewallConfig,
+} from '@steward/verdicts/firewall'
 import * as z from 'zod'
 import { block } from '../define-runbook.ts'
 import { withEdits } from '../resource/entries.ts'
 import { say } from '../say.ts'
 import { changedAgainChecks, revertInputShape } from '../shared/revert-input.ts'
 import { defineFirewallChange, scopeField } from './define-change.ts'
+import { isValidOption } from './options.ts'
+import { ruleConflicts } from './rule-input.ts'
 
 /** What PVE's API cannot write at each level, although its files may have it. */
 const unwritable = {
@@ -12,6 +22,24 @@ const unwritable = {
   node: /^(delete|digest|node|protection_limit)$|\./,
   guest: /^(delete|digest|node|vmid|ips|ips_queues|layer2_protocols)$|^group\./,
   group: /^/,
+}
+
+/** Why PVE would refuse one of the rules to add. It would do so only after others have been removed. */
+function findRefusedRule(
+  scope: string,
+  before: FirewallConfig,
+  after: FirewallConfig,
+): TranslatableMessage | undefined {
+  return Object.keys(after)
+    .filter((section) => /^rules$|^groups\//.test(section))
+    .flatMap((section) => {
+      const present = new Set(entriesOf(before, section).map(formatRule))
+      const own = section === 'rules' ? scope : section.replace('groups/', 'group/')
+      return entriesOf(after, section)
+        .filter((rule) => !present.has(formatRule(rule)))
+        .flatMap((rule) => Object.values(ruleConflicts(rule, own)))
+    })
+    .find((says) => says !== false)
 }
 
 export const firewallRevert = defineFirewallChange({
@@ -26,8 +54,11 @@ export const firewallRevert = defineFirewallChange({
     const key = Object.keys(input.lines).find((name) => unwritable[parseScope(input.scope).level].test(name))
     if (key !== undefined) return { checks: [block('option', say('firewall.no-such-option', { key }))] }
     const config = fromVersionSettings(withEdits(now, input.lines))
-    if (!config || !/^[01]$/.test(input.lines['enable'] ?? '0'))
+    const isValid = Object.entries(input.lines).every(([name, value]) => value === null || isValidOption(name, value))
+    if (!config || !isValid || !/^[01]$/.test(input.lines['enable'] ?? '0'))
       return { checks: [block('lines', say('firewall.bad-lines'))] }
+    const refused = findRefusedRule(input.scope, before, config)
+    if (refused) return { checks: [block('rule', refused)] }
     return { config, checks: changedAgainChecks(input, now) }
   },
 })

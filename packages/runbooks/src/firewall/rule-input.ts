@@ -16,6 +16,7 @@ import type { FieldOptions, FormContext } from '../form/field-types.ts'
 import { choice, entry, fieldRegistry, toggle } from '../form/fields.ts'
 import { comment } from '../resource/index.ts'
 import { say, type RunMessageKey } from '../say.ts'
+import { icmpTypePatterns } from './icmp-types.ts'
 
 type Parsed = FieldOptions & { label: RunMessageKey; lines?: number; max?: number }
 
@@ -45,18 +46,20 @@ export const asList = (text: string): string =>
     .join()
 export const inLowerCase = (text: string): string => toAscii(text).trim().toLowerCase()
 
+/** Both readings of a text such as 10.1.2.3/8; null if it has only one. */
+export function withHostBits(text: string): { address: string; network: string } | null {
+  const [address, network] = [withoutPrefix(text), canonicalNetwork(text)]
+  return network && !rangeContains(address, withoutPrefix(network)) ? { address, network } : null
+}
+
 function addressProblem(text: string): TranslatableMessage | null {
   if (parseReference(text)) return text.length > 64 ? say('firewall.address-rule') : null
   const items = text.split(',')
   const isValid = items.every((item) => parseAddressRange(item) && familyOf(item) === familyOf(text))
   if (!isValid || (items.length > 1 && text.includes('-'))) return say('firewall.address-rule')
   // PVE refuses these, and either reading could be the intended one.
-  const unclear = items.find(
-    (item) => item.includes('/') && !rangeContains(withoutPrefix(item), withoutPrefix(canonicalNetwork(item) ?? '')),
-  )
-  return unclear === undefined
-    ? null
-    : say('firewall.host-bits', { address: withoutPrefix(unclear), network: canonicalNetwork(unclear) ?? '' })
+  const unclear = items.map(withHostBits).find(Boolean)
+  return unclear ? say('firewall.host-bits', unclear) : null
 }
 
 /** iptables takes 15 numbers in one rule. PVE saves port 0 as "any port". */
@@ -71,11 +74,6 @@ function portProblem(text: string): TranslatableMessage | null {
 }
 
 const withPorts = /^(tcp|udp|udplite|dccp|sctp)$/
-const icmpTypes = {
-  icmp: /^(any|echo-(request|reply)|(destination|network|host|protocol|port)-unreachable|fragmentation-needed|redirect|router-(advertisement|solicitation)|time-exceeded|parameter-problem|timestamp-(request|reply))$/,
-  icmpv6:
-    /^(echo-(request|reply)|(destination|address|port)-unreachable|packet-too-big|redirect|(router|neighbou?r)-(advertisement|solicitation)|time-exceeded|parameter-problem)$/,
-}
 
 /** The fields that do not fit the others, or the scope. */
 export function ruleConflicts(rule: FirewallEntry, scope: string): Record<string, TranslatableMessage | false> {
@@ -88,7 +86,9 @@ export function ruleConflicts(rule: FirewallEntry, scope: string): Record<string
     Object.entries(service).some(([key, value]) => rule[key] && rule[key] !== value),
   )
   // Older versions of PVE kept the ICMP type in `dport`.
-  const needsPorts = Boolean(sport) || (Boolean(dport) && !(isIcmp && icmpTypes[proto].test(dport ?? '')))
+  const needsPorts =
+    Boolean(sport) ||
+    (Boolean(dport) && !(isIcmp && /\D/.test(dport ?? '') && icmpTypePatterns[proto].test(dport ?? '')))
   return {
     type:
       ((type === 'forward' && level === 'guest') || (type === 'group' && level === 'group')) &&
@@ -97,7 +97,9 @@ export function ruleConflicts(rule: FirewallEntry, scope: string): Record<string
     macro: contradictsMacro && say('firewall.macro-conflict'),
     proto: needsPorts && !withPorts.test(proto) && say('firewall.needs-protocol'),
     'icmp-type':
-      Boolean(icmpType) && !(isIcmp && !dport && icmpTypes[proto].test(icmpType ?? '')) && say('firewall.icmp-rule'),
+      Boolean(icmpType) &&
+      !(isIcmp && !dport && icmpTypePatterns[proto].test(icmpType ?? '')) &&
+      say('firewall.icmp-rule'),
     iface:
       Boolean(iface) &&
       (level === 'group' || type === 'forward' || (level === 'guest' && !/^net\d+$/.test(iface ?? ''))) &&
@@ -177,7 +179,7 @@ export const ruleFields = {
   dest: parsedText(asList, addressProblem, common('dest')).optional(),
   comment: commentField(),
   sport: parsedText(asPorts, portProblem, { ...common('sport'), advanced: true }).optional(),
-  'icmp-type': parsedText(inLowerCase, matching(/^[a-z-]+$/, 'firewall.icmp-rule'), {
+  'icmp-type': parsedText(inLowerCase, matching(/^([a-z-]+|\d{1,3})$/, 'firewall.icmp-rule'), {
     ...common('icmp-type'),
     advanced: true,
   }).optional(),

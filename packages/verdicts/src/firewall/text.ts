@@ -25,7 +25,7 @@ export function formatRule(rule: FirewallEntry): string {
 export function parseRule(line: string): FirewallEntry | null {
   const [text, comment] = splitComment(line)
   const [, off, type, name, action, rest = ''] =
-    /^(\|?)(IN|OUT|FORWARD|GROUP) ([\w-]+)(?:\((\w+)\))?((?: -\S+ \S+)*)$/.exec(text) ?? []
+    /^(\|?)(IN|OUT|FORWARD|GROUP) ([\w/-]+)(?:\((\w+)\))?((?: -\S+ \S+)*)$/.exec(text) ?? []
   const options = [...rest.matchAll(/ -(\S+) (\S+)/g)].map(
     ([, key = '', value = '']) => [key === 'i' ? 'iface' : key, value] as const,
   )

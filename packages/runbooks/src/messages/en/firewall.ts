@@ -2,6 +2,7 @@ export const firewall = {
   'firewall.cuts': '{{what}} would be cut ({{port}} from {{sender}}): {{why}}',
   'firewall.may-cut': '{{what}} might be cut ({{port}} from {{sender}}): {{why}}. Allow it with an earlier rule first.',
   'firewall.unchecked': '{{what}} could not be checked ({{port}} from {{sender}}): {{why}}',
+  'firewall.cuts-if': '{{what}} would be cut if {{address}} belongs to {{guest}}, whose address is not known',
   'firewall.cuts-later': '{{what}} would be cut once the firewall is on ({{port}} from {{sender}}): {{why}}',
   'firewall.needs-audit': 'This could cut corosync. Checking that needs Sys.Audit on / and on all nodes.',
   'firewall.passes': '{{what}} still gets through',
@@ -18,7 +19,7 @@ export const firewall = {
   'firewall.no-scope': 'Firewall of {{scope}} not found',
   'firewall.in-trial': 'The firewall is in its 60-second trial. Confirm it, or wait for its end.',
   'firewall.too-many': 'This takes more than {{max}} calls. Make the change in smaller parts.',
-  'firewall.bad-lines': 'This version has a line that is no valid firewall setting',
+  'firewall.bad-lines': 'This version has a line that is not a valid firewall setting',
   'firewall.no-such-option': 'PVE’s API cannot set {{key}} for this firewall',
   'firewall.no-such-name': 'No alias, IP set or security group is named {{name}} here',
   'firewall.name-taken': 'The name {{name}} is taken',
@@ -91,6 +92,8 @@ export const firewall = {
   'firewall.answer-no': 'No: {{why}}',
   'firewall.answer-unknown': 'Not known: {{why}}',
   'firewall.answer-assumed': 'Not known: the firewall of the datacenter could not be read',
+  'firewall.answer-unlocated':
+    'Not known: {{address}} may belong to {{guest}}, which has a firewall but no known address',
   'firewall.if-enabled': 'If that is on, {{why}}',
   'firewall.in-ipset': '{{address}} is in the IP set “{{name}}”',
   'firewall.in-aliases': '{{address}} belongs to the alias “{{name}}”',
@@ -197,6 +200,7 @@ export const firewall = {
   'firewall.dest-help': 'Addresses, a network, an alias or +ipset. Empty: anywhere.',
   'firewall.address-rule':
     'Enter addresses or networks of one IP version, one range, one alias, or one IP set with + before its name',
+  'firewall.whole-network': 'This stands for the whole network {{network}}. For one host, enter {{address}}.',
   'firewall.host-bits': 'Enter {{address}} for this host, or {{network}} for its network',
   'firewall.icmp-type': 'ICMP type',
   'firewall.icmp-type-help': 'Such as echo-request',
@@ -226,7 +230,8 @@ export const firewall = {
   'firewall.set-addresses': 'Addresses',
   'firewall.set-addresses-help':
     'One address, network or alias per line. “!” before it makes an exception, and “#” starts a comment.',
-  'firewall.set-line-rule': '“{{line}}” is no address, network or alias. Ranges and /0 are not possible in an IP set.',
+  'firewall.set-line-rule':
+    '“{{line}}” is not an address, network or alias. Ranges and /0 are not possible in an IP set.',
   'firewall.digest': 'Digest',
   'firewall.digest-help':
     'From the list, to refuse the edit if the addresses have changed since. Empty: no such check.',

@@ -31,6 +31,7 @@ function outcomeOf(given: RequiredConnection, before: FirewallModel, states: rea
   // These two work right now. If the rules say otherwise, the address is translated on the way.
   if (
     former.answer === 'no' &&
+    !given.isAssumed &&
     given.from.address !== null &&
     (given.purpose === 'steward' || given.purpose === 'console')
   )
@@ -55,7 +56,7 @@ function worstOf(connections: readonly RequiredConnection[], before: FirewallMod
     byResult.get('cut') ?? byResult.get('doubtful') ?? byResult.get('unchecked') ?? byResult.get('fine') ?? []
   if (!worst[0]) return null
   const {
-    connection: { purpose, from, port, protocol },
+    connection: { purpose, from, to, port, protocol },
     verdict,
     result,
   } = worst[0]
@@ -69,6 +70,7 @@ function worstOf(connections: readonly RequiredConnection[], before: FirewallMod
   const sender = from.address ?? (from.scope === null ? phrase('unknown-address') : describeScopeIn(before, from.scope))
   return {
     result,
+    to,
     values: { what, sender, port: `${protocol.toUpperCase()} ${port}`, why: describeVerdict(before, verdict) },
   }
 }
@@ -89,7 +91,8 @@ function lockoutChecks(
   const isOff = ['datacenter', scope].some(
     (name) => before.configs[name] && !isSwitchOn(name, states.at(-1)?.configs[name] ?? null),
   )
-  return [...Map.groupBy(connections, ({ purpose }) => purpose)].flatMap(([purpose, own]) => {
+  return [...Map.groupBy(connections, ({ purpose }) => purpose)].flatMap(([purpose, all]) => {
+    const own = all.filter(({ isAssumed }) => !isAssumed)
     const id = `firewall-${purpose}`
     const isEssential = essential.has(purpose)
     // Between two steps, only what would keep the next one from being sent matters.
@@ -100,6 +103,15 @@ function lockoutChecks(
         : warn(id, sayWith('firewall.cuts', worst.values))
     if (worst?.result === 'doubtful' && isEssential) return block(id, sayWith('firewall.may-cut', worst.values))
     if (worst && worst.result !== 'fine') return warn(id, sayWith('firewall.unchecked', worst.values))
+    const assumed = worstOf(
+      all.filter(({ isAssumed }) => isAssumed),
+      before,
+      states.slice(-1),
+    )
+    if (assumed?.result === 'cut') {
+      const [guest, address] = [describeScopeIn(before, assumed.to.scope ?? scope), assumed.to.address ?? '']
+      return warn(id, sayWith('firewall.cuts-if', { what: assumed.values.what, guest, address }))
+    }
     if (!isOff) return worst ? ok(id, sayWith('firewall.passes', { what: worst.values.what })) : []
     const later = worstOf(
       own,

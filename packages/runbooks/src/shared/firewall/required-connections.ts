@@ -9,6 +9,7 @@ import {
 } from '@steward/verdicts/firewall'
 import type { ClientAccess, FirewallHosts, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
+import { findUnlocatedGuests, mayBeGuest } from './unlocated-guests.ts'
 
 export type Purpose =
   | 'corosync'
@@ -23,7 +24,12 @@ export type Purpose =
   | 'page'
 
 /** A connection that something depends on. `name` is that of its node, guest or storage. */
-export type RequiredConnection = Connection & { purpose: Purpose; name: string }
+export type RequiredConnection = Connection & {
+  purpose: Purpose
+  name: string
+  /** Its destination may be this guest, or another host. */
+  isAssumed?: true
+}
 
 const tcp = (purpose: Purpose, name: string, from: Endpoint, to: Endpoint, port: number): RequiredConnection => ({
   purpose,
@@ -239,6 +245,9 @@ export async function readRequiredConnections(
       ),
     )
   }
+  const unowned = all.filter(({ to }) => mayBeGuest(hosts, to))
+  for (const guest of await findUnlocatedGuests(pve, hosts, scope))
+    all.push(...unowned.map((other) => ({ ...other, to: { ...other.to, scope: guest }, isAssumed: true as const })))
   // A node's options also decide about its guests, and the datacenter's about everything.
   const isAffected = (end: Endpoint) =>
     end.scope !== null &&
