@@ -3,6 +3,7 @@ import type {
   InputOf,
   RunbookId,
   RunCheck,
+  RunState,
   RunLock,
   RunImpact,
   RunSubject,
@@ -135,7 +136,7 @@ type FollowUps<Input, Readings> = {
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
-  cleanUp?(input: Input, readings: Readings): (DeferredRunRequest & { at: number }) | null
+  cleanUp?(input: Input, readings: Readings, state?: RunState): (DeferredRunRequest & { at: number }) | null
   /** For a clean-up runbook: true if nothing is left to remove. */
   isNeedless?(input: Input, readings: Readings): boolean
 }

@@ -141,7 +141,53 @@ testChecks('guest-share', office({ vmid: 101, userid: sam, password, expire: now
 ])
 testChecks('guest-share', withOthers, [
   ['no schedule can end it', { input: { expire: now + 8 * day } }, 'share.too-long'],
+  [
+    'its end would leave more access',
+    withAcl('@family /vms PVEVMAdmin', `${mia} /vms/101 NoAccess`),
+    'share.ends-with-more',
+  ],
 ])
+testWarnings('guest-share', withOthers, [
+  [
+    'it replaces a lasting permission',
+    withAcl(`${mia} /storage PVEAuditor`, `${mia} /vms/101 PVEAuditor`),
+    'share.not-restored',
+  ],
+])
+testWarnings('guest-share', office({ vmid: 101, user: mia }), [
+  ['the account expires', withUsers({ [mia]: { expire: now + day } }), 'share.ends'],
+  ['it lifts a ban', withAcl(`${mia} /vms/101 NoAccess`), 'share.lifts-no-access'],
+])
+
+test('a share that has not succeeded does not end a permission that was there before', async () => {
+  const had = withAcl(`${mia} /storage PVEAuditor`, `${mia} /vms/101 StewardGuestUser`)
+  const { book, input, plan } = await planIn('guest-share', { ...withOthers, ...had })
+  expect(book.cleanUp?.(input, plan.readings, 'succeeded')).toMatchObject({ runbook: 'permission-remove' })
+  expect(book.cleanUp?.(input, plan.readings, 'cancelled')).toBeNull()
+})
+
+const hiddenPool = {
+  ...withAcl(`${mia} / PVEAuditor`, `${mia} /pool/family NoAccess`),
+  'access.dependents': [{ kind: 'reader' as const, id: 'reader', holder: mia, params: {} }],
+}
+test.each([
+  [
+    'an administrator is enabled again',
+    'user-edit',
+    { userid: mia, enable: true },
+    { ...withUsers({ [mia]: { enable: 0 } }), ...withAcl(`${mia} / Administrator`) },
+  ],
+  [
+    'the effect of Administrator is hidden',
+    'permission-create',
+    { holder: mia, path: '/', role: 'Administrator' },
+    { may: (_: string, privilege: string) => privilege !== 'Pool.Audit' },
+  ],
+  ['a pool hides a guest from Steward', 'guest-pool', { vmid: 101, pool: 'family' }, hiddenPool],
+  ['a pool hides its members from Steward', 'pool-members', { poolid: 'family', vms: [101] }, hiddenPool],
+] as const)('a name must be typed if %s', async (_, runbook, input, situation) => {
+  expect((await planIn(runbook, { ...office(input), ...situation })).plan.confirm).toBe(mia)
+})
 
 test('sharing replaces an earlier level, and an account for that guest alone expires', async () => {
   expect(await plannedCalls('guest-share', { ...withOthers, ...withAcl(`${mia} /vms/101 PVEVMAdmin`) })).toEqual([

@@ -54,6 +54,7 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
       readings.jobs.length > 0 && warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') })),
     ),
   compare: (_, { review }) => review?.comparison ?? [],
+  confirm: (_, { review }) => review?.confirm ?? null,
   steps: ({ vmid, pool: to = null }, { from, review }) => [moveStep({ member: vmid, from, to }, review)],
   impact: () => ({ ...noImpact, says: say('setting.pool-costs') }),
   // pve-manager: PVE/API2/Pool.pm, update_pool

@@ -86,6 +86,7 @@ export const poolMembers = defineRunbook<Input, Readings>({
     )
   },
   compare: (_, { review }) => review.comparison,
+  confirm: (_, { review }) => review.confirm,
   steps: (input, { present, moves, review }) =>
     moves.map((move) => {
       const what = typeof move.member === 'number' ? 'vms' : 'storage'

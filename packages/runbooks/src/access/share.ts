@@ -1,10 +1,10 @@
-import { scheduleLimits, type ComparisonRow } from '@steward/contracts'
+import { scheduleLimits, type ComparisonRow, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import type { FormContext } from '../form/field-types.ts'
 import { choice, entry, guest as guestField } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import { block, listChecks, ok, readEntry, say, warn, type PveReader } from '../resource/index.ts'
+import { block, listChecks, listNames, ok, readEntry, say, warn, type PveReader } from '../resource/index.ts'
 import { timeParameter } from '../say.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -15,6 +15,8 @@ import { abilitiesOn } from './model/abilities.ts'
 import {
   changeTo,
   isOwnHolder,
+  noAccess,
+  parsePermissionId,
   permissionId,
   privilegesOfRole,
   realmOf,
@@ -24,7 +26,7 @@ import {
   type AccessConfig,
 } from './model/config.ts'
 import { whyRefused } from './model/describe.ts'
-import { entriesOf, privilegesOf } from './model/evaluate.ts'
+import { entriesOf, privilegesOf, validUntil } from './model/evaluate.ts'
 import { seesAllAccess } from './model/read.ts'
 import { permissionResource } from './permission.ts'
 import { roleResource } from './role.ts'
@@ -100,6 +102,7 @@ export const guestShare = defineAccessRunbook<Input, Own>({
     const refusal = user && after.user.has(user) && whyRefused(after, user, pve.now())
     const { privs } = levels[level]
     const time = timeParameter(expire ?? null)
+    const accountEnd = after.user.has(holder) ? validUntil(after, holder) : Infinity
     const shown = isComplete ? abilitiesOn(path, privilegesOfRole(config, 'Administrator')) : []
     return {
       guest: readings.guest,
@@ -121,6 +124,10 @@ export const guestShare = defineAccessRunbook<Input, Own>({
               (endsBySchedule
                 ? warn('expire', say('share.ends-by-schedule', { time }))
                 : ok('expire', say('share.ends', { id: holder, time }))),
+        replacementChecks(input, config, changes, endsBySchedule),
+        !refusal &&
+          accountEnd < (expire ?? Infinity) &&
+          warn('account', say('share.ends', { id: holder, time: timeParameter(accountEnd) })),
         refusal && warn('refused', refusal),
         shown.some(({ privilege }) => has.has(privilege) && !privilegesOfRole(after, role).includes(privilege)) &&
           warn('pool', say('share.more-by-pool', { id: holder })),
@@ -135,10 +142,14 @@ export const guestShare = defineAccessRunbook<Input, Own>({
     if (kind === 'role') return { undo: removeUnusedRole(id) }
     return kind === 'user' && !from && password ? { parameters: { password: [password] } } : {}
   },
-  cleanUp: (input, { endsBySchedule }) =>
-    endsBySchedule && input.expire
-      ? { runbook: 'permission-remove', input: { id: permissionId(entryOf(input)) }, at: input.expire }
-      : null,
+  cleanUp(input, { endsBySchedule, changes }, state) {
+    const id = permissionId(entryOf(input))
+    // A run that has stopped halfway may have granted it, but must not end what the user had before.
+    const mayEnd = state === 'succeeded' || changes.some((change) => change.id === id && !change.from)
+    return endsBySchedule && input.expire && mayEnd
+      ? { runbook: 'permission-remove', input: { id }, at: input.expire }
+      : null
+  },
   permissions: [permissionResource.privilege],
 })
 
@@ -163,6 +174,26 @@ function changesOf(input: Input, config: AccessConfig, endsBySchedule: boolean):
     ),
     ...replaced.map((other) => changeTo(config, 'permission', permissionId(other), null)),
   ].flatMap((change) => change || [])
+}
+
+/** A share replaces the user's own permissions on the guest, and its scheduled end does not bring them back. */
+function replacementChecks(
+  input: Input,
+  config: AccessConfig,
+  changes: readonly AccessChange[],
+  endsBySchedule: boolean,
+): RunCheck[] {
+  const { holder, path } = entryOf(input)
+  const removals = changes.filter(({ to }) => to === null)
+  const roles = removals.map(({ id }) => parsePermissionId(id).role)
+  const had = privilegesOf(config, holder, path)
+  const endsWithMore = [...privilegesOf(withChanges(config, removals), holder, path)].some((name) => !had.has(name))
+  const params = { id: holder, names: listNames(roles) }
+  if (endsBySchedule && endsWithMore) return [block('replaced', say('share.ends-with-more', params))]
+  return listChecks(
+    roles.includes(noAccess) && warn('no-access', say('share.lifts-no-access', { id: holder })),
+    endsBySchedule && roles.length > 0 && warn('replaced', say('share.not-restored', params)),
+  )
 }
 
 /** Later shares may use the role that the first one has added. */

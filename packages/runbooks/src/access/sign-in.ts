@@ -59,7 +59,6 @@ export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryRe
     },
   ],
   impact: () => ({ ...noImpact, irreversible: true, says: say('access.password-no-undo') }),
-  // A link can open this plan, with a password of its author's choice.
   confirm: ({ userid }) => userid,
   declaration: () => say('access.will-copy'),
   permissions: [

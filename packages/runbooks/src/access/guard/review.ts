@@ -10,14 +10,16 @@ import {
   hasHolder,
   noAccess,
   parsePermissionId,
+  privilegesOfRole,
   reversed,
   withChanges,
   type AccessChange,
   type AccessConfig,
   type AccessKind,
 } from '../model/config.ts'
+import { relevantOn } from '../model/describe.ts'
 import { describeDifference, differencesOf } from '../model/differences.ts'
-import { privilegesOf } from '../model/evaluate.ts'
+import { pathsOf, privilegesOf } from '../model/evaluate.ts'
 import { readAccess, readLockedUsers, readPrivileges, seesAllAccess } from '../model/read.ts'
 import { checkDelegation } from './delegation.ts'
 import { dependentChecks, lockOutChecks, pendingRemovalChecks, type GuardContext } from './lock-out.ts'
@@ -26,6 +28,25 @@ import { advise, entryChecks } from './validate.ts'
 const maxCompared = 8
 /** Each of these leads to all others, or to a root shell. */
 const administrative = new Set(['Permissions.Modify', 'User.Modify', 'Sys.Modify', 'Sys.Console'])
+
+const administers = (privileges: Iterable<string>): boolean => [...privileges].some((name) => administrative.has(name))
+
+/** Who becomes an administrator, also by being enabled again. Without all permissions in view, the role decides. */
+function findPromoted({ differences, changes, after, isComplete }: GuardContext): { holder: string } | undefined {
+  if (!isComplete)
+    return changes
+      .flatMap(({ kind, id, to }) => (kind === 'permission' && to ? parsePermissionId(id) : []))
+      .find(({ role }) => administers(privilegesOfRole(after, role)))
+  return differences.find(
+    ({ holder, until, paths }) =>
+      paths.some(({ gained }) => administers(gained)) ||
+      (until.before === 0 &&
+        until.after > 0 &&
+        ['/', ...pathsOf(after, holder)].some((path) =>
+          administers(relevantOn(path, privilegesOf(after, holder, path))),
+        )),
+  )
+}
 
 /** Works out what changes would mean for everybody. Every runbook that changes access goes through this. */
 export async function reviewAccess(
@@ -48,9 +69,7 @@ export async function reviewAccess(
     ({ kind, id, from, to }) => kind !== 'pool-member' && !from && to && parsePermissionId(id).role !== noAccess,
   )
   const losing = differences.flatMap(({ holder, paths }) => (paths.some(({ lost }) => lost.length > 0) ? holder : []))
-  const promoted = differences.find(({ paths }) =>
-    paths.some(({ gained }) => gained.some((name) => administrative.has(name))),
-  )
+  const promoted = findPromoted(context)
   const blinded = dependents.find(
     (dependent) => dependent.kind === 'reader' && dependentChecks(context, [dependent]).length > 0,
   )

@@ -172,12 +172,12 @@ export const access = {
   'access.promotes': 'This gives administrative privileges to {{id}}',
   'access.cannot-delegate': 'You can only grant or remove {{role}} on {{path}} if you have {{names}} there',
   'access.cannot-propagate':
-    'Your own privileges on {{path}} are not inherited, so turn off inheritance for this permission',
+    'Your own privileges on {{path}} are not inherited, so turn off Propagate for this permission',
   'access.no-preview': 'The effect cannot be shown without Sys.Audit and Pool.Audit on /',
   'access.more': 'Further users and tokens that are affected: {{total}}',
   'access.nobody-else': 'Only the listed users and tokens are affected',
   'access.nobody': 'No user or token gains or loses privileges',
-  'access.differs': 'PVE reports other privileges for {{holder}} on {{path}} than expected: {{names}}',
+  'access.differs': 'PVE reports different privileges for {{holder}} on {{path}} than expected: {{names}}',
   'access.permission-taken': '{{holder}} already has {{role}} on {{path}}',
   'access.no-realm': 'There is no realm {{realm}}',
   'access.foreign-password': 'Passwords of realm {{realm}} are managed outside PVE',
@@ -223,7 +223,11 @@ export const access = {
   'share.ends-by-schedule':
     'Steward removes this permission on {{time}}, as a scheduled change. It keeps your login session until then.',
   'share.too-long':
-    '{{id}} has other permissions, and in PVE only whole accounts expire. Choose a day within the next six, or a new person.',
+    '{{id}} has other permissions, and in PVE only whole accounts expire. Choose a date within the next six days, or a new person.',
+  'share.ends-with-more':
+    'This replaces {{names}}, so after the end date {{id}} would inherit more than they have now. Share it without a date.',
+  'share.not-restored': 'This replaces {{names}}, which {{id}} does not get back after the end date',
+  'share.lifts-no-access': 'This removes the NoAccess that {{id}} has on this guest',
   'share.more-by-pool': '{{id}} keeps further privileges through the pool of this guest',
   'share.role-undo': 'Removes the role {{role}}, unless it is in use',
   'pool.leaves-schedule': 'The schedule “{{action}}: {{name}}” no longer includes guests that leave its pool',
@@ -257,7 +261,7 @@ export const access = {
   'access.see-storage': 'See storage {{names}}',
   'access.see-path': 'See {{names}}',
   'access.none-all': 'Nothing',
-  'access.none-guests': 'No access to all guests',
+  'access.none-guests': 'No access to any guest',
   'access.none-guest': 'No access to {{names}}',
   'access.none-pool': 'No access to pool {{names}}',
   'access.none-storage': 'No access to storage {{names}}',

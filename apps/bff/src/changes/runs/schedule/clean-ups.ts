@@ -61,7 +61,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   const doneByHand: RunRecord[] = []
 
   async function scheduleAfter(record: RunRecord) {
-    const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts)
+    const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts, record.state)
     if (cleanUp && cleanUp.at + lateSec > unixSeconds(clock))
       await service.scheduleCleanUp(credentials.actorOf(record), { ...cleanUp, follows: record.id })
     handled.add(record.id)
