@@ -22,7 +22,7 @@ import {
 } from '@steward/runbooks'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
-import { canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
+import { canSeeChecks, canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
 import { cancelledUpdateNotice } from '../guest-updates/cancel-notice.ts'
 import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
@@ -136,7 +136,7 @@ export async function toRunReply(
     ...(whereabouts && { guests: whereabouts.guests }),
     result,
     input: record.input,
-    checks: plan.checks,
+    checks: canSeeChecks(viewer, record) ? plan.checks : [],
     impact: plan.impact,
     problem: problemOf(record),
     left: record.left ?? null,

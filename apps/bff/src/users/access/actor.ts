@@ -87,9 +87,17 @@ export const mayUseSsh = (user: string): boolean => user === 'root@pam'
 export const mayUseSshOn = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>, node: string): boolean =>
   actor.kind === 'user' ? mayUseSsh(user) : mayUseSsh(actor.owner ?? '') && (actor.sshNodes?.includes(node) ?? false)
 
+const isOwnerOrAdmin = (viewer: Viewer, record: RunRecord): boolean =>
+  record.user === viewer.user || ownerOf(record) === viewer.user || isAdmin(viewer)
+
+/** A plan's checks name whatever the user who made it could see, such as other guests, schedules and boards. */
+export const canSeeChecks = (viewer: Viewer, record: RunRecord): boolean =>
+  isOwnerOrAdmin(viewer, record) ||
+  ['Sys.Audit', 'VM.Audit'].every((privilege) => hasPrivilege(viewer, { path: '/', privilege }))
+
 /** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
 export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
-  if (record.user === viewer.user || ownerOf(record) === viewer.user || isAdmin(viewer)) return true
+  if (isOwnerOrAdmin(viewer, record)) return true
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
   const seesAll = viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.seesAll

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { eventually, passTime } from '../../../testing/steward.ts'
+import { eventually, guestsOf, passTime } from '../../../testing/steward.ts'
 import { nowOf, saveHourly } from '../../schedules/testing.ts'
 import { inEnglish } from '../english-messages.ts'
 import { cluster, openWorld, params, type RunWorld } from '../testing/world.ts'
@@ -71,7 +71,16 @@ test('a share for a user with other permissions ends by a schedule', async () =>
   expect((await permissions('mia@')).total).toBe(2)
 })
 
-test('an undo is sent, and checked, for the address that asks for it', async () => {
+test('a user who sees only some guests does not get the checks of another user’s run', async () => {
+  const mia = world.steward.browser()
+  await mia.signIn(cluster, 'mia@pve')
+  const [guest] = await guestsOf(mia, cluster)
+  const run = await world.run('firewall-rule-create', { scope: `guest/${guest?.vmid}`, macro: 'SSH', action: 'DROP' })
+  expect(run.checks).not.toEqual([])
+  expect(await mia.call('readRun', { params: { cluster, run: String(run.id) } })).toMatchObject({ checks: [] })
+})
+
+test('an undo is audited with the address that asks for it', async () => {
   const { id } = await world.run('group-create', { groupid: 'elsewhere' })
   await world.steward
     .browser(world.root.cookie())
