@@ -42,7 +42,11 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
   const t = useT()
   const [image, setImage] = useState<NamedImage | null>(null)
   const known = useFormClusterData(t, { config, inside: useImageContents(image) }, form)
-  const [fromAddress] = useState(useUrlFieldValues())
+  // A link must not choose a password.
+  const linked = Object.entries(useUrlFieldValues()).filter(
+    ([key]) => !fieldsOf(form).some(({ name, kind }) => name === key && kind === 'secret'),
+  )
+  const [fromAddress] = useState(Object.fromEntries(linked))
   const guestName = guestFieldName(form)
   const guestsName = guestsFieldName(form)
   const owner = [useSession()?.session?.user, useClusterId()]

@@ -46,3 +46,11 @@ test('each request gets its own idempotency key, in the form that the server acc
   expect(newIdempotencyKey()).toMatch(/^[A-Za-z0-9-]{8,64}$/)
   expect(newIdempotencyKey()).not.toBe(newIdempotencyKey())
 })
+
+test('a link cannot choose the password of an account', () => {
+  const sharing = (password: unknown) => ({ runbook: 'guest-share', input: JSON.stringify({ vmid: 101, password }) })
+  expect(toRunRequest(sharing('known to the sender'))).toBeNull()
+  const runs = [{ runbook: 'user-create', input: { password: 'known to the sender' } }]
+  expect(toRunRequest({ runbook: 'many', input: JSON.stringify({ runs }) })).toBeNull()
+  expect(toRunRequest(sharing({ secret: 'password', id: 'stored' }))).not.toBeNull()
+})

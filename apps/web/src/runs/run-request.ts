@@ -1,5 +1,6 @@
 import { uncheckedRequest, type RunRequest as RunbookRequest } from '@steward/contracts'
 import type { planSearch } from '../routes/index.ts'
+import { endsWithSignInDetails } from './sign-in-details.ts'
 
 /** `continues`: the run whose remainder this is. */
 export type RunRequest = RunbookRequest & { continues?: number }
@@ -73,10 +74,19 @@ export function toRunRequest({
   }
   try {
     const request = uncheckedRequest({ runbook, input: JSON.parse(input ?? '') })
+    if (setsPassword(request)) return null
     return Number(continues) > 0 ? { ...request, continues: Number(continues) } : request
   } catch {
     return null
   }
+}
+
+/** Whoever has written such a link would know the account's password. A form passes on only a reference to it. */
+function setsPassword({ runbook, input }: { runbook: string; input: unknown }): boolean {
+  const { password, runs }: Record<string, unknown> = Object(input)
+  return Array.isArray(runs) && runbook === 'many'
+    ? runs.some(setsPassword)
+    : typeof password === 'string' && endsWithSignInDetails(uncheckedRequest({ runbook, input }))
 }
 
 /**
