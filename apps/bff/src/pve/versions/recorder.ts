@@ -49,6 +49,7 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
   const known = new Map<string, Known>()
   /** Readings that stay incomplete, also once the token has its permissions again. */
   const partial = new WeakSet<SettingsReading>()
+  const tracking = new WeakSet<ClusterPoller>()
   let inFlight: Promise<void> | null = null
   let isClosed = false
   let savedMs = clock.monotonic()
@@ -120,10 +121,20 @@ export function createSettingsVersionRecorder({ clock, log, store, clusters }: D
     return poller?.status().connection.state === 'connected' ? poller : null
   }
 
+  /** The poller skips most of an unused firewall, which would hide that one with versions has been emptied. */
+  async function trackStoredFirewalls({ record }: Cluster, poller: ClusterPoller) {
+    if (tracking.has(poller)) return
+    for (const vmid of (await store.readTimes(record.id, 'guest-firewall')).keys())
+      poller.gathered().trackedFirewalls.add(`guest/${vmid}`)
+    tracking.add(poller)
+  }
+
   async function work() {
     for (const cluster of clusters()) {
       const poller = pollerOf(cluster)
-      if (poller) for (const source of settingsSources) await compare(cluster, poller, source)
+      if (!poller) continue
+      await trackStoredFirewalls(cluster, poller)
+      for (const source of settingsSources) await compare(cluster, poller, source)
     }
     const present = new Set(clusters().map(({ record: { id } }) => id))
     for (const id of known.keys()) if (!present.has(id)) known.delete(id)

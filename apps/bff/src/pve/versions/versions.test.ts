@@ -73,6 +73,16 @@ test('versions survive a restart', async () => {
   expect(await read('103')).toEqual(before)
 })
 
+test('a guest’s firewall that is emptied around a restart gets a version', async () => {
+  await world.run('firewall-rule-create', { scope: 'guest/103', macro: 'SSH' })
+  await until('103', ({ settings }) => 'rules' in settings, 'guest-firewall')
+  await callAsRoot(world.simulator, { method: 'DELETE', path: '/nodes/birch/qemu/103/firewall/rules/0' })
+  await world.restart()
+  await world.root.signIn(cluster)
+  const { versions } = await until('103', ({ settings }) => !('rules' in settings), 'guest-firewall')
+  expect(versions[0]?.changes).toMatchObject([{ key: 'rules', to: null }])
+})
+
 test('networks, storages and packages are kept too; users see only their own objects', async () => {
   expect((await until('alder', () => true, 'network')).settings).toHaveProperty(['vmbr0.type'], 'bridge')
   expect((await until('nas', () => true, 'storage')).settings).toHaveProperty('type')
