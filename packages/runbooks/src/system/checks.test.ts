@@ -67,6 +67,17 @@ testChecks('node-hosts', hosts, [
   ],
 ])
 
+testWarnings('node-hosts', hosts, [
+  [
+    'it overrides DNS for a name of corosync',
+    {
+      input: { data: '192.0.2.1 alder\n10.9.9.9 ring-b' },
+      'cluster.membership': { name: 'home', version: 1, quorate: true, members: [member] },
+    },
+    'hosts.corosync-added',
+  ],
+])
+
 const options = (reply: object): Situation => ({ 'GET /cluster/options': reply })
 
 test.each([

@@ -95,6 +95,9 @@ export const nodeHosts = defineRunbook<Input, Readings>({
       const [address] = addressesInHostsFile(from, name)
       return address !== undefined && address !== addressesInHostsFile(to, name)[0]
     })
+    const added = (links ?? []).filter(
+      (name) => addressesInHostsFile(from, name).length === 0 && addressesInHostsFile(to, name).length > 0,
+    )
     const params = { node, address: listNames(foreign.length > 0 ? foreign : after) }
     return listChecks(
       digest !== undefined && digest !== now.digest && block('changed', say('hosts.changed')),
@@ -103,6 +106,7 @@ export const nodeHosts = defineRunbook<Input, Readings>({
       foreign.length === 0 && ok('address', say('hosts.resolves', params)),
       before.length > 0 && !isWrong && before[0] !== after[0] && warn('restart', say('hosts.new-address', { node })),
       moved.length > 0 && block('corosync', say('hosts.corosync', { names: listNames(moved) })),
+      added.length > 0 && warn('corosync-added', say('hosts.corosync-added', { names: listNames(added) })),
       !links && warn('corosync', say('hosts.corosync-unread')),
       /^[^\S\n]*[^\s#][^\n#]*#/m.test(input.data ?? '') && ok('comments', say('hosts.comments')),
     )

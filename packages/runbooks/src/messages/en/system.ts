@@ -32,6 +32,8 @@ export const system = {
   'hosts.resolves': '{{node}} resolves to its own address {{address}}',
   'hosts.new-address': 'The cluster uses the new address once {{node}} or its service pve-cluster has restarted',
   'hosts.corosync': 'corosync finds the nodes by these names, so their addresses must stay: {{names}}',
+  'hosts.corosync-added':
+    'corosync finds the nodes by these names, and the file now overrides DNS for them: {{names}}. A wrong address breaks the link when corosync restarts.',
   'hosts.corosync-unread': 'Could not check whether corosync needs names from this file',
   'hosts.comments': 'PVE refuses a comment after an entry, so it moves to the line above',
   'hosts.no-undo': 'The former file is invalid or lacks the node’s address',

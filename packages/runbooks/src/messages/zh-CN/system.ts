@@ -33,6 +33,8 @@ export const system = translationOf<typeof english>()({
   'hosts.resolves': '{{node}} 解析到其自身地址 {{address}}',
   'hosts.new-address': '{{node}} 或其 pve-cluster 服务重启后，集群才会使用新地址',
   'hosts.corosync': 'corosync 通过这些名称查找节点，其地址必须保持不变：{{names}}',
+  'hosts.corosync-added':
+    'corosync 通过这些名称查找节点，而此文件现在会覆盖它们的 DNS 解析：{{names}}。地址有误时，链路会在 corosync 重启后中断。',
   'hosts.corosync-unread': '无法检查 corosync 是否需要此文件中的名称',
   'hosts.comments': 'PVE 不接受条目后的注释，注释将移到上一行',
   'hosts.no-undo': '原文件无效，或缺少节点的地址',
