@@ -72,8 +72,6 @@ export type EntrySource = {
   scope?: (about: FormContext) => string
   /** The value for an entry, by default its ID; null leaves the entry out. */
   toValue?: (row: ResourceRow, kind: string, about: FormContext) => string | null
-  /** Offered before the entries. */
-  more?: readonly Choice[]
 }
 
 /** The control of a field, with its choices. */

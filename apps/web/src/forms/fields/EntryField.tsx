@@ -5,7 +5,6 @@ import { resourceQuery, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import { ChoiceField, type ChoiceProps } from './ChoiceField.tsx'
-import { choiceOptions } from './choices.ts'
 import { MultiSelectField } from './MultiSelectField.tsx'
 
 type Props = Omit<ChoiceProps, 'options' | 'onChange'> & {
@@ -23,14 +22,13 @@ export function EntryField({ about, ...props }: Props) {
   const lists = useQueries({
     queries: kinds.map((kind) => ({ ...resourceQuery(cluster, kind, field.scope?.(about)), staleTime: 0 })),
   })
-  const listed = kinds.flatMap((kind, index) =>
+  const offered = kinds.flatMap((kind, index) =>
     (lists[index]?.data?.rows ?? []).flatMap((row) => {
       const value = field.toValue ? field.toValue(row, kind, about) : row.id
       if (value === null) return []
       return { value, label: sanitizeInlineName(value.includes(row.name) ? value : `${row.name} (${value})`, 130) }
     }),
   )
-  const offered = [...choiceOptions(field.more ?? [], t), ...listed]
   const chosen = [about.typed[field.name] ?? ''].flat().map(String).filter(Boolean)
   // A value stays while its list loads, and if the user may not see its entry.
   const unlisted = chosen.filter((value) => !offered.some((option) => option.value === value))

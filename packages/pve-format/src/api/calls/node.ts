@@ -14,9 +14,9 @@ const logBytes = 8 * 1024 * 1024
 export const nodeCalls = {
   nodeStatus: get('/nodes/{node}/status', node.NodeStatus),
   nodeVersion: read('/nodes/{node}/version'),
-  /** `localtime` is `time` plus the time zone's offset. */
   nodeDns: read('/nodes/{node}/dns'),
   nodeHosts: read('/nodes/{node}/hosts'),
+  /** `localtime` is `time` plus the time zone's offset. */
   nodeTime: read('/nodes/{node}/time'),
   /** Makes the node fetch the HTTP headers of a URL. */
   nodeQueryUrl: read('/nodes/{node}/query-url-metadata', {
