@@ -75,9 +75,13 @@ const acts = new Map<
   | 'discard-network'
   | 'eject'
   | 'disable-user'
+  | 'delete'
+  | 'clear-ha-error'
 >([
   ['guest-restore', 'restore-beside'],
   ['user-edit', 'disable-user'],
+  ['ha-clear-error', 'clear-ha-error'],
+  ['guest-delete', 'delete'],
   ['guest-fix', 'eject'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],

@@ -63,10 +63,12 @@ export const unprotectedChecks = (isProtected: boolean): RunCheck[] =>
   isProtected ? [block('protection', say('hardware.protected'))] : []
 
 /** HA accepts requests for a guest in its error state but ignores them (docs/dev/pve-behaviour.md §14.1). */
-export function haStateChecks({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): RunCheck[] {
+export function haStateChecks({ guest }: { guest: Pick<GuestNow, 'ha' | 'vmid'> | null }): RunCheck[] {
   if (!guest?.ha.managed) return []
   const state = guest.ha.state ?? '?'
-  if (state === 'error') return [block('ha', say('check.ha-error'))]
+  // A start would fail again, as long as its cause has not been repaired.
+  const instead = { runbook: 'ha-clear-error', input: { vmid: guest.vmid, wanted: 'stopped' } } as const
+  if (state === 'error') return [{ ...block('ha', say('check.ha-error')), instead }]
   if (['fence', 'freeze', 'recovery', 'migrate', 'relocate'].includes(state))
     return [block('ha', say('check.ha-busy', { state }))]
   return [ok('ha', say('check.ha-way', { state }))]

@@ -25,3 +25,11 @@ test('the HA list says why the start failed, and offers its log and the repair',
   })
   expect(list.rows.find(({ guests }) => guests.includes(118))?.failedTask).toMatch(/:(qm|vz)start:118:/)
 })
+
+test('a start that the error state blocks offers to clear it', async () => {
+  const { checks } = await world.plan('guest-repair-start', { vmid: 118 })
+  expect(checks.find(({ says }) => says.key === 'check.ha-error')?.instead).toMatchObject({
+    runbook: 'ha-clear-error',
+    input: { vmid: 118, wanted: 'stopped' },
+  })
+})

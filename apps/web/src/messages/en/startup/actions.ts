@@ -18,6 +18,7 @@ export const actions = {
   snapshot: 'Take snapshot',
   'save-point': 'Create save point',
   backup: 'Backup now',
+  'clear-ha-error': 'Clear the HA error first',
   'disable-user': 'Disable instead',
   share: 'Share',
   clone: 'Clone',

@@ -20,6 +20,7 @@ export const actions = translationOf<typeof english>()({
   snapshot: '创建快照',
   'save-point': '创建还原点',
   backup: '立即备份',
+  'clear-ha-error': '先清除 HA 错误',
   'disable-user': '改为禁用',
   share: '共享',
   clone: '克隆',
