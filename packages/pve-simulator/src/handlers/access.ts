@@ -99,7 +99,8 @@ async function setPassword(call: ApiCall): Promise<null> {
   if (call.authid !== 'root@pam') {
     const given = call.text('confirmation-password')
     if (given === undefined) throw badParamsError({ 'confirmation-password': 'password is required to modify user' })
-    if (given !== call.world.access.users.get(call.authid)?.password) throw serverError('invalid credentials')
+    if (given !== call.world.access.users.get(call.authid)?.password)
+      throw serverError(call.authid.endsWith('@pam') ? 'Authentication failure' : 'invalid credentials')
     if (user.id !== call.authid && user.id.endsWith('@pam')) throw permissionError()
   }
   await requireWritableUserConfig(call, 'change password failed')

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { noGuest, noQuorum } from '../testing/rows.ts'
 import { now } from '../testing/samples.ts'
 import { testWarnings } from '../testing/step-tables.ts'
-import { planIn, plannedCalls, testChecks } from '../testing/tables.ts'
+import { planIn, plannedCalls, plannedStep, testChecks } from '../testing/tables.ts'
 import { inPool, office, withAcl, withRoles, withUsers } from './testing/situation.ts'
 
 const [mia, sam, password] = ['mia@pve', 'sam@pve', 'correct horse']
@@ -28,6 +28,14 @@ testChecks('user-password', office({ userid: mia, password, ownPassword: passwor
   ['the user’s own password is missing', { input: { ownPassword: undefined } }, 'access.own-password-needed'],
   ['root gives no password', { user: 'root@pam', input: { ownPassword: undefined } }, null],
 ])
+test.each([
+  ['invalid credentials', 'access.own-password-wrong'],
+  ['Authentication failure', 'access.own-password-wrong'],
+  ["change password failed: user 'mia' does not exist", 'access.no-linux-account'],
+])('a password change explains PVE’s “%s”', async (words, key) => {
+  const step = await plannedStep('user-password', 'password', office({ userid: mia, password, ownPassword: password }))
+  expect(step.explainFailure?.({ outcome: 'failed', words, warnings: 0 })?.key).toBe(key)
+})
 testChecks('api-token-regenerate', office({ id: 'mia@pve!app' }), [
   ['PVE is too old', { 'GET /version': { release: '8.4' } }, 'access.cannot-regenerate'],
 ])

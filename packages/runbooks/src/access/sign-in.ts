@@ -52,6 +52,11 @@ export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryRe
       }),
       // A password cannot be read back, so only PVE's acceptance proves it.
       provenByTask: true,
+      explainFailure({ words }) {
+        if (/Authentication failure|invalid credentials/.test(words)) return say('access.own-password-wrong')
+        const [, name] = /change password failed: user '(.+)' does not exist/.exec(words) ?? []
+        return name ? say('access.no-linux-account', { name }) : null
+      },
       verify: async (pve) =>
         (await readEntry(userResource, userid, pve)) ? null : say('put-back.gone', { id: userid }),
       atomic: true,

@@ -183,6 +183,8 @@ export const access = translationOf<typeof english>()({
   'access.pam-password': '这会更改 Linux 密码（SSH 同样使用），且仅限 Steward 所连接的节点',
   'access.pam-by-root': '只有 root@pam 可以设置其他用户的 Linux 密码',
   'access.password-by-token': 'PVE 不允许 API 令牌设置密码',
+  'access.own-password-wrong': '你自己的密码不正确，因此未做任何更改',
+  'access.no-linux-account': '该节点上没有 Linux 账户 {{name}}。请先在 Shell 中用 adduser 创建，然后重试。',
   'access.own-password-needed': '请输入你自己的密码：PVE 要求验证后才能执行',
   'access.password-is-own': '这是你自己的账户。退出登录前请保存新密码。',
   'access.password-no-undo': '旧密码无法恢复。现有登录会话仍然有效。',
