@@ -89,7 +89,11 @@ testChecks('firewall-put-back', given({ lines: { rules: ssh } }), [
   ['a policy does not exist', { input: { lines: { policy_forward: 'x' } } }, 'firewall.bad-lines'],
   ['a macro has a slash', { input: { lines: { rules: 'IN HTTP/3(ACCEPT)' } } }, null],
   ['an ICMP type is rare', { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type source-quench' } } }, null],
-  ['an ICMP type is a number', { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type 13' } } }, null],
+  [
+    'an ICMP type is a number',
+    { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type 13' } } },
+    'firewall.icmp-rule',
+  ],
   ['the API lacks the option', { input: { scope: 'guest/101', lines: { ips: '1' } } }, 'firewall.no-such-option'],
 ])
 

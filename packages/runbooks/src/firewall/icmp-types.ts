@@ -7,11 +7,10 @@ const common = [
   'time-exceeded',
   'ttl-zero-during-(transit|reassembly)',
   'parameter-problem',
-  '1?\\d?\\d|2[0-4]\\d|25[0-5]',
 ]
 const anyOf = (names: readonly string[]): RegExp => new RegExp(`^(${[...common, ...names].join('|')})$`)
 
-/** The names that iptables knows, or a number up to 255. */
+/** The names that iptables knows. PVE's API takes no numbers here. */
 export const icmpTypePatterns = {
   icmp: anyOf([
     'any',

@@ -86,9 +86,7 @@ export function ruleConflicts(rule: FirewallEntry, scope: string): Record<string
     Object.entries(service).some(([key, value]) => rule[key] && rule[key] !== value),
   )
   // Older versions of PVE kept the ICMP type in `dport`.
-  const needsPorts =
-    Boolean(sport) ||
-    (Boolean(dport) && !(isIcmp && /\D/.test(dport ?? '') && icmpTypePatterns[proto].test(dport ?? '')))
+  const needsPorts = Boolean(sport) || (Boolean(dport) && !(isIcmp && icmpTypePatterns[proto].test(dport ?? '')))
   return {
     type:
       ((type === 'forward' && level === 'guest') || (type === 'group' && level === 'group')) &&
@@ -179,7 +177,7 @@ export const ruleFields = {
   dest: parsedText(asList, addressProblem, common('dest')).optional(),
   comment: commentField(),
   sport: parsedText(asPorts, portProblem, { ...common('sport'), advanced: true }).optional(),
-  'icmp-type': parsedText(inLowerCase, matching(/^([a-z-]+|\d{1,3})$/, 'firewall.icmp-rule'), {
+  'icmp-type': parsedText(inLowerCase, matching(/^[a-z-]+$/, 'firewall.icmp-rule'), {
     ...common('icmp-type'),
     advanced: true,
   }).optional(),
