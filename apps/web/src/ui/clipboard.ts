@@ -4,7 +4,12 @@ export const execCopyCommand = (): boolean => document.execCommand('copy')
 
 /** Also works over plain http, which is common in a home network. Has to be called during a click. */
 export async function copyText(text: string): Promise<void> {
-  if (navigator.clipboard) return navigator.clipboard.writeText(text)
+  if (!navigator.clipboard) return copyByCommand(text)
+  // A browser that denies the permission may still allow the older command.
+  return navigator.clipboard.writeText(text).catch(() => copyByCommand(text))
+}
+
+function copyByCommand(text: string): void {
   let isSet = false
   const setText = (event: ClipboardEvent) => {
     event.preventDefault()
