@@ -237,3 +237,12 @@ test('a plan that a paused node keeps from being made says so, and has the node 
   await screen.findByRole('status', {}, slow)
   expect(planned).toHaveLength(1)
 })
+
+test('a link fills in fields, but no password', async () => {
+  const given = JSON.stringify({ name: 'db', image: 'local:import/a.raw', password: 'known to the sender' })
+  await open(`/?given=${encodeURIComponent(JSON.stringify(given))}`)
+  expect(screen.getByLabelText(/^Name/)).toHaveProperty('value', 'db')
+  await screen.findByRole('option', { name: /local/ })
+  press(/^Next$/)
+  expect(await screen.findByLabelText(/^Password/, {}, slow)).toHaveProperty('value', '')
+})
