@@ -150,6 +150,12 @@ export const about = translationOf<typeof english>()({
   newEditableLists: '可以添加、编辑和移除资源池。资源池和复制作业已纳入“版本”和搜索。',
   newListConflicts: '查看计划期间若其他用户修改了该作业、存储或资源池，Steward 会再次请你确认，而不会覆盖对方的修改。',
   newCloneNames: '克隆计划会提示已被使用的名称。',
+  newHaCause:
+    'HA 标签页会说明 HA 为何停止尝试恢复客户机，并可打开日志。客户机被冻结或 HA 服务失效时，不再显示为受保护。',
+  newSaferShares:
+    '共享时会说明将替换哪些权限。如果你曾为在该客户机上有 NoAccess 的用户设置带到期日的共享，请重新添加 NoAccess。',
+  newUnknownAddress: '如果地址未知的客户机可能是存储服务器或 QDevice，防火墙的执行计划会给出警告。',
+  newRefusedUndo: '撤销被拒绝后选择保留更改，不会再次发送该更改。版本记录会显示撤销的操作者。',
   newUsers: '可管理用户、群组、角色、API 令牌和权限，一步共享客户机，并查明用户无法访问的原因',
   newHaRules:
     '可编辑 HA 资源和规则，并查看每台客户机会在哪里重启。数据中心选项、DNS、hosts 文件和时区可在所在行中编辑。',
