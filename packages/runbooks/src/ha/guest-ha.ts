@@ -69,7 +69,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
       (await isManaged(pve)) === wanted ? null : say('put-back.not-saved', { id: sid })
     const step: Step = {
       id: 'ha',
-      title: say(managed ? 'put-back.step-add' : 'put-back.step-remove', { id: sid }),
+      title: say(managed ? 'setting.ha-add' : 'setting.ha-remove', { name: sid }),
       act: writeAct(sid, to),
       change: [{ what: sid, from: from && (from['state'] ?? 'started'), to: to && (to['state'] ?? 'started') }],
       isAlreadyDone: async (pve) => (await isManaged(pve)) === managed,
