@@ -3,6 +3,7 @@ import type { ApiCall, Handler, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { applyParameters, digestOf, fileOf, requireDigest } from './calls.ts'
 import type { FirewallEntry } from './file.ts'
+import { macroNames } from './macros.ts'
 import { containerHandlers, nameHandlers } from './names.ts'
 import { ruleHandlers } from './rules.ts'
 
@@ -53,6 +54,7 @@ const all: Handlers[] = [
   ...['/cluster/firewall', '/nodes/{node}/firewall', ...guests].map(commonHandlers),
   ...['/cluster/firewall', ...guests].map(nameHandlers),
   ...['/nodes/{node}/firewall', ...guests].map((base) => ({ [`GET ${base}/log`]: log })),
+  { 'GET /cluster/firewall/macros': () => macroNames.map((macro) => ({ macro, descr: macro })) },
   containerHandlers('/cluster/firewall', 'groups'),
   ruleHandlers('/cluster/firewall/groups/{group}'),
 ]

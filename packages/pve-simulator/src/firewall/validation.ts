@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import type { FirewallEntry, FirewallFile } from './file.ts'
+import { macroNames } from './macros.ts'
 
 /** The error for an alias or IP set that none of the files has, or for a text that is no address. */
 export function addressError(text: string, files: readonly FirewallFile[]): string | undefined {
@@ -21,10 +22,14 @@ export function ruleErrors(
   files: readonly FirewallFile[],
   isGuest: boolean,
 ): Record<string, string> | undefined {
-  const { type, action, source, dest, proto, dport, sport, iface } = rule
+  const { type, action, macro, source, dest, proto, dport, sport, iface } = rule
   const errors = Object.entries({
     type: isGuest && type === 'forward' && "invalid rule type 'forward'",
     action: type !== 'group' && !/^(ACCEPT|DROP|REJECT)$/.test(String(action)) && `unknown action '${action}'`,
+    macro:
+      macro &&
+      !macroNames.some((name) => name.toLowerCase() === String(macro).toLowerCase()) &&
+      `unknown macro '${macro}'`,
     source: source && addressError(String(source), files),
     dest: dest && addressError(String(dest), files),
     proto: (dport ?? sport) && !proto && `missing property - '${dport ? 'dport' : 'sport'}' requires this property`,

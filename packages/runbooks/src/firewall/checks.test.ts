@@ -83,11 +83,13 @@ testChecks('firewall-options', given({ policy_in: 'REJECT' }), [
 testChecks('firewall-card', given({ vmid: 101, nic: 'net0', enable: false }), [
   ['the card is gone', { input: { nic: 'net5' } }, 'hardware.nic-missing'],
 ])
+const http3 = { input: { lines: { rules: 'IN HTTP/3(ACCEPT)' } } }
 testChecks('firewall-put-back', given({ lines: { rules: ssh } }), [
   ['a line is no rule', { input: { lines: { rules: 'IN ACCEPT -moveto 3' } } }, 'firewall.bad-lines'],
   ['a port has no protocol', { input: { lines: { rules: 'IN ACCEPT -dport 80' } } }, 'firewall.needs-protocol'],
   ['a policy does not exist', { input: { lines: { policy_forward: 'x' } } }, 'firewall.bad-lines'],
-  ['a macro has a slash', { input: { lines: { rules: 'IN HTTP/3(ACCEPT)' } } }, null],
+  ['PVE has a newer macro', { ...http3, 'GET /cluster/firewall/macros': [{ macro: 'HTTP/3' }] }, null],
+  ['PVE lacks the macro', { ...http3, 'GET /cluster/firewall/macros': [{ macro: 'HTTP' }] }, 'firewall.no-such-macro'],
   ['an ICMP type is rare', { input: { lines: { rules: 'IN DROP -proto icmp -icmp-type source-quench' } } }, null],
   [
     'an ICMP type is a number',

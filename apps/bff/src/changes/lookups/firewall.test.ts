@@ -31,6 +31,12 @@ test('a blocked port is explained, opened for one sender, and closed again from 
   expect((await ask('192.168.1.133')).answer).toBe('no')
 })
 
+test('a rule is not put back if PVE does not list its macro', async () => {
+  const lines = { rules: 'IN SSH(ACCEPT)\nIN SHH(ACCEPT)' }
+  const { checks } = await world.plan('firewall-put-back', { scope: 'guest/105', lines })
+  expect(checks.find(({ level }) => level === 'block')?.says.params).toEqual({ macro: 'SHH' })
+})
+
 test('a user of one pool learns nothing about the datacenter or other guests', async () => {
   await callAsRoot(world.simulator, {
     method: 'POST',

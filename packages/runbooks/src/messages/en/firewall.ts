@@ -193,6 +193,7 @@ export const firewall = {
   'firewall.macro': 'Macro',
   'firewall.macro-help': 'Instead of ports and protocol, such as SSH, Web, DNS or Ping',
   'firewall.macro-rule': 'Enter one of PVE’s macros, such as SSH, Web, DNS, SMB or Ping',
+  'firewall.no-such-macro': 'This version of PVE has no macro {{macro}}, so it would refuse that rule',
   'firewall.macro-conflict': 'The macro has its own ports and protocol, so leave those empty',
   'firewall.source': 'From',
   'firewall.source-help': 'Addresses, a network, an alias or +ipset. Empty: anywhere.',

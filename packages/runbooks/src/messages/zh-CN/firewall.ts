@@ -187,6 +187,7 @@ export const firewall = translationOf<typeof english>()({
   'firewall.macro': '宏',
   'firewall.macro-help': '代替端口和协议，例如 SSH、Web、DNS 或 Ping',
   'firewall.macro-rule': '请输入 PVE 的宏，例如 SSH、Web、DNS、SMB 或 Ping',
+  'firewall.no-such-macro': '此版本的 PVE 没有宏 {{macro}}，因此会拒绝该规则',
   'firewall.macro-conflict': '宏已包含端口和协议，请将这两项留空',
   'firewall.source': '来源',
   'firewall.source-help': '地址、网络、别名或 +IP 集。留空表示任意地址。',
