@@ -98,7 +98,10 @@ function toNode(
   const online = seen.state === 'online'
   const hasMetrics = online || here.state === 'cut-off'
   const details = hasMetrics ? context.details.get(name) : undefined
-  const stalled = online && !starts && moved !== undefined && context.now - moved.movedAt >= stalledAfterSec
+  // Without Sys.Audit, PVE lists an online node without its metrics.
+  const isHidden = raw.status === 'online' && raw.uptime === undefined
+  const stalled =
+    online && !starts && !isHidden && moved !== undefined && context.now - moved.movedAt >= stalledAfterSec
   return {
     id: name,
     name,

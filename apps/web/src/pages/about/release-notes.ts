@@ -1,6 +1,9 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
-  { version: '0.12.1', keys: ['newHaCause', 'newSaferShares', 'newUnknownAddress', 'newRefusedUndo'] },
+  {
+    version: '0.12.1',
+    keys: ['newHaCause', 'newSaferShares', 'newUnknownAddress', 'newRefusedUndo', 'newLostPermissions'],
+  },
   { version: '0.12.0', keys: ['newUsers', 'newHaRules', 'newFirewall'] },
   { version: '0.11.2', keys: ['newJobChanges', 'newApiDefaults', 'newUndoFixes'] },
   { version: '0.11.1', keys: ['newListConflicts', 'newCloneNames'] },

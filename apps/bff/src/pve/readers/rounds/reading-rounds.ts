@@ -19,6 +19,7 @@ import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } 
 import { readAgent, reasonToAskAgain } from '../sources/agent.ts'
 import { readCeph, cephPollTargets } from '../sources/ceph.ts'
 import { smartPollTargets, readDisks } from '../sources/disks.ts'
+import { readClusterOptions, readNodeNetwork } from '../sources/filtered-settings.ts'
 import {
   datacenterFirewallTargets,
   guestFirewallTargets,
@@ -81,14 +82,8 @@ const readings: Readings = {
   nodeJournals: { targets: journalTargets, source: ofNode('journal'), read: readNodeJournal },
   nodeThinPools: { targets: thinPoolTargets },
   nodeZfs: { targets: zfsPoolTargets, source: ofNode('disks/zfs'), read: readZfs },
-  nodeNetwork: {
-    targets: nodesForNetwork,
-    source: ofNode('network'),
-    read: async (node, { api, signal }) => {
-      const reply = await api.call('nodeNetwork', { node }, { signal })
-      return { interfaces: reply.data, changes: reply.changes ?? null }
-    },
-  },
+  nodeNetwork: { targets: nodesForNetwork, source: ofNode('network'), read: readNodeNetwork },
+  clusterOptions: { read: (_, context) => readClusterOptions(context) },
   nodeDisks: { targets: smartPollTargets, source: ofNode('disks/list'), read: readDisks },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
   firewall: {

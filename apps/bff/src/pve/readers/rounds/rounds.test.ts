@@ -242,3 +242,13 @@ test('a node that had no quorum is asked at once when a node with quorum sees it
   expect(urgentIf(true)).toEqual(['alder'])
   expect(urgentIf(false)).toEqual([])
 })
+
+test.each([
+  ['timeout', 'silent'],
+  ['forbidden', 'no-right'],
+] as const)('a member whose view fails again with %s counts as %s', async (kind, notAsked) => {
+  const { world, gathered, context } = setUp()
+  world.error = refusal(kind)
+  await expect(lostNodeViewRound.read({ id: 'alder' }, context)).rejects.toBe(world.error)
+  expect(gathered.answers.get('alder')).toMatchObject({ notAsked })
+})

@@ -159,15 +159,18 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
     gathered.unreached.delete(node)
     gathered.hung.delete(node)
   } catch (error) {
-    noteFailure(
-      brokenServiceOf(error) ?? (lost || (again && !isCertificateDoubted(error)) ? 'silent' : 'failed'),
-      connectionErrorOf(error),
-    )
+    noteFailure(brokenServiceOf(error) ?? (lost ? 'silent' : failureOf(error, again)), connectionErrorOf(error))
     if (lost) context.showNow?.()
     throw error
   } finally {
     clearTimeout(silent)
   }
+}
+
+/** Why a node that the cluster sees has given no view. */
+function failureOf(error: unknown, isRetry: boolean): NodeClusterView['notAsked'] {
+  if (error instanceof PveError && error.kind === 'forbidden') return 'no-right'
+  return isRetry && !isCertificateDoubted(error) ? 'silent' : 'failed'
 }
 
 /** The node answers, but a user must first compare its certificate, which is reported separately. */

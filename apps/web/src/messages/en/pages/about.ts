@@ -176,6 +176,8 @@ export const about = {
   newUnknownAddress: 'Firewall plans warn if a guest without a known address may be your storage server or QDevice.',
   newRefusedUndo:
     'Keeping a change after its undo was refused no longer sends it again. Versions name the author of an undo.',
+  newLostPermissions:
+    'If Steward’s token loses its permissions, nodes no longer look broken, and settings no longer look removed.',
   newUsers:
     'Manage users, groups, roles, API tokens and permissions, share a guest in one step, and find out why a user has no access',
   newHaRules:

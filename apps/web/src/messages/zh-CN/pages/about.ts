@@ -156,6 +156,7 @@ export const about = translationOf<typeof english>()({
     '共享时会说明将替换哪些权限。如果你曾为在该客户机上有 NoAccess 的用户设置带到期日的共享，请重新添加 NoAccess。',
   newUnknownAddress: '如果地址未知的客户机可能是存储服务器或 QDevice，防火墙的执行计划会给出警告。',
   newRefusedUndo: '撤销被拒绝后选择保留更改，不会再次发送该更改。版本记录会显示撤销的操作者。',
+  newLostPermissions: 'Steward 的令牌失去权限后，节点不再被误报为故障，设置也不再被误记为已移除。',
   newUsers: '可管理用户、群组、角色、API 令牌和权限，一步共享客户机，并查明用户无法访问的原因',
   newHaRules:
     '可编辑 HA 资源和规则，并查看每台客户机会在哪里重启。数据中心选项、DNS、hosts 文件和时区可在所在行中编辑。',
