@@ -188,8 +188,7 @@ export const access = {
   'access.pam-by-root': 'Only root@pam may set the Linux password of another user',
   'access.password-by-token': 'PVE does not let an API token set a password',
   'access.own-password-wrong': 'Your own password is wrong, so nothing was changed',
-  'access.no-linux-account':
-    'The node has no Linux account {{name}}. Create it in a shell with adduser, then try again.',
+  'access.no-linux-account': 'The node has no Linux account {{name}}. Create it in a shell with adduser first.',
   'access.own-password-needed': 'Enter your own password: PVE requires it for this change',
   'access.password-is-own': 'This is your own account. Save the new password before you sign out.',
   'access.password-no-undo': 'The old password cannot be restored. Open login sessions stay valid.',

@@ -38,7 +38,7 @@ export const ha = translationOf<typeof english>()({
   'ha.head-none': '节点故障时没有客户机会重新启动',
   'ha.head-protected': '节点故障时 {{count}} 台客户机会重新启动',
   'ha.head-error': 'HA 已停止尝试恢复 {{name}}',
-  'ha.failed-because': '它在 {{node}} 上失败：{{reason}}',
+  'ha.failed-because': '在 {{node}} 上失败：{{reason}}',
   'ha.head-lost': '{{name}} 所在的 {{node}} 已离线',
   'ha.would-stays-off': '节点故障后 {{names}} 将保持停止',
   'ha.would-uncertain': '节点故障后 {{names}} 可能无法启动',

@@ -170,7 +170,7 @@ export const about = {
     'If another user changes a job, storage or pool while you review a plan for it, Steward asks again instead of overwriting their change.',
   newCloneNames: 'Plans for clones warn of names that are already in use.',
   newHaCause:
-    'The HA tab says why HA has given up on a guest, and opens the log. A frozen guest or a dead HA service no longer counts as protected.',
+    'The HA tab says why a guest is in the error state, and opens the log. A frozen guest or a dead HA service no longer counts as protected.',
   newSaferShares:
     'A share says which permissions it replaces. If you have set an end date on a share for a user who had NoAccess on that guest, add NoAccess again.',
   newUnknownAddress: 'Firewall plans warn if a guest without a known address may be your storage server or QDevice.',
