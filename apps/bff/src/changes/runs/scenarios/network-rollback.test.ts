@@ -75,6 +75,11 @@ test('a wrong bridge cuts the node off until it takes itself back', async () => 
   await timerEnds()
   expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
   expect(await network()).toEqual(before)
+  // The node answers over SSH before the cluster lists it as online again.
+  await eventually(async () => {
+    const { checks } = await world.plan('network-apply', { node })
+    return checks.every(({ says }) => says.key !== 'node-power.away')
+  }, 'the node to rejoin the cluster')
 })
 
 test('who cancels the change gets the former settings at once', async () => {
