@@ -81,7 +81,7 @@ export function toRunRequest({
   }
 }
 
-/** Whoever has written such a link would know the account's password. A form passes on only a reference to it. */
+/** A password in a URL is known to the link's author. Forms only put a reference to the password there. */
 function setsPassword({ runbook, input }: { runbook: string; input: unknown }): boolean {
   const { password, runs }: Record<string, unknown> = Object(input)
   return Array.isArray(runs) && runbook === 'many'

@@ -144,7 +144,7 @@ export const guestShare = defineAccessRunbook<Input, Own>({
   },
   cleanUp(input, { endsBySchedule, changes }, state) {
     const id = permissionId(entryOf(input))
-    // A run that has stopped halfway may have granted it, but must not end what the user had before.
+    // An interrupted run may have granted the permission. It only expires if the user did not have it before.
     const mayEnd = state === 'succeeded' || changes.some((change) => change.id === id && !change.from)
     return endsBySchedule && input.expire && mayEnd
       ? { runbook: 'permission-remove', input: { id }, at: input.expire }

@@ -57,7 +57,7 @@ export type StepRecord = {
   /** The step was skipped because its `isNeeded` was false. */
   unneeded?: true
   back: SentUndo | null
-  /** The call that has undone the step, by which its version gets an author. */
+  /** The undo call, kept to attribute the resulting settings version to a user. */
   undoneBy?: SentUndo
   /** The undo of a completed step was refused before anything was sent, so the step's result still stands. */
   undoRefused?: true

@@ -2,7 +2,7 @@ import { isPrivateAddress, rangeContains } from '@steward/pve-format'
 import { isSwitchOn, type Endpoint } from '@steward/verdicts/firewall'
 import type { FirewallHosts, PveReader } from '../../pve-reader.ts'
 
-/** Each makes a plan read its firewall. */
+/** Limits a plan's requests, because it reads the firewall of each of these guests. */
 const maxGuests = 20
 
 /**

@@ -32,7 +32,7 @@ export async function readNodeNetwork(node: string, context: RoundContext): Prom
 
 export async function readClusterOptions(context: RoundContext): Promise<ReadingValues['clusterOptions']> {
   const { data } = await context.api.call('clusterOptions', {}, { signal: context.signal })
-  // Current versions add its default to every complete reply.
+  // Current PVE versions always include `mac_prefix` in an unfiltered reply.
   if (!('mac_prefix' in data)) await requireAnyPrivilege(context, '/', ['Sys.Audit'])
   return data
 }
