@@ -20,7 +20,7 @@ const left = [
   /^\/cluster\/(acme|ceph\/flags|ceph\/metadata|sdn\/|notifications\/(endpoints\/(gotify|sendmail|smtp)|matcher-field)|metrics\/server|jobs\/realm|qemu)/,
   /^\/nodes\/\{node\}\/(ceph|sdn|scan|certificates\/acme|capabilities\/qemu\/migration|execute$)/,
   /^\/nodes\/\{node\}\/(qemu|lxc)\/\{vmid\}\/(mtunnel|remote_migrate|spiceproxy|dbus-vmstate|rrd$|sendkey)/,
-  /^\/nodes\/\{node\}\/disks\/(initgpt|wipedisk|directory|lvm\/)/,
+  /^\/nodes\/\{node\}\/disks\/(initgpt|directory\/|lvm\/)/,
 ]
 const exceptions = new Set([
   '/cluster/ceph/flags/{flag}',

@@ -17,6 +17,7 @@ export type BackupJob = RowOf<'clusterBackup'>
 export type Certificate = RowOf<'nodeCertificates'>
 export type DownloadableTemplate = RowOf<'nodeTemplates'>
 export type HaResource = RowOf<'haResources'>
+export type MountUnit = RowOf<'nodeMountUnits'>
 export type NetworkInterface = RowOf<'nodeNetwork'>
 export type NodeDisk = RowOf<'nodeDisks'>
 export type NotBackedUp = RowOf<'clusterNotBackedUp'>
@@ -35,7 +36,9 @@ export type Snapshot = RowOf<'qemuSnapshots'>
 export type StorageConfig = RowOf<'storageConfig'>
 export type TaskLogLine = RowOf<'taskLog'>
 export type ThinPool = RowOf<'nodeLvmThin'>
+export type VolumeGroup = CallReply<'nodeLvm'>['children'][number]
 export type ZfsPool = RowOf<'nodeZfs'>
+export type ZfsPoolDetails = CallReply<'nodeZfsPool'>
 
 export type AgentInterfaces = {
   result: readonly GuestInterface[] | Exclude<CallReply<'agentNetworkInterfaces'>['result'], unknown[]>

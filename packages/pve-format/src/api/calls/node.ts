@@ -27,7 +27,7 @@ export const nodeCalls = {
   nodeServiceState: get('/nodes/{node}/services/{service}/state', node.Service),
   nodeDisks: get('/nodes/{node}/disks/list', tolerantList(node.Disk), {
     // Without skipsmart every disk is queried, which wakes sleeping ones.
-    params: { skipsmart: 'boolean?' },
+    params: { skipsmart: 'boolean?', 'include-partitions': 'boolean?' },
     slow: true,
   }),
   nodeDiskSmart: get('/nodes/{node}/disks/smart', node.DiskSmart, { params: { disk: 'string' }, slow: true }),
@@ -35,6 +35,7 @@ export const nodeCalls = {
   nodeZfsPool: get('/nodes/{node}/disks/zfs/{name}', node.ZfsPoolStatus, { slow: true }),
   nodeLvm: get('/nodes/{node}/disks/lvm', node.VolumeGroups, { slow: true }),
   nodeLvmThin: get('/nodes/{node}/disks/lvmthin', tolerantList(node.ThinPool), { slow: true }),
+  nodeMountUnits: get('/nodes/{node}/disks/directory', tolerantList(node.MountUnit)),
   nodeTemplates: get('/nodes/{node}/aplinfo', tolerantList(node.DownloadableTemplate)),
   /** PVE only lists VNets if `type` is given. `any_bridge` returns everything that a guest can be connected to. */
   nodeNetwork: get('/nodes/{node}/network', tolerantList(node.NetworkInterface), {

@@ -182,6 +182,7 @@ export interface PveReads {
   '/nodes/{node}/disks': { args: { 'node': string }; reply: Array<{  }> }
   '/nodes/{node}/disks/lvm': { args: { 'node': string }; reply: { 'children': Array<{ 'children'?: Array<{ 'free': number; 'leaf': 0 | 1; 'name': string; 'size': number }> | undefined; 'free': number; 'leaf': 0 | 1; 'name': string; 'size': number }>; 'leaf': 0 | 1 } }
   '/nodes/{node}/disks/lvmthin': { args: { 'node': string }; reply: Array<{ 'lv': string; 'lv_size': number; 'metadata_size': number; 'metadata_used': number; 'used': number; 'vg': string }> }
+  '/nodes/{node}/disks/directory': { args: { 'node': string }; reply: Array<{ 'device': string; 'options': string; 'path': string; 'type': string; 'unitfile': string }> }
   '/nodes/{node}/disks/zfs': { args: { 'node': string }; reply: Array<{ 'alloc': number; 'dedup': number; 'frag': number; 'free': number; 'health': string; 'name': string; 'size': number }> }
   '/nodes/{node}/disks/zfs/{name}': { args: { 'name': string; 'node': string }; reply: { 'action'?: string | undefined; 'children': Array<{ 'cksum'?: number | undefined; 'msg': string; 'name': string; 'read'?: number | undefined; 'state'?: string | undefined; 'write'?: number | undefined }>; 'errors': string; 'name': string; 'scan'?: string | undefined; 'state': string; 'status'?: string | undefined } }
   '/nodes/{node}/disks/list': { args: { 'include-partitions'?: boolean | undefined; 'node': string; 'skipsmart'?: boolean | undefined; 'type'?: string | undefined }; reply: Array<{ 'devpath': string; 'gpt': 0 | 1; 'health'?: string | undefined; 'model'?: string | undefined; 'mounted': 0 | 1; 'osdid': number; 'osdid-list': Array<number>; 'parent'?: string | undefined; 'serial'?: string | undefined; 'size': number; 'used'?: string | undefined; 'vendor'?: string | undefined; 'wwn'?: string | undefined }> }
@@ -427,6 +428,7 @@ export const replyShapes: Record<keyof PveReads, string> = {
   '/nodes/{node}/disks': '[{}]',
   '/nodes/{node}/disks/lvm': '{"children":[{"children?":[{"free":"number","leaf":"flag","name":"string","size":"number"}],"free":"number","leaf":"flag","name":"string","size":"number"}],"leaf":"flag"}',
   '/nodes/{node}/disks/lvmthin': '[{"lv":"string","lv_size":"number","metadata_size":"number","metadata_used":"number","used":"number","vg":"string"}]',
+  '/nodes/{node}/disks/directory': '[{"device":"string","options":"string","path":"string","type":"string","unitfile":"string"}]',
   '/nodes/{node}/disks/zfs': '[{"alloc":"number","dedup":"number","frag":"number","free":"number","health":"string","name":"string","size":"number"}]',
   '/nodes/{node}/disks/zfs/{name}': '{"action?":"string","children":[{"cksum?":"number","msg":"string","name":"string","read?":"number","state?":"string","write?":"number"}],"errors":"string","name":"string","scan?":"string","state":"string","status?":"string"}',
   '/nodes/{node}/disks/list': '[{"devpath":"string","gpt":"flag","health?":"string","model?":"string","mounted":"flag","osdid":"number","osdid-list":["number"],"parent?":"string","serial?":"string","size":"number","used?":"string","vendor?":"string","wwn?":"string"}]',

@@ -70,6 +70,9 @@ export const Disk = z.object({
   wwn: optionalKey(text),
   rpm: optionalKey(numeric),
   osdid: optionalKey(numeric),
+  by_id_link: optionalKey(text),
+  /** The disk of a partition. */
+  parent: optionalKey(text),
 })
 
 /** `attributes` for ATA disks, `text` for all others: the output of smartctl. */
@@ -104,13 +107,18 @@ const Vdev = z.object({
   read: optionalKey(numeric),
   write: optionalKey(numeric),
   cksum: optionalKey(numeric),
+  msg: optionalKey(text),
   get children() {
     return z.array(Vdev).optional()
   },
 })
 
 /** The output of `zpool status`. `errors` is a sentence, such as "No known data errors". */
-export const ZfsPoolStatus = z.object({ errors: optionalKey(text), children: optionalKey(z.array(Vdev)) })
+export const ZfsPoolStatus = z.object({
+  errors: optionalKey(text),
+  scan: optionalKey(text),
+  children: optionalKey(z.array(Vdev)),
+})
 
 /** An LVM thin pool, from the only API call that reports its metadata usage. */
 export const ThinPool = z.object({
@@ -123,7 +131,25 @@ export const ThinPool = z.object({
   metadata_used: optionalKey(numeric),
 })
 
-export const VolumeGroups = z.object({ children: tolerantList(z.object({ name: text, size: numeric, free: numeric })) })
+export const VolumeGroups = z.object({
+  children: tolerantList(
+    z.object({
+      name: text,
+      size: numeric,
+      free: numeric,
+      children: optionalKey(tolerantList(z.object({ name: text }))),
+    }),
+  ),
+})
+
+/** A mount unit below /mnt/pve. It need not be mounted. */
+export const MountUnit = z.object({
+  path: text,
+  device: text,
+  type: optionalKey(text),
+  options: optionalKey(text),
+  unitfile: optionalKey(text),
+})
 
 /** A template that PVE can download. `template`: the name of its file. */
 export const DownloadableTemplate = z.looseObject({

@@ -1,0 +1,93 @@
+import {
+  isPveTrue,
+  type MountUnit,
+  type NodeDisk,
+  type StorageConfig,
+  type VolumeGroup,
+  type ZfsPool,
+  type ZfsPoolDetails,
+} from '@steward/pve-format'
+import { elsewhere, unknownCarrier, withoutRedundancy, type Carrier } from './carrier.ts'
+import { findDevice, physicalDisksOf, type DeviceLinks, type PhysicalDisk } from './devices.ts'
+import { carrierNamed, carrierOfPath, installedRoot, mountPointsOf, type MountPoint } from './paths.ts'
+import { poolOf, type Pool } from './pools.ts'
+import type { DiskReport } from './report.ts'
+
+/** A list that could not be read may be empty: what lies on its entries is then unknown. */
+export type DiskSources = {
+  node: string
+  /** With partitions. */
+  disks: readonly NodeDisk[]
+  groups: readonly VolumeGroup[]
+  pools: readonly (ZfsPool & ZfsPoolDetails)[]
+  mountUnits: readonly MountUnit[]
+  storages: readonly StorageConfig[]
+  report: DiskReport | null
+}
+
+/** Which disks of a node carry what. `carrierOfPath` answers that for any other path. */
+export type DiskLayout = {
+  disks: PhysicalDisk[]
+  pools: Pool[]
+  groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
+  links: DeviceLinks
+  mounts: MountPoint[]
+  root: Carrier
+  /** The storages of this node. */
+  storages: { id: string; type: string; carrier: Carrier }[]
+}
+
+export function storageSetting(storage: StorageConfig, key: string): string {
+  const value = storage[key]
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
+}
+
+export const isStorageOn = (storage: StorageConfig, node: string): boolean =>
+  !storage.nodes || storage.nodes.split(',').includes(node)
+
+const remoteTypes = new Set(['nfs', 'cifs', 'pbs', 'rbd', 'cephfs', 'glusterfs', 'iscsi', 'iscsidirect', 'zfs', 'esxi'])
+
+function carrierOfStorage(
+  layout: Omit<DiskLayout, 'root' | 'storages'>,
+  storage: StorageConfig,
+  node: string,
+): Carrier {
+  const setting = (key: string) => storageSetting(storage, key)
+  if (remoteTypes.has(storage.type))
+    return ['localhost', '127.0.0.1', '::1', node].includes(setting('server')) ? unknownCarrier : elsewhere
+  if (storage.type === 'zfspool') return carrierNamed(layout.pools, setting('pool'))
+  if (storage.type === 'lvm' && isPveTrue(setting('shared'))) return elsewhere
+  if (setting('vgname')) return carrierNamed(layout.groups, setting('vgname'))
+  const mountPoint = (isPveTrue(setting('is_mountpoint')) ? setting('path') : setting('is_mountpoint')).replace(
+    /\/$/,
+    '',
+  )
+  const isUnmounted = mountPoint.startsWith('/') && !layout.mounts.some(({ path }) => path === mountPoint)
+  return isUnmounted || !setting('path') ? unknownCarrier : carrierOfPath(layout, setting('path'))
+}
+
+export function diskLayoutOf(sources: DiskSources): DiskLayout {
+  const { node, report } = sources
+  const disks = physicalDisksOf(sources.disks)
+  const links = report?.links ?? {}
+  const find = (path: string) => findDevice(disks, path, links)
+  const groups = sources.groups.map(({ name, size, free, children = [] }) => ({
+    name,
+    sizeBytes: size,
+    freeBytes: free,
+    carrier: withoutRedundancy(children.map((volume) => find(volume.name))),
+  }))
+  const volumes = { disks, links, groups, pools: sources.pools.map((pool) => poolOf(pool, find)) }
+  const layout = { ...volumes, mounts: mountPointsOf(volumes, report, sources.mountUnits) }
+  return {
+    ...layout,
+    root: report?.mounts ? carrierOfPath(layout, '/') : installedRoot(volumes),
+    storages: sources.storages
+      .filter((storage) => isStorageOn(storage, node))
+      .map((storage) => ({
+        id: storage.storage,
+        type: storage.type,
+        carrier: carrierOfStorage(layout, storage, node),
+      })),
+  }
+}

@@ -1,0 +1,47 @@
+import {
+  parseBootStatus,
+  parseDiskLinks,
+  parseMounts,
+  reportOutput,
+  type BootStatus,
+  type Mount,
+  type NodeDisk,
+  type NodeReport,
+} from '@steward/pve-format'
+import { findDevice, physicalDisksOf, type Device, type DeviceLinks } from './devices.ts'
+
+/** What only a node's report says about its disks. It names them by serial number, so it outlasts a reboot. */
+export type DiskReport = {
+  /** null if they could not be read. */
+  mounts: (Mount & { device: Device | null })[] | null
+  /** The mount points in /etc/fstab. */
+  expectedMounts: string[]
+  links: DeviceLinks
+  boot: BootStatus | null
+  /** The disks that had an EFI partition. About others, `boot` is out of date. */
+  efiDisks: string[]
+}
+
+// A node can have hundreds of these, and none holds a storage or the source of a bind mount.
+const isIrrelevant = ({ path }: Mount): boolean =>
+  /^\/(?:proc|sys|dev|run|var\/lib\/lxcfs)\/|\/(?:sub|base)vol-\d+-disk-\d+$/.test(path)
+
+/** `rows` is the list of disks and partitions from the time of the report. */
+export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows: readonly NodeDisk[]): DiskReport {
+  const disks = physicalDisksOf(rows)
+  const mounts = parseMounts(reportOutput(report, 'findmnt') ?? '').filter((mount) => !isIrrelevant(mount))
+  const links = [...parseDiskLinks(reportOutput(report, 'ls -l /dev/disk/by-*/') ?? '')].flatMap(([link, path]) => {
+    const device = findDevice(disks, path)
+    return device ? [[link, device] as const] : []
+  })
+  const fstab = report.files['/etc/fstab'] ?? ''
+  return {
+    mounts: mounts.length === 0 ? null : mounts.map((mount) => ({ ...mount, device: findDevice(disks, mount.source) })),
+    expectedMounts: [...fstab.matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S+?)\/?\s/gm)].map(([, path = '']) =>
+      path.replaceAll('\\040', ' '),
+    ),
+    links: Object.fromEntries(links),
+    boot: parseBootStatus(reportOutput(report, 'proxmox-boot-tool status') ?? ''),
+    efiDisks: disks.filter(({ partitions }) => partitions.some(({ used }) => used === 'EFI')).map(({ id }) => id),
+  }
+}
