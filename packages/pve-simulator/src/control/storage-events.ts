@@ -1,3 +1,4 @@
+import { diskEvents } from '../disks/events.ts'
 import { publishNodeMetrics } from '../stats/publish.ts'
 import { UsageError } from '../usage-error.ts'
 import { makeCeph } from '../world/ceph.ts'
@@ -38,6 +39,7 @@ function setThinPool(world: World, body: JsonFields): void {
 }
 
 export const storageEvents: Readonly<Record<string, WorldEvent>> = {
+  ...diskEvents,
   'thin-pool-set': setThinPool,
   // Writes `bytes` to the root disk, below the mount point of a storage.
   'mount-point-fill': (world, body) => {

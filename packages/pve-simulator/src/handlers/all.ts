@@ -1,3 +1,5 @@
+import { diskReadHandlers } from '../disks/reads.ts'
+import { diskWriteHandlers } from '../disks/writes.ts'
 import { firewallHandlers } from '../firewall/handlers.ts'
 import type { Handlers } from '../protocol/context.ts'
 import { accessHandlers } from './access.ts'
@@ -63,6 +65,8 @@ export const handlers: Handlers = {
   ...clusterHandlers,
   ...consoleHandlers,
   ...createHandlers,
+  ...diskReadHandlers,
+  ...diskWriteHandlers,
   ...firewallHandlers,
   ...guestReadHandlers,
   ...haResourceHandlers,

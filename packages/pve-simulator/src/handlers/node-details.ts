@@ -3,7 +3,6 @@ import { X509Certificate } from 'node:crypto'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { hash, seededHex } from '../sim/random.ts'
-import type { DiskDescription, ZfsDescription } from '../world/description.ts'
 import type { Node } from '../world/node.ts'
 
 type Row = Record<string, unknown>
@@ -18,142 +17,6 @@ const machineVersions: readonly (readonly [version: string, changes?: string])[]
   ['4.1+pve1', 'Introduction of pveX versioning, no changes.'],
   ...'4.1 4.0.1 4.0 3.1 3.0 2.12 2.11 2.10 2.9 2.8 2.7 2.6 2.5 2.4'.split(' ').map((version) => [version] as const),
 ]
-
-const disk = (given: DiskDescription): Row => ({
-  devpath: given.devpath,
-  size: given.size,
-  model: given.model ?? 'unknown',
-  serial: given.serial ?? 'unknown',
-  wwn: 'unknown',
-  type: given.type ?? 'unknown',
-  health: given.health ?? 'UNKNOWN',
-  wearout: given.wearout ?? 'N/A',
-  gpt: 1,
-  vendor: 'unknown',
-  rpm: given.type === 'hdd' ? 5400 : given.type === undefined ? -1 : 0,
-  osdid: -1,
-  'osdid-list': null,
-  ...(given.serial === undefined || given.serial === 'unknown'
-    ? {}
-    : { by_id_link: `/dev/disk/by-id/${given.serial}` }),
-  ...(given.used === undefined ? {} : { used: given.used }),
-  ...(given.used === 'mounted' ? { mounted: 1 } : {}),
-})
-
-function smart(call: ApiCall): Row {
-  const found = call.node.description.disks?.find((candidate) => candidate.devpath === call.text('disk'))
-  // Paravirtual disks have no SMART data.
-  if (!found || found.type === 'unknown') throw serverError('not a valid block device')
-  const worn = typeof found.wearout === 'number' ? 100 - found.wearout : 0
-  return found.type === 'nvme'
-    ? {
-        health: found.health ?? 'UNKNOWN',
-        type: 'text',
-        text: `SMART/Health Information\nTemperature:                        41 Celsius\nPercentage Used:                    ${worn}%\n`,
-        wearout: found.wearout ?? 'N/A',
-      }
-    : {
-        health: found.health ?? 'UNKNOWN',
-        type: 'ata',
-        attributes: [
-          ...wearoutAttribute(found),
-          {
-            id: '  5',
-            name: 'Reallocated_Sector_Ct',
-            value: 100,
-            worst: 100,
-            threshold: 10,
-            raw: '0',
-            fail: '-',
-            flags: 'PO--CK',
-            normalized: 100,
-          },
-          {
-            id: '194',
-            name: 'Temperature_Celsius',
-            value: 66,
-            worst: 48,
-            threshold: 0,
-            raw: '34 (Min/Max 19/52)',
-            fail: '-',
-            flags: '-O---K',
-            normalized: 66,
-          },
-        ],
-      }
-}
-
-const wearoutAttribute = ({ wearoutAttribute: id, wearout: value }: DiskDescription): Row[] =>
-  id === undefined
-    ? []
-    : [{ id: String(id), name: 'Media_Wearout_Indicator', value, normalized: value, raw: '0', fail: '-' }]
-
-function zfs(call: ApiCall): Row[] {
-  const pools = call.node.description.zfs
-  if (!pools) throw serverError('zfsutils-linux not installed')
-  return pools.map((pool) => ({
-    name: pool.name,
-    size: pool.size,
-    alloc: pool.alloc,
-    free: pool.size - pool.alloc,
-    frag: pool.frag ?? 7,
-    dedup: 1,
-    health: pool.health ?? 'ONLINE',
-  }))
-}
-
-function zfsPool(call: ApiCall): Row {
-  const pool = call.node.description.zfs?.find((other) => other.name === call.text('name'))
-  if (!pool) throw serverError(`cannot open '${call.needed('name')}': no such pool`)
-  return {
-    name: pool.name,
-    state: pool.health ?? 'ONLINE',
-    errors: pool.errors ?? 'No known data errors',
-    scan: 'scrub repaired 0B in 02:11:09 with 0 errors',
-    ...(pool.status === undefined ? {} : { status: pool.status }),
-    ...(pool.action === undefined ? {} : { action: pool.action }),
-    children: [
-      {
-        name: pool.name,
-        state: pool.health ?? 'ONLINE',
-        read: 0,
-        write: 0,
-        cksum: 0,
-        msg: '',
-        leaf: 0,
-        children: children(pool),
-      },
-    ],
-  }
-}
-
-const usualDisks: NonNullable<ZfsDescription['children']> = [
-  { name: 'sda', state: 'ONLINE' },
-  { name: 'sdb', state: 'ONLINE' },
-]
-
-const children = (pool: ZfsDescription): Row[] =>
-  (pool.children ?? usualDisks).map((child) => ({ read: 0, write: 0, cksum: 0, msg: '', ...child, leaf: 1 }))
-
-const thin = (call: ApiCall): Row[] =>
-  call.node.space.thinPools.map((pool) => ({
-    lv: pool.lv,
-    vg: pool.vg,
-    lv_size: pool.size,
-    lv_state: pool.fault === 'damaged' ? '-' : 'a',
-    used: pool.fault ? 0 : pool.used,
-    metadata_size: pool.metadataSize,
-    metadata_used: pool.fault ? 0 : pool.metadataUsed,
-  }))
-
-const volumeGroups = ({ node: { space } }: ApiCall): Row => ({
-  leaf: 0,
-  children: [...space.groupFree].map(([name, free]) => {
-    const pools = space.thinPools.filter(({ vg }) => vg === name)
-    const size = pools.reduce((sum, pool) => sum + pool.size + 2 * pool.metadataSize, free)
-    return { name, size, free, leaf: 0, lvcount: pools.length, children: [{ name: '/dev/sda3', size, free, leaf: 1 }] }
-  }),
-})
 
 const certificateTime = (text: string): number => Math.floor(Date.parse(text) / 1000)
 
@@ -229,15 +92,6 @@ function setConfig(call: ApiCall): null {
 }
 
 export const nodeDetailHandlers: Handlers = {
-  'GET /nodes/{node}/disks/list': (call) =>
-    (call.node.description.disks ?? []).map((candidate) =>
-      disk(call.flag('skipsmart') ? { ...candidate, health: 'UNKNOWN', wearout: 'N/A' } : candidate),
-    ),
-  'GET /nodes/{node}/disks/smart': smart,
-  'GET /nodes/{node}/disks/zfs': zfs,
-  'GET /nodes/{node}/disks/zfs/{name}': zfsPool,
-  'GET /nodes/{node}/disks/lvm': volumeGroups,
-  'GET /nodes/{node}/disks/lvmthin': thin,
   'GET /nodes/{node}/certificates/info': certificates,
   'PUT /nodes/{node}/certificates/acme/certificate': renewAcmeCertificate,
   'GET /nodes/{node}/hardware/pci': (call) => call.node.description.pci ?? [],

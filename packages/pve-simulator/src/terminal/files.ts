@@ -39,6 +39,7 @@ const fileStorages = ({ world, node }: Session): Storage[] =>
 export function listFiles(session: Session): Map<string, string> {
   const { world, node } = session
   const files = new Map([
+    ['/etc/fstab', node.hardware.fstab],
     ['/etc/hosts', hostsFileOf(world, node)],
     ['/etc/network/interfaces', toText(renderInterfacesFile(liveInterfaces(node), node.networkByPve))],
     ['/var/log/apt/term.log', toText(node.upgrade?.log ?? [])],
@@ -99,6 +100,7 @@ export async function writeFile(session: Session, given: string, text: string): 
   else if (path === guestUpdatesFlag) node.guestUpdates = true
   else if (path === vzdumpConf)
     node.vzdumpDefaults = Object.fromEntries([...text.matchAll(/^([\w-]+): *(.+)$/gm)].map((line) => line.slice(1)))
+  else if (path === '/etc/fstab') node.hardware.fstab = text
   else if (path === '/etc/hosts') node.hostsFile = text
   else if (/^\/etc\/apt\/.*\.(?:list|sources)$/.test(path)) node.sources.set(path, text)
   else if (path === authorizedKeys) {

@@ -1,6 +1,7 @@
+import { diskPrograms, mountFileSystems } from '../disks/programs.ts'
 import { isOnNode, pathOf, type Storage, totalBytesOn, usedBytesOn, volumesOn } from '../world/storage.ts'
-import { asOverSsh, listing, readRows, tool } from './api.ts'
-import { gigabytes, operandsOf, type Programs, type Session, table, toText, withoutEffect } from './program.ts'
+import { asOverSsh, listing } from './api.ts'
+import { gigabytes, type Programs, type Session, table, toText, withoutEffect } from './program.ts'
 
 function mountAt(path: string, session: Session): string {
   const { world, node } = session
@@ -31,6 +32,7 @@ const usageHead = ['Name', 'Size', 'Used', 'Avail', 'Use%']
 const shares = ['nfs', 'cifs']
 
 export const storagePrograms: Programs = {
+  ...diskPrograms,
   df: (args, session) =>
     table([
       usageHead,
@@ -44,29 +46,24 @@ export const storagePrograms: Programs = {
       ),
       [gigabytes(session.node.rootUsed), '/'],
     ]),
-  mount: ([path], session) =>
-    path?.startsWith('/')
+  mount: (args, session) => {
+    if (mountFileSystems(args, session)) return ''
+    const [path] = args
+    return path?.startsWith('/')
       ? mountAt(path, session)
       : toText(
           storagesOf(session, shares).map(
             (storage) => `${storage.config.server} on ${pathOf(storage)} type ${storage.type}`,
           ),
-        ),
-  lsblk: listing('~/disks/list', 'devpath size model serial'),
+        )
+  },
   vgs: (_, { node }) =>
     table([['VG', 'VFree'], ...[...node.space.groupFree].map(([name, free]) => [name, gigabytes(free)])]),
   lvs: listing('~/disks/lvmthin', 'lv vg lv_size used metadata_size metadata_used'),
   ...asOverSsh('zfs list -H', 'lvextend', 'lvchange', 'lvconvert', 'unshare', 'pct fstrim', 'pct fsck'),
   'zfs list': (_, session) => table([usageHead, ...usageOf(session, ['zfspool'])]),
   'zpool iostat': listing('~/disks/zfs', 'name alloc free'),
-  'zpool status': async (args, session) => {
-    if ((await readRows(session, '~/disks/zfs')).length === 0) return 'no pools available\n'
-    const pools = operandsOf(args)
-    return (pools.length > 0 ? tool('GET ~/disks/zfs/*') : listing('~/disks/zfs', 'name health'))(pools, session)
-  },
   arc_summary: () => 'The simulation has no figures of the ZFS cache.\n',
-  'zpool clear': withoutEffect,
-  'zpool scrub': withoutEffect,
   'zfs set': withoutEffect,
   fstrim: withoutEffect,
   chown: withoutEffect,

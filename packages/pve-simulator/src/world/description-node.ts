@@ -34,7 +34,7 @@ const Repositories = z.strictObject({
 })
 export type RepositoriesDescription = ReadonlyInferred<typeof Repositories>
 
-const Disk = z.strictObject({
+export const DiskSchema = z.strictObject({
   devpath: z.string(),
   size: nonNegativeNumber,
   model: z.string().exactOptional(),
@@ -45,8 +45,22 @@ const Disk = z.strictObject({
   wearout: z.union([z.number(), z.literal('N/A')]).exactOptional(),
   /** The id of the SMART attribute `Media_Wearout_Indicator`, if `wearout` is its value. */
   wearoutAttribute: nonNegativeNumber.exactOptional(),
+  badSectors: nonNegativeNumber.exactOptional(),
+  powerOnHours: nonNegativeNumber.exactOptional(),
+  /** Its ZFS pool. A pool that no disk names takes those with `used: 'ZFS'`. */
+  pool: z.string().exactOptional(),
+  /** False for a disk of `rpool` without boot partitions. */
+  boots: z.boolean().exactOptional(),
+  /** Its volume group, other than the installer's. */
+  group: z.string().exactOptional(),
+  /** Where its file system belongs: with a mount unit below /mnt/pve, and in /etc/fstab elsewhere. */
+  mount: z.string().exactOptional(),
+  /** False if the node does not know of that file system. */
+  mounted: z.boolean().exactOptional(),
+  /** The file systems on partitions that the node does not use. */
+  partitions: z.array(z.string()).exactOptional(),
 })
-export type DiskDescription = ReadonlyInferred<typeof Disk>
+export type DiskDescription = ReadonlyInferred<typeof DiskSchema>
 
 const Zfs = z.strictObject({
   name: z.string(),
@@ -55,6 +69,13 @@ const Zfs = z.strictObject({
   /** Fragmentation in percent. */
   frag: nonNegativeNumber.exactOptional(),
   health: z.string().exactOptional(),
+  /** Several disks are a mirror by default. */
+  layout: z.enum(['mirror', 'stripe', 'raidz1', 'raidz2']).exactOptional(),
+  mountpoint: z.string().exactOptional(),
+  /** False for a pool of another installation. */
+  imported: z.boolean().exactOptional(),
+  /** Seconds since the last scrub. */
+  scrubAge: nonNegativeNumber.exactOptional(),
   status: z.string().exactOptional(),
   action: z.string().exactOptional(),
   errors: z.string().exactOptional(),
@@ -143,7 +164,7 @@ export const Node = z.strictObject({
   kernels: z.array(z.string()).exactOptional(),
   manager: z.string().exactOptional(),
   services: z.record(z.string(), z.enum(['running', 'dead', 'failed'])).exactOptional(),
-  disks: z.array(Disk).exactOptional(),
+  disks: z.array(DiskSchema).exactOptional(),
   zfs: z.array(Zfs).exactOptional(),
   /** Mount points, for storages that require one. */
   mounts: z.array(z.string()).exactOptional(),

@@ -23,10 +23,13 @@ export interface NodeSpace {
   readonly removedPackages: Set<string>
 }
 
-export const makeNodeSpace = ({ thinPools = [], kernels = [] }: NodeDescription): NodeSpace => ({
+export const makeNodeSpace = ({ thinPools = [], kernels = [], disks = [] }: NodeDescription): NodeSpace => ({
   thinPools: thinPools.map((pool) => ({ ...pool, fault: null })),
-  // The installer leaves 16 GiB.
-  groupFree: new Map(thinPools.map(({ vg }) => [vg, 16_384 * mib])),
+  groupFree: new Map([
+    ...disks.flatMap(({ group, size }) => (group ? [[group, size] as const] : [])),
+    // The installer leaves 16 GiB.
+    ...thinPools.map(({ vg }) => [vg, 16_384 * mib] as const),
+  ]),
   directories: new Map([
     ['var/log/journal', 1800 * mib],
     ['var/cache/apt/archives', 2600 * mib],

@@ -1,3 +1,5 @@
+import { makeHardware } from '../disks/build.ts'
+import type { Hardware } from '../disks/model.ts'
 import { meanLoad } from '../sim/activity.ts'
 import { hash, noise } from '../sim/random.ts'
 import type { TaskRow } from '../tasks/store.ts'
@@ -152,6 +154,7 @@ export interface Node {
   root: number
   rootUsed: number
   readonly space: NodeSpace
+  readonly hardware: Hardware
   readonly load: number
   /** The text of each list of package sources, by path. */
   readonly sources: Map<string, string>
@@ -267,6 +270,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     memory: given.memory ?? 32 * gib,
     root: given.root ?? 96 * gib,
     space: makeNodeSpace(given),
+    hardware: makeHardware(given, place.now),
     rootUsed: given.rootUsed ?? 22 * gib,
     load: meanLoad(given.cpu, seed, place.now) ?? given.load ?? 0.04 + noise(seed, 2) * 0.06,
     sources: aptSourceFilesOf(given.repositories, place.pve),

@@ -1,3 +1,5 @@
+import { isMountPoint, poolOfStorage } from '../../disks/storages.ts'
+import { foreignPoolError } from '../../disks/zpool.ts'
 import type { ApiCall } from '../../protocol/context.ts'
 import {
   acceptsPassword,
@@ -16,7 +18,10 @@ import { datastoreError } from './scan.ts'
  * Why a node cannot activate a storage with the password of this call, or null (pve-storage: `check_connection` and
  * `activate_storage` of each plugin).
  */
-export function activationError(call: ApiCall, { id, type, config }: Storage, node: Node): string | null {
+export function activationError(call: ApiCall, storage: Storage, node: Node): string | null {
+  const { id, type, config } = storage
+  const pool = poolOfStorage(node.hardware, storage)
+  if (pool?.state === 'foreign') return `could not activate storage '${id}', zfs error: ${foreignPoolError(pool)}`
   const setting = (key: string) => String(config[key] ?? '')
   const server = setting('server')
   const offline = `storage '${id}' is not online`
@@ -45,7 +50,7 @@ export function activationError(call: ApiCall, { id, type, config }: Storage, no
       : null
   }
   const path = mountPointOf(config)
-  return path === null || node.description.mounts?.includes(path) ? null : offlineError({ id, config })
+  return path === null || isMountPoint(node, path) ? null : offlineError({ id, config })
 }
 
 function mountPointOf({ is_mountpoint: mount = '', path = '' }: Storage['config']): string | null {

@@ -14,7 +14,7 @@ export const minute = 60
 export const hour = 3600
 export const day = 86400
 
-const disks: DiskDescription[] = [
+export const homeDisks: DiskDescription[] = [
   {
     devpath: '/dev/nvme0n1',
     size: 512_110_190_592,
@@ -45,7 +45,7 @@ export function homeNode(name: string, more: Partial<NodeDescription> = {}): Nod
     memory: 32 * gib,
     root: 94 * gib,
     rootUsed: 21 * gib,
-    disks,
+    disks: homeDisks,
     thinPools: [
       { lv: 'data', vg: 'pve', size: 350 * gib, used: 140 * gib, metadataSize: 3584 * mib, metadataUsed: 410 * mib },
     ],

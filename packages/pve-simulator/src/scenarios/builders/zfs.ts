@@ -1,9 +1,20 @@
-import type { GuestDescription, NodeDescription, StorageDescription } from '../../world/description.ts'
-import { describeContainer, gib, homeNode } from './common.ts'
+import type { DiskDescription, GuestDescription, NodeDescription, StorageDescription } from '../../world/description.ts'
+import { describeContainer, gib, homeDisks, homeNode } from './common.ts'
 
 /** A node that was installed on a ZFS mirror: no thin pool and no swap. */
 export const zfsNode = (name: string, more: Partial<NodeDescription> = {}): NodeDescription =>
-  homeNode(name, { thinPools: [], swap: 0, zfs: [rootPool], ...more })
+  homeNode(name, { thinPools: [], swap: 0, zfs: [rootPool], disks: [...rootDisks, ...homeDisks.slice(1)], ...more })
+
+const rootDisks = [0, 1].map((index): DiskDescription => ({
+  devpath: `/dev/nvme${index}n1`,
+  size: 1_000_204_886_016,
+  model: 'Samsung SSD 980 1TB',
+  serial: `S649NX0T73105${index}`,
+  type: 'nvme',
+  health: 'PASSED',
+  wearout: 96,
+  pool: 'rpool',
+}))
 
 export const rootPool = { name: 'rpool', size: 928 * gib, alloc: 310 * gib }
 
