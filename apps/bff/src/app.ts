@@ -55,6 +55,7 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
       await app.close()
       await jobs.ended()
       await notifications.notifier.stop()
+      await services.settingsSaver.stop()
       await services.recorder.settled()
       await services.versionKeeper.close()
       await runs.stop()
@@ -112,6 +113,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.removedGuests.look() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => recorder.round() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.backupRecorder.round() },
+    { everyMs: 4 * second, quietMs: 4 * idleIntervalMs, work: () => services.settingsSaver.round() },
     { everyMs: minute, work: () => runs.renewRootTickets() },
     { everyMs: minute, work: () => services.signIn.keepAlive() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },

@@ -25,6 +25,7 @@ import { historyStore } from './data/store/tables/history.ts'
 import { pageCheckStore } from './data/store/tables/page-checks.ts'
 import { releaseStore } from './data/store/tables/releases.ts'
 import { runSignInStore } from './data/store/tables/run-sign-ins.ts'
+import { savedSettingsStore } from './data/store/tables/saved-settings.ts'
 import { sessionStore } from './data/store/tables/sessions.ts'
 import { createSettingsAuditor } from './data/store/tables/settings-auditor.ts'
 import { sshAccessStore } from './data/store/tables/ssh-access.ts'
@@ -50,6 +51,7 @@ import { createHistoryRecorder } from './pve/history/recorder.ts'
 import { createEventStreamHub } from './pve/live/hub.ts'
 import { createConsoleProxy } from './pve/pass-through/consoles.ts'
 import { createUploadService } from './changes/uploads/uploads.ts'
+import { createSettingsSaver } from './pve/saved-settings/saver.ts'
 import { createVersionQueries } from './pve/versions/queries.ts'
 import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/recorder.ts'
 import { settingsChangedByRun } from './pve/versions/related.ts'
@@ -188,6 +190,7 @@ export async function createServices(deps: AppDeps) {
     backupHistory,
     webPages,
     pages,
+    savedSettings: (cluster) => savedSettingsStore(database, seal, cluster),
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     connections: connectionStore(database, seal),
@@ -207,6 +210,7 @@ export async function createServices(deps: AppDeps) {
   clusters = () => registry.all()
   if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, store: storedBoards })
+  const settingsSaver = createSettingsSaver({ clock, log, clusters })
   const drafts = draftStore(database)
   const choices = choiceStore(database)
   const service = createConnectionService({
@@ -309,6 +313,7 @@ export async function createServices(deps: AppDeps) {
     runs,
     service,
     sessions,
+    settingsSaver,
     signIn,
     terminal,
     uploads: createUploadService({ clock, audit }),

@@ -1,4 +1,4 @@
-import { certificateOfReinstalled, isReinstalled } from './cluster/reinstall.ts'
+import { certificateOfReinstalled, hasOwnAuthority, isReinstalled } from './cluster/reinstall.ts'
 import { FaultInjector } from './control/fault-injector.ts'
 import { RequestLog } from './control/request-log.ts'
 import { type SimulatorOptions } from './options.ts'
@@ -258,8 +258,8 @@ export class Simulator {
     const listener = this.#listeners.find((candidate) => candidate.name === node.name)
     if (!listener || world !== this.#world) return
     const days = certificateDaysOf(node)
-    const certificate = await (isReinstalled(node)
-      ? certificateOfReinstalled(node)
+    const certificate = await (hasOwnAuthority(world, node)
+      ? certificateOfReinstalled(world, node)
       : certificateFor(world.scenario, node.name, node.certificateSerial, days))
     // The world may have been replaced meanwhile, and the new one's listeners now own these ports.
     if (world !== this.#world) return

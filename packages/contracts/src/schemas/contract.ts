@@ -12,6 +12,7 @@ import { guestUpdates } from './guest-updates.ts'
 import { images } from './images.ts'
 import { notifications } from './notifications.ts'
 import { runs } from './runs.ts'
+import { savedSettings } from './saved-settings.ts'
 import { schedules } from './schedules.ts'
 import { server } from './server.ts'
 import { session } from './session.ts'
@@ -27,6 +28,7 @@ export const routeAreas = {
   guestUpdates,
   images,
   storage,
+  savedSettings,
   forms,
   channel,
   notifications,
@@ -49,6 +51,7 @@ export const contract = {
   ...guestUpdates,
   ...images,
   ...storage,
+  ...savedSettings,
   ...forms,
   ...channel,
   ...boards,

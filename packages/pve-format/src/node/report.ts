@@ -10,9 +10,9 @@ export type NodeReport = {
 // Configuration files have comments that look like headings, so only the report's own programs count
 // (pve-manager: PVE/Report.pm).
 const programs =
-  'hostname$|date -R|cat /|pveversion|pvesubscription|apt-cache|apt-mark|lscpu$|pvesh get|top -|head /|pvesm status|' +
-  'findmnt -|df -|proxmox-boot-tool status|qm list$|pct list$|ip -|ethtool \\S+$|iptables-save|pvecm |ha-manager |dmidecode|' +
-  "lspci|lsblk -|ls -l /|iscsiadm|[plv][vg]s$|zpool |zfs list|z?arcstat$|pveceph |ceph |multipath -|output '/"
+  'hostname$|date -R|cat /(?:etc|proc)/\\S+(?: 2>/dev/null)?$|pveversion|pvesubscription|apt-cache|apt-mark|lscpu$|pvesh get|top -|head /|pvesm status|' +
+  'findmnt --ascii|df --human|proxmox-boot-tool status|qm list$|pct list$|ip -details|ethtool \\S+$|iptables-save|pvecm |ha-manager |dmidecode|' +
+  "lspci|lsblk --ascii|ls -l /dev/disk/by-\\*|iscsiadm|[plv][vg]s$|zpool (?:status|list -v)$|zfs list|z?arcstat$|pveceph |ceph |multipath -|output '/"
 const heading = new RegExp(`^# (?=${programs})(.+)$`)
 const sectionTitle = /^==== (.+) ====$/
 

@@ -66,7 +66,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     const node = nodeOf(world, body)
     node.powerCuts += 1
     powerOff(world, node)
-    reinstallNode(node)
+    reinstallNode(world, node, { renamesCards: body.renameCards === true })
     powerOn(world, node)
   },
   'directory-remove': (world, body) => markHostPathMissing(nodeOf(world, body), stringField(body, 'path') ?? ''),

@@ -31,6 +31,7 @@ import { nodeAdminHandlers } from './node-admin.ts'
 import { nodeSystemHandlers } from './node-system.ts'
 import { nodeDetailHandlers } from './node-details.ts'
 import { nodeNetworkHandlers } from './node-network.ts'
+import { nodeReportHandlers } from './node-report.ts'
 import { nodeStatusHandlers } from './node-status.ts'
 import { notificationHandlers } from './notifications.ts'
 import { openIdHandlers } from './openid.ts'
@@ -81,6 +82,7 @@ export const handlers: Handlers = {
   ...nodeNetworkHandlers,
   ...nodeDetailHandlers,
   ...nodeSystemHandlers,
+  ...nodeReportHandlers,
   ...nodeStatusHandlers,
   ...notificationHandlers,
   ...openIdHandlers,

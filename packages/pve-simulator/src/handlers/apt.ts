@@ -176,7 +176,7 @@ function aptRefresh(call: ApiCall): string {
 const subscription = (call: ApiCall): Row => ({
   status: 'notfound',
   message: 'There is no subscription key',
-  serverid: seededHex(call.node.seed, 32).toUpperCase(),
+  serverid: seededHex(call.node.seed + call.node.installations, 32).toUpperCase(),
   url: 'https://www.proxmox.com/en/proxmox-virtual-environment/pricing',
   ...call.node.description.subscription,
 })

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { X509Certificate } from 'node:crypto'
+import { authorityIdOf } from '../cluster/reinstall.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { hash, seededHex } from '../sim/random.ts'
@@ -24,7 +25,7 @@ function certificates(call: ApiCall): Row[] {
   const pem = call.world.certificates.get(call.node.name)
   if (pem === undefined) return []
   const own = new X509Certificate(pem)
-  const authority = `/CN=Proxmox Virtual Environment/OU=${seededHex(hash(call.world.cluster?.name ?? call.node.name), 8)}/O=PVE Cluster Manager CA`
+  const authority = `/CN=Proxmox Virtual Environment/OU=${authorityIdOf(call.world, call.node)}/O=PVE Cluster Manager CA`
   const names = (own.subjectAltName ?? '').split(', ').map((line) => line.replace(/^(?:DNS|IP Address):/, ''))
   const { acmeDomain } = call.node.description
   const rows = [

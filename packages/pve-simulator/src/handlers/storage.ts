@@ -115,7 +115,9 @@ async function content(call: ApiCall): Promise<Row[]> {
   if (storage.offlineOn.has(call.node.name)) throw serverError(offlineError(storage))
   const wanted = call.text('content')
   const vmid = call.number('vmid')
-  const rows = [...files(call, storage), ...images(call, storage)]
+  const disks = images(call, storage)
+  const attached = new Set(disks.map(({ volid }) => volid))
+  const rows = [...files(call, storage).filter(({ volid }) => !attached.has(volid)), ...disks]
   return rows.filter(
     (row) =>
       (wanted === undefined || row.content === wanted) &&

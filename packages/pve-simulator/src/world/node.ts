@@ -113,6 +113,8 @@ export interface Node {
   readonly waitingCalls: (() => void)[]
   /** Changes with every renewal of the certificate. */
   certificateSerial: number
+  /** How often PVE was installed again. */
+  installations: number
   /** The cluster whose keys sign this node's tickets. */
   keys: string
   networkChanges: string | undefined
@@ -251,6 +253,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     busyWorkers: 0,
     waitingCalls: [],
     certificateSerial: 0,
+    installations: 0,
     keys: member || !place.clustered ? '' : given.name,
     networkChanges: given.networkChanges,
     network: (given.network ?? []).map((row) => ({ ...row, families: [row.families === '' ? null : 'inet'] })),

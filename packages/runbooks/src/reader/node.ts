@@ -1,4 +1,4 @@
-import type { PassthroughDevice, NodeInterface } from '@steward/pve-format'
+import type { PassthroughDevice, NodeInterface, NodeReport, SavedSettings } from '@steward/pve-format'
 import type { PveService, ShellCommand } from '../channel/commands.ts'
 import type { ConfiguredGuest, GuestNow } from './guest.ts'
 import type { LiveTask } from './task.ts'
@@ -94,6 +94,13 @@ export type NodeReader = {
   updates(node: string): Promise<readonly UpdateNow[]>
   /** Whether a newer kernel than the running one is installed; null when PVE does not say enough. */
   rebootNeeded(node: string): Promise<boolean | null>
+  /**
+   * The last saved settings of that installation. Without one: those of the former installation, or the last ones while
+   * the node is offline. null if there are none, or if the user is no administrator.
+   */
+  savedSettings(node: string, installation?: string): Promise<SavedSettings | null>
+  /** Reads the node's report now, which takes some seconds. Refused while one of its storages hangs. */
+  report(node: string): Promise<NodeReport>
 
   network(node: string): Promise<NetworkNow>
   /** The hosts at which Steward calls this node, or a node that it cannot name. */

@@ -16,6 +16,11 @@ const places = {
   backup: { table: 'settings', column: 'value', purpose: "iif(key = 'backup-password', key, null)" },
   run: { table: 'run_secrets', column: 'sealed', purpose: "'run-secret/' || id" },
   actor: { table: 'actor_tokens', column: 'sealed', purpose: "'actor-token/' || cluster || '/' || user" },
+  settings: {
+    table: 'saved_settings',
+    column: 'sealed',
+    purpose: "'saved-settings/' || cluster || '/' || node || '/' || installation || '/' || saved_at",
+  },
   signIn: {
     table: 'kept_sign_ins',
     column: 'sealed',

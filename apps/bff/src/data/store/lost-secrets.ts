@@ -69,6 +69,11 @@ function discard(sqlite: SQLite.Database, seal: SecretCipher, value: EncryptedVa
     case 'backup':
       deleteEncryptedValue(sqlite, value)
       return [{ kind, id: '', name: '' }]
+    case 'settings':
+      deleteEncryptedValue(sqlite, value)
+      // Without this record, the nodes' settings are saved again at once.
+      sqlite.prepare('delete from settings where key = ?').run(`installations/${id}`)
+      return []
     // Push keys are generated when needed, and a change reports its own missing password, token or sign-in.
     case 'push':
     case 'actor':

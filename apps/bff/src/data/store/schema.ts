@@ -253,6 +253,15 @@ export type Tables = {
   backup_task_periods: { cluster: string; node: string; known_from: number; read_at: number }
   /** The last complete list of each storage's backups, as JSON. */
   backup_listings: { cluster: string; storage: string; listed_at: number; backups: string }
+  /** `sealed`: compressed JSON. */
+  saved_settings: {
+    id: Generated<number>
+    cluster: string
+    node: string
+    installation: string
+    saved_at: number
+    sealed: string
+  }
   history_states: { subject: number; at: number; state: string; node: string | null }
   history_problems: {
     id: Generated<number>

@@ -21,6 +21,7 @@ import type { ConnectionService } from '../../pve/connections/service.ts'
 import type { EventStreamHub } from '../../pve/live/hub.ts'
 import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
 import type { UploadService } from '../../changes/uploads/uploads.ts'
+import type { SettingsSaver } from '../../pve/saved-settings/saver.ts'
 import type { VersionQueries } from '../../pve/versions/queries.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { BoardEmbedService } from '../../users/boards/embeds.ts'
@@ -57,6 +58,7 @@ import { ownDataHandlers } from './own-data.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { registerHandlers } from './register-handlers.ts'
 import { runHandlers } from './runs.ts'
+import { savedSettingsHandlers } from './saved-settings.ts'
 import { scheduleHandlers } from './schedules.ts'
 import { sessionHandlers } from './session.ts'
 import { firewallHandlers } from './firewall.ts'
@@ -89,6 +91,7 @@ type Parts = {
   history: HistoryStore
   backupHistory: BackupHistoryStore
   versionReads: VersionQueries
+  settingsSaver: SettingsSaver
   drafts: DraftStore
   choices: ChoiceStore
   uploads: UploadService
@@ -118,6 +121,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...backupHandlers(parts),
     ...summaryHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
+    ...savedSettingsHandlers(parts),
     ...findingHandlers(parts),
     ...webPageHandlers(parts),
     ...worldFileHandlers(parts),

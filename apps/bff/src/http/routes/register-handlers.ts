@@ -29,6 +29,7 @@ const strict = new Set<RouteName>([
   'pasteToken',
   'probeAddress',
   'scanStorage',
+  'saveNodeSettings',
   'setUpChannel',
   'openBoard',
   'approveBoardDevice',

@@ -13,6 +13,7 @@ import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { AccessFilter } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { HangGuard } from '../readers/scheduler/hang-guard.ts'
+import type { Installations } from '../saved-settings/installations.ts'
 import type { ConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
 import type { PageResponse } from '../web-pages/request.ts'
 import type { GuestIdentities } from './guest-identities.ts'
@@ -36,6 +37,7 @@ export type Cluster = {
   setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
   readonly newObjects: NewObjectTracker
   readonly identities: GuestIdentities
+  readonly installations: Installations
   readonly webPages: ConfirmedWebPages
   /** Requests a guest's confirmed web page now; null if it has none. */
   checkWebPage(vmid: string): Promise<PageResponse | null>

@@ -12,6 +12,7 @@ import type { FindingStore } from '../../data/store/tables/findings.ts'
 import type { FreezeStore } from '../../data/store/tables/freezes.ts'
 import type { GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
+import type { SavedSettingsStore } from '../../data/store/tables/saved-settings.ts'
 import type { VersionStore } from '../../data/store/tables/versions.ts'
 import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
 import type { Clock } from '../../runtime/clock.ts'
@@ -22,6 +23,7 @@ import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createRunUpdatePublisher } from '../live/run-updates.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { createInstallations } from '../saved-settings/installations.ts'
 import { createConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
 import type { PageMonitor } from '../web-pages/monitor.ts'
 import { guestPageId } from '../web-pages/targets.ts'
@@ -47,6 +49,7 @@ export type ClusterDeps = {
   identities: GuestIdentityStore
   webPages: WebPageStore
   pages: PageMonitor
+  savedSettings(cluster: string): SavedSettingsStore
   isInRun(cluster: string, guest: Pick<GuestRow, 'id' | 'node'>): boolean
   isBrokenByUpdate(cluster: string, vmid: number): boolean
   backupHistory: StoredBackups
@@ -89,6 +92,11 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   })
   const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
   const webPages = await createConfirmedWebPages(id, deps.webPages, guestSince)
+  const installations = await createInstallations({
+    clock,
+    store: deps.savedSettings(id),
+    onChange: () => pollers.all().forEach(publish),
+  })
   let damagedBackups = await deps.damagedBackups(id)
   const pollers = createPollers({
     clock,
@@ -181,6 +189,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     realms: null,
     newObjects,
     identities,
+    installations,
     webPages,
     checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
     api: (auth) => createApi(divided.of(auth), auth),

@@ -136,7 +136,7 @@ export const isHangReply = ({ status, reason }: Pick<TransportReply, 'status' | 
 export function callSubjectOf(path: string): string {
   const vmid = /^\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1]
   if (vmid !== undefined) return `guest/${vmid}`
-  if (/^\/nodes\/[^/]+\/storage(\/[^/]+\/status)?$/.test(path)) return 'storage'
+  if (/^\/nodes\/[^/]+\/(storage(\/[^/]+\/status)?|report)$/.test(path)) return 'storage'
   if (/^\/nodes\/[^/]+\/(storage|vzdump)\//.test(path)) return 'content'
   return /^\/nodes\/[^/]+\/disks\//.test(path) ? 'node' : 'system'
 }

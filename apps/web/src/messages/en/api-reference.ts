@@ -33,6 +33,7 @@ export const apiReference = {
   oneOf: 'One of:',
   'area-clusters': 'Clusters',
   'area-diagnosis': 'Problems and rules',
+  'area-savedSettings': 'Saved settings',
   'area-guestUpdates': 'Guest updates',
   'area-schedules': 'Schedules and restore tests',
   'area-runs': 'Changes',

@@ -35,6 +35,7 @@ export const apiReference = translationOf<typeof english>()({
   oneOf: '以下之一：',
   'area-clusters': '集群',
   'area-diagnosis': '问题与规则',
+  'area-savedSettings': '已保存的设置',
   'area-guestUpdates': '客户机更新',
   'area-schedules': '计划任务和还原测试',
   'area-runs': '操作',

@@ -57,6 +57,8 @@ export const nodeCalls = {
   usbMappings: get('/cluster/mapping/usb', tolerantList(node.Mapping), { params: onNode }),
   dirMappings: get('/cluster/mapping/dir', tolerantList(node.Mapping), { params: onNode }),
   pciMappings: get('/cluster/mapping/pci', tolerantList(node.Mapping), { params: onNode }),
+  /** Runs dozens of commands, some of which ask every storage. */
+  nodeReport: read('/nodes/{node}/report', { slow: true, maxBytes: 'by-heap' }),
   nodeSubscription: get('/nodes/{node}/subscription', node.Subscription),
   nodeJournal: get('/nodes/{node}/journal', tolerantList(text), {
     params: {

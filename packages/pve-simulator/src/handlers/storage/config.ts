@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
+import { findSurvivingVolumes } from '../../cluster/boot-disk.ts'
 import { requireListDigest, storageDigestOf } from '../../guests/digest.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'
@@ -87,6 +88,7 @@ async function add(call: ApiCall): Promise<Row> {
   const error = isOnNode(storage, call.node.name) && !storage.disabled && activationError(call, storage, call.node)
   if (error) throw serverError(`${verb}: ${error}`)
   activateEverywhere(call, storage)
+  findSurvivingVolumes(call.world, storage)
   call.world.storages.set(id, storage)
   call.world.touch()
   return { storage: id, type, ...((type === 'pbs' || call.text('prune-backups') !== undefined) && { config }) }

@@ -16,6 +16,7 @@ import {
   readClusterPartition,
 } from './offline-nodes.ts'
 import { nullIfForbidden, type ReaderContext } from './reader-context.ts'
+import { savedSettingsReads } from './saved-settings.ts'
 import type { ShellReads } from './shell-reads.ts'
 import { readActiveTasks } from './tasks.ts'
 
@@ -27,6 +28,7 @@ export function nodeReader(context: ReaderContext, { onGuest, shell, starts }: S
     ...guestsOfNode(context, onGuest),
     ...networkReads(context),
     ...addressReads(context),
+    ...savedSettingsReads(context),
     bridges: starts.bridges,
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,

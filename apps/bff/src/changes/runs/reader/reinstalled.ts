@@ -1,15 +1,8 @@
 import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
+import { certificateAuthorityId } from '../../../pve/saved-settings/marks.ts'
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 
 export type Address = { host: string; port: number }
-
-/**
- * The id of the PVE certificate authority in an issuer. Each installation of PVE creates its own authority with a
- * random id, and a node that joins gets the cluster's (pve-cluster: src/PVE/Cluster/Setup.pm, gen_pveca_cert). Null for
- * any other issuer.
- */
-export const certificateAuthorityId = (issuer: string): string | null =>
-  issuer.includes('O=PVE Cluster Manager CA') ? (/\bOU=([\w-]+)/.exec(issuer)?.[1] ?? null) : null
 
 /**
  * Whether the server at a lost node's address is another installation. A changed certificate alone does not show that:

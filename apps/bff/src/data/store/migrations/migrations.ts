@@ -242,4 +242,11 @@ export const migrations: Record<string, Migration> = {
   '0027-recurring-schedules': { up: addRecurringSchedules },
   '0028-guest-updates': { up: createGuestUpdates },
   '0029-page-checks': { up: createPageChecks },
+  '0030-saved-settings': {
+    async up(db) {
+      await sql`create table saved_settings (id integer primary key, cluster text not null, node text not null, installation text not null, saved_at integer not null, sealed text not null) strict`.execute(
+        db,
+      )
+    },
+  },
 }

@@ -9,6 +9,7 @@ import {
 import type { RunRecord } from '@steward/runbooks'
 import { sql, type Selectable } from 'kysely'
 import { z } from 'zod'
+import { daySec } from '../../../runtime/clock.ts'
 import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
 import { parseRunRecord } from './runs.ts'
@@ -250,8 +251,15 @@ export function versionStore(database: Database): VersionStore {
         where version_subjects.id = noted.id`.execute(database)
     },
     async removeOlderThan(at) {
-      await database.deleteFrom('versions').where('at', '<', at).execute()
-      await database.deleteFrom('version_subjects').where('read_at', '<', at).execute()
+      // A former installation ended within a day of its last saved settings. What was recorded until then is all that is
+      // left of it.
+      const keptUntil = sql`coalesce((select max(saved_at) + ${daySec} from saved_settings as former
+        where former.cluster = version_subjects.cluster and exists (select 1 from saved_settings as later
+          where later.cluster = former.cluster and later.node = former.node and later.id > former.id
+            and later.installation != former.installation)), -1)`
+      await sql`delete from versions where at < ${at}
+        and at > (select ${keptUntil} from version_subjects where id = versions.subject)`.execute(database)
+      await sql`delete from version_subjects where read_at < ${at} and since > ${keptUntil}`.execute(database)
     },
     async forget(cluster) {
       await database.deleteFrom('version_subjects').where('cluster', '=', cluster).execute()

@@ -1,0 +1,114 @@
+import type { ClusterState } from '@steward/cluster-state'
+import type { SaveFailure } from '@steward/contracts'
+import {
+  guestConfigPath,
+  maskPasswords,
+  parseNodeReport,
+  type NodeReport,
+  type SavedGuest,
+  type SavedSettings,
+} from '@steward/pve-format'
+import type { PveReader } from '@steward/runbooks'
+import { backupVerdict } from '@steward/verdicts'
+import { findOwnLocation } from '../clusters/own-location.ts'
+import { hasPrivilegeAt } from '../permissions/visibility.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { recordReplies } from './record-replies.ts'
+
+type Reader = Pick<PveReader, 'get'>
+type Poller = Pick<ClusterPoller, 'clusterState' | 'gathered' | 'readings'>
+
+export class SaveRefused extends Error {
+  readonly reason: SaveFailure['reason']
+
+  constructor(reason: SaveFailure['reason'], detail: string) {
+    super(detail)
+    this.reason = reason
+  }
+}
+
+/** Not the list of processes, whose arguments may hold passwords, nor the subscription key. */
+const usefulOutput =
+  /^(ip |findmnt|df |lsblk|ls -l \/dev\/disk|pvs|lvs|vgs|zpool|zfs list|proxmox-boot-tool|lspci|pveversion)/
+
+/** The report asks every storage, and would block one of the node's three workers. Stalled metrics are the first sign. */
+export function findHangingStorage(
+  { storages, nodes }: Pick<ClusterState, 'storages' | 'nodes'>,
+  node: string,
+): string | null {
+  const hanging = [...storages.values()].find((row) => row.node === node && row.fault?.reason === 'hangs')
+  return hanging?.storage ?? (nodes.get(node)?.stalledSince ? 'pvestatd' : null)
+}
+
+export async function readReport(pve: Reader, node: string): Promise<NodeReport> {
+  const { files, outputs, failed } = parseNodeReport(await pve.get('/nodes/{node}/report', { node }))
+  const fstab = files['/etc/fstab']
+  const useful = Object.entries(outputs).filter(([command]) => usefulOutput.test(command))
+  return {
+    files: { ...files, ...(fstab && { '/etc/fstab': maskPasswords(fstab) }) },
+    outputs: Object.fromEntries(useful.map(([command, text]) => [command, maskPasswords(text)])),
+    failed: failed.filter((command) => usefulOutput.test(command) || /^(cat |output |====)/.test(command)),
+  }
+}
+
+/** PVE prints failures into the report, and skips a directory that it cannot open without a word. */
+export const gapsIn = (
+  { files, failed }: NodeReport,
+  guests: readonly Pick<SavedGuest, 'kind' | 'vmid'>[],
+): string[] => [
+  ...['/etc/hosts', '/etc/network/interfaces', ...guests.map(guestConfigPath)].filter((path) => !(path in files)),
+  ...failed.filter((command) => !usefulOutput.test(command)),
+]
+
+function guestsOf(poller: Poller, node: string): SavedGuest[] {
+  const { backups } = poller.gathered()
+  const listed = Map.groupBy([...backups.listings().values()].flat(), ({ vmid }) => vmid)
+  return [...poller.clusterState().guests.values()]
+    .filter((guest) => guest.node === node)
+    .map(({ id, vmid, kind, name, state }) => ({
+      vmid,
+      kind,
+      name: name ?? id,
+      wasRunning: state === 'running',
+      backups: (listed.get(vmid) ?? [])
+        .filter((backup) => backupVerdict({ verified: backup.verified, ...backups.marksOf(backup) }).isGood)
+        .map(({ volid, takenAt }) => ({ volid, takenAt }))
+        .toSorted((a, b) => b.takenAt - a.takenAt),
+    }))
+}
+
+type Sources = { pve: Reader; poller: Poller; earlier: SavedSettings | null }
+
+/** @throws SaveRefused rather than return settings that would displace better ones */
+export async function readSettings(
+  node: string,
+  { pve, poller, earlier }: Sources,
+): Promise<Omit<SavedSettings, 'installation' | 'savedAt'>> {
+  const permissions = await pve.get('/access/permissions')
+  const may = (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege)
+  if (!may('/vms', 'VM.Audit')) throw new SaveRefused('forbidden', 'VM.Audit')
+  const hanging = findHangingStorage(poller.clusterState(), node)
+  if (hanging !== null) throw new SaveRefused('storage-hangs', hanging)
+  const report = await readReport(pve, node)
+  const guests = guestsOf(poller, node)
+  const gaps = gapsIn(report, guests)
+  if (gaps.length > 0) throw new SaveRefused('incomplete', gaps.slice(0, 3).join(', '))
+  const guestsWithFirewall = guests.filter(({ vmid }) => `/etc/pve/firewall/${vmid}.fw` in report.files)
+  const { replies, unread } = await recordReplies(
+    { ...pve, may },
+    { node, guestsWithFirewall, earlier: earlier?.replies ?? {} },
+  )
+  const carried = Object.entries(earlier?.outputs ?? {}).filter(([command]) => report.failed.includes(command))
+  const own = findOwnLocation(poller)
+  return {
+    node,
+    version: (await pve.get('/nodes/{node}/version', { node })).version,
+    clusterName: poller.readings().status?.find(({ type }) => type === 'cluster')?.name ?? null,
+    files: report.files,
+    outputs: { ...Object.fromEntries(carried), ...report.outputs },
+    replies,
+    unread: [...report.failed, ...unread],
+    guests,
+    ownVmid: own.node === node ? own.vmid : null,
+  }
+}

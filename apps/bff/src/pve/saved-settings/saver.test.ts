@@ -1,0 +1,67 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
+import { gapsIn } from './read-settings.ts'
+
+const params = { cluster, node: 'attic' }
+let world: RunWorld
+beforeAll(async () => void (world = await openWorld('single-node', 1)))
+afterAll(() => world.end())
+
+const status = () => world.root.call('listSavedSettings', { params })
+const saveNow = () => world.root.call('saveNodeSettings', { params })
+const content = () => world.root.call('readSavedSettings', { params, query: {} })
+
+test('settings are saved soon after the start, with the reading token', async () => {
+  const at = { node: 'attic', vmid: 100 }
+  await callAsRoot(world.simulator, {
+    method: 'PUT',
+    path: '/nodes/{node}/qemu/{vmid}/firewall/options',
+    args: { ...at, enable: 1 },
+  })
+  await callAsRoot(world.simulator, {
+    method: 'PUT',
+    path: '/nodes/{node}/qemu/{vmid}/config',
+    args: { ...at, vmid: 103, cipassword: 'sesame' },
+  })
+  await eventually(() => passTime(world, 30).then(async () => (await status()).savedAt), 'the first copy', {
+    withinSec: 1,
+  })
+  const saved = await content()
+  expect(saved).toMatchObject({ version: '9.2.11', clusterName: null, unread: [] })
+  expect(saved.guests.map(({ vmid, wasRunning }) => `${vmid} ${wasRunning}`).toSorted()).toEqual([
+    '100 true',
+    '101 true',
+    '102 true',
+    '103 false',
+  ])
+  expect(saved.files['/etc/pve/qemu-server/103.conf']).toContain('cipassword: ********\n')
+  expect(saved.replies['/nodes/{node}/qemu/{vmid}/firewall/options?node=attic&vmid=100']).toMatchObject({ enable: 1 })
+  expect(Object.keys(saved.replies)).toEqual(expect.arrayContaining(['/storage', '/access/users?full=true']))
+  expect(Object.keys(saved.outputs)).not.toContain('pvesubscription get')
+})
+
+test('a reply that cannot be read keeps its earlier value', async () => {
+  await world.simulator.event('garbage', { kind: 'not-json', path: '/nodes/attic/dns' })
+  await saveNow()
+  await world.simulator.event('garbage')
+  const key = '/nodes/{node}/dns?node=attic'
+  expect(await content()).toMatchObject({ unread: [key], replies: { [key]: { search: 'home.arpa' } } })
+})
+
+test('a report is incomplete without a guest or a file, but not without an output', () => {
+  const report = {
+    files: { '/etc/hosts': '', '/etc/network/interfaces': '' },
+    outputs: {},
+    failed: ['lvs', 'cat /etc/fstab'],
+  }
+  expect(gapsIn(report, [{ kind: 'lxc', vmid: 101 }])).toEqual(['/etc/pve/lxc/101.conf', 'cat /etc/fstab'])
+})
+
+test('no report is requested while a storage hangs, and the last copy stays', async () => {
+  const { copies } = await status()
+  await world.simulator.event('storage-hang', { node: 'attic', storage: 'local' })
+  const isStalled = async () => (await world.root.call('listNodes', { params: { cluster } })).rows[0]?.stalledSince
+  await eventually(() => passTime(world, 20).then(isStalled), 'the stall', { withinSec: 1 })
+  expect(await saveNow()).toMatchObject({ copies, failure: { reason: 'storage-hangs' } })
+})

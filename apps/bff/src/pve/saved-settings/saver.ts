@@ -1,0 +1,171 @@
+import type { NodeRow, SaveFailure } from '@steward/contracts'
+import { PveError, readPath } from '@steward/pve-client'
+import type { PveReader } from '@steward/runbooks'
+import PQueue from 'p-queue'
+import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
+import { AppError, errorMessageOf } from '../../runtime/app-error.ts'
+import { ageMs, dayMs, hourMs, idleIntervalMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { readMarks } from './marks.ts'
+import { readSettings, SaveRefused } from './read-settings.ts'
+
+export type SettingsSaver = {
+  /** Begins the work that is due, for one node of each cluster. */
+  round(): void
+  /** A failure is noted with the node's installation. */
+  saveNow(cluster: Cluster, node: string): Promise<void>
+  identifyNow(cluster: Cluster, node: string): Promise<NodeInstallation>
+  stop(): Promise<void>
+}
+
+type Deps = { clock: Clock; log: Log; clusters: () => readonly Cluster[] }
+type Reader = Pick<PveReader, 'get'>
+type Work = {
+  queue: PQueue
+  sinceMs: number
+  /** The saves that users are waiting for, by node. */
+  requested: Map<string, Promise<void>>
+  /** The boot of each node whose installation is known. */
+  boots: Map<string, number | null>
+  retryAtMs: Map<string, number>
+}
+
+/** The first readings, which users wait for, come first. They also show which storages hang. */
+const settleMs = 2 * 60_000
+const identifyRetryMs = 60_000
+/** Leaves most of the budget to polling and to users. */
+const neededRoom = 40
+
+const reasonOf = (error: unknown): SaveFailure['reason'] =>
+  error instanceof SaveRefused
+    ? error.reason
+    : error instanceof PveError && error.kind === 'forbidden'
+      ? 'forbidden'
+      : 'failed'
+
+/** Saves the settings of each node once a day, and within the hour when it has gained or lost a guest. */
+export function createSettingsSaver({ clock, log, clusters }: Deps): SettingsSaver {
+  const stop = new AbortController()
+  const { signal } = stop
+  const works = new WeakMap<Cluster, Work>()
+
+  function workOf(cluster: Cluster): Work {
+    const work = works.get(cluster) ?? {
+      queue: new PQueue({ concurrency: 1 }),
+      sinceMs: clock.monotonic(),
+      requested: new Map(),
+      boots: new Map(),
+      retryAtMs: new Map(),
+    }
+    works.set(cluster, work)
+    return work
+  }
+
+  const readerOf = (cluster: Cluster, isPaced: () => boolean): Reader => ({
+    async get(path, ...[args]) {
+      while (isPaced() && cluster.room() < neededRoom && !signal.aborted) await clock.sleep(idleIntervalMs, signal)
+      const api = cluster.reader()
+      if (!api) throw new AppError('pve-away', 'The cluster is no longer read.')
+      return readPath(api, path, args, { signal })
+    },
+  })
+
+  const identify = async (cluster: Cluster, node: string) =>
+    cluster.installations.identify(
+      node,
+      await readMarks(
+        readerOf(cluster, () => false),
+        node,
+        cluster.record.token ?? '',
+      ),
+    )
+
+  async function save(cluster: Cluster, poller: ClusterPoller, node: string): Promise<void> {
+    const { installations } = cluster
+    const work = workOf(cluster)
+    try {
+      const { id: installation } = await identify(cluster, node)
+      const earlier = await installations.copies.newest(node, { installation })
+      const pve = readerOf(cluster, () => work.requested.size === 0)
+      const settings = await readSettings(node, { pve, poller, earlier })
+      const savedAt = unixSeconds(clock)
+      if (!clusters().includes(cluster)) return
+      await installations.copies.add({ ...settings, installation, savedAt })
+      await installations.update(node, { savedAt, guests: settings.guests.map(({ vmid }) => vmid), failure: null })
+    } catch (error) {
+      if (signal.aborted || !clusters().includes(cluster)) return
+      work.retryAtMs.set(`save ${node}`, clock.monotonic() + hourMs)
+      const known = installations.of(node)
+      if (!known) throw error
+      const since = known.failure?.since ?? unixSeconds(clock)
+      await installations.update(node, { failure: { since, reason: reasonOf(error), detail: errorMessageOf(error) } })
+    }
+  }
+
+  function isSaveDue(known: NodeInstallation | null, poller: ClusterPoller): boolean {
+    const age = ageMs(clock, (known?.savedAt ?? 0) * 1000)
+    if (!known || age >= dayMs) return true
+    if (age < hourMs) return false
+    const present = [...poller.clusterState().guests.values()].filter(({ node }) => node === known.node)
+    const saved = new Set(known.guests)
+    return present.length !== saved.size || present.some(({ vmid }) => !saved.has(vmid))
+  }
+
+  function dueWork(
+    cluster: Cluster,
+    poller: ClusterPoller,
+    { name, startedAt }: NodeRow,
+  ): (() => Promise<void>) | null {
+    const { boots, retryAtMs, sinceMs } = workOf(cluster)
+    const known = cluster.installations.of(name)
+    const mayTry = (kind: string) => clock.monotonic() >= (retryAtMs.get(`${kind} ${name}`) ?? 0)
+    // The time of the boot is derived from the uptime, and so varies by some seconds.
+    const hasBooted = (startedAt ?? 0) > (boots.get(name) ?? known?.savedAt ?? 0) + 20
+    if (known && (hasBooted || known.sightedAt !== null) && mayTry('identify'))
+      return async () => {
+        retryAtMs.set(`identify ${name}`, clock.monotonic() + identifyRetryMs)
+        await identify(cluster, name)
+        boots.set(name, startedAt)
+      }
+    const isSettled =
+      clock.monotonic() - sinceMs >= settleMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
+    return isSettled && mayTry('save') && isSaveDue(known, poller) ? () => save(cluster, poller, name) : null
+  }
+
+  return {
+    round() {
+      for (const cluster of clusters()) {
+        const poller = cluster.sharedPoller()
+        const status = poller?.status()
+        if (!poller || status?.connection.state !== 'connected') continue
+        const { queue } = workOf(cluster)
+        if (status.firstLook || queue.pending > 0) continue
+        const online = [...poller.clusterState().nodes.values()].filter(({ state }) => state === 'online')
+        const [due] = online.flatMap((row) => dueWork(cluster, poller, row) ?? [])
+        if (due)
+          queue.add(due).catch((error: unknown) => log.info({ err: error }, 'the settings of a node were not read'))
+      }
+    },
+    async saveNow(cluster, node) {
+      const poller = cluster.sharedPoller()
+      if (!poller)
+        throw new AppError('not-found', 'Settings are saved with a reading token, and this cluster has none.')
+      const row = poller.clusterState().nodes.get(node)
+      if (!row) throw new AppError('not-found', `There is no node "${node}".`)
+      if (row.state !== 'online') throw new AppError('pve-node-away', `${node} is not online.`)
+      const { queue, requested } = workOf(cluster)
+      const saving =
+        requested.get(node) ??
+        queue.add(() => poller.listsNow().then(() => save(cluster, poller, node))).finally(() => requested.delete(node))
+      requested.set(node, saving)
+      return saving
+    },
+    identifyNow: identify,
+    async stop() {
+      stop.abort()
+      await Promise.all(clusters().map((cluster) => workOf(cluster).queue.onIdle()))
+    },
+  }
+}

@@ -1,0 +1,49 @@
+import { z } from 'zod'
+
+export const SavedCopy = z.object({
+  installation: z.string().describe('Changes when PVE is installed again.'),
+  savedAt: z.number(),
+})
+export type SavedCopy = z.infer<typeof SavedCopy>
+
+export const SaveFailure = z.object({
+  since: z.number().describe('When saving began to fail.'),
+  reason: z.enum(['storage-hangs', 'incomplete', 'forbidden', 'failed']),
+  detail: z.string().describe("The storage, the missing files, or PVE's own message; untrusted input."),
+})
+export type SaveFailure = z.infer<typeof SaveFailure>
+
+export const SavedSettingsStatus = z.object({
+  isPossible: z.boolean().describe('False if the cluster has no reading token.'),
+  installation: z.string().nullable().describe("The node's current installation; null until it has been read."),
+  savedAt: z.number().nullable().describe('When the settings of the current installation were last saved.'),
+  failure: SaveFailure.nullable(),
+  copies: z.array(SavedCopy).describe('Newest first, including those of former installations.'),
+})
+export type SavedSettingsStatus = z.infer<typeof SavedSettingsStatus>
+
+export const SavedNodeSettings = z
+  .object({
+    ...SavedCopy.shape,
+    node: z.string(),
+    version: z.string(),
+    clusterName: z.string().nullable(),
+    files: z.record(z.string(), z.string()).describe('By path.'),
+    outputs: z.record(z.string(), z.string()).describe('By command.'),
+    replies: z.record(z.string(), z.unknown()).describe("PVE's replies, by path and arguments."),
+    unread: z.array(z.string()).readonly().describe('What could not be read. An earlier value may be in its place.'),
+    guests: z
+      .array(
+        z.object({
+          vmid: z.int(),
+          kind: z.enum(['qemu', 'lxc']),
+          name: z.string(),
+          wasRunning: z.boolean(),
+          backups: z.array(z.object({ volid: z.string(), takenAt: z.number() })).readonly(),
+        }),
+      )
+      .readonly(),
+    ownVmid: z.int().nullable().describe('The guest that Steward ran in.'),
+  })
+  .describe('What a node needs after its boot disk has failed, with passwords masked; untrusted input.')
+export type SavedNodeSettings = z.infer<typeof SavedNodeSettings>
