@@ -1,16 +1,12 @@
+import { forgetDataDisks, isOnBootDisk, poolOfStorage } from '../disks/storages.ts'
 import { pinBackupConfigs } from '../guests/backup-config.ts'
 import { allocatedDrives, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
-import { isOnNode, pathOf, type Storage, type Volume } from '../world/storage.ts'
+import { isOnNode, type Storage, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
-/** The installer's own places. A directory is on another disk if it is below /mnt or one of the node's mounts. */
-export function isOnBootDisk(storage: Storage, node: Node): boolean {
-  if (storage.shared) return false
-  if (storage.type === 'zfspool') return /^rpool(\/|$)/.test(String(storage.config.pool))
-  if (storage.type === 'lvmthin' || storage.type === 'lvm') return storage.config.vgname === 'pve'
-  return !['/mnt', ...(node.description.mounts ?? [])].some((mount) => `${pathOf(storage)}/`.startsWith(`${mount}/`))
-}
+/** The installer creates these, also in a world that describes no disks. */
+export const isDefaultStorage = ({ id }: Storage): boolean => /^local(-lvm|-zfs|-btrfs)?$/.test(id)
 
 /** Disks normally exist only as lines of their guest's configuration. */
 function keepDisksAsVolumes(world: World, guest: Guest): void {
@@ -33,7 +29,9 @@ function keepDisksAsVolumes(world: World, guest: Guest): void {
 
 /** Everything on the boot disk is gone; volumes on other disks and on shares stay. */
 export function eraseBootDisk(world: World, node: Node): void {
-  const lost = [...world.storages.values()].filter((item) => isOnNode(item, node.name) && isOnBootDisk(item, node))
+  const lost = [...world.storages.values()].filter(
+    (item) => isOnNode(item, node.name) && (isDefaultStorage(item) || isOnBootDisk(node, item)),
+  )
   for (const guest of world.guestsOn(node.name)) {
     pinBackupConfigs(world, guest.vmid)
     const isHit = allocatedDrives(guest).some(({ storage }) => lost.some(({ id }) => id === storage))
@@ -49,6 +47,14 @@ export function eraseBootDisk(world: World, node: Node): void {
     storage.used.set(node.name, storage.type === 'dir' ? 3 * 1024 ** 3 : 0)
   }
   for (const pool of node.space.thinPools) if (pool.vg === 'pve') Object.assign(pool, { used: 0, fault: null })
+  forgetDataDisks(node)
+  for (const storage of world.storages.values())
+    if (
+      !lost.includes(storage) &&
+      !storage.shared &&
+      (poolOfStorage(node.hardware, storage) || storage.config.is_mountpoint)
+    )
+      storage.offlineOn.add(node.name)
 }
 
 /** Storages that are no longer in storage.cfg, by the place of their data. */

@@ -6,7 +6,7 @@ import type { Certificate } from '../world/certificates.ts'
 import { installDefaultNetwork } from '../world/network-cards.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { detachStorage, eraseBootDisk, isOnBootDisk } from './boot-disk.ts'
+import { detachStorage, eraseBootDisk, isDefaultStorage } from './boot-disk.ts'
 
 /** Nodes with a new installation that has not joined. The cluster may still list the old one under the same name. */
 const reinstalled = new WeakSet<Node>()
@@ -54,9 +54,8 @@ export function reinstallNode(world: World, node: Node, { renamesCards = false }
 function eraseConfiguration(world: World, node: Node): void {
   const { access, tasks } = world
   for (const storage of world.storages.values()) {
-    if (!isOnBootDisk(storage, node)) detachStorage(world, storage)
+    if (!isDefaultStorage(storage)) detachStorage(world, storage)
     else if (storage.id === 'local') storage.content = 'iso,vztmpl,backup,import'
-    else if (!/^local-(lvm|zfs|btrfs)$/.test(storage.id)) world.storages.delete(storage.id)
   }
   const password = access.users.get('root@pam')?.password ?? ''
   for (const list of [world.guests, world.services, world.firewalls, world.webhooks, world.matchers]) list.clear()

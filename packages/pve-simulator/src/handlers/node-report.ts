@@ -1,3 +1,4 @@
+import { diskReportSections } from '../disks/report.ts'
 import type { FirewallFile } from '../firewall/file.ts'
 import { renderGuestConfigFile } from '../guests/config-file.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
@@ -95,7 +96,10 @@ async function report(call: ApiCall): Promise<string> {
       output('pvesubscription get', toText(pairs({ status: 'notfound', ...node.description.subscription }, ': '))),
       directory('/etc/apt/sources.list.d/.+\\.sources', [...node.sources]),
     ],
-    'info about storage': [file('/etc/pve/storage.cfg', storageFile(world)), own('/etc/fstab')],
+    'info about storage': [
+      file('/etc/pve/storage.cfg', storageFile(world)),
+      ...Object.entries(diskReportSections(world, node)).map(([command, text]) => output(command, text)),
+    ],
     'info about virtual guests': [
       guestFiles(guests, 'qemu', 'qemu-server'),
       output('pct list'),
