@@ -56,8 +56,8 @@ async function watchGuests() {
   const state = { guests: new Map(), tasks: new Map(), nodes: new Map() }
   const gathered = { inputs: { guestConfigs: configs }, outdatedAt: new Map(), reportedAddresses: new Map() }
   const poller = { clusterState: () => state, readings: () => ({ resources: [] }), gathered: () => gathered } as never
-  const readConfig = (name: string) => {
-    configs.read.set('101', { value: { values: { name } }, readAt: 1000 })
+  const readConfig = (name: string, values: object = { name }) => {
+    configs.read.set('101', { value: { values }, readAt: 1000 })
     configs.version += 1
     identities.unconfirmed(poller)
   }
@@ -89,4 +89,20 @@ test('a replacement is noticed although the new configuration was read before th
   identities.unconfirmed(poller)
   readConfig('payroll')
   expect(identities.originOf('101').since).toBe(1000)
+})
+
+test('a lost guest stays the same although its empty configuration is read during its restore', async () => {
+  const { identities, state, poller, readConfig } = await watchGuests()
+  const list = (...rows: object[]) => {
+    state.guests = new Map(rows.map((row) => ['101', { id: '101', kind: 'qemu', pool: null, ...row }]))
+    identities.unconfirmed(poller)
+  }
+  list({ name: 'web' })
+  readConfig('web')
+  list()
+  list({ name: 'VM 101', lock: 'create' })
+  readConfig('VM 101', { lock: 'create' })
+  list({ name: 'web' })
+  readConfig('web')
+  expect([identities.originOf('101').since, identities.unconfirmed(poller).has('101')]).toEqual([0, false])
 })

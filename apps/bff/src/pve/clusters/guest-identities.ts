@@ -143,8 +143,8 @@ export async function createGuestIdentities<Source extends Poller>(
     const doubt = watch.doubts.get(id)
     const read = poller.gathered().inputs.guestConfigs.read.get(id)
     const isNewer = read && read !== doubt?.stale && !watch.compared.has(read)
-    // PVE empties the configuration of a guest that it is removing.
-    const config = isNewer && read.value.values['lock'] !== 'destroyed' ? read : null
+    // PVE empties the configuration of a guest that it is removing, and fills that of a restored one only at the end.
+    const config = isNewer && !['destroyed', 'create'].includes(read.value.values['lock'] ?? '') ? read : null
     if (!last || !config) return
     // PVE's list keeps the removed guest's name for some seconds, and findings made meanwhile would show it.
     const hasFormerName = last.config !== null && name === configuredGuestName(JSON.parse(last.config))
